@@ -53,9 +53,6 @@ public final class BareLinks {
 				Child.say("start");
 				start(port, index);
 			}
-			else {
-				Child.say("dials ".concat(Integer.toString(index - 1)));
-			}
 		}
 		System.exit(0);
 	}

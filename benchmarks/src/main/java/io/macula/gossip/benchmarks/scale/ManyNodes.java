@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
@@ -27,6 +28,8 @@ public final class ManyNodes {
 
 	private static final List<ManyNodes.Node> nodes = new ArrayList<>();
 
+	private static final AtomicInteger downs = new AtomicInteger();
+
 	private ManyNodes() {
 	}
 
@@ -48,7 +51,7 @@ public final class ManyNodes {
 		for (String command = input.readLine(); command != null; command = input.readLine()) {
 			switch (command) {
 				case "start" -> startAll();
-				case "dials" -> Child.say("dials ".concat(Long.toString(dials())));
+				case "downs" -> Child.say("downs ".concat(downs.toString()));
 				default -> throw new IllegalArgumentException(command);
 			}
 		}
@@ -64,17 +67,6 @@ public final class ManyNodes {
 			new Thread(nodes.get(i).service::start).start();
 		}
 		nodes.get(0).service.start();
-	}
-
-	/**
-	 * How often the nodes dialled somebody, whatever came of it.
-	 */
-	private static long dials() {
-		long dials = 0;
-		for (Node node : nodes) {
-			dials += node.service.getLinkStatistics().succeeded() + node.service.getLinkStatistics().failed();
-		}
-		return dials;
 	}
 
 	private static synchronized void changed(Node node, int by) {
@@ -117,6 +109,7 @@ public final class ManyNodes {
 
 		@Override
 		public void onNodeDown(NodeDownEvent event) {
+			downs.incrementAndGet();
 			changed(this, -1);
 		}
 

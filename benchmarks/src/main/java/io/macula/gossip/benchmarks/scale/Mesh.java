@@ -1,8 +1,6 @@
 package io.macula.gossip.benchmarks.scale;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,14 +88,14 @@ final class Mesh implements AutoCloseable {
 	}
 
 	/**
-	 * How often somebody dialled, in all.
+	 * How often a node was told that another is down, in all.
 	 */
-	long dials() throws Exception {
-		long dials = 0;
+	long downs() throws Exception {
+		long downs = 0;
 		for (Child process : this.processes) {
-			dials += Long.parseLong(process.ask("dials"));
+			downs += Long.parseLong(process.ask("downs"));
 		}
-		return dials;
+		return downs;
 	}
 
 	double cpuSeconds() throws IOException {
@@ -133,18 +131,6 @@ final class Mesh implements AutoCloseable {
 		if (!this.processes.get(0).lives(time)) {
 			throw new IllegalStateException("A process has ended");
 		}
-	}
-
-	/**
-	 * How many TCP connections were begun in this network, those to EPMD as well.
-	 */
-	static long connects() throws IOException {
-		List<String> lines = Files.readAllLines(Path.of("/proc/net/snmp"))
-			.stream()
-			.filter((line) -> line.startsWith("Tcp:"))
-			.toList();
-		int column = List.of(lines.get(0).split(" ")).indexOf("ActiveOpens");
-		return Long.parseLong(lines.get(1).split(" ")[column]);
 	}
 
 	@Override

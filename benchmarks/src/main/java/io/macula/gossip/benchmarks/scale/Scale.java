@@ -120,7 +120,7 @@ public final class Scale {
 	 */
 	private static void cold(int[] sizes, List<String> options) throws Exception {
 		Tables table = new Tables("cold JVMs at once", "", "full mesh after s", "CPU s of each", "links",
-				"dials beyond", "TCP connects");
+				"TCP connects", "datagrams sent", "lost at full sockets", "false Downs");
 		for (int nodes : sizes) {
 			for (String option : options) {
 				table.attempt(nodes, () -> {
@@ -131,12 +131,13 @@ public final class Scale {
 							mesh.pass(REHEARSAL);
 						}
 						double cpu = mesh.cpuSeconds();
-						long connects = Mesh.connects();
+						Traffic before = Traffic.untilNow();
 						double formed = mesh.start(launched);
 						int links = nodes * (nodes - 1) / 2;
 						double used = mesh.cpuSeconds() - cpu;
-						table.row(nodes, option, formed, used / nodes, links, mesh.dials() - links,
-								Mesh.connects() - connects);
+						Traffic traffic = Traffic.untilNow().since(before);
+						table.row(nodes, option, formed, used / nodes, links, traffic.connects(), traffic.sent(),
+								traffic.lost(), option.equals(BareLinks.OPTION) ? "" : mesh.downs());
 					}
 				});
 			}
