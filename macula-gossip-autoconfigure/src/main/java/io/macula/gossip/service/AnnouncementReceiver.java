@@ -69,10 +69,13 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	}
 
 	/**
-	 * A round is over: what waited at the sockets was read, or there was nothing. Told
-	 * now and then, since rounds are many.
+	 * A round is over: what waited at the sockets was read, or there was nothing. The
+	 * loop is told now and then, since rounds are many.
 	 */
 	void listening() {
+		if (this.proofs != null) {
+			this.proofs.roundEnded();
+		}
 		long now = this.settings.transport().nanoTime();
 		if (now - this.reportedAt >= this.reportNanos) {
 			this.reportedAt = now;

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
@@ -21,8 +22,6 @@ import io.macula.gossip.announcement.ProofFormat;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.net.SourceShares;
 import io.macula.gossip.net.ThreadFaults;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,11 +29,10 @@ import org.jspecify.annotations.Nullable;
  * they should or have had their time. Each is asked by unicast where it announces itself
  * from; when that is not answered, at the cluster's port of its host too, and at last, or
  * where it cannot be sent to, at the group: a firewall may let pass no more than that,
- * and what was heard last under the name may have been somebody else. Thread-safe.
+ * and what was heard last under the name may have been somebody else.
+ * {@link DueQuestions} sets the pace. Thread-safe.
  */
 final class Asks {
-
-	private static final Log logger = LogFactory.getLog(Asks.class);
 
 	/**
 	 * How many nodes may be asked at once.
@@ -61,7 +59,7 @@ final class Asks {
 	private static final int MAX_ELSEWHERE = 8;
 
 	/**
-	 * How long after it counts as silent the proof of a node still leads to a link: one
+	 * How long after the time of all tries the proof of a node still leads to a link: one
 	 * that has just started on a busy machine may take longer than others can wait for.
 	 */
 	static final Duration LATE = Duration.ofSeconds(3);
@@ -71,6 +69,8 @@ final class Asks {
 	private final ProofFormat format;
 
 	private final QuestionSender sender;
+
+	private final RateLimitedLog warnings;
 
 	private final int tries;
 
@@ -86,19 +86,15 @@ final class Asks {
 	 * Those that count as silent, whose places others have, the one first that has been
 	 * the longest.
 	 */
-	private final Map<String, Late> late = new LinkedHashMap<>();
+	private final Map<String, Ask> late = new LinkedHashMap<>();
+
+	private final DueQuestions due;
 
 	private final SourceShares shares = new SourceShares(MAX, MAX_PER_HOST);
 
-	/**
-	 * Create asks.
-	 * @param format what questions look like
-	 * @param channel carries them
-	 * @param port the cluster's port
-	 * @param timer repeats them; is closed with this
-	 */
-	Asks(ProofFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer) {
-		this(format, channel, port, timer, EACH_TRY, System::nanoTime);
+	Asks(ProofFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
+			RateLimitedLog warnings) {
+		this(format, channel, port, timer, warnings, EACH_TRY, System::nanoTime);
 	}
 
 	/**
@@ -106,16 +102,19 @@ final class Asks {
 	 * @param format what questions look like
 	 * @param channel carries them
 	 * @param port the cluster's port
-	 * @param timer repeats them; is closed with this
+	 * @param timer tells when they are to be repeated; is closed with this
+	 * @param warnings takes what goes wrong
 	 * @param eachTry how long each has to be answered before it is repeated
 	 * @param clock tells the time, in nanoseconds of a monotonic clock
 	 */
-	Asks(ProofFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer, Duration eachTry,
-			LongSupplier clock) {
+	Asks(ProofFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
+			RateLimitedLog warnings, Duration eachTry, LongSupplier clock) {
 		this.eachTry = eachTry;
 		this.format = format;
+		this.due = new DueQuestions(channel);
 		this.tries = format.keys() + MORE_THAN_KEYS;
 		this.timer = timer;
+		this.warnings = warnings;
 		this.clock = clock;
 		this.sender = new QuestionSender(channel, port, clock);
 	}
@@ -125,19 +124,42 @@ final class Asks {
 	 * @param node the node
 	 * @param address where it was heard
 	 * @param socket where it announces itself from, or {@code null} if that is not known
-	 * @param answer takes the outcome, unless all is closed before
+	 * @param answer takes the outcome, unless it is cancelled or all is closed before
 	 * @return whether it was asked; not if as many are as may be
 	 */
 	boolean ask(NodeName node, InetAddress address, @Nullable InetSocketAddress socket, Answer answer) {
-		Ask ask = new Ask(node, address, socket, ProofFormat.newNonce(), answer, new HashSet<>());
+		byte[] nonce = ProofFormat.newNonce();
+		long until = this.clock.getAsLong() + this.tries * this.eachTry.toNanos() + LATE.toNanos();
+		Ask ask = new Ask(node, address, socket, nonce, until, answer, new HashSet<>());
 		synchronized (this.outstanding) {
 			if (!this.shares.take(address)) {
 				return false;
 			}
 			this.outstanding.put(ask.key(), ask);
 		}
-		attemptOrGiveUp(ask, 0);
+		runOrGiveUp(ask, () -> attempt(ask, 0));
 		return true;
+	}
+
+	/**
+	 * Ask a few again whose answers are overdue. For the thread that receives, after each
+	 * round; its channel is woken up for as long as there are such.
+	 */
+	void repeatSome() {
+		this.due.repeatSome();
+	}
+
+	/**
+	 * End the questions that a node is being asked, without an outcome: it is linked.
+	 */
+	void cancel(NodeName node) {
+		synchronized (this.outstanding) {
+			for (Ask ask : List.copyOf(this.outstanding.values())) {
+				if (ask.node.equals(node)) {
+					remove(ask);
+				}
+			}
+		}
 	}
 
 	/**
@@ -176,19 +198,21 @@ final class Asks {
 		Ask ask = this.outstanding.get(proof.nonce());
 		if (ask == null) {
 			pruneLate();
-			Late silent = this.late.get(proof.nonce());
-			ask = (silent != null) ? silent.ask : null;
+			ask = this.late.get(proof.nonce());
 		}
-		return ask;
+		return (ask != null && !isExpired(ask)) ? ask : null;
+	}
+
+	private boolean isExpired(Ask ask) {
+		return this.clock.getAsLong() - ask.until >= 0;
 	}
 
 	/**
 	 * Forget those that have been silent for too long, and the oldest of too many.
 	 */
 	private void pruneLate() {
-		long now = this.clock.getAsLong();
-		Iterator<Late> oldest = this.late.values().iterator();
-		while (oldest.hasNext() && (now - oldest.next().until >= 0 || this.late.size() > MAX)) {
+		Iterator<Ask> oldest = this.late.values().iterator();
+		while (oldest.hasNext() && (isExpired(oldest.next()) || this.late.size() > MAX)) {
 			oldest.remove();
 		}
 	}
@@ -203,43 +227,60 @@ final class Asks {
 	}
 
 	private void attempt(Ask ask, int number) {
+		boolean expired = isExpired(ask);
+		boolean silent = number == this.tries || expired;
 		synchronized (this.outstanding) {
-			if (!this.outstanding.containsKey(ask.key())) {
+			if (!isOutstanding(ask)) {
 				return;
 			}
-			if (number == this.tries) {
+			if (silent) {
 				remove(ask);
-				this.late.put(ask.key(), new Late(ask, this.clock.getAsLong() + LATE.toNanos()));
+			}
+			if (silent && !expired) {
+				this.late.put(ask.key(), ask);
 				pruneLate();
 			}
 		}
-		if (number == this.tries) {
+		if (silent) {
 			ask.answer.silent();
 			return;
 		}
 		byte[] question = this.format.ask(ask.node, ask.nonce, number % this.format.keys());
 		// The last with each key goes wherever it may be heard
 		this.sender.send(question, ask.address, ask.socket, number > 0, number >= this.tries - this.format.keys());
+		Runnable overdue = () -> overdue(ask, number + 1);
 		try {
-			this.timer.schedule(() -> attemptOrGiveUp(ask, number + 1), this.eachTry.toMillis(), TimeUnit.MILLISECONDS);
+			this.timer.schedule(() -> runOrGiveUp(ask, overdue), this.eachTry.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (RejectedExecutionException ex) {
 			// All is closed
 		}
 	}
 
+	private void overdue(Ask ask, int next) {
+		synchronized (this.outstanding) {
+			if (isOutstanding(ask)) {
+				this.due.add(ask.address, ask.key(), next > 1, () -> runOrGiveUp(ask, () -> attempt(ask, next)));
+			}
+		}
+	}
+
+	private boolean isOutstanding(Ask ask) {
+		return this.outstanding.containsKey(ask.key());
+	}
+
 	/**
 	 * Without an outcome who asked would never ask again, whatever goes wrong.
 	 */
-	private void attemptOrGiveUp(Ask ask, int number) {
+	private void runOrGiveUp(Ask ask, Runnable step) {
 		try {
-			attempt(ask, number);
+			step.run();
 		}
 		catch (RuntimeException | Error ex) {
 			ThreadFaults.survived(ex);
 			boolean waited;
 			synchronized (this.outstanding) {
-				waited = this.outstanding.containsKey(ask.key());
+				waited = isOutstanding(ask);
 				if (waited) {
 					remove(ask);
 				}
@@ -247,13 +288,14 @@ final class Asks {
 			if (waited) {
 				ask.answer.silent();
 			}
-			logger.warn("Asking %s for a proof of the key failed once: %s".formatted(ask.node, ex));
+			this.warnings.note("Asking " + ask.node + " for a proof of the key failed once", ex);
 		}
 	}
 
 	private void remove(Ask ask) {
 		this.outstanding.remove(ask.key());
 		this.shares.giveBack(ask.address);
+		this.due.remove(ask.address, ask.key());
 	}
 
 	/**
@@ -278,16 +320,9 @@ final class Asks {
 	}
 
 	/**
-	 * A node that was asked, and may be late to answer.
+	 * A node that was asked, and until when its proof counts.
 	 */
-	private record Late(Ask ask, long until) {
-
-	}
-
-	/**
-	 * A node that was asked.
-	 */
-	private record Ask(NodeName node, InetAddress address, @Nullable InetSocketAddress socket, byte[] nonce,
+	private record Ask(NodeName node, InetAddress address, @Nullable InetSocketAddress socket, byte[] nonce, long until,
 			Answer answer, Set<InetAddress> answeredFrom) {
 
 		private boolean isFirstFrom(InetAddress source) {

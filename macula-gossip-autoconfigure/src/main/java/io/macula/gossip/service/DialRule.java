@@ -101,6 +101,9 @@ final class DialRule {
 	 */
 	void linked(NodeLink link) {
 		this.former.linked(link);
+		if (this.asks != null) {
+			this.asks.cancel(link.node());
+		}
 	}
 
 	/**

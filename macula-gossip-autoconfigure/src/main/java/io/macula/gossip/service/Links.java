@@ -86,7 +86,7 @@ final class Links {
 		ProofFormat format = settings.transport().needsProof() ? new ProofFormat(cookies.secrets()) : null;
 		this.questions = format;
 		this.asks = (format != null && !cookies.keys().isEmpty()) ? new Asks(format, channel, this.groupPort,
-				settings.threads().timer("gossip-" + settings.cluster() + "-ask")) : null;
+				settings.threads().timer("gossip-" + settings.cluster() + "-ask"), reporting.warnings()) : null;
 		this.proofs = (format != null) ? new ProofAnswers(format, self, this::port, this.node, channel, this.asks,
 				settings.transport()::nanoTime) : null;
 		this.rule = new DialRule(settings, this.node, this.asks, cookies.keys());

@@ -115,6 +115,15 @@ final class ProofAnswers {
 				: null;
 	}
 
+	/**
+	 * What waited was read: some whose proofs were not among it are asked again.
+	 */
+	void roundEnded() {
+		if (this.asks != null) {
+			this.asks.repeatSome();
+		}
+	}
+
 	private AnnouncementResult asked(Decoded.Ask ask, InetSocketAddress source) {
 		int port = this.linkPort.getAsInt();
 		if (!ask.node().equals(this.self) || port == 0) {

@@ -10,6 +10,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -22,6 +23,7 @@ import io.macula.gossip.announcement.Secret;
 import io.macula.gossip.multicast.GroupChannel;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
 import io.macula.gossip.testing.Loopback;
+import org.apache.commons.logging.impl.NoOpLog;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +44,8 @@ abstract class AsksFixture {
 	 */
 	static final List<Secret> KEYS = IntStream.range(0, 9).mapToObj((i) -> ProofFormat.key("", "" + i)).toList();
 
+	static final RateLimitedLog WARNINGS = new RateLimitedLog(new NoOpLog(), System::nanoTime);
+
 	final int port = Loopback.freePort();
 
 	final ProofFormat format = new ProofFormat(KEYS);
@@ -51,7 +55,9 @@ abstract class AsksFixture {
 	final GroupChannel asked = open();
 
 	final Asks asks = new Asks(new ProofFormat(KEYS.subList(0, 2)), this.asking, this.port,
-			new DaemonThreads(Thread::new).timer("test-ask"));
+			new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS);
+
+	private final List<Asks> repeating = new CopyOnWriteArrayList<>(List.of(this.asks));
 
 	final AtomicLong now = new AtomicLong();
 
@@ -98,8 +104,10 @@ abstract class AsksFixture {
 	}
 
 	Asks asksWithAClock(List<Secret> keys, Duration eachTry) {
-		return new Asks(new ProofFormat(keys), this.asking, this.port, new DaemonThreads(Thread::new).timer("test-ask"),
-				eachTry, this.now::get);
+		Asks asks = new Asks(new ProofFormat(keys), this.asking, this.port,
+				new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS, eachTry, this.now::get);
+		this.repeating.add(asks);
+		return asks;
 	}
 
 	Asks.Answer settling(Asks asks) {
@@ -137,6 +145,9 @@ abstract class AsksFixture {
 				channel.receive(ByteBuffer.allocate(AnnouncementFormat.MAX_BYTES), Duration.ofMillis(100),
 						(datagram, source, arrival, origin) -> received(channel,
 								Arrays.copyOf(datagram.array(), datagram.position()), source, arrival));
+				if (channel == this.asking) {
+					this.repeating.forEach(Asks::repeatSome);
+				}
 			}
 		}
 		catch (IOException ex) {

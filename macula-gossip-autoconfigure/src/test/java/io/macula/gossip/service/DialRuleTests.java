@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.NodeName;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.BDDMockito.willDoNothing;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
@@ -49,7 +51,9 @@ class DialRuleTests {
 
 	private final LinkLayer links = mock(LinkLayer.class);
 
-	private final Asks asks = new Asks(this.format, this.channel, 9, new DaemonThreads(Thread::new).timer("test-ask"));
+	private final ScheduledThreadPoolExecutor timer = new DaemonThreads(Thread::new).timer("test-ask");
+
+	private final Asks asks = new Asks(this.format, this.channel, 9, this.timer, AsksFixture.WARNINGS);
 
 	private final DialRule rule = new DialRule(TestSettings.of("230.1.1.251", null), this.links, this.asks,
 			List.of(new CookieChoice.Key(ProofFormat.key("", "cookie"), Cookie.of("cookie"))));
@@ -62,6 +66,7 @@ class DialRuleTests {
 
 	@BeforeEach
 	void listen() throws Exception {
+		this.timer.setRejectedExecutionHandler(new ScheduledThreadPoolExecutor.DiscardPolicy());
 		willAnswer((invocation) -> {
 			byte[] datagram = invocation.getArgument(1);
 			return this.questions.add((Decoded.Ask) this.format.newDecoder().decode(datagram, datagram.length));
@@ -69,6 +74,7 @@ class DialRuleTests {
 		willAnswer((invocation) -> invocation.getArgument(1) != null && this.dialled.add(invocation.getArgument(1)))
 			.given(this.links)
 			.connect(any(), any());
+		willAnswer((invocation) -> this.timer.submit(this.asks::repeatSome)).given(this.channel).wakeUp();
 	}
 
 	@AfterEach
@@ -124,6 +130,14 @@ class DialRuleTests {
 	}
 
 	@Test
+	void whoHasLinkedMeanwhileIsNotWaitedFor() throws Exception {
+		willDoNothing().given(this.channel).wakeUp();
+		Decoded.Proof proof = askAndProve();
+		this.rule.linked(link("10.0.0.2", true));
+		assertThat(this.asks.settle(proof)).as("the question was open").isFalse();
+	}
+
+	@Test
 	void whoDoesNotAnswerIsNotConnectedTo() throws Exception {
 		askAndProve();
 		assertThat(this.refused.poll(20, TimeUnit.SECONDS)).startsWith("UNPROVEN: orders@10.0.0.2 has not proven");
@@ -132,6 +146,8 @@ class DialRuleTests {
 
 	@Test
 	void whoHasMoreNamesThanMayBeAskedAtOnceIsRefusedTheNextOneAndNobodyElseIs() throws Exception {
+		// Without rounds none of them is silent, and leaves its place, meanwhile
+		willDoNothing().given(this.channel).wakeUp();
 		InetSocketAddress many = new InetSocketAddress("10.0.0.9", 40_000);
 		for (int i = 0; i < Asks.MAX_PER_HOST; i++) {
 			connect(NodeName.of("name-" + i + "@10.0.0.9"), many);

@@ -21,6 +21,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Timeout(30)
 class SilentNodesTests extends AsksFixture {
 
+	/**
+	 * Four of 100 ms, during which the clock of the test stands.
+	 */
+	private static final Duration ALL_TRIES = Duration.ofMillis(400);
+
 	@Test
 	void whoDoesNotAnswerIsSilentOnce() throws Exception {
 		NodeName absent = NodeName.of("absent@127.0.0.1");
@@ -33,7 +38,7 @@ class SilentNodesTests extends AsksFixture {
 	void aProofThatComesLateCountsOnce() throws Exception {
 		Asks asks = asksWithAClock();
 		Decoded.Proof proof = silentUntilNow(asks);
-		this.now.addAndGet(Asks.LATE.toNanos() - 1);
+		this.now.addAndGet(ALL_TRIES.plus(Asks.LATE).toNanos() - 1);
 		asks.answered(new Decoded.Proof(NODE, proof.nonce(), 4711, 1, 0), LOOPBACK);
 		asks.answered(proof, LOOPBACK);
 		asks.answered(proof, LOOPBACK);
@@ -46,7 +51,7 @@ class SilentNodesTests extends AsksFixture {
 	void aProofThatComesTooLateSaysNothing() throws Exception {
 		Asks asks = asksWithAClock();
 		Decoded.Proof proof = silentUntilNow(asks);
-		this.now.addAndGet(Asks.LATE.toNanos());
+		this.now.addAndGet(ALL_TRIES.plus(Asks.LATE).toNanos());
 		asks.answered(proof, LOOPBACK);
 		assertThat(this.outcome).isEmpty();
 		assertThat(asks.settle(proof)).isFalse();
@@ -85,7 +90,7 @@ class SilentNodesTests extends AsksFixture {
 	@Test
 	void oneHostUsesUpItsShareAlone() {
 		ProofFormat one = new ProofFormat(List.of(ProofFormat.key("", "one")));
-		Asks patient = new Asks(one, this.asking, this.port, new DaemonThreads(Thread::new).timer("test-ask"),
+		Asks patient = new Asks(one, this.asking, this.port, new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS,
 				Duration.ofMinutes(1), System::nanoTime);
 		for (int i = 0; i < Asks.MAX_PER_HOST; i++) {
 			assertThat(patient.ask(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, this.answer)).isTrue();

@@ -49,7 +49,8 @@ class ThreadErrorTests {
 			new Place("service.EventDispatcher", "deliver", "gossip-default-events"),
 			Place.told("service.HostCheck", "lookUp", "gossip-resolve"),
 			new Place("service.HostCheck", "lookUp", "gossip-compare", Cause.ANNOUNCEMENT, false),
-			new Place("service.Asks", "attempt", "gossip-default-ask"),
+			new Place("service.Asks", "overdue", "gossip-default-ask"),
+			new Place("service.Asks", "attempt", "gossip-default-receive", Cause.SILENT_NODE),
 			new Place("service.Introductions", "ask", "gossip-default-metadata"),
 			new Place("service.GossipSession", "linkUp", "gossip-links-"),
 			Place.told("distribution.Dialer", "run", "gossip-dial-"),
@@ -139,17 +140,15 @@ class ThreadErrorTests {
 			case START_OF_OTHER -> Objects.requireNonNull(this.other).command("restart");
 			case OWN_START -> this.patient.command("restart");
 			case CALL -> this.patient.command("call");
-			case ANNOUNCEMENT -> announceStranger();
+			// Its host is an address, and not the one that it is heard at
+			case ANNOUNCEMENT -> announce("stranger@127.0.0.9");
+			case SILENT_NODE -> announce("silent@localhost");
 		}
 	}
 
-	/**
-	 * Announce a node whose host is an address, and not the one that it is heard at.
-	 */
-	private void announceStranger() {
+	private void announce(String name) {
 		try (DatagramChannel stranger = Loopback.openSender()) {
-			Loopback.send(stranger, this.port,
-					new MaculaFormat(List.of(), 1).announcement(NodeName.of("stranger@127.0.0.9")));
+			Loopback.send(stranger, this.port, new MaculaFormat(List.of(), 1).announcement(NodeName.of(name)));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -193,7 +192,7 @@ class ThreadErrorTests {
 	 */
 	private enum Cause {
 
-		START_OF_OTHER, OWN_START, CALL, ANNOUNCEMENT
+		START_OF_OTHER, OWN_START, CALL, ANNOUNCEMENT, SILENT_NODE
 
 	}
 
