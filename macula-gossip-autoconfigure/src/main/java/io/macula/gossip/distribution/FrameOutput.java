@@ -2,6 +2,7 @@ package io.macula.gossip.distribution;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 
 /**
@@ -19,6 +20,12 @@ final class FrameOutput {
 	 * Small frames that were not written yet.
 	 */
 	private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
+
+	/**
+	 * Where a larger frame is put behind its length: one after the other finds it in the
+	 * processor's cache, and a link that has none does not keep it.
+	 */
+	private WeakReference<byte[]> scratch = new WeakReference<>(null);
 
 	FrameOutput(OutputStream output) {
 		this.output = output;
@@ -48,12 +55,21 @@ final class FrameOutput {
 			return;
 		}
 		// A length that went by itself would wake the other node for nothing
-		ByteBuffer piece = ByteBuffer.allocate(Math.min(all, WatchedOutput.PIECE)).putInt(length).put(header);
+		ByteBuffer piece = roomFor(Math.min(all, WatchedOutput.PIECE)).putInt(length).put(header);
 		int first = Math.min(size, piece.remaining());
-		this.output.write(piece.put(bytes, offset, first).array());
+		this.output.write(piece.put(bytes, offset, first).array(), 0, piece.limit());
 		if (first < size) {
 			this.output.write(bytes, offset + first, size - first);
 		}
+	}
+
+	private ByteBuffer roomFor(int size) {
+		byte[] bytes = this.scratch.get();
+		if (bytes == null || bytes.length < size) {
+			bytes = new byte[size];
+			this.scratch = new WeakReference<>(bytes);
+		}
+		return ByteBuffer.wrap(bytes, 0, size);
 	}
 
 	/**
