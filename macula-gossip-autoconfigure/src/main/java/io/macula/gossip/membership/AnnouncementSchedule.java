@@ -23,6 +23,11 @@ public final class AnnouncementSchedule {
 	private static final int GAP_SPREADS = 5;
 
 	/**
+	 * Others probe a node whose announcement is late by twice this part of an interval.
+	 */
+	private static final int OVERDUE_FRACTION = 10;
+
+	/**
 	 * How long a node that is connected to waits for an answer.
 	 */
 	private static final long CONTACT_NANOS = Duration.ofMillis(375).toNanos();
@@ -87,6 +92,16 @@ public final class AnnouncementSchedule {
 	public void announced(long now) {
 		this.lastAt = now;
 		this.nextAt = now + this.interval;
+	}
+
+	/**
+	 * Say whether this node has not been announced for so long that others will miss it
+	 * soon.
+	 * @param now the time now
+	 * @return whether more than 1.1 intervals have passed
+	 */
+	public boolean isOverdue(long now) {
+		return now - this.lastAt > this.interval + this.interval / OVERDUE_FRACTION;
 	}
 
 	/**

@@ -114,8 +114,7 @@ final class Announcer {
 	}
 
 	/**
-	 * Send once, and say what went wrong. Logging is up to the caller: it may block, and
-	 * nobody else must wait for it.
+	 * Send once, and say what went wrong.
 	 */
 	private @Nullable String send(Transmission transmission, boolean farewell, Outcome outcome) {
 		synchronized (this.monitor) {
@@ -141,7 +140,7 @@ final class Announcer {
 
 	private void warn(@Nullable String failure, String what) {
 		if (failure != null) {
-			this.reporting.warnings().warn(RateLimitedLog.Kind.SEND, () -> what + " failed: " + failure);
+			this.reporting.warnings().note(RateLimitedLog.Kind.SEND, () -> what + " failed: " + failure);
 		}
 	}
 

@@ -35,8 +35,9 @@ public final class GossipClusterBuilder {
 
 	/**
 	 * Create a builder.
-	 * @param taskScheduler runs the loop that announces and judges. Work that blocks it
-	 * delays both; it is not shut down with the service
+	 * @param taskScheduler runs the loop that announces and judges. While other work
+	 * blocks it nobody is judged, and announcements are late; it is not shut down with
+	 * the service
 	 */
 	public GossipClusterBuilder(TaskScheduler taskScheduler) {
 		this.options = new GossipOptions(taskScheduler);

@@ -155,6 +155,7 @@ final class GossipLoop {
 		finally {
 			this.lock.unlock();
 		}
+		announceIfOverdue();
 		this.outbox.carryOut();
 	}
 
@@ -213,16 +214,44 @@ final class GossipLoop {
 		finally {
 			this.lock.unlock();
 		}
+		if (announce) {
+			announce();
+		}
 		this.owner.ticked(this.transport.nanoTime());
 		this.outbox.carryOut();
-		if (announce) {
-			this.owner.announce();
-		}
 		log(line);
 		if (failure != null) {
 			failed(failure);
 		}
 		this.reporting.warnings().logNoted();
+	}
+
+	/**
+	 * A tick may wait behind many effects, or for the log. The others would take that for
+	 * silence and all probe this node, just when it has too much to do.
+	 */
+	private void announceIfOverdue() {
+		this.lock.lock();
+		try {
+			long now = this.transport.nanoTime();
+			if (!this.opened || this.closed || !this.schedule.isOverdue(now)) {
+				return;
+			}
+			this.schedule.announced(now);
+		}
+		finally {
+			this.lock.unlock();
+		}
+		announce();
+	}
+
+	private void announce() {
+		try {
+			this.owner.announce();
+		}
+		catch (RuntimeException | Error ex) {
+			failed(ex);
+		}
 	}
 
 	/**
@@ -255,7 +284,10 @@ final class GossipLoop {
 		else if (effect instanceof Effect.Down down) {
 			this.membershipLog.add(down.member().name() + " is down (" + down.member().downCause() + ")");
 		}
-		this.outbox.add(() -> effect.carryOut(this.owner));
+		this.outbox.add(() -> {
+			effect.carryOut(this.owner);
+			announceIfOverdue();
+		});
 	}
 
 	private void log(@Nullable String line) {
@@ -296,7 +328,8 @@ final class GossipLoop {
 		void ticked(long now);
 
 		/**
-		 * Announce this node.
+		 * Announce this node. Any thread that puts something in may call it, several at
+		 * once.
 		 */
 		void announce();
 

@@ -69,10 +69,12 @@ class ClockJumpTests {
 				&& other.getConnected().equals(Set.of(node.getNodeName())));
 		for (Duration jump : new Duration[] { Duration.ofDays(1), Duration.ofDays(-1) }) {
 			this.clock.offset = jump;
+			long ticks = ticks();
 			long sent = node.getAnnouncementCount(AnnouncementResult.SENT);
 			long heard = node.getAnnouncementCount(AnnouncementResult.ACCEPTED);
 			await().until(() -> node.getAnnouncementCount(AnnouncementResult.SENT) >= sent + INTERVALS
 					&& node.getAnnouncementCount(AnnouncementResult.ACCEPTED) >= heard + INTERVALS);
+			await().until(() -> ticks() >= ticks + INTERVALS);
 			GossipNode found = node.getNode(other.getNodeName()).orElseThrow();
 			assertThat(found.lastHeardAt()).isCloseTo(this.clock.instant(), within(5));
 			assertThat(found.connectedAt()).isBefore(this.clock.instant());
@@ -85,6 +87,10 @@ class ClockJumpTests {
 		// A farewell tells when it was said, and a day later it counts for nothing
 		String reason = (mode == ConnectionMode.HEARTBEAT) ? "SILENT" : "LINK_CLOSED";
 		await().until(() -> this.seen.events.contains("NodeDownEvent b@127.0.0.1 " + reason));
+	}
+
+	private long ticks() {
+		return this.scheduler.getScheduledThreadPoolExecutor().getCompletedTaskCount();
 	}
 
 	private GossipClusterBuilder links(GossipClusterBuilder builder, ConnectionMode mode) {

@@ -2,8 +2,6 @@ package io.macula.gossip.service;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledFuture;
@@ -49,6 +47,8 @@ class FaultySchedulerTests {
 
 	private final AtomicInteger scheduled = new AtomicInteger();
 
+	private final AtomicInteger scheduledByTicks = new AtomicInteger();
+
 	private volatile BiFunction<Runnable, Instant, ScheduledFuture<?>> fault = this::bring;
 
 	FaultySchedulerTests() {
@@ -71,10 +71,10 @@ class FaultySchedulerTests {
 		node.start();
 		other.start();
 		Awaitility.await().atMost(LONG).until(() -> node.getConnected().equals(Set.of(other.getNodeName())));
-		assertThat(other.getConnected()).isEmpty();
+		awaitHeardAgainAndAgain(other, node);
 		assertAnswers(node);
 		this.fault = this::bring;
-		awaitHeardAgainAndAgain(other, node);
+		awaitTicks();
 		this.fault = (task, time) -> {
 			throw new NoClassDefFoundError("not today either");
 		};
@@ -90,6 +90,7 @@ class FaultySchedulerTests {
 		GossipClusterService other = other();
 		node.start();
 		other.start();
+		awaitTicks();
 		awaitHeardAgainAndAgain(other, node);
 		assertAnswers(node);
 		assertStops(node);
@@ -101,6 +102,7 @@ class FaultySchedulerTests {
 		}, time) : bring(task, time);
 		GossipClusterService node = node();
 		node.start();
+		awaitTicks();
 		Awaitility.await().atMost(LONG).until(() -> node.getStatus().interfaces().get(0).ownHeardAt() != null);
 		assertStops(node);
 	}
@@ -112,18 +114,15 @@ class FaultySchedulerTests {
 		GossipClusterService other = other();
 		node.start();
 		other.start();
+		awaitTicks();
 		awaitHeardAgainAndAgain(other, node);
 		assertAnswers(node);
 		assertStops(node);
 	}
 
-	/**
-	 * Links answer by themselves. Where there are none, nothing is left to tell that a
-	 * node lives.
-	 */
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whileTheApplicationBlocksTheOnlyThreadOfTheSchedulerHealthIsDownAndLinksStand(ConnectionMode mode)
+	void whileTheApplicationBlocksTheOnlyThreadOfTheSchedulerHealthIsDownAndNobodyIs(ConnectionMode mode)
 			throws Exception {
 		int epmdPort = Loopback.freePort();
 		TestCluster.Recorder seen = new TestCluster.Recorder();
@@ -150,9 +149,7 @@ class FaultySchedulerTests {
 					.anyMatch((problem) -> problem.startsWith("The gossip loop has not run for")));
 			blocked.tell("Health is DOWN for a blocked scheduler");
 			assertThat(health.health().getStatus()).isEqualTo(Status.DOWN);
-			if (mode == ConnectionMode.HEARTBEAT) {
-				Awaitility.await().atMost(LONG).until(() -> other.getConnected().isEmpty());
-			}
+			awaitHeardAgainAndAgain(other, node);
 		}
 		finally {
 			done.countDown();
@@ -164,15 +161,11 @@ class FaultySchedulerTests {
 		free.tell("Health is UP again with the scheduler free");
 		awaitHeardAgainAndAgain(other, node);
 		assertThat(seen.events).containsExactly("NodeDiscoveredEvent b@127.0.0.1", "NodeUpEvent b@127.0.0.1");
-		List<String> expected = new ArrayList<>(List.of("NodeDiscoveredEvent a@127.0.0.1", "NodeUpEvent a@127.0.0.1"));
-		if (mode == ConnectionMode.HEARTBEAT) {
-			expected.addAll(List.of("NodeDownEvent a@127.0.0.1 SILENT", "NodeUpEvent a@127.0.0.1"));
-		}
-		assertThat(seenByOther.events).containsExactlyElementsOf(expected);
+		assertThat(seenByOther.events).containsExactly("NodeDiscoveredEvent a@127.0.0.1", "NodeUpEvent a@127.0.0.1");
 	}
 
 	private static GossipClusterBuilder linked(GossipClusterBuilder builder, ConnectionMode mode, int epmdPort) {
-		return builder.connectionMode(mode).links((links) -> {
+		return builder.interval(INTERVAL).connectionMode(mode).links((links) -> {
 			links.setCookie("cookie");
 			links.setEpmdPort(epmdPort);
 		});
@@ -197,6 +190,14 @@ class FaultySchedulerTests {
 
 	private ScheduledFuture<?> bring(Runnable task, Instant time) {
 		return this.scheduler.schedule(task, time);
+	}
+
+	/**
+	 * A node is heard without ticks as well. One that counts asks for the next.
+	 */
+	private void awaitTicks() {
+		int before = this.scheduledByTicks.get();
+		Awaitility.await().atMost(LONG).until(() -> this.scheduledByTicks.get() >= before + 3);
 	}
 
 	private static void assertAnswers(GossipClusterService node) {
@@ -228,6 +229,11 @@ class FaultySchedulerTests {
 
 		@Override
 		public ScheduledFuture<?> schedule(Runnable task, Instant startTime) {
+			if (Thread.currentThread()
+				.getName()
+				.startsWith(FaultySchedulerTests.this.scheduler.getThreadNamePrefix())) {
+				FaultySchedulerTests.this.scheduledByTicks.incrementAndGet();
+			}
 			return FaultySchedulerTests.this.fault.apply(task, startTime);
 		}
 

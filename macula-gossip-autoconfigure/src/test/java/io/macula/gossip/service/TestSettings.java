@@ -42,10 +42,15 @@ final class TestSettings {
 	 * Return settings with a scheduler that runs nothing until it is initialized.
 	 */
 	static GossipSettings of(String group, @Nullable NodeName nodeName, List<GossipPeerSource> peers) {
+		return of(group, nodeName, peers, Transport.sockets());
+	}
+
+	static GossipSettings of(String group, @Nullable NodeName nodeName, List<GossipPeerSource> peers,
+			Transport transport) {
 		return new GossipSettings("test", true, nodeName, "orders", new InetSocketAddress(IpLiteral.parse(group), PORT),
 				1, List.of(), peers, Protocol.MACULA, new MaculaFormat(List.of(), 10), false,
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 10),
-				new LinkSettings(), null, Transport.sockets(), new MessageCodec(null), MessageObserver.NONE, Map::of,
+				new LinkSettings(), null, transport, new MessageCodec(null), MessageObserver.NONE, Map::of,
 				new ThreadPoolTaskScheduler(), new DaemonThreads(Thread::new), Clock.systemUTC(), List.of());
 	}
 
