@@ -206,15 +206,12 @@ final class FloodedCluster implements AutoCloseable {
 			.isLessThanOrEqualTo(LINES_A_SECOND * mostLines);
 		assertThat(Use.afterCollection().heap() - before.heap()).as("%s: bytes of heap after it", kind)
 			.isLessThan(MOST_HEAP_LEFT);
-		if (this.mode == ConnectionMode.HEARTBEAT) {
-			// A thousand strangers may be up, of whom listeners are told first
-			await(GONE_WITHIN).until(() -> downs().size() >= joins.size() * this.nodes.size());
-		}
 		String newcomerIsDown = "NodeDownEvent newcomer@127.0.0.1 "
 				+ ((this.mode == ConnectionMode.HEARTBEAT) ? "(LEFT|SILENT)" : "LINK_CLOSED");
-		assertThat(downs()).as("%s: what listeners were told", kind)
+		// Listeners are told later than the table, after what a thousand names led to
+		await(GONE_WITHIN).untilAsserted(() -> assertThat(downs()).as("%s: what listeners were told", kind)
 			.hasSize(joins.size() * this.nodes.size())
-			.allMatch((event) -> event.matches(newcomerIsDown));
+			.allMatch((event) -> event.matches(newcomerIsDown)));
 		return sent;
 	}
 
