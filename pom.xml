@@ -52,6 +52,8 @@
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 		<argLine/>
+		<!-- for the JVMs that test library and sample, but not what is timed, runs alone or fuzzes -->
+		<test.argLine/>
 		<fork.timeout>1200</fork.timeout>
 
 		<spring-boot.version>4.1.2</spring-boot.version>

@@ -208,7 +208,7 @@
 						<configuration>
 							<excludedGroups>${excluded.groups},alone,timed</excludedGroups>
 							<!-- simulated clusters make garbage at a rate that makes this collector the cheaper one -->
-							<argLine>@{argLine} -Xshare:auto -XX:+UseParallelGC</argLine>
+							<argLine>@{argLine} -Xshare:auto -XX:+UseParallelGC ${test.argLine}</argLine>
 							<!-- most tests wait most of the time -->
 							<forkCount>${test.forks}</forkCount>
 						</configuration>

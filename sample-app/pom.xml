@@ -66,6 +66,7 @@
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
 					<excludedGroups>${excluded.groups}</excludedGroups>
+					<argLine>@{argLine} -Xshare:auto ${test.argLine}</argLine>
 				</configuration>
 			</plugin>
 			<plugin>
