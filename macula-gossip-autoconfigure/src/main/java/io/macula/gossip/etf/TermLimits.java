@@ -6,9 +6,9 @@ package io.macula.gossip.etf;
  *
  * @param depth how many tuples, lists, maps and functions may enclose one another, 0 (no
  * such thing at all) to {@value #MAX_DEPTH}; 256 by default. Turned up, a term takes more
- * of the thread's stack: every level costs some 500 bytes in decoding, and as much or
- * less in comparing, printing and encoding, so 128 KiB at the default. Turned down,
- * recursive structures of peers, such as trees, are refused
+ * of the thread's stack: every level costs some 500 bytes in decoding, so 128 KiB at the
+ * default, and up to 700 in comparing, printing and encoding. Turned down, recursive
+ * structures of peers, such as trees, are refused
  * @param elements how many values a term may consist of, itself included, 1 or more;
  * 100,000 by default. Every atom, number, tuple and so on is one, every pair of a map
  * adds two, every list one more for its end, every byte of a STRING_EXT one. Turned up, a

@@ -45,6 +45,18 @@ final class TermReader {
 
 	private Term readTagged(int tag, int offset, int depth) throws MalformedTermException {
 		return switch (tag) {
+			case Tag.SMALL_TUPLE_EXT -> readTuple(this.input.readUnsignedByte("The size of a tuple"), offset, depth);
+			case Tag.LARGE_TUPLE_EXT -> readTuple(this.input.readUnsignedInt("The size of a tuple"), offset, depth);
+			case Tag.STRING_EXT, Tag.LIST_EXT -> readList(tag, offset, depth);
+			case Tag.MAP_EXT -> readMap(offset, depth);
+			case Tag.NEW_FUN_EXT -> readFunction(offset, depth);
+			default -> readLeaf(tag, offset);
+		};
+	}
+
+	// Apart, or what a compiler inlines here would take stack at every level
+	private Term readLeaf(int tag, int offset) throws MalformedTermException {
+		return switch (tag) {
 			case Tag.SMALL_ATOM_UTF8_EXT, Tag.ATOM_UTF8_EXT, Tag.SMALL_ATOM_EXT, Tag.ATOM_EXT ->
 				this.atoms.read(tag, offset);
 			case Tag.SMALL_INTEGER_EXT, Tag.INTEGER_EXT, Tag.SMALL_BIG_EXT, Tag.LARGE_BIG_EXT ->
@@ -52,17 +64,12 @@ final class TermReader {
 			case Tag.NEW_FLOAT_EXT, Tag.FLOAT_EXT -> this.numbers.readFloat(tag, offset);
 			case Tag.BINARY_EXT -> readBinary();
 			case Tag.BIT_BINARY_EXT -> readBitString(offset);
-			case Tag.SMALL_TUPLE_EXT -> readTuple(this.input.readUnsignedByte("The size of a tuple"), offset, depth);
-			case Tag.LARGE_TUPLE_EXT -> readTuple(this.input.readUnsignedInt("The size of a tuple"), offset, depth);
 			case Tag.NIL_EXT -> ListTerm.EMPTY;
-			case Tag.STRING_EXT, Tag.LIST_EXT -> readList(tag, offset, depth);
-			case Tag.MAP_EXT -> readMap(offset, depth);
 			case Tag.PID_EXT, Tag.NEW_PID_EXT -> this.identifiers.readPid(tag);
 			case Tag.PORT_EXT, Tag.NEW_PORT_EXT, Tag.V4_PORT_EXT -> this.identifiers.readPort(tag);
 			case Tag.REFERENCE_EXT, Tag.NEW_REFERENCE_EXT, Tag.NEWER_REFERENCE_EXT ->
 				this.identifiers.readReference(tag, offset);
 			case Tag.EXPORT_EXT -> readExport();
-			case Tag.NEW_FUN_EXT -> readFunction(offset, depth);
 			default -> throw this.input.malformed(offset, refusal(tag));
 		};
 	}
