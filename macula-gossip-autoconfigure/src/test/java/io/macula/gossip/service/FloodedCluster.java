@@ -52,7 +52,7 @@ final class FloodedCluster implements AutoCloseable {
 
 	/**
 	 * Without links a farewell may be lost in a flood: then the node is down for its
-	 * silence, after four intervals.
+	 * silence, after four intervals. Listeners have as long to be told.
 	 */
 	private static final Duration GONE_WITHIN = Duration.ofSeconds(8);
 
