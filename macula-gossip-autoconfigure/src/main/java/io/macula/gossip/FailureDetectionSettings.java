@@ -20,7 +20,8 @@ public class FailureDetectionSettings {
 	/**
 	 * Silence after which a node is down in connection mode heartbeat. 3.2 intervals if
 	 * not set, of 5 s at least with the protocol libcluster. Longer survives longer
-	 * pauses and more lost announcements, shorter sees a dead node sooner.
+	 * pauses and more lost announcements, shorter sees a dead node sooner. Up to 10
+	 * intervals are added while datagrams come faster than this node reads them.
 	 */
 	private @Nullable Duration downAfter;
 

@@ -29,6 +29,8 @@ final class Attention {
 
 	private long judgeFrom;
 
+	private long overloadedAt;
+
 	/**
 	 * Start listening.
 	 * @param interval time between two announcements
@@ -42,6 +44,7 @@ final class Attention {
 		this.lastTick = now;
 		this.listenedAt = now;
 		this.judgeFrom = now;
+		this.overloadedAt = now;
 	}
 
 	/**
@@ -51,6 +54,21 @@ final class Attention {
 		wakeUpIfPaused(now);
 		wakeUpIfDeaf(now);
 		this.listenedAt = now;
+	}
+
+	/**
+	 * Datagrams were read, though more slowly than they came.
+	 */
+	void overloaded(long now) {
+		listening(now);
+		this.overloadedAt = now;
+	}
+
+	/**
+	 * Return when this process last lost datagrams for that, or else when it began.
+	 */
+	long overloadedAt() {
+		return this.overloadedAt;
 	}
 
 	/**

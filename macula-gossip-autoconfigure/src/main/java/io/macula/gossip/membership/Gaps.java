@@ -36,6 +36,10 @@ final class Gaps {
 		this.longOnes++;
 	}
 
+	boolean isEmpty() {
+		return this.count == 0;
+	}
+
 	/**
 	 * Return how long the next one may take, unless it is lost: the longest gap of late
 	 * but one, since one announcement may have been lost, or the only one; 0 if there is

@@ -9,7 +9,8 @@ import io.macula.gossip.NodeState;
 
 /**
  * A node is up while its announcements keep coming. One whose interval is longer than
- * ours has more time, by the gaps between its last announcements.
+ * ours has more time, by the gaps between its last announcements. So has one whose
+ * announcements this node may have lost in a flood.
  */
 final class HeartbeatRule implements ConnectionRule {
 
@@ -24,11 +25,24 @@ final class HeartbeatRule implements ConnectionRule {
 	 */
 	private static final int STAYS_INTERVALS = 2;
 
+	/**
+	 * By how many intervals whoever overloads this node can delay a Down.
+	 */
+	private static final int MAX_GRACE_INTERVALS = 10;
+
+	/**
+	 * From how many names of one address on those that were heard only once are taken for
+	 * the flood itself, and have no grace: they would hold their places for longer.
+	 */
+	private static final int MANY_NAMES = 64;
+
 	private static final double LONG_GAP = 1.5;
 
 	private static final double DELAYED_GAP = 1.25;
 
 	private final Transitions transitions;
+
+	private final Attention attention;
 
 	private final long interval;
 
@@ -45,10 +59,12 @@ final class HeartbeatRule implements ConnectionRule {
 
 	private final long forgetAfter;
 
-	HeartbeatRule(Transitions transitions, Duration interval, FailureDetection limits, boolean forgeable) {
+	HeartbeatRule(Transitions transitions, Attention attention, MembershipSettings settings) {
+		FailureDetection limits = settings.limits();
 		this.transitions = transitions;
-		this.interval = interval.toNanos();
-		this.stays = forgeable ? STAYS_INTERVALS * this.interval : 0;
+		this.attention = attention;
+		this.interval = settings.interval().toNanos();
+		this.stays = settings.forgeable() ? STAYS_INTERVALS * this.interval : 0;
 		this.expectedGap = Math.max(this.interval, FailureDetection.intervalFor(limits.downAfter()));
 		this.suspectAfter = limits.suspectAfter().toNanos();
 		this.downAfter = limits.downAfter().toNanos();
@@ -102,10 +118,12 @@ final class HeartbeatRule implements ConnectionRule {
 	@Override
 	public void judge(MemberEntry entry, long now, boolean mayTakeDown) {
 		long silence = now - entry.lastAliveAt;
-		if (silence >= downAfter(entry) && mayTakeDown) {
+		long grace = grace(entry);
+		if (silence >= downAfter(entry) + grace && mayTakeDown) {
 			entry.keepUntil = now + this.forgetAfter;
 			this.transitions.down(entry, NodeDownReason.SILENT,
-					"no announcement for " + Duration.ofNanos(silence).toMillis() + " ms");
+					"no announcement for " + Duration.ofNanos(silence).toMillis() + " ms"
+							+ ((grace > 0) ? ", in which datagrams came faster than this node read them" : ""));
 		}
 		else if (silence >= suspectAfter(entry)) {
 			entry.suspected();
@@ -115,7 +133,7 @@ final class HeartbeatRule implements ConnectionRule {
 	@Override
 	public long deadline(MemberEntry entry, long judgeFrom) {
 		return (entry.state() == NodeState.CONNECTED) ? entry.lastAliveAt + suspectAfter(entry)
-				: MonotonicTime.later(entry.lastAliveAt + downAfter(entry), judgeFrom);
+				: MonotonicTime.later(entry.lastAliveAt + downAfter(entry) + grace(entry), judgeFrom);
 	}
 
 	private void learn(MemberEntry entry, long gap) {
@@ -140,6 +158,22 @@ final class HeartbeatRule implements ConnectionRule {
 
 	private long downAfter(MemberEntry entry) {
 		return Math.max(this.downAfter, FailureDetection.downNanos(entry.usualGap));
+	}
+
+	/**
+	 * Return how much of the node's silence does not count, since this one was
+	 * overloaded.
+	 */
+	private long grace(MemberEntry entry) {
+		long unheard = this.attention.overloadedAt() - entry.lastAliveAt;
+		if (unheard <= 0 || isPartOfFlood(entry)) {
+			return 0;
+		}
+		return Math.min(unheard, MAX_GRACE_INTERVALS * this.interval);
+	}
+
+	private static boolean isPartOfFlood(MemberEntry entry) {
+		return entry.source.names >= MANY_NAMES && entry.gaps().isEmpty();
 	}
 
 	/**

@@ -23,16 +23,6 @@ public final class Membership {
 	/** How long a place from where a node was heard stays one of its own. */
 	private static final int FORMER_INTERVALS = 2;
 
-	/**
-	 * How long to rest after a look at all nodes, for each hundred of them.
-	 */
-	private static final long REST_NANOS_PER_HUNDRED = 1_000_000;
-
-	/**
-	 * The most of an interval that it takes.
-	 */
-	private static final int MOST_REST_FRACTION = 100;
-
 	private final NodeTable table;
 
 	private final MembershipSettings settings;
@@ -66,14 +56,13 @@ public final class Membership {
 		this.interval = settings.interval().toNanos();
 		this.farewells = new Farewells(settings.maxNodes(), this.interval / 2);
 		this.transitions = new Transitions(effects);
+		this.attention = new Attention(this.interval, settings.mode() == ConnectionMode.HEARTBEAT, now);
 		this.rule = switch (settings.mode()) {
 			case DISTRIBUTION -> new LinkRule(this.transitions, random, settings.interval(), settings.limits());
-			case HEARTBEAT ->
-				new HeartbeatRule(this.transitions, settings.interval(), settings.limits(), settings.forgeable());
+			case HEARTBEAT -> new HeartbeatRule(this.transitions, this.attention, settings);
 		};
 		this.suspectAfter = settings.limits().suspectAfter().toNanos();
 		this.forgetAfter = settings.limits().forgetAfter().toNanos();
-		this.attention = new Attention(this.interval, settings.mode() == ConnectionMode.HEARTBEAT, now);
 		this.nextDeadline = now + this.suspectAfter;
 	}
 
@@ -247,6 +236,16 @@ public final class Membership {
 	}
 
 	/**
+	 * As {@link #listening}, where datagrams came faster than they were read. Without
+	 * links silence counts anew from now on, which delays a Down by ten intervals at
+	 * most.
+	 * @param now the time now
+	 */
+	public void overloaded(long now) {
+		this.attention.overloaded(now);
+	}
+
+	/**
 	 * This node hears on an interface that is new or was away: for two intervals nobody
 	 * is taken down, who may have spoken while it was.
 	 * @param now the time now
@@ -283,9 +282,7 @@ public final class Membership {
 		}
 		this.table.updateAll(changed);
 		this.farewells.prune(now);
-		long rest = Math.min(this.table.view().size() / 100 * REST_NANOS_PER_HUNDRED,
-				this.interval / MOST_REST_FRACTION);
-		this.nextDeadline = MonotonicTime.later(next, now + rest);
+		this.nextDeadline = MonotonicTime.later(next, now + this.table.restAfterScan(this.interval));
 	}
 
 	/**

@@ -316,6 +316,13 @@ public final class GroupChannel implements AnnouncementChannel {
 		 */
 		void received(ByteBuffer datagram, InetSocketAddress source, Arrival arrival, Origin origin);
 
+		/**
+		 * Datagrams come faster than they are read, and some may be lost. Called for each
+		 * one that is read while that lasts.
+		 */
+		default void overloaded() {
+		}
+
 	}
 
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedChannelException;
@@ -81,7 +82,7 @@ final class Inboxes implements Closeable {
 	 */
 	void add(DatagramChannel channel, Arrival arrival, Predicate<InetAddress> from) throws IOException {
 		channel.register(this.selector, SelectionKey.OP_READ, new Inbox(arrival, from,
-				(destination, datagram) -> channel.send(ByteBuffer.wrap(datagram), destination)));
+				(destination, datagram) -> channel.send(ByteBuffer.wrap(datagram), destination), backlog(channel)));
 		this.selector.wakeup();
 	}
 
@@ -91,7 +92,7 @@ final class Inboxes implements Closeable {
 	 */
 	void addWaiting(DatagramChannel channel, Arrival arrival, Predicate<InetAddress> from, Answers answers)
 			throws IOException {
-		channel.register(this.selector, 0, new Inbox(arrival, from, answers));
+		channel.register(this.selector, 0, new Inbox(arrival, from, answers, backlog(channel)));
 	}
 
 	/**
@@ -178,7 +179,12 @@ final class Inboxes implements Closeable {
 		for (int i = 0; i < MAX_IN_A_ROW; i++) {
 			InetSocketAddress source = (InetSocketAddress) this.reader.read(channel, buffer.clear());
 			if (source == null) {
+				inbox.backlog().clear();
 				return i;
+			}
+			inbox.backlog().add(buffer);
+			if (inbox.backlog().exceedsBuffer()) {
+				handler.overloaded();
 			}
 			if (inbox.from().test(source.getAddress())) {
 				this.handingOver = inbox;
@@ -203,6 +209,10 @@ final class Inboxes implements Closeable {
 
 	private Duration patience(Duration wanted) {
 		return (this.resting.isEmpty() || wanted.compareTo(REST) < 0) ? wanted : REST;
+	}
+
+	private static Backlog backlog(DatagramChannel channel) throws IOException {
+		return new Backlog(channel.getOption(StandardSocketOptions.SO_RCVBUF));
 	}
 
 	private static void enable(SelectionKey key) {
@@ -242,8 +252,9 @@ final class Inboxes implements Closeable {
 	 * @param arrival how they arrived
 	 * @param from says whether those from an address are taken
 	 * @param answers sends answers to them
+	 * @param backlog how much of them was read in a row
 	 */
-	private record Inbox(Arrival arrival, Predicate<InetAddress> from, Answers answers) {
+	private record Inbox(Arrival arrival, Predicate<InetAddress> from, Answers answers, Backlog backlog) {
 
 	}
 

@@ -45,6 +45,8 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 
 	private long reportedAt;
 
+	private boolean overloaded;
+
 	AnnouncementReceiver(GossipSettings settings, NodeName self, GossipLoop loop, Peers peers,
 			@Nullable ProofAnswers proofs, Diagnosis diagnosis, Reporting reporting) {
 		this.proofs = proofs;
@@ -68,6 +70,11 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		this.reporting.counters().count(result);
 	}
 
+	@Override
+	public void overloaded() {
+		this.overloaded = true;
+	}
+
 	/**
 	 * A round is over: what waited at the sockets was read, or there was nothing. The
 	 * loop is told now and then, since rounds are many.
@@ -79,7 +86,8 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		long now = this.settings.transport().nanoTime();
 		if (now - this.reportedAt >= this.reportNanos) {
 			this.reportedAt = now;
-			this.loop.input(Membership::listening);
+			this.loop.input(this.overloaded ? Membership::overloaded : Membership::listening);
+			this.overloaded = false;
 		}
 	}
 

@@ -3,6 +3,7 @@ package io.macula.gossip.multicast;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.charset.StandardCharsets;
@@ -15,8 +16,14 @@ import io.macula.gossip.multicast.GroupChannel.Arrival;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.atLeastOnce;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
 
 class InboxesTests {
 
@@ -107,6 +114,30 @@ class InboxesTests {
 			receive(inboxes);
 			receive(inboxes);
 			assertThat(this.received).contains("hello");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 100, 1000, 9000 })
+	void aBufferThatWasFullIsAnOverloadAndAsMuchThatIsReadInTimeIsNone(int bytes) throws IOException {
+		this.sound.setOption(StandardSocketOptions.SO_RCVBUF, 128 * 1024);
+		ByteBuffer buffer = ByteBuffer.allocate(1200);
+		try (Inboxes inboxes = new Inboxes((source) -> Origin.OTHER)) {
+			inboxes.add(this.sound, Arrival.GROUP, (source) -> true);
+			GroupChannel.Handler inTime = mock();
+			for (int i = 0; i < 500; i++) {
+				send("x".repeat(bytes), this.sound);
+				inboxes.receive(buffer, PATIENCE, inTime);
+			}
+			then(inTime).should(never()).overloaded();
+			for (int i = 0; i < 500; i++) {
+				send("x".repeat(bytes), this.sound);
+			}
+			GroupChannel.Handler behind = mock();
+			for (int round = 0; round < 8; round++) {
+				inboxes.receive(buffer, Duration.ofMillis(1), behind);
+			}
+			then(behind).should(atLeastOnce()).overloaded();
 		}
 	}
 

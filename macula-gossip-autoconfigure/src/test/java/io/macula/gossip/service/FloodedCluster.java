@@ -52,9 +52,12 @@ final class FloodedCluster implements AutoCloseable {
 
 	/**
 	 * Without links a farewell may be lost in a flood: then the node is down for its
-	 * silence, after four intervals. Listeners have as long to be told.
+	 * silence. That takes up to 53.4 s where it was down so before, and passes for a slow
+	 * one ({@code OverloadTests}).
 	 */
-	private static final Duration GONE_WITHIN = Duration.ofSeconds(8);
+	private static final Duration GONE_WITHIN = Duration.ofSeconds(56);
+
+	private static final Duration TOLD_WITHIN = Duration.ofSeconds(8);
 
 	private static final Duration BETWEEN_NEWCOMERS = Duration.ofSeconds(5);
 
@@ -209,7 +212,7 @@ final class FloodedCluster implements AutoCloseable {
 		String newcomerIsDown = "NodeDownEvent newcomer@127.0.0.1 "
 				+ ((this.mode == ConnectionMode.HEARTBEAT) ? "(LEFT|SILENT)" : "LINK_CLOSED");
 		// Listeners are told later than the table, after what a thousand names led to
-		await(GONE_WITHIN).untilAsserted(() -> assertThat(downs()).as("%s: what listeners were told", kind)
+		await(TOLD_WITHIN).untilAsserted(() -> assertThat(downs()).as("%s: what listeners were told", kind)
 			.hasSize(joins.size() * this.nodes.size())
 			.allMatch((event) -> event.matches(newcomerIsDown)));
 		return sent;

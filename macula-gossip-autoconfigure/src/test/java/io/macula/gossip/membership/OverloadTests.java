@@ -1,0 +1,140 @@
+package io.macula.gossip.membership;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.LongConsumer;
+
+import io.macula.gossip.ConnectionMode;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeState;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * How a node without links judges silence while it loses datagrams. Times are
+ * milliseconds.
+ */
+class OverloadTests {
+
+	private static final Duration INTERVAL = Duration.ofMillis(1500);
+
+	private static final NodeName A = NodeName.of("a@host");
+
+	private final Map<NodeName, Long> downAt = new HashMap<>();
+
+	private final Membership membership = new Membership(
+			new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 100),
+			new Random(1), this::record, 0);
+
+	private long now;
+
+	@ParameterizedTest
+	@CsvSource({ "0, 4800", "1000, 5800", "15000, 19800", "25000, 19800" })
+	void silenceCountsFromTheEndOfAnOverloadOrAfterTenIntervalsOfIt(long overloadEnds, long down) {
+		heard(A);
+		overloadedUntil(overloadEnds);
+		calmUntil(25_000);
+		assertThat(this.downAt).containsEntry(A, down);
+	}
+
+	@Test
+	void twelveAnnouncementsInARowMayBeLost() {
+		heard(A);
+		overloadedUntil(13 * 1500);
+		assertThat(this.membership.view().member(A).state()).isEqualTo(NodeState.SUSPECTED);
+		heard(A);
+		calmUntil(22_000);
+		assertThat(this.downAt).isEmpty();
+	}
+
+	@Test
+	void anOverloadBeforeTheLastAnnouncementDelaysNothing() {
+		overloadedUntil(1000);
+		calmUntil(2000);
+		heard(A);
+		calmUntil(10_000);
+		assertThat(this.downAt).containsEntry(A, 6800L);
+		assertThat(this.membership.view().member(A).downCause()).isEqualTo("no announcement for 4800 ms");
+	}
+
+	@Test
+	void theCauseOfADownTellsOfTheOverload() {
+		heard(A);
+		overloadedUntil(20_000);
+		assertThat(this.membership.view().member(A).downCause())
+			.isEqualTo("no announcement for 19800 ms, in which datagrams came faster than this node read them");
+	}
+
+	@Test
+	void theNextTickIsWantedWhenTheGraceEnds() {
+		heard(A);
+		overloadedUntil(3000);
+		calmUntil(6000);
+		assertThat(this.membership.nextDeadline()).isEqualTo(nanos(7800));
+	}
+
+	@Test
+	void theNamesOfAFloodHaveNoGraceAndAMemberAtTheirAddressHas() {
+		heard(A);
+		calmUntil(1500);
+		heard(A);
+		for (int i = 0; i < 99; i++) {
+			heard(NodeName.of("stranger" + i + "@host"));
+		}
+		overloadedUntil(20_000);
+		assertThat(this.downAt).hasSize(99).doesNotContainKey(A);
+		assertThat(this.downAt.values()).containsOnly(1500L + 4800);
+	}
+
+	/**
+	 * The longest that a dead node is up. Its absence cannot be told from its interval.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "0, 38400", "60000, 53400" })
+	void whoWasHeardOnceAndAgainMuchLaterHasTheTimeOfTheSlowestNodeAsWell(long overload, long silence) {
+		heard(A);
+		calmUntil(20_000);
+		heard(A);
+		overloadedUntil(20_000 + overload);
+		calmUntil(80_000);
+		assertThat(this.downAt).containsEntry(A, 20_000 + silence);
+	}
+
+	private void heard(NodeName node) {
+		this.membership.heard(node, new InetSocketAddress(InetAddress.getLoopbackAddress(), 45892), 0, nanos(this.now));
+	}
+
+	private void overloadedUntil(long end) {
+		tickUntil(end, this.membership::overloaded);
+	}
+
+	private void calmUntil(long end) {
+		tickUntil(end, this.membership::listening);
+	}
+
+	private void tickUntil(long end, LongConsumer reception) {
+		while (this.now < end) {
+			this.now += 100;
+			reception.accept(nanos(this.now));
+			this.membership.tick(nanos(this.now));
+		}
+	}
+
+	private void record(Effect effect) {
+		if (effect instanceof Effect.Down down) {
+			this.downAt.put(down.member().name(), this.now);
+		}
+	}
+
+	private static long nanos(long millis) {
+		return Duration.ofMillis(millis).toNanos();
+	}
+
+}

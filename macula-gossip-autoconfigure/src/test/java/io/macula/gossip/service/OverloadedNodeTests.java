@@ -1,0 +1,62 @@
+package io.macula.gossip.service;
+
+import java.time.Duration;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeState;
+import io.macula.gossip.multicast.AnnouncementChannel;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * A node without links whose system drops nearly all datagrams, since thirty times as
+ * many come as it reads.
+ */
+@Tag("alone")
+@Tag("once")
+class OverloadedNodeTests {
+
+	private static final Duration INTERVAL = Duration.ofMillis(500);
+
+	private static final int JUNK_EACH_ROUND = 2000;
+
+	private final FaultyReception network = new FaultyReception();
+
+	private final TestCluster.Recorder recorder = new TestCluster.Recorder();
+
+	@Test
+	void takesNobodyDownWhoseAnnouncementsItLoses() {
+		try (TestCluster cluster = new TestCluster()) {
+			GossipClusterService node = cluster.node("a@127.0.0.1",
+					(builder) -> builder.interval(INTERVAL).transport(this.network).listener(this.recorder));
+			node.start();
+			cluster.node("b@127.0.0.1", (builder) -> builder.interval(INTERVAL)).start();
+			await().until(() -> !node.getConnected().isEmpty());
+			flood();
+			await().until(() -> stateOfOther(node) != NodeState.CONNECTED);
+			await().during(INTERVAL.multipliedBy(4)).until(() -> !node.getConnected().isEmpty());
+			this.network.receiveBy(AnnouncementChannel::receive);
+			await().until(() -> stateOfOther(node) == NodeState.CONNECTED);
+			assertThat(this.recorder.events).containsExactly("NodeDiscoveredEvent b@127.0.0.1",
+					"NodeUpEvent b@127.0.0.1");
+		}
+	}
+
+	private void flood() {
+		byte[] junk = new byte[1000];
+		this.network.receiveBy((channel, buffer, patience, handler) -> {
+			for (int i = 0; i < JUNK_EACH_ROUND; i++) {
+				channel.sendToGroup(junk);
+			}
+			return channel.receive(buffer, patience, handler);
+		});
+	}
+
+	private static NodeState stateOfOther(GossipClusterService node) {
+		return node.getNodes().get(0).state();
+	}
+
+}
