@@ -20,8 +20,9 @@ public class FailureDetectionSettings {
 	/**
 	 * Silence after which a node is down in connection mode heartbeat. 3.2 intervals if
 	 * not set, of 5 s at least with the protocol libcluster. Longer survives longer
-	 * pauses and more lost announcements, shorter sees a dead node sooner. Up to 10
-	 * intervals are added while datagrams come faster than this node reads them.
+	 * pauses and more lost announcements, shorter sees a dead node sooner. It counts
+	 * anew, for up to 10 intervals, whenever datagrams came faster than this node read
+	 * them.
 	 */
 	private @Nullable Duration downAfter;
 

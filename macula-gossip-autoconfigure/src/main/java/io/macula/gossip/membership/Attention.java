@@ -65,7 +65,7 @@ final class Attention {
 	}
 
 	/**
-	 * Return when this process last lost datagrams for that, or else when it began.
+	 * Return when this process was last overloaded, or else when it began.
 	 */
 	long overloadedAt() {
 		return this.overloadedAt;

@@ -1,7 +1,5 @@
 package io.macula.gossip.multicast;
 
-import java.nio.ByteBuffer;
-
 /**
  * How much was read from a socket since it was last found empty. Where that is more than
  * its buffer holds, the system may have dropped datagrams: Java has no way to ask it. Not
@@ -11,9 +9,6 @@ final class Backlog {
 
 	/** About what a datagram takes of the buffer beside its content. */
 	private static final int OVERHEAD_BYTES = 512;
-
-	/** What one may have had that has lost its end. */
-	private static final int MAX_DATAGRAM_BYTES = 65_535;
 
 	private final int capacity;
 
@@ -27,8 +22,8 @@ final class Backlog {
 		this.capacity = capacity;
 	}
 
-	void add(ByteBuffer datagram) {
-		this.bytes += OVERHEAD_BYTES + (datagram.hasRemaining() ? datagram.position() : MAX_DATAGRAM_BYTES);
+	void add(int length) {
+		this.bytes += OVERHEAD_BYTES + length;
 	}
 
 	void clear() {

@@ -182,7 +182,7 @@ final class Inboxes implements Closeable {
 				inbox.backlog().clear();
 				return i;
 			}
-			inbox.backlog().add(buffer);
+			inbox.backlog().add(buffer.position());
 			if (inbox.backlog().exceedsBuffer()) {
 				handler.overloaded();
 			}

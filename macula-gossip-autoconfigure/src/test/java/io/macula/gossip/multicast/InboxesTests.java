@@ -118,21 +118,19 @@ class InboxesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 100, 1000, 9000 })
-	void aBufferThatWasFullIsAnOverloadAndAsMuchThatIsReadInTimeIsNone(int bytes) throws IOException {
+	@ValueSource(ints = { 1, 100, 1400 })
+	void aBufferThatWasFullIsAnOverloadAndBurstsThatFitAreNone(int bytes) throws IOException {
 		this.sound.setOption(StandardSocketOptions.SO_RCVBUF, 128 * 1024);
 		ByteBuffer buffer = ByteBuffer.allocate(1200);
 		try (Inboxes inboxes = new Inboxes((source) -> Origin.OTHER)) {
 			inboxes.add(this.sound, Arrival.GROUP, (source) -> true);
 			GroupChannel.Handler inTime = mock();
-			for (int i = 0; i < 500; i++) {
-				send("x".repeat(bytes), this.sound);
+			for (int round = 0; round < 20; round++) {
+				sendBurst(25, bytes);
 				inboxes.receive(buffer, PATIENCE, inTime);
 			}
 			then(inTime).should(never()).overloaded();
-			for (int i = 0; i < 500; i++) {
-				send("x".repeat(bytes), this.sound);
-			}
+			sendBurst(500, bytes);
 			GroupChannel.Handler behind = mock();
 			for (int round = 0; round < 8; round++) {
 				inboxes.receive(buffer, Duration.ofMillis(1), behind);
@@ -144,6 +142,12 @@ class InboxesTests {
 	private IOException receive(Inboxes inboxes) throws IOException {
 		return inboxes.receive(ByteBuffer.allocate(100), PATIENCE, (datagram, source, arrival, origin) -> this.received
 			.add(StandardCharsets.UTF_8.decode(datagram.flip()).toString()));
+	}
+
+	private void sendBurst(int count, int bytes) throws IOException {
+		for (int i = 0; i < count; i++) {
+			send("x".repeat(bytes), this.sound);
+		}
 	}
 
 	private void send(String text, DatagramChannel receiver) throws IOException {

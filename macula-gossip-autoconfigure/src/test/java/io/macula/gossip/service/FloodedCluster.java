@@ -264,8 +264,8 @@ final class FloodedCluster implements AutoCloseable {
 		await(Duration.ofSeconds(15)).until(() -> isWhole(all));
 		Duration took = Duration.ofNanos(System.nanoTime() - began);
 		this.newcomer.stop();
-		await((this.mode == ConnectionMode.HEARTBEAT) ? GONE_WITHIN : Duration.ofSeconds(5))
-			.until(() -> isWhole(this.nodes));
+		boolean mayBeUnheard = this.mode == ConnectionMode.HEARTBEAT && this.flood != null;
+		await(mayBeUnheard ? GONE_WITHIN : Duration.ofSeconds(5)).until(() -> isWhole(this.nodes));
 		return took;
 	}
 

@@ -1,10 +1,15 @@
 package io.macula.gossip.service;
 
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.multicast.AnnouncementChannel;
+import io.macula.gossip.multicast.GroupChannel.Arrival;
+import io.macula.gossip.multicast.GroupChannel.Handler;
+import io.macula.gossip.multicast.Origin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -12,8 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * A node without links whose system drops nearly all datagrams, since thirty times as
- * many come as it reads.
+ * A node without links at whose socket twice as many datagrams come as it reads.
  */
 @Tag("alone")
 @Tag("once")
@@ -21,7 +25,7 @@ class OverloadedNodeTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(500);
 
-	private static final int JUNK_EACH_ROUND = 2000;
+	private static final int JUNK_EACH_ROUND = 128;
 
 	private final FaultyReception network = new FaultyReception();
 
@@ -51,12 +55,31 @@ class OverloadedNodeTests {
 			for (int i = 0; i < JUNK_EACH_ROUND; i++) {
 				channel.sendToGroup(junk);
 			}
-			return channel.receive(buffer, patience, handler);
+			return channel.receive(buffer, patience, new Lossy(handler));
 		});
 	}
 
 	private static NodeState stateOfOther(GossipClusterService node) {
 		return node.getNodes().get(0).state();
+	}
+
+	/**
+	 * Loses all that others send, where the system would lose some by chance.
+	 */
+	private record Lossy(Handler handler) implements Handler {
+
+		@Override
+		public void received(ByteBuffer datagram, InetSocketAddress source, Arrival arrival, Origin origin) {
+			if (origin.own()) {
+				this.handler.received(datagram, source, arrival, origin);
+			}
+		}
+
+		@Override
+		public void overloaded() {
+			this.handler.overloaded();
+		}
+
 	}
 
 }
