@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * The second cluster of docs/events.md, with all settings as they are by default.
+ * The second cluster of docs/membership.md, with all settings at their defaults.
  */
 class SecondClusterTests {
 

@@ -140,7 +140,11 @@ class GuideTests {
 			.collect(Collectors.joining(File.pathSeparator));
 		command.set(command.indexOf("-cp") + 1, classPath);
 		ProcessBuilder builder = new ProcessBuilder(command);
-		builder.environment().put("GOSSIP_SECRET", SECRET);
+		// The variable binds by itself, so the node that stays open must not have it
+		builder.environment().remove("MACULA_GOSSIP_SECRET");
+		if (command.contains("--spring.profiles.active=secured")) {
+			builder.environment().put("MACULA_GOSSIP_SECRET", SECRET);
+		}
 		return new ChildProcess(builder);
 	}
 
