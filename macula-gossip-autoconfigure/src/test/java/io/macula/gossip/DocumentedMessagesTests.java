@@ -48,7 +48,7 @@ class DocumentedMessagesTests {
 
 	@TestFactory
 	Stream<DynamicTest> everyQuotedMessageIsInTheCode() {
-		List<String> quotes = Stream.of(rows("| it says |"), rows("| report |"))
+		List<String> quotes = Stream.of(rows("| Message |"), rows("| Report |"))
 			.flatMap(List::stream)
 			.flatMap((cell) -> Stream.of(cell.split("; or ")))
 			.toList();
@@ -76,14 +76,14 @@ class DocumentedMessagesTests {
 			.filter((result) -> !NOT_REFUSED.contains(result))
 			.map((result) -> "`" + result.name().toLowerCase(Locale.ROOT) + "`")
 			.toList();
-		assertThat(rows("| reason |")).containsExactlyInAnyOrderElementsOf(reasons);
+		assertThat(rows("| Reason |")).containsExactlyInAnyOrderElementsOf(reasons);
 	}
 
 	@Test
 	void whyANodeIsDownIsExplainedOnlyByReasonsThatThereAre() {
 		List<String> reasons = Arrays.stream(NodeDownReason.values()).map(Enum::name).toList();
 		List<String> quoted = Pattern.compile("`([A-Z_]+)`")
-			.matcher(String.join("\n", rows("| symptom | cause | remedy |\n|---|---|---|\n| `SILENT`")))
+			.matcher(String.join("\n", rows("| Down reason | Cause | Fix |\n|---|---|---|\n| `SILENT`")))
 			.results()
 			.map((reason) -> reason.group(1))
 			.toList();

@@ -42,7 +42,7 @@ class DocumentedEndpointTests {
 
 	@Test
 	void theExampleShowsFieldsThatThereAre() throws IOException {
-		check(json("docs/operating.md"), GossipDescriptor.class);
+		check(json("docs/operations.md"), GossipDescriptor.class);
 		assertThat(this.unknown).isEmpty();
 	}
 
@@ -55,7 +55,7 @@ class DocumentedEndpointTests {
 	@Test
 	void theTableNamesFieldsThatThereAre() throws IOException {
 		String document = Files.readString(PROJECT.resolve("docs/troubleshooting.md"));
-		String table = document.substring(document.indexOf("| there | says |"));
+		String table = document.substring(document.indexOf("| Field | Check |"));
 		List<MatchResult> fields = FIELD.matcher(table.substring(0, table.indexOf("\n\n"))).results().toList();
 		assertThat(fields).hasSizeGreaterThan(6);
 		for (MatchResult field : fields) {
@@ -70,7 +70,8 @@ class DocumentedEndpointTests {
 
 	@Test
 	void theReferenceNamesEachField() throws IOException {
-		assertThat(documented("Of each cluster:")).containsExactlyElementsOf(fields(ClusterDescriptor.class));
+		assertThat(documented("Each cluster has these fields:"))
+			.containsExactlyElementsOf(fields(ClusterDescriptor.class));
 		assertThat(documented("`GET /actuator/gossip/{cluster}/{node}`:"))
 			.containsExactlyElementsOf(names(NodeDescriptor.class));
 	}
@@ -111,7 +112,7 @@ class DocumentedEndpointTests {
 	 * Return the first cells of the table that follows some words.
 	 */
 	private static List<String> documented(String words) throws IOException {
-		String document = Files.readString(PROJECT.resolve("docs/operating.md"));
+		String document = Files.readString(PROJECT.resolve("docs/operations.md"));
 		String table = document.substring(document.indexOf(words)).split("\n\n", 3)[1];
 		return ROW.matcher(table).results().map((row) -> row.group(1)).toList();
 	}

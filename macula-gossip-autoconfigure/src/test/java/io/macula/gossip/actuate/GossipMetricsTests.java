@@ -63,7 +63,7 @@ class GossipMetricsTests {
 
 	@Test
 	void theDocumentationNamesEveryMeterWithItsTags() throws IOException {
-		String line = Files.readString(Path.of("..", "docs", "operating.md"))
+		String line = Files.readString(Path.of("..", "docs", "operations.md"))
 			.lines()
 			.filter((candidate) -> candidate.startsWith("- Meters: "))
 			.findFirst()

@@ -125,7 +125,7 @@ class MessageObservationsTests {
 	void theDocumentationNamesTheObservationsAndWhatTheyTell() throws Exception {
 		this.observations.call("default", NODE, "prices", () -> CompletableFuture.completedFuture(1));
 		this.observations.handle("default", "prices", GossipMessage.of(NODE, 1), () -> 1);
-		String list = line("docs/operating.md", "- Observations: ");
+		String list = line("docs/operations.md", "- Observations: ");
 		String messages = line("docs/messages.md", "Where there is an `ObservationRegistry`");
 		assertThat(this.observed).hasSize(2).allSatisfy((context) -> {
 			assertThat(list).contains("`" + context.getName() + "`");

@@ -59,7 +59,7 @@ class DocumentedPropertiesTests {
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
-		.withPropertyValues("macula.gossip.auto-startup=false", "GOSSIP_SECRET=secret");
+		.withPropertyValues("macula.gossip.auto-startup=false", "MACULA_GOSSIP_SECRET=secret");
 
 	@Test
 	void theTableNamesEveryPropertyWithItsDefault() throws IOException {
@@ -119,7 +119,7 @@ class DocumentedPropertiesTests {
 		List<PropertySource<?>> sources = new YamlPropertySourceLoader().load("snippet",
 				new ByteArrayResource(snippet.getBytes(StandardCharsets.UTF_8)));
 		StandardEnvironment environment = new StandardEnvironment();
-		TestPropertyValues.of("GOSSIP_SECRET=secret").applyTo(environment);
+		TestPropertyValues.of("MACULA_GOSSIP_SECRET=secret").applyTo(environment);
 		sources.forEach(environment.getPropertySources()::addFirst);
 		Binder.get(environment)
 			.bind("macula.gossip", Bindable.of(GossipProperties.class),
@@ -134,7 +134,7 @@ class DocumentedPropertiesTests {
 	 * that the tests of these hold against the code.
 	 */
 	private static List<String> meters() throws IOException {
-		String list = Files.readString(PROJECT.resolve("docs/operating.md"))
+		String list = Files.readString(PROJECT.resolve("docs/operations.md"))
 			.lines()
 			.filter((line) -> line.startsWith("- Meters: ") || line.startsWith("- Observations: "))
 			.collect(Collectors.joining());
