@@ -45,7 +45,7 @@ final class DefaultNodeNames {
 	/**
 	 * The namespace of process ids that a Linux machine starts with (PROC_PID_INIT_INO).
 	 */
-	private static final Path MACHINE_PROCESS_IDS = Path.of("pid:[4026531836]");
+	private static final String MACHINE_PROCESS_IDS = "pid:[4026531836]";
 
 	private final Set<String> inUse = new HashSet<>();
 
@@ -83,7 +83,7 @@ final class DefaultNodeNames {
 	 */
 	private static boolean areTheMachines(Path processIds) {
 		try {
-			return Files.readSymbolicLink(processIds).equals(MACHINE_PROCESS_IDS);
+			return Files.readSymbolicLink(processIds).toString().equals(MACHINE_PROCESS_IDS);
 		}
 		catch (IOException | RuntimeException ex) {
 			return true;

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 
 import io.macula.gossip.NodeName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,6 +32,7 @@ class DefaultNodeNamesTests {
 	}
 
 	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows allows no colon in the target of a symbolic link")
 	void containersOnTheHostsNetworkHaveDifferentNamesWhateverTheProcessIdsInThem(@TempDir Path directory)
 			throws Exception {
 		Path container = Files.createSymbolicLink(directory.resolve("container"), Path.of("pid:[4026532281]"));
