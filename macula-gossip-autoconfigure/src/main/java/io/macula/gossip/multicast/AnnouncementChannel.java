@@ -93,6 +93,14 @@ public interface AnnouncementChannel extends Closeable {
 	boolean isChosen(InetAddress address);
 
 	/**
+	 * Return why this channel receives no unicast datagrams at the cluster's port.
+	 * @return a sentence, or {@code null} if it receives them
+	 */
+	default @Nullable String unicastFailure() {
+		return null;
+	}
+
+	/**
 	 * Sends to the group on one interface.
 	 */
 	interface Sender {

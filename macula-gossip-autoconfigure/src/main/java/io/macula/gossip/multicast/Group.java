@@ -1,5 +1,6 @@
 package io.macula.gossip.multicast;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
@@ -8,6 +9,9 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.ProtocolFamily;
 import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
+import java.net.UnknownHostException;
+import java.nio.channels.DatagramChannel;
 
 /**
  * What is announced to: a multicast group, or everyone on the wire by broadcast.
@@ -17,6 +21,8 @@ import java.net.StandardProtocolFamily;
  * @param ttl how many routers its datagrams may pass plus one
  */
 record Group(InetAddress address, int port, int ttl) {
+
+	private static final boolean WINDOWS = File.separatorChar == '\\';
 
 	Group(InetSocketAddress address, int ttl) {
 		this(address.getAddress(), address.getPort(), ttl);
@@ -51,6 +57,29 @@ record Group(InetAddress address, int port, int ttl) {
 			scoped = Inet6Address.getByAddress(null, scoped.getAddress(), networkInterface.getIndex());
 		}
 		return new InetSocketAddress(scoped, this.port);
+	}
+
+	/**
+	 * Say whether a multicast receiver can bind the group's port.
+	 */
+	boolean canBind() {
+		try (DatagramChannel probe = DatagramChannel.open(family())) {
+			probe.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+			probe.bind(bindAddress(new InetSocketAddress(this.address, this.port)));
+			return true;
+		}
+		catch (IOException ex) {
+			return false;
+		}
+	}
+
+	/**
+	 * Return the address that a multicast receiver binds. Windows cannot bind a multicast
+	 * address, so there it is the wildcard address of the same family.
+	 */
+	static InetSocketAddress bindAddress(InetSocketAddress group) throws UnknownHostException {
+		byte[] wildcard = new byte[group.getAddress().getAddress().length];
+		return WINDOWS ? new InetSocketAddress(InetAddress.getByAddress(wildcard), group.getPort()) : group;
 	}
 
 }

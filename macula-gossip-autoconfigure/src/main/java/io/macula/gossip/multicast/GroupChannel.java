@@ -212,6 +212,11 @@ public final class GroupChannel implements AnnouncementChannel {
 	}
 
 	@Override
+	public @Nullable String unicastFailure() {
+		return this.unicast.bindFailure();
+	}
+
+	@Override
 	public synchronized void close() throws IOException {
 		this.inboxes.close();
 		this.interfaces.close();

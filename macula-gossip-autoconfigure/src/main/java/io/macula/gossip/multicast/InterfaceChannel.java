@@ -1,7 +1,6 @@
 package io.macula.gossip.multicast;
 
 import java.io.Closeable;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 public final class InterfaceChannel implements Closeable, AnnouncementChannel.Sender {
 
 	static final int RECEIVE_BUFFER_BYTES = 1 << 20;
-
-	private static final boolean WINDOWS = File.separatorChar == '\\';
 
 	private final InterfaceBinding binding;
 
@@ -150,8 +147,7 @@ public final class InterfaceChannel implements Closeable, AnnouncementChannel.Se
 		try {
 			receiver.setOption(StandardSocketOptions.SO_REUSEADDR, true);
 			receiver.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
-			// Windows binds to addresses of its own only
-			receiver.bind(WINDOWS ? new InetSocketAddress(group.port()) : destination);
+			receiver.bind(Group.bindAddress(destination));
 			receiver.join(group.address(), networkInterface);
 			receiver.configureBlocking(false);
 			return receiver;

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.net.LocalAddresses;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sockets for datagrams to and from single nodes, of either family. Thread-safe, but
@@ -51,6 +52,8 @@ final class UnicastChannel implements Closeable {
 
 	private int senderPort;
 
+	private @Nullable String bindFailure;
+
 	private final List<DatagramChannel> listeners = new ArrayList<>();
 
 	/**
@@ -74,7 +77,7 @@ final class UnicastChannel implements Closeable {
 	static UnicastChannel open(Group group) throws IOException {
 		UnicastChannel channel = new UnicastChannel(group, DatagramChannel.open());
 		try {
-			channel.listen();
+			channel.listen(group);
 			channel.bindSender();
 			return channel;
 		}
@@ -97,6 +100,14 @@ final class UnicastChannel implements Closeable {
 
 	int senderPort() {
 		return this.senderPort;
+	}
+
+	/**
+	 * Return why the cluster's port could not be bound for unicast, or {@code null} if it
+	 * is bound.
+	 */
+	@Nullable String bindFailure() {
+		return this.bindFailure;
 	}
 
 	/**
@@ -186,9 +197,10 @@ final class UnicastChannel implements Closeable {
 	}
 
 	/**
-	 * The family of the group must be there. The other one need not.
+	 * The family of the group must be there. The other one need not. A port that is taken
+	 * is fatal unless multicast can still be received on it.
 	 */
-	private void listen() throws IOException {
+	private void listen(Group group) throws IOException {
 		InetAddress any = InetAddress.getByAddress(new byte[4]);
 		InetAddress anyIpv6 = InetAddress.getByAddress(new byte[16]);
 		try {
@@ -201,10 +213,12 @@ final class UnicastChannel implements Closeable {
 			}
 		}
 		catch (BindException ex) {
-			throw new GossipConfigurationException("port",
-					"UDP port %d cannot be bound: %s.".formatted(this.port, ex.getMessage()),
-					"Another program may hold it without sharing it (SO_REUSEADDR): find and end that one, or give all nodes of the cluster another port.",
-					ex);
+			this.bindFailure = "UDP port %d cannot be bound: %s.".formatted(this.port, ex.getMessage());
+			if (group.isBroadcast() || !group.canBind()) {
+				throw new GossipConfigurationException("port", this.bindFailure,
+						"Another program may hold it without sharing it (SO_REUSEADDR): find and end that one, or give all nodes of the cluster another port.",
+						ex);
+			}
 		}
 		try {
 			this.listeners.add(listen(this.boundByAddress ? any : anyIpv6));

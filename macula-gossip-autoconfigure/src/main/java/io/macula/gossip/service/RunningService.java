@@ -109,11 +109,27 @@ final class RunningService {
 	 * @throws GossipConfigurationException if links cannot be accepted as configured
 	 */
 	synchronized void open() {
+		checkUnicast();
 		openSession();
 		logStart();
 		logProblems();
 		this.follower.start();
 		this.follower.wakeUp();
+	}
+
+	private void checkUnicast() {
+		String failure = this.channel.unicastFailure();
+		if (failure == null) {
+			return;
+		}
+		if (!this.settings.peerSources().isEmpty()) {
+			throw new GossipConfigurationException("port",
+					failure + " macula.gossip.peers and peer sources need that port.",
+					"Stop the program that holds the port, or give all nodes of the cluster another port.");
+		}
+		this.reporting.logger()
+			.warn("Cluster '%s': %s Continuing with multicast only: announcements from nodes that list this host in macula.gossip.peers will not be received."
+				.formatted(this.settings.cluster(), failure));
 	}
 
 	synchronized void close() {
