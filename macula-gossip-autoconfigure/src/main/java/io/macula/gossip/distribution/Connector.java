@@ -22,6 +22,7 @@ import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
 import io.macula.gossip.distribution.handshake.HandshakeMessages.Challenge;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.distribution.handshake.HandshakeStatus;
+import io.macula.gossip.net.SocketErrors;
 import io.macula.gossip.net.Sockets;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +73,7 @@ final class Connector {
 					.formatted((dial.isPortTold()) ? "it" : "EPMD"), ex);
 			}
 			catch (SocketException ex) {
-				throw new IOException(place + "it cannot be reached: " + ex.getMessage(), ex);
+				throw new IOException(place + "it cannot be reached: " + SocketErrors.describe(ex), ex);
 			}
 			catch (SocketTimeoutException ex) {
 				throw new IOException(place + "no connection in time: is a firewall between?", ex);

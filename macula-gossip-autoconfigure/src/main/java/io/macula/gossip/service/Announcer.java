@@ -10,6 +10,7 @@ import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.AnnouncementFormat;
 import io.macula.gossip.multicast.AnnouncementChannel;
+import io.macula.gossip.net.SocketErrors;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
@@ -130,7 +131,7 @@ final class Announcer {
 				return null;
 			}
 			catch (IOException ex) {
-				failure = ex.toString();
+				failure = SocketErrors.describe(ex);
 			}
 			this.reporting.counters().count((failure != null) ? AnnouncementResult.FAILED : AnnouncementResult.SENT);
 			outcome.accept(failure);

@@ -13,6 +13,7 @@ import java.util.Arrays;
 
 import io.macula.gossip.distribution.epmd.EpmdException.Reason;
 import io.macula.gossip.net.QuietClose;
+import io.macula.gossip.net.SocketErrors;
 import io.macula.gossip.net.Sockets;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,7 @@ final class EpmdExchange implements AutoCloseable {
 			throw unreachable(peer, "no connection within %d ms".formatted(connectTimeout.toMillis()), ex);
 		}
 		catch (IOException ex) {
-			throw unreachable(peer, words(ex), ex);
+			throw unreachable(peer, SocketErrors.describe(ex), ex);
 		}
 	}
 
@@ -91,7 +92,7 @@ final class EpmdExchange implements AutoCloseable {
 			this.socket.getOutputStream().write(request);
 		}
 		catch (IOException ex) {
-			throw closed(words(ex), ex);
+			throw closed(SocketErrors.describe(ex), ex);
 		}
 	}
 
@@ -150,7 +151,7 @@ final class EpmdExchange implements AutoCloseable {
 					ex);
 		}
 		catch (IOException ex) {
-			throw closed(words(ex), ex);
+			throw closed(SocketErrors.describe(ex), ex);
 		}
 	}
 
@@ -168,7 +169,7 @@ final class EpmdExchange implements AutoCloseable {
 					: malformed("it sent bytes on the connection of a registration");
 		}
 		catch (IOException ex) {
-			loss = closed(words(ex), ex);
+			loss = closed(SocketErrors.describe(ex), ex);
 		}
 		if (this.closed) {
 			return null;
@@ -193,11 +194,6 @@ final class EpmdExchange implements AutoCloseable {
 	private EpmdException closed(String cause, @Nullable IOException ex) {
 		return new EpmdException(Reason.CLOSED, "Lost EPMD at %s: %s; check that it runs".formatted(this.peer, cause),
 				ex);
-	}
-
-	private static String words(IOException ex) {
-		String message = ex.getMessage();
-		return (message != null) ? message : ex.getClass().getSimpleName();
 	}
 
 }
