@@ -41,6 +41,7 @@
 	<modules>
 		<module>macula-gossip-bom</module>
 		<module>macula-gossip-autoconfigure</module>
+		<module>macula-gossip-boot3</module>
 		<module>macula-gossip-spring-boot-starter</module>
 		<module>macula-gossip-spring-boot-starter-test</module>
 		<module>sample-app</module>
@@ -56,7 +57,8 @@
 		<test.argLine/>
 		<fork.timeout>1200</fork.timeout>
 
-		<spring-boot.version>4.1.2</spring-boot.version>
+		<spring-boot.version>4.2.0</spring-boot.version>
+		<spring-boot-3.version>3.5.16</spring-boot-3.version>
 		<asm.version>9.9.1</asm.version>
 		<archunit.version>1.5.0</archunit.version>
 		<jazzer.version>0.24.0</jazzer.version>
@@ -86,6 +88,11 @@
 			<dependency>
 				<groupId>io.macula</groupId>
 				<artifactId>macula-gossip-autoconfigure</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-boot3</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

@@ -19,8 +19,8 @@
 		<test.forks>3</test.forks>
 		<pitest.version>1.20.4</pitest.version>
 		<pitest-junit5.version>1.2.3</pitest-junit5.version>
-		<!-- the last of Spring Boot 3, and what it brings -->
-		<spring-boot-3.version>3.5.16</spring-boot-3.version>
+		<!-- a Spring Boot that is too old, and its dependencies -->
+		<old-spring-boot.version>3.4.13</old-spring-boot.version>
 		<spring-framework-6.version>6.2.19</spring-framework-6.version>
 		<micrometer-1.15.version>1.15.12</micrometer-1.15.version>
 	</properties>
@@ -53,6 +53,11 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
+			<groupId>com.fasterxml.jackson.core</groupId>
+			<artifactId>jackson-databind</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-actuator-autoconfigure</artifactId>
 			<optional>true</optional>
@@ -65,7 +70,7 @@
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-micrometer-metrics</artifactId>
-			<optional>true</optional>
+			<scope>test</scope>
 		</dependency>
 		<!-- Tests of applications send nothing unless they ask to -->
 		<dependency>
@@ -257,7 +262,7 @@
 					</execution>
 				</executions>
 			</plugin>
-			<!-- what an application has that has not moved to Spring Boot 4 -->
+			<!-- class path of an application on an unsupported Spring Boot -->
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-dependency-plugin</artifactId>
@@ -268,17 +273,17 @@
 							<goal>copy</goal>
 						</goals>
 						<configuration>
-							<outputDirectory>${project.build.directory}/boot-3</outputDirectory>
+							<outputDirectory>${project.build.directory}/old-boot</outputDirectory>
 							<artifactItems>
 								<artifactItem>
 									<groupId>org.springframework.boot</groupId>
 									<artifactId>spring-boot</artifactId>
-									<version>${spring-boot-3.version}</version>
+									<version>${old-spring-boot.version}</version>
 								</artifactItem>
 								<artifactItem>
 									<groupId>org.springframework.boot</groupId>
 									<artifactId>spring-boot-autoconfigure</artifactId>
-									<version>${spring-boot-3.version}</version>
+									<version>${old-spring-boot.version}</version>
 								</artifactItem>
 								<artifactItem>
 									<groupId>org.springframework</groupId>

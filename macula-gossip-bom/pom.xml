@@ -44,6 +44,11 @@
 			</dependency>
 			<dependency>
 				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-boot3</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
 				<artifactId>macula-gossip-spring-boot-starter</artifactId>
 				<version>${project.version}</version>
 			</dependency>

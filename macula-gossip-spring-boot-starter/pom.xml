@@ -18,6 +18,10 @@
 			<artifactId>macula-gossip-autoconfigure</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>macula-gossip-boot3</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter</artifactId>
 		</dependency>

@@ -27,7 +27,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.boot.thread.Threading;
+import org.springframework.boot.system.JavaVersion;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
@@ -55,7 +55,7 @@ public final class GossipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = "gossipTaskScheduler")
 	LoopScheduler gossipLoopScheduler(Environment environment) {
-		return Threading.VIRTUAL.isActive(environment) ? LoopScheduler.ofVirtualThreads(THREAD_NAME_PREFIX)
+		return usesVirtualThreads(environment) ? LoopScheduler.ofVirtualThreads(THREAD_NAME_PREFIX)
 				: LoopScheduler.ofOneThread(THREAD_NAME_PREFIX);
 	}
 
@@ -97,7 +97,7 @@ public final class GossipAutoConfiguration {
 			BundleTls tls = new BundleTls(ssl.getBundle(), sslBundles.getIfAvailable(), ssl.isVerifyHost());
 			builder.links((links) -> links.followTls(tls));
 		}
-		if (Threading.VIRTUAL.isActive(environment)) {
+		if (usesVirtualThreads(environment)) {
 			builder.threads(virtualThreads());
 		}
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
@@ -106,6 +106,15 @@ public final class GossipAutoConfiguration {
 
 	static ThreadFactory virtualThreads() {
 		return new VirtualThreadTaskExecutor(THREAD_NAME_PREFIX).getVirtualThreadFactory();
+	}
+
+	/**
+	 * Apply the rule of Spring Boot's {@code Threading}, whose package differs between
+	 * 3.5 and 4.
+	 */
+	static boolean usesVirtualThreads(Environment environment) {
+		return environment.getProperty("spring.threads.virtual.enabled", boolean.class, false)
+				&& JavaVersion.getJavaVersion().isEqualOrNewerThan(JavaVersion.TWENTY_ONE);
 	}
 
 	@Bean

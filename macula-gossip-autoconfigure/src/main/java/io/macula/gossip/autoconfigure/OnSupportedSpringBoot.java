@@ -9,15 +9,15 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 
 /**
- * Ends the start where Spring Boot is older than what this library is made for. Refers to
- * nothing that came with Spring Boot 4.
+ * Fails at start-up on a Spring Boot older than 3.5. Uses nothing that such a version
+ * lacks.
  */
 class OnSupportedSpringBoot implements Condition {
 
 	/**
-	 * Where it is since Spring Boot 4.0.
+	 * A class that was added in Spring Boot 3.5.
 	 */
-	private static final String THREADING = "org.springframework.boot.thread.Threading";
+	private static final String MARKER = "org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty";
 
 	@Override
 	public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
@@ -28,7 +28,7 @@ class OnSupportedSpringBoot implements Condition {
 	}
 
 	static boolean isSupported(@Nullable ClassLoader classLoader) {
-		return ClassUtils.isPresent(THREADING, classLoader);
+		return ClassUtils.isPresent(MARKER, classLoader);
 	}
 
 }

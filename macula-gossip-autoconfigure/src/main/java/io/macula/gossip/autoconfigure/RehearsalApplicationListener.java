@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.SpringProperties;
@@ -81,7 +80,7 @@ class RehearsalApplicationListener implements ApplicationListener<ApplicationEnv
 					binder.bind("macula.gossip.protocol", Protocol.class).orElse(Protocol.MACULA),
 					binder.bind("macula.gossip.secret", String.class).isBound(),
 					binder.bind("macula.gossip.distribution.cookie", String.class).isBound(),
-					Threading.VIRTUAL.isActive(environment));
+					GossipAutoConfiguration.usesVirtualThreads(environment));
 		}
 
 		GossipClusterBuilder builder() {

@@ -5,9 +5,9 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Conditional;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} that brings nothing, and ends the
- * start where Spring Boot is too old. A class of its own, since Spring Boot 3 fails while
- * it reads the annotations of the others.
+ * {@link EnableAutoConfiguration Auto-configuration} that defines no beans and fails at
+ * start-up on a Spring Boot that is too old. It runs first, before the others can fail
+ * with a missing class.
  */
 @AutoConfiguration(before = GossipAutoConfiguration.class)
 @Conditional(OnSupportedSpringBoot.class)

@@ -10,7 +10,7 @@ class UnsupportedSpringBootException extends RuntimeException {
 	private final String version;
 
 	UnsupportedSpringBootException(String version) {
-		super("Spring Boot %s is too old: 4.0 or later is needed".formatted(version));
+		super("Spring Boot %s is too old: 3.5 or later is needed".formatted(version));
 		this.version = version;
 	}
 

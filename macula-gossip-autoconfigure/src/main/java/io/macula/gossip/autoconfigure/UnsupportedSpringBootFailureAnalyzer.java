@@ -11,9 +11,9 @@ class UnsupportedSpringBootFailureAnalyzer extends AbstractFailureAnalyzer<Unsup
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, UnsupportedSpringBootException cause) {
 		return new FailureAnalysis(
-				"macula-gossip-spring-boot-starter needs Spring Boot 4.0 or later, and this application runs on %s."
+				"macula-gossip-spring-boot-starter needs Spring Boot 3.5 or later, and this application runs on %s."
 					.formatted(cause.getVersion()),
-				"Move the application to Spring Boot 4.0 or later, or leave macula-gossip-spring-boot-starter out.",
+				"Move the application to Spring Boot 3.5 or later, or leave macula-gossip-spring-boot-starter out.",
 				cause);
 	}
 

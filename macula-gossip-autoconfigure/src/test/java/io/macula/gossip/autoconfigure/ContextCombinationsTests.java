@@ -111,7 +111,7 @@ class ContextCombinationsTests {
 		}
 	}
 
-	private <R extends AbstractApplicationContextRunner<R, C, A>, C extends ConfigurableApplicationContext, A extends ApplicationContextAssertProvider<C>> void check(
+	private <R extends AbstractApplicationContextRunner<R, C, A>, C extends ConfigurableApplicationContext, A extends ApplicationContextAssertProvider<A, C>> void check(
 			R runner, Combination combination) {
 		runner.withClassLoader(new FilteredClassLoader(combination.missing()))
 			.withInitializer(new ServerPortInfoApplicationContextInitializer())

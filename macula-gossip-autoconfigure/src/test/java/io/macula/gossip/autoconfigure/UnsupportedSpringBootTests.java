@@ -15,14 +15,14 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An application that has not yet moved to Spring Boot 4, tried with the jars of the last
- * Spring Boot 3, which the build puts into {@code target/boot-3}.
+ * An application on Spring Boot 3.4, whose jars the build copies to
+ * {@code target/old-boot}.
  */
-class SpringBoot3Tests {
+class UnsupportedSpringBootTests {
 
 	@Test
-	void onSpringBoot3TheStartEndsInAReportThatNamesTheVersionNeeded() throws Exception {
-		Path jars = Path.of("target", "boot-3").toAbsolutePath();
+	void whenSpringBootIsTooOldShouldReportTheVersionNeeded() throws Exception {
+		Path jars = Path.of("target", "old-boot").toAbsolutePath();
 		assertThat(jars).as("copied in the phase process-test-resources").isNotEmptyDirectory();
 		String classPath = String.join(File.pathSeparator, location(GossipAutoConfiguration.class),
 				location(Application.class), jars + File.separator + "*");
@@ -32,7 +32,7 @@ class SpringBoot3Tests {
 		assertThat(result.status()).isNotZero();
 		assertThat(result.output()).contains("APPLICATION FAILED TO START")
 			.contains(
-					"macula-gossip-spring-boot-starter needs Spring Boot 4.0 or later, and this application runs on 3.")
+					"macula-gossip-spring-boot-starter needs Spring Boot 3.5 or later, and this application runs on 3.4.")
 			.doesNotContain("ClassNotFoundException", "NoClassDefFoundError");
 	}
 

@@ -1,0 +1,84 @@
+package io.macula.gossip.actuate;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.GossipStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The health of one cluster, independent of the Spring Boot version. It is {@code UP}
+ * while this node can send and receive announcements, {@code OUT_OF_SERVICE} once
+ * stopped, and {@code UNKNOWN} before the first start.
+ */
+public final class ClusterHealth {
+
+	private final GossipClusterService service;
+
+	private final int minimumNodes;
+
+	/**
+	 * Create a health check.
+	 * @param service the service to check
+	 * @param minimumNodes how many other nodes must be up, 0 or more
+	 * @throws GossipConfigurationException if the number is negative
+	 */
+	public ClusterHealth(GossipClusterService service, int minimumNodes) {
+		if (minimumNodes < 0) {
+			throw new GossipConfigurationException("health.minimum-nodes", minimumNodes + " is not a number of nodes.",
+					"Use 0 or more.");
+		}
+		this.service = service;
+		this.minimumNodes = minimumNodes;
+	}
+
+	/**
+	 * Check the health now.
+	 * @return the result
+	 */
+	public Result check() {
+		// A mock returns null
+		@Nullable GossipStatus status = this.service.getStatus();
+		if (status == null || !status.running()) {
+			return notRunning(status != null && status.lifecycle() == GossipStatus.Lifecycle.STOPPED);
+		}
+		int connected = this.service.getConnected().size();
+		List<String> problems = new ArrayList<>(status.problems());
+		if (connected < this.minimumNodes) {
+			problems.add("%d other nodes are up, and macula.gossip.health.minimum-nodes asks for %d."
+				.formatted(connected, this.minimumNodes));
+		}
+		Map<String, Object> details = new LinkedHashMap<>();
+		details.put("cluster", this.service.getCluster());
+		details.put("connected", connected);
+		if (!problems.isEmpty()) {
+			details.put("problems", problems);
+		}
+		return new Result(problems.isEmpty() ? "UP" : "DOWN", details);
+	}
+
+	private Result notRunning(boolean stopped) {
+		Map<String, Object> details = new LinkedHashMap<>();
+		details.put("reason", stopped ? "The service was stopped: start() takes part again."
+				: "The service was not started: macula.gossip.auto-startup is false, or it has not come to it yet.");
+		if (!Mocks.isUntold(this.service)) {
+			details.put("cluster", this.service.getCluster());
+		}
+		return new Result(stopped ? "OUT_OF_SERVICE" : "UNKNOWN", details);
+	}
+
+	/**
+	 * The result of a check.
+	 *
+	 * @param status the code of Spring Boot's health status
+	 * @param details the details, in display order
+	 */
+	public record Result(String status, Map<String, Object> details) {
+
+	}
+
+}

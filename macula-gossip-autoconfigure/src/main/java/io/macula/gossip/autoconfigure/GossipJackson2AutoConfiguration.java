@@ -1,0 +1,51 @@
+package io.macula.gossip.autoconfigure;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.macula.gossip.GossipMessageConverter;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} that converts records and beans in
+ * messages with Jackson 2, on Spring Boot 3 or when Jackson 3 is absent.
+ */
+@AutoConfiguration(before = GossipJacksonAutoConfiguration.class)
+@ConditionalOnClass(ObjectMapper.class)
+@Conditional(GossipJackson2AutoConfiguration.Jackson2Preferred.class)
+@ConditionalOnBooleanProperty(name = "macula.gossip.enabled", matchIfMissing = true)
+public final class GossipJackson2AutoConfiguration {
+
+	@Bean
+	@ConditionalOnMissingBean(GossipMessageConverter.class)
+	Jackson2MessageConverter gossipJackson2MessageConverter(ObjectProvider<ObjectMapper> mapper) {
+		return new Jackson2MessageConverter(mapper.getIfUnique());
+	}
+
+	static class Jackson2Preferred extends AnyNestedCondition {
+
+		Jackson2Preferred() {
+			super(ConfigurationPhase.PARSE_CONFIGURATION);
+		}
+
+		@ConditionalOnMissingClass("tools.jackson.databind.json.JsonMapper")
+		static class NoJackson3 {
+
+		}
+
+		@ConditionalOnClass(name = "org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration")
+		static class SpringBoot3 {
+
+		}
+
+	}
+
+}

@@ -1,0 +1,103 @@
+package io.macula.gossip.autoconfigure;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Type;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.macula.gossip.GossipMessageConverter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Jackson 2 counterpart of {@code JacksonMessageConverter}, with the same rules: JSON
+ * cannot name a class, and a fraction is not cut off a number.
+ */
+class Jackson2MessageConverter implements GossipMessageConverter {
+
+	private final ObjectMapper mapper;
+
+	/**
+	 * Reads values that did not arrive as JSON. Their types are exact, so nothing is
+	 * coerced.
+	 */
+	private final ObjectMapper valueMapper;
+
+	/**
+	 * Create a converter.
+	 * @param applicationMapper the application's mapper, which is copied; ignored unless
+	 * it writes JSON
+	 */
+	Jackson2MessageConverter(@Nullable ObjectMapper applicationMapper) {
+		ObjectMapper source = (applicationMapper != null
+				&& JsonFactory.FORMAT_NAME_JSON.equals(applicationMapper.getFactory().getFormatName()))
+						? applicationMapper : defaultMapper();
+		this.mapper = new MapperCopy(source).deactivateDefaultTyping()
+			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+			.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+		this.valueMapper = new MapperCopy(this.mapper).enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+			.registerModule(new SimpleModule("macula-gossip").setDeserializerModifier(new Jackson2NoBytesOfText()));
+		this.valueMapper
+			.setConfig(this.valueMapper.getDeserializationConfig().without(MapperFeature.ALLOW_COERCION_OF_SCALARS));
+	}
+
+	/**
+	 * Match Jackson 3's defaults, so that nodes with either version read each other's
+	 * messages.
+	 */
+	private static ObjectMapper defaultMapper() {
+		return JsonMapper.builder()
+			.findAndAddModules()
+			.disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS,
+					SerializationFeature.FAIL_ON_EMPTY_BEANS)
+			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+			.build();
+	}
+
+	@Override
+	public byte[] write(Object value) {
+		try {
+			return this.mapper.writeValueAsBytes(value);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex.getMessage(), ex);
+		}
+	}
+
+	@Override
+	public @Nullable Object read(byte[] json, Type type) {
+		return read(this.mapper, json, type);
+	}
+
+	@Override
+	public @Nullable Object convert(Object value, Type type) {
+		return read(this.valueMapper, write(value), type);
+	}
+
+	private static @Nullable Object read(ObjectMapper mapper, byte[] json, Type type) {
+		try {
+			return mapper.readValue(json, mapper.constructType(type));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex.getMessage(), ex);
+		}
+	}
+
+	/**
+	 * {@link ObjectMapper#copy()} fails for an application's own subclass; the copy
+	 * constructor does not.
+	 */
+	private static final class MapperCopy extends ObjectMapper {
+
+		private MapperCopy(ObjectMapper source) {
+			super(source);
+		}
+
+	}
+
+}
