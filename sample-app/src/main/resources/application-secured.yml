@@ -1,5 +1,5 @@
-# Closes the cluster to strangers: --spring.profiles.active=secured, and the same GOSSIP_SECRET in
-# the environment of every node
+# With --spring.profiles.active=secured, start-up fails unless MACULA_GOSSIP_SECRET is set.
+# Only nodes with the same secret can join.
 macula:
   gossip:
-    secret: ${GOSSIP_SECRET}
+    secret: ${MACULA_GOSSIP_SECRET}

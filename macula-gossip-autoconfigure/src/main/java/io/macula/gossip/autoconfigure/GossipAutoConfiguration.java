@@ -8,6 +8,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipPeerSource;
+import io.macula.gossip.autoconfigure.binding.PropertyChecks;
 import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.service.DistinctClusters;
 import io.macula.gossip.service.GossipClusterBuilder;
@@ -23,14 +24,15 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.system.JavaVersion;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Scope;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.scheduling.TaskScheduler;
@@ -41,7 +43,7 @@ import org.springframework.util.StringUtils;
  * of a cluster.
  */
 @AutoConfiguration
-@ConditionalOnBooleanProperty(name = "macula.gossip.enabled", matchIfMissing = true)
+@Conditional(OnGossipEnabled.class)
 @EnableConfigurationProperties(GossipProperties.class)
 public final class GossipAutoConfiguration {
 
@@ -51,6 +53,16 @@ public final class GossipAutoConfiguration {
 	 * How many entries of metadata a node may tell.
 	 */
 	private static final int MOST_METADATA = 64;
+
+	/**
+	 * An application's tests rarely have its production variables, and they join no real
+	 * cluster.
+	 */
+	@Bean
+	static PropertyChecks gossipPropertyChecks(ConfigurableEnvironment environment) {
+		boolean test = environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME);
+		return new PropertyChecks(GossipProperties.class, environment, !test);
+	}
 
 	@Bean
 	@ConditionalOnMissingBean(name = "gossipTaskScheduler")

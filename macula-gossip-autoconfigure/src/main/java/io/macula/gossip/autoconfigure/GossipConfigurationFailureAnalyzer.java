@@ -9,12 +9,16 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 /**
  * Reports a {@link GossipConfigurationException} with the property and the place where it
- * is set.
+ * is set. Comes before Spring Boot's report of a binding failure, which would show the
+ * value.
  */
+@Order(Ordered.HIGHEST_PRECEDENCE)
 class GossipConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<GossipConfigurationException> {
 
 	private final Environment environment;
@@ -40,7 +44,7 @@ class GossipConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<GossipC
 	}
 
 	private @Nullable ConfigurationProperty find(String property) {
-		ConfigurationPropertyName name = ConfigurationPropertyName.of(property);
+		ConfigurationPropertyName name = ConfigurationPropertyName.adapt(property, '.');
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
 			ConfigurationProperty configured = source.getConfigurationProperty(name);
 			if (configured != null) {

@@ -30,7 +30,7 @@ class GossipDisabledFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoS
 			@Nullable String description) {
 		Class<?> wanted = (cause.getResolvableType() != null) ? cause.getResolvableType().resolve() : null;
 		if ((wanted != GossipClusterService.class && wanted != GossipClusterBuilder.class)
-				|| this.environment.getProperty("macula.gossip.enabled", Boolean.class, true)) {
+				|| OnGossipEnabled.isEnabled(this.environment)) {
 			return null;
 		}
 		return new FailureAnalysis(

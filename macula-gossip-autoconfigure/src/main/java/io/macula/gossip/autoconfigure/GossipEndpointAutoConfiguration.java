@@ -1,10 +1,15 @@
 package io.macula.gossip.autoconfigure;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.GossipEndpoint;
+import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.SimpleAutowireCandidateResolver;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -29,7 +34,7 @@ public final class GossipEndpointAutoConfiguration {
 	 * variables that BEAM nodes read as well.
 	 */
 	private static final Pattern NAMES = Pattern
-		.compile("(?i).*macula[._-]gossip[._-].*(secret|cookie).*|(macula|release|erlang)[._-]cookie");
+		.compile("(?i).*gossip[._-].*(secret|cookie).*|(macula|release|erlang)[._-]cookie");
 
 	/**
 	 * Values that may hold one beside its name: a command line, JSON.
@@ -45,6 +50,25 @@ public final class GossipEndpointAutoConfiguration {
 	static SanitizingFunction gossipSanitizingFunction() {
 		return (data) -> (NAMES.matcher(data.getKey()).matches()
 				|| VALUES.matcher(String.valueOf(data.getValue())).matches()) ? data.withSanitizedValue() : data;
+	}
+
+	/**
+	 * Also mask a key under another name, such as the variable that
+	 * {@code macula.gossip.secret} refers to.
+	 */
+	@Bean
+	static SanitizingFunction gossipKeySanitizingFunction(ObjectProvider<GossipProperties> properties) {
+		return (data) -> (properties.stream().anyMatch((bound) -> isKey(data.getValue(), bound)))
+				? data.withSanitizedValue() : data;
+	}
+
+	private static boolean isKey(@Nullable Object value, GossipProperties properties) {
+		List<@Nullable String> keys = new ArrayList<>(properties.getAcceptedSecrets());
+		keys.addAll(properties.getDistribution().getAcceptedCookies());
+		keys.add(properties.getSecret());
+		keys.add(properties.getDistribution().getCookie());
+		return value != null && (keys.contains(value.toString())
+				|| Stream.of(value.toString().split(",")).map(String::strip).anyMatch(keys::contains));
 	}
 
 	@Bean

@@ -7,7 +7,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
@@ -20,8 +19,7 @@ import org.springframework.context.annotation.Conditional;
  */
 @AutoConfiguration(before = GossipJacksonAutoConfiguration.class)
 @ConditionalOnClass(ObjectMapper.class)
-@Conditional(GossipJackson2AutoConfiguration.Jackson2Preferred.class)
-@ConditionalOnBooleanProperty(name = "macula.gossip.enabled", matchIfMissing = true)
+@Conditional({ OnGossipEnabled.class, GossipJackson2AutoConfiguration.Jackson2Preferred.class })
 public final class GossipJackson2AutoConfiguration {
 
 	@Bean

@@ -19,7 +19,7 @@ import org.springframework.test.context.MergedContextConfiguration;
  */
 class QuietTestsContextCustomizerFactory implements ContextCustomizerFactory {
 
-	private static final String NAME = "macula.gossip in tests";
+	static final String NAME = "macula.gossip in tests";
 
 	@Override
 	public ContextCustomizer createContextCustomizer(Class<?> testClass,

@@ -79,7 +79,7 @@ class HiddenKeysTests {
 		.withPropertyValues("management.endpoints.web.exposure.include=*", "management.endpoint.env.show-values=always",
 				"management.endpoint.configprops.show-values=always", "macula.gossip.interfaces=127.0.0.1",
 				"macula.gossip.port=" + Loopback.freePort(), "macula.gossip.ttl=0", "macula.gossip.interval=100ms",
-				"macula.gossip.node-name=a@127.0.0.1", "macula.gossip.secret=" + SECRET,
+				"macula.gossip.node-name=a@127.0.0.1", "macula.gossip.secret=${CLUSTER_KEY}", "CLUSTER_KEY=" + SECRET,
 				"macula.gossip.accepted-secrets=" + FORMER_SECRET, "macula.gossip.distribution.cookie=" + COOKIE,
 				"macula.gossip.distribution.accepted-cookies=" + FORMER_COOKIE,
 				"macula.gossip.distribution.epmd-port=" + Loopback.freePort());
@@ -152,6 +152,7 @@ class HiddenKeysTests {
 			macula.gossip.distribution.acceptedCookies[0] x
 			MACULA_GOSSIP_DISTRIBUTION_COOKIE x
 			MY_MACULA_GOSSIP_SECRET x
+			GOSSIP_SECRET x
 			macula-gossip-secret x
 			ERLANG_COOKIE x
 			release-cookie x

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * As a test of any application may be: what the profile with the secret does, and what
  * the others are told.
  */
-@SpringBootTest(webEnvironment = WebEnvironment.NONE, properties = "GOSSIP_SECRET=a long random text")
+@SpringBootTest(webEnvironment = WebEnvironment.NONE, properties = "MACULA_GOSSIP_SECRET=a long random text")
 @ActiveProfiles("secured")
 @AutoConfigureTestGossip
 class SecuredSampleTests {

@@ -1,0 +1,159 @@
+package io.macula.gossip.autoconfigure.binding;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.macula.gossip.GossipConfigurationException;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
+import org.springframework.boot.context.properties.bind.AbstractBindHandler;
+import org.springframework.boot.context.properties.bind.BindContext;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.convert.ConversionFailedException;
+import org.springframework.core.env.Environment;
+
+/**
+ * Checks each value that Spring Boot binds below {@code macula.gossip}, whatever its
+ * property source. Harmless slips are corrected, likely mistakes are logged, and an
+ * unresolved placeholder fails at start-up. No message contains a key.
+ */
+public final class PropertyChecks implements ConfigurationPropertiesBindHandlerAdvisor {
+
+	private static final Log logger = LogFactory.getLog(PropertyChecks.class);
+
+	private final Class<?> propertiesType;
+
+	private final Environment environment;
+
+	private final boolean placeholdersRequired;
+
+	/**
+	 * Create the checks.
+	 * @param propertiesType the class that is bound to {@code macula.gossip}
+	 * @param environment resolves placeholders
+	 * @param placeholdersRequired whether an unresolved placeholder is an error rather
+	 * than a warning
+	 */
+	public PropertyChecks(Class<?> propertiesType, Environment environment, boolean placeholdersRequired) {
+		this.propertiesType = propertiesType;
+		this.environment = environment;
+		this.placeholdersRequired = placeholdersRequired;
+	}
+
+	@Override
+	public BindHandler apply(BindHandler parent) {
+		return new Handler(parent);
+	}
+
+	/**
+	 * Handles the binding of one bean, on one thread. Does nothing for other beans than
+	 * ours.
+	 */
+	private final class Handler extends AbstractBindHandler {
+
+		private final Placeholders placeholders = new Placeholders(PropertyChecks.this.environment);
+
+		private boolean ours;
+
+		private Handler(BindHandler parent) {
+			super(parent);
+		}
+
+		@Override
+		public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target,
+				BindContext context) {
+			if (context.getDepth() == 0) {
+				this.ours = name.equals(Setting.PREFIX)
+						&& PropertyChecks.this.propertiesType.isAssignableFrom(target.getType().toClass());
+			}
+			return super.onStart(name, target, context);
+		}
+
+		@Override
+		public @Nullable Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
+				Object result) {
+			if (!this.ours) {
+				return super.onSuccess(name, target, context, result);
+			}
+			Setting setting = Setting.of(name, target, context);
+			if (setting != null) {
+				checkPlaceholders(setting);
+				warn(setting);
+			}
+			Object cleaned = clean(name, result);
+			return (cleaned != null) ? super.onSuccess(name, target, context, cleaned) : null;
+		}
+
+		/**
+		 * Convert the value again without surrounding whitespace. An empty value leaves
+		 * the default in place.
+		 */
+		@Override
+		public @Nullable Object onFailure(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
+				Exception error) throws Exception {
+			Setting setting = (this.ours && error instanceof ConversionFailedException)
+					? Setting.of(name, target, context) : null;
+			if (setting != null) {
+				checkPlaceholders(setting);
+				if (setting.text().isBlank()) {
+					return null;
+				}
+				if (!setting.text().equals(setting.text().strip())) {
+					warn(setting);
+					return setting.text().strip();
+				}
+			}
+			return super.onFailure(name, target, context, error);
+		}
+
+		@Override
+		public void onFinish(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
+				@Nullable Object result) throws Exception {
+			if (this.ours && context.getDepth() == 0) {
+				new UnknownProperties(PropertyChecks.this.propertiesType)
+					.find(context.getSources(), this.placeholders::isReferenced)
+					.forEach(logger::warn);
+			}
+			super.onFinish(name, target, context, result);
+		}
+
+		private void warn(Setting setting) {
+			ValueWarnings.of(setting).forEach((problem) -> logger.warn(setting.describe() + " " + problem));
+		}
+
+		private void checkPlaceholders(Setting setting) {
+			String variable = this.placeholders.findUnresolved(setting);
+			if (variable == null) {
+				return;
+			}
+			if (PropertyChecks.this.placeholdersRequired) {
+				throw new GossipConfigurationException(setting.shortName(),
+						"It refers to the variable '%s', which is not set.".formatted(variable),
+						"Set %1$s in the environment, or give a default as in ${%1$s:default}. To keep the text as it is, write \\${%1$s}."
+							.formatted(variable));
+			}
+			logger.warn("%s refers to the variable '%s', which is not set. Outside tests this fails at start-up."
+				.formatted(setting.describe(), variable));
+		}
+
+		private static @Nullable Object clean(ConfigurationPropertyName name, Object value) {
+			if (value instanceof List<?> list) {
+				return new ArrayList<>(
+						list.stream().filter((entry) -> !(entry instanceof String text && text.isBlank())).toList());
+			}
+			if (!(value instanceof String text) || Setting.isKey(name) || Setting.isMetadata(name)) {
+				return value;
+			}
+			// An empty bundle name must not turn TLS off
+			boolean unset = text.isBlank() && !name.isLastElementIndexed() && !name.toString().endsWith(".ssl.bundle");
+			return unset ? null : text.strip();
+		}
+
+	}
+
+}

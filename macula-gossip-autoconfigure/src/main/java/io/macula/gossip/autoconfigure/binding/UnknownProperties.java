@@ -1,0 +1,175 @@
+package io.macula.gossip.autoconfigure.binding;
+
+import java.beans.PropertyDescriptor;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.BeanUtils;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/**
+ * Finds configured names that were meant for this library but bind to nothing.
+ */
+final class UnknownProperties {
+
+	private static final String PREFIX = Setting.PREFIX + ".";
+
+	private static final Pattern NOT_A_LETTER = Pattern.compile("[^a-z]");
+
+	private static final Pattern KEY_IN_NAME = Pattern.compile("(.*?(?:secret|cookie)).+");
+
+	/**
+	 * How many characters of the prefix may be wrong for a name to be taken as ours.
+	 */
+	private static final int MAX_PREFIX_TYPOS = 2;
+
+	/**
+	 * Each real name without the prefix, and whether it is a list or map.
+	 */
+	private final Map<String, Boolean> known = new TreeMap<>();
+
+	UnknownProperties(Class<?> propertiesType) {
+		addKnown("", propertiesType);
+	}
+
+	private void addKnown(String group, Class<?> type) {
+		for (PropertyDescriptor property : BeanUtils.getPropertyDescriptors(type)) {
+			String name = group + DataObjectPropertyName.toDashedForm(property.getName());
+			Class<?> valueType = property.getPropertyType();
+			if (property.getWriteMethod() != null) {
+				this.known.put(name, valueType == List.class || valueType == Map.class);
+			}
+			else if (valueType != Class.class) {
+				addKnown(name + ".", valueType);
+			}
+		}
+	}
+
+	/**
+	 * Return a warning for each unknown name.
+	 * @param sources the property sources
+	 * @param referenced says whether a name is used as a variable, and so is not unknown
+	 */
+	Collection<String> find(Iterable<ConfigurationPropertySource> sources,
+			Predicate<ConfigurationPropertyName> referenced) {
+		Map<ConfigurationPropertyName, String> warnings = new LinkedHashMap<>();
+		for (ConfigurationPropertySource source : sources) {
+			if (source instanceof IterableConfigurationPropertySource names) {
+				boolean variables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
+				names.stream()
+					.filter((name) -> isMeantForUs(name, variables) && !isKnown(name, variables)
+							&& !referenced.test(name))
+					.forEach(
+							(name) -> warnings.putIfAbsent(name, warning(name, source.getConfigurationProperty(name))));
+			}
+		}
+		return warnings.values();
+	}
+
+	/**
+	 * Outside the prefix, only a real name with a misspelt, shortened or wrongly indented
+	 * prefix counts. Erlang's macula has variables such as {@code MACULA_PORT} of its
+	 * own.
+	 */
+	private boolean isMeantForUs(ConfigurationPropertyName name, boolean variables) {
+		if (Setting.PREFIX.isAncestorOf(name)) {
+			return true;
+		}
+		String text = letters(name.toString());
+		return (text.contains("macula") || text.contains("gossip")) && this.known.keySet()
+			.stream()
+			.map(UnknownProperties::letters)
+			.filter(text::endsWith)
+			.map((real) -> text.substring(0, text.length() - real.length()))
+			.anyMatch((prefix) -> isMistypedPrefix(prefix, variables));
+	}
+
+	private static boolean isMistypedPrefix(String typed, boolean variables) {
+		String prefix = letters(PREFIX);
+		if (typed.endsWith(prefix)) {
+			return typed.equals(prefix) || typed.equals("spring" + prefix);
+		}
+		return distance(typed, prefix) <= MAX_PREFIX_TYPOS || (!variables && typed.equals("macula"));
+	}
+
+	/**
+	 * An environment variable may have an underscore in place of each dash.
+	 */
+	private boolean isKnown(ConfigurationPropertyName name, boolean variables) {
+		return this.known.keySet()
+			.stream()
+			.anyMatch(
+					(real) -> matches(name, real, real) || (variables && matches(name, real, real.replace('-', '.'))));
+	}
+
+	private boolean matches(ConfigurationPropertyName name, String real, String spelling) {
+		ConfigurationPropertyName full = Setting.PREFIX.append(spelling);
+		return full.equals(name) || (this.known.getOrDefault(real, false) && full.isAncestorOf(name));
+	}
+
+	private String warning(ConfigurationPropertyName name, @Nullable ConfigurationProperty property) {
+		String subject = (property != null) ? Setting.describe(property) : "'" + name + "'";
+		String text = name.toString();
+		Matcher key = KEY_IN_NAME.matcher(text);
+		if (key.matches() && (property == null || property.getValue().toString().isEmpty())) {
+			// Without the '=', the key is part of the name
+			text = key.group(1);
+			subject = "that starts with '" + text + "'";
+		}
+		return "Unknown property %s is ignored. Did you mean '%s'?".formatted(subject, PREFIX + nearest(text));
+	}
+
+	private String nearest(String name) {
+		String typed = letters(name.replaceFirst("^(spring\\.)?[^.]+\\.(gos[^.]*\\.)?", ""));
+		return Collections.min(this.known.keySet(), Comparator.<String>comparingInt((real) -> difference(typed, real))
+			.thenComparingInt((real) -> distance(typed, letters(real))));
+	}
+
+	/**
+	 * Return how far a typed name is from a real one, 0 being closest. The real name's
+	 * group may be missing, and the typed one may go on, as with a map's key.
+	 */
+	private static int difference(String typed, String real) {
+		String whole = letters(real);
+		String last = letters(real.substring(real.lastIndexOf('.') + 1));
+		int asPrefix = distance(typed.substring(0, Math.min(typed.length(), whole.length())), whole) + 1;
+		return Math.min(Math.min(distance(typed, whole), distance(typed, last) + 1), asPrefix);
+	}
+
+	private static String letters(String name) {
+		return NOT_A_LETTER.matcher(name).replaceAll("");
+	}
+
+	/**
+	 * Return the Levenshtein distance.
+	 */
+	private static int distance(String first, String second) {
+		int[] row = IntStream.rangeClosed(0, second.length()).toArray();
+		for (int i = 1; i <= first.length(); i++) {
+			int diagonal = row[0]++;
+			for (int j = 1; j < row.length; j++) {
+				int replaced = diagonal + ((first.charAt(i - 1) == second.charAt(j - 1)) ? 0 : 1);
+				diagonal = row[j];
+				row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
+			}
+		}
+		return row[second.length()];
+	}
+
+}

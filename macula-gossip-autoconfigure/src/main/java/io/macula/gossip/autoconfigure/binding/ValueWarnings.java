@@ -1,0 +1,94 @@
+package io.macula.gossip.autoconfigure.binding;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds values that are valid but probably not what was meant.
+ */
+final class ValueWarnings {
+
+	private static final Pattern OTHER_VARIABLE_SYNTAX = Pattern
+		.compile("\\$[A-Z][A-Z_]+|\\$\\(\\w+\\)|%[A-Z][A-Z_]+%");
+
+	private static final Pattern QUOTED = Pattern.compile("([\"']).+\\1");
+
+	private static final Pattern BARE_NUMBER = Pattern.compile("\\+?\\d{1,9}");
+
+	private static final long MIN_PLAUSIBLE_MILLIS = 100;
+
+	/**
+	 * About the square root of 1000: a number this much below the default is closer to it
+	 * when read as seconds.
+	 */
+	private static final long IMPLAUSIBLE_RATIO = 30;
+
+	private ValueWarnings() {
+	}
+
+	/**
+	 * Return the problems of a value, each as the rest of a sentence about the property.
+	 */
+	static List<String> of(Setting setting) {
+		List<String> problems = new ArrayList<>();
+		String text = setting.text();
+		if (UnquotedValues.wasChanged(setting)) {
+			problems.add("was read as a number or boolean, which changed its value. Put the value in quotes.");
+		}
+		if (OTHER_VARIABLE_SYNTAX.matcher(text).matches()) {
+			problems.add(
+					"looks like a variable that was not expanded, and is used as literal text. Spring expands only ${NAME}.");
+		}
+		if (setting.isKey() && setting.target().getType().toClass() == String.class && !text.isBlank()) {
+			addKeyProblems(text, problems);
+		}
+		if (Setting.isMetadata(setting.property().getName()) && text.endsWith(" ")) {
+			problems.add("ends with a space, which other nodes receive as part of the value.");
+		}
+		if (setting.target().getType().toClass() == Duration.class
+				&& looksLikeSeconds(text.strip(), setting.target().getValue())) {
+			problems.add("has no unit, so it means %1$s milliseconds. Write %1$ss for seconds, or %1$sms to keep it."
+				.formatted(text.strip()));
+		}
+		return problems;
+	}
+
+	private static void addKeyProblems(String key, List<String> problems) {
+		String consequence = " part of the key, so nodes with the plain key cannot join.";
+		String first = whitespace(key.charAt(0));
+		String last = whitespace(key.charAt(key.length() - 1));
+		if (first != null) {
+			problems.add("starts with " + first + ". It is" + consequence);
+		}
+		if (last != null) {
+			problems.add("ends with " + last + ". It is" + consequence);
+		}
+		if (QUOTED.matcher(key).matches()) {
+			problems.add("is enclosed in quotes. They are" + consequence);
+		}
+	}
+
+	private static @Nullable String whitespace(char character) {
+		return switch (character) {
+			case ' ' -> "a space";
+			case '\t' -> "a tab";
+			case '\n', '\r' -> "a line break";
+			case '\u00A0' -> "a non-breaking space";
+			default -> (Character.isWhitespace(character) || Character.getType(character) == Character.FORMAT)
+					? "an invisible character" : null;
+		};
+	}
+
+	private static boolean looksLikeSeconds(String text, @Nullable Supplier<?> defaultValue) {
+		long defaultMillis = (defaultValue != null && defaultValue.get() instanceof Duration duration)
+				? duration.toMillis() : 0;
+		return BARE_NUMBER.matcher(text).matches()
+				&& Long.parseLong(text) < Math.max(MIN_PLAUSIBLE_MILLIS, defaultMillis / IMPLAUSIBLE_RATIO);
+	}
+
+}
