@@ -30,6 +30,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class MulticastGossipClusterService implements GossipClusterService {
 
+	/**
+	 * Between Spring Boot's graceful web shutdown ({@code MAX_VALUE - 1024}) and its
+	 * management and web servers ({@code - 1536} and {@code - 2048}). The node joins once
+	 * the ports are known, and leaves after the last request has finished.
+	 */
+	private static final int PHASE = Integer.MAX_VALUE - 1280;
+
 	private static final Duration HANDLING_TIMEOUT = Duration.ofSeconds(4);
 
 	private static final Duration HANDLING_WITHOUT_LINKS_TIMEOUT = Duration.ofSeconds(1);
@@ -153,6 +160,11 @@ final class MulticastGossipClusterService implements GossipClusterService {
 	@Override
 	public boolean isAutoStartup() {
 		return this.settings.autoStartup();
+	}
+
+	@Override
+	public int getPhase() {
+		return PHASE;
 	}
 
 	@Override

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -113,9 +114,10 @@ class GossipStartupTests {
 	}
 
 	@Test
-	void theServiceStartsAfterTheWebServerAndStopsBeforeIt() {
+	void theServiceStopsBetweenGracefulShutdownAndTheWebServer() {
 		this.contextRunner.run((context) -> assertThat(context.getBean(GossipClusterService.class).getPhase())
-			.isGreaterThan(Integer.MAX_VALUE - 1024));
+			.isStrictlyBetween(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE,
+					WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE));
 	}
 
 	@Configuration(proxyBeanMethods = false)
