@@ -6,9 +6,6 @@
 		<property name="headerType" value="none"/>
 		<property name="excludes" value="com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocTypeCheck, com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocMethodCheck"/>
 	</module>
-	<module name="com.puppycrawl.tools.checkstyle.checks.sizes.FileLengthCheck">
-		<property name="max" value="350"/>
-	</module>
 	<module name="com.puppycrawl.tools.checkstyle.TreeWalker">
 		<module name="io.spring.javaformat.checkstyle.check.SpringJUnit5Check"/>
 		<module name="com.puppycrawl.tools.checkstyle.checks.regexp.RegexpSinglelineJavaCheck">

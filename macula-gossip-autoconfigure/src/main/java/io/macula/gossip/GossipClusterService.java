@@ -136,12 +136,16 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * Return how the delivery of events stands.
 	 * @return how many wait, and how many were dropped
 	 */
-	EventStatistics getEventStatistics();
+	default EventStatistics getEventStatistics() {
+		return new EventStatistics(0, 0);
+	}
 
 	/**
 	 * Return what became of the messages to handlers here.
 	 * @return the statistics; all zero in connection mode heartbeat
 	 */
-	MessageStatistics getMessageStatistics();
+	default MessageStatistics getMessageStatistics() {
+		return new MessageStatistics(0);
+	}
 
 }

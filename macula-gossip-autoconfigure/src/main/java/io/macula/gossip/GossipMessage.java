@@ -33,6 +33,18 @@ public final class GossipMessage {
 	}
 
 	/**
+	 * Create a message with a fixed body.
+	 * @param node the sender
+	 * @param call whether the sender awaits an answer
+	 * @param body the body
+	 * @deprecated use {@link #of} or {@link #call(NodeName, Object)}
+	 */
+	@Deprecated(since = "0.1.0")
+	public GossipMessage(NodeName node, boolean call, @Nullable Object body) {
+		this(node, call, (type) -> cast(body, type));
+	}
+
+	/**
 	 * Return a message that awaits no answer, for tests of handlers.
 	 * @param node the node that it came from
 	 * @param body what was sent

@@ -64,7 +64,10 @@ public interface GossipMessenger {
 	 * @throws IllegalArgumentException if the message cannot be sent
 	 * @throws InterruptedException if the thread is interrupted while it waits
 	 */
-	boolean send(NodeName node, String process, @Nullable Object message, Duration timeout) throws InterruptedException;
+	default boolean send(NodeName node, String process, @Nullable Object message, Duration timeout)
+			throws InterruptedException {
+		return send(node, process, message);
+	}
 
 	/**
 	 * Call a {@code gen_server} by its registered name, or a handler of another JVM node.

@@ -33,6 +33,25 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 	}
 
 	/**
+	 * Create a node without an application name.
+	 * @param name name of the node
+	 * @param state whether it is up
+	 * @param address source of its last announcement
+	 * @param discoveredAt when it was discovered
+	 * @param connectedAt when it last came up
+	 * @param lastHeardAt when its last announcement arrived
+	 * @param lastError why it is not up
+	 * @param metadata its metadata
+	 * @deprecated use {@link #builder(NodeName)}
+	 */
+	@Deprecated(since = "0.1.0")
+	public GossipNode(NodeName name, NodeState state, InetAddress address, Instant discoveredAt,
+			@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
+			Map<String, String> metadata) {
+		this(name, state, address, discoveredAt, connectedAt, lastHeardAt, lastError, metadata, null);
+	}
+
+	/**
 	 * Return a builder of a node that is up since now at the loopback address, until it
 	 * is told otherwise.
 	 * @param name name of the node

@@ -31,6 +31,27 @@ import org.springframework.scheduling.TaskScheduler;
  */
 public final class GossipClusterBuilder {
 
+	/**
+	 * Default UDP port.
+	 * @deprecated leave the setting unset to use its default
+	 */
+	@Deprecated(since = "0.1.0")
+	public static final int DEFAULT_PORT = GossipOptions.DEFAULT_PORT;
+
+	/**
+	 * Default time between announcements.
+	 * @deprecated leave the setting unset to use its default
+	 */
+	@Deprecated(since = "0.1.0")
+	public static final Duration DEFAULT_INTERVAL = GossipOptions.DEFAULT_INTERVAL;
+
+	/**
+	 * Default maximum number of tracked nodes.
+	 * @deprecated leave the setting unset to use its default
+	 */
+	@Deprecated(since = "0.1.0")
+	public static final int DEFAULT_MAX_NODES = GossipOptions.DEFAULT_MAX_NODES;
+
 	final GossipOptions options;
 
 	/**
@@ -212,6 +233,26 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
+	 * Set all limits of failure detection; {@code null} selects the default.
+	 * @param suspectAfter silence before a node is suspected
+	 * @param downAfter silence before a node is down in heartbeat mode
+	 * @param forgetAfter how long a node that is not up stays listed
+	 * @param probeTimeout time for a suspected node to respond
+	 * @return this builder
+	 * @deprecated use {@link #failureDetection(Consumer)}
+	 */
+	@Deprecated(since = "0.1.0")
+	public GossipClusterBuilder failureDetection(@Nullable Duration suspectAfter, @Nullable Duration downAfter,
+			@Nullable Duration forgetAfter, @Nullable Duration probeTimeout) {
+		return failureDetection((settings) -> {
+			settings.setSuspectAfter(suspectAfter);
+			settings.setDownAfter(downAfter);
+			settings.setForgetAfter(forgetAfter);
+			settings.setProbeTimeout(probeTimeout);
+		});
+	}
+
+	/**
 	 * Set what makes a node count as connected.
 	 * @param connectionMode links, the default, or heartbeats
 	 * @return this builder
@@ -229,6 +270,17 @@ public final class GossipClusterBuilder {
 	public GossipClusterBuilder protocol(Protocol protocol) {
 		this.options.protocol = protocol;
 		return this;
+	}
+
+	/**
+	 * Set the wire format of the announcements.
+	 * @param protocol the format
+	 * @return this builder
+	 * @deprecated use {@link #protocol(Protocol)}
+	 */
+	@Deprecated(since = "0.1.0")
+	public GossipClusterBuilder protocol(io.macula.gossip.service.Protocol protocol) {
+		return protocol(protocol.current());
 	}
 
 	/**

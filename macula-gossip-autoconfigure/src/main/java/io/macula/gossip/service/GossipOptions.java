@@ -32,6 +32,12 @@ import org.springframework.scheduling.TaskScheduler;
  */
 final class GossipOptions {
 
+	static final int DEFAULT_PORT = 45892;
+
+	static final Duration DEFAULT_INTERVAL = Duration.ofMillis(1500);
+
+	static final int DEFAULT_MAX_NODES = 4096;
+
 	final TaskScheduler taskScheduler;
 
 	final List<Supplier<List<Consumer<GossipEvent>>>> listeners = new ArrayList<>();
@@ -46,9 +52,9 @@ final class GossipOptions {
 
 	@Nullable String addr;
 
-	int port = 45892;
+	int port = DEFAULT_PORT;
 
-	Duration interval = Duration.ofMillis(1500);
+	Duration interval = DEFAULT_INTERVAL;
 
 	int ttl = 1;
 
@@ -62,7 +68,7 @@ final class GossipOptions {
 
 	List<GossipPeerSource> peerSources = List.of();
 
-	int maxNodes = 4096;
+	int maxNodes = DEFAULT_MAX_NODES;
 
 	FailureDetectionSettings failureDetection = new FailureDetectionSettings();
 
