@@ -1,0 +1,92 @@
+package io.macula.gossip.compatibility;
+
+import java.io.File;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import com.jayway.jsonpath.JsonPath;
+import io.macula.gossip.testing.Requires;
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.config.Options;
+import japicmp.model.JApiClass;
+import japicmp.output.stdout.StdoutOutputGenerator;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The public API and the properties, compared with those of the baseline release.
+ */
+@Requires(Build.Baseline.class)
+class BaselineApiIntegrationTests {
+
+	private static final String LIBRARY = "macula-gossip-autoconfigure";
+
+	private static final String TEST_STARTER = "macula-gossip-spring-boot-starter-test";
+
+	private static final Pattern API = Pattern.compile("io\\.macula\\.gossip\\.((etf|service|test)\\.)?[A-Z].*");
+
+	@Test
+	void apiIsSourceAndBinaryCompatible() {
+		List<JApiClass> types = compare(Build.BASELINE, Build.CURRENT);
+		assertThat(types).hasSizeGreaterThan(60);
+		assertThat(incompatible(types)).as(() -> report(incompatible(types))).isEmpty();
+	}
+
+	@Test
+	void whenComparedBackwardsShouldFindRemovedMembers() {
+		assertThat(report(incompatible(compare(Build.CURRENT, Build.BASELINE)))).contains("DEFAULT_PORT");
+	}
+
+	@Test
+	void propertiesKeepTheirTypesAndDefaults() throws IOException {
+		assertThat(properties(Build.BASELINE)).hasSizeGreaterThan(30).isSubsetOf(properties(Build.CURRENT));
+	}
+
+	private static List<JApiClass> compare(Build older, Build newer) {
+		JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+		options.getClassPathEntries().addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
+		// Internal classes extend types of Spring Boot 4, which are not on this class
+		// path
+		options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
+		return new JarArchiveComparator(options).compare(archives(older), archives(newer))
+			.stream()
+			.filter((type) -> API.matcher(type.getFullyQualifiedName()).matches())
+			.toList();
+	}
+
+	private static List<JApiCmpArchive> archives(Build build) {
+		return Stream.of(LIBRARY, TEST_STARTER)
+			.map((module) -> new JApiCmpArchive(build.jar(module).toFile(), "1"))
+			.toList();
+	}
+
+	private static List<JApiClass> incompatible(List<JApiClass> types) {
+		return types.stream().filter((type) -> !type.isBinaryCompatible() || !type.isSourceCompatible()).toList();
+	}
+
+	private static String report(List<JApiClass> types) {
+		Options options = Options.newDefault();
+		options.setOutputOnlyModifications(true);
+		return new StdoutOutputGenerator(options, new ArrayList<>(types)).generate();
+	}
+
+	private static List<String> properties(Build build) throws IOException {
+		try (JarFile jar = new JarFile(build.jar(LIBRARY).toFile())) {
+			List<Map<String, Object>> properties = JsonPath
+				.read(jar.getInputStream(jar.getEntry("META-INF/spring-configuration-metadata.json")), "$.properties");
+			return properties.stream()
+				.map((property) -> "%s: %s = %s".formatted(property.get("name"), property.get("type"),
+						property.get("defaultValue")))
+				.toList();
+		}
+	}
+
+}

@@ -1,0 +1,50 @@
+package io.macula.gossip.compatibility;
+
+import java.util.List;
+
+import io.macula.gossip.testing.Requires;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+@Timeout(180)
+class MixedClusterIntegrationTests {
+
+	private static final String QUOTE = "Quote[item=apples, at=1970-01-01T00:00:01Z, springBoot=";
+
+	@Test
+	void whenSpringBootVersionsDifferShouldLinkCallAndReport() throws Exception {
+		Node.Cluster cluster = new Node.Cluster(true);
+		try (Node boot3 = Node.onSpringBoot3(cluster); Node boot4 = Node.of(Build.CURRENT, cluster)) {
+			boot3.awaitLinkWith(boot4);
+			assertThat(boot3.call(boot4)).startsWith(QUOTE + "4.2.");
+			assertThat(boot4.call(boot3)).startsWith(QUOTE + "3.5.");
+			for (Node node : List.of(boot3, boot4)) {
+				assertThat(node.<String>read("/actuator/health", "$.components.gossip.status")).isEqualTo("UP");
+				assertThat(node.<Integer>read("/actuator/health", "$.components.gossip.details.connected")).isOne();
+				assertThat(node.<Double>read("/actuator/metrics/macula.gossip.links", "$.measurements[0].value"))
+					.isOne();
+				assertThat(node.<List<String>>read("/actuator/metrics", "$.names")).contains("macula.gossip.handle");
+				assertThat(node.<List<String>>read("/actuator/gossip/default/nobody@127.0.0.1", "$.explanation"))
+					.isNotEmpty();
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	@Requires(Build.Baseline.class)
+	void whenOneNodeRunsTheBaselineReleaseShouldLinkAndCall(boolean secured) throws Exception {
+		Node.Cluster cluster = new Node.Cluster(secured);
+		try (Node baseline = Node.of(Build.BASELINE, cluster); Node current = Node.of(Build.CURRENT, cluster)) {
+			baseline.awaitLinkWith(current);
+			assertThat(baseline.call(current)).startsWith(QUOTE + "4.2.");
+			assertThat(current.call(baseline)).startsWith(QUOTE + "4.1.");
+			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.authenticated")).isEqualTo(secured);
+		}
+	}
+
+}

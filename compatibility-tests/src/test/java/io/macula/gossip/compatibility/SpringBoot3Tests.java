@@ -1,0 +1,81 @@
+package io.macula.gossip.compatibility;
+
+import java.time.Instant;
+import java.util.List;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.test.AutoConfigureTestGossip;
+import io.macula.gossip.test.GossipTestNetwork;
+import io.macula.gossip.test.GossipTestNode;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.actuate.health.HealthEndpoint;
+import org.springframework.boot.test.context.SpringBootTest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * An application's test on Spring Boot 3.5, with the test starter.
+ */
+@SpringBootTest(properties = { "macula.gossip.health.minimum-nodes=1", "macula.gossip.interval=2s ",
+		"macula.gossip.peers=10.0.0.7," })
+@AutoConfigureTestGossip
+class SpringBoot3Tests {
+
+	/**
+	 * Classes that a condition keeps from loading on Spring Boot 3.
+	 */
+	private static final String ONLY_ON_SPRING_BOOT_4 = ".*\\.(GossipHealthIndicator|GossipHealthContributorAutoConfiguration)\\b.*";
+
+	@Autowired
+	private GossipTestNetwork network;
+
+	@Autowired
+	private GossipClusterService cluster;
+
+	@Test
+	void simulatedNodeCallsAHandlerWithARecord() {
+		GossipTestNode billing = this.network.join("billing");
+		QuoteApplication.Quote answer = billing
+			.call(this.cluster.getNodeName(), "quotes", new QuoteApplication.Quote("apples", Instant.EPOCH, ""),
+					QuoteApplication.Quote.class)
+			.join();
+		assertThat(answer.at()).isEqualTo(Instant.ofEpochSecond(1));
+		assertThat(answer.springBoot()).startsWith("3.5.");
+	}
+
+	@Test
+	void healthFollowsMembership(@Autowired HealthEndpoint health) {
+		assertThat(health.healthForPath("gossip").getStatus().getCode()).isEqualTo("DOWN");
+		this.network.join("billing");
+		assertThat(health.healthForPath("gossip").getStatus().getCode()).isEqualTo("UP");
+	}
+
+	/**
+	 * The library is compiled with Spring Boot 4, so a newer method would fail only when
+	 * a user reaches it.
+	 */
+	@Test
+	void everySpringMemberThatTheLibraryUsesExists() {
+		List<JavaAccess<?>> accesses = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
+			.importPackages("io.macula.gossip")
+			.stream()
+			.filter((type) -> !type.getName().matches(ONLY_ON_SPRING_BOOT_4))
+			.flatMap((type) -> type.getAccessesFromSelf().stream())
+			.filter((access) -> access.getTargetOwner()
+				.getName()
+				.matches("(org\\.springframework|io\\.micrometer|com\\.fasterxml)\\..*"))
+			.toList();
+		assertThat(accesses).hasSizeGreaterThan(200);
+		assertThat(accesses)
+			.filteredOn((access) -> access.getTarget().resolveMember().isEmpty()
+					&& !access.getName().matches("getClass|toString|equals|hashCode"))
+			.extracting(JavaAccess::getDescription)
+			.isEmpty();
+	}
+
+}

@@ -1,0 +1,59 @@
+package io.macula.gossip.compatibility;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.Need;
+import io.macula.gossip.testing.Requires;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The sample on a Windows JDK under Wine, beside the sample on this JDK.
+ */
+@Timeout(300)
+@Requires(WindowsIntegrationTests.WindowsJdk.class)
+class WindowsIntegrationTests {
+
+	private static final Path WINDOWS = Build.CACHE.resolve("windows");
+
+	@Test
+	void whenOneNodeRunsOnWindowsShouldLinkAndNoticeWhenTheOtherStops() throws Exception {
+		String sample = Build.CURRENT.jar("sample-app").toString();
+		// Wine lacks what the JDK's default selector needs
+		ProcessBuilder wine = new ProcessBuilder("wine", WINDOWS.resolve("jdk/Library/lib/jvm/bin/java.exe").toString(),
+				"-XX:TieredStopAtLevel=1",
+				"-Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.WindowsSelectorProvider", "-jar", "Z:" + sample,
+				"--management.endpoint.env.show-values=always");
+		wine.environment().putAll(Map.of("WINEPREFIX", WINDOWS.resolve("wine").toString(), "WINEDEBUG", "-all"));
+		Node.Cluster cluster = new Node.Cluster(true);
+		try (Node windows = new Node(wine, cluster)) {
+			try (Node linux = new Node(new ProcessBuilder(ChildProcess.java("-jar", sample)), cluster)) {
+				windows.awaitLinkWith(linux);
+				assertThat(windows.<String>read("/actuator/env/os.name", "$.property.value")).startsWith("Windows");
+				assertThat(windows.<String>read("/actuator/health", "$.components.gossip.status")).isEqualTo("UP");
+				assertThat(linux.<String>read("/actuator/gossip/default", "$.members[0].application"))
+					.isEqualTo("sample");
+			}
+			Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> windows.connected().isEmpty());
+		}
+	}
+
+	static final class WindowsJdk implements Need {
+
+		@Override
+		public Optional<String> missing() {
+			return Files.isDirectory(WINDOWS.resolve("wine")) ? Optional.empty()
+					: Optional.of("Wine and a Windows JDK: install wine and micromamba, then run .ci/windows-jdk");
+		}
+
+	}
+
+}
