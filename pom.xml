@@ -54,7 +54,15 @@
 		<project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 		<argLine/>
 		<!-- for the JVMs that test library and sample, but not what is timed, runs alone or fuzzes -->
-		<test.argLine/>
+		<test.argLine>-XX:TieredStopAtLevel=1</test.argLine>
+		<!-- the profile "full" turns on what these leave out -->
+		<excluded.groups>jazzer,slow</excluded.groups>
+		<slow-tests.phase>none</slow-tests.phase>
+		<skipITs>true</skipITs>
+		<jacoco.skip>true</jacoco.skip>
+		<maven.javadoc.skip>true</maven.javadoc.skip>
+		<!-- what tests log is in target/surefire-reports -->
+		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 		<fork.timeout>1200</fork.timeout>
 
 		<spring-boot.version>4.2.0</spring-boot.version>
@@ -189,7 +197,12 @@
 						<excludes>
 							<exclude>**/*IntegrationTests.java</exclude>
 						</excludes>
-						<argLine>@{argLine} -Xshare:auto</argLine>
+						<excludedGroups>${excluded.groups}</excludedGroups>
+						<argLine>@{argLine} -Xshare:auto ${test.argLine}</argLine>
+						<!-- print failures and totals, not two lines for each class -->
+						<statelessTestsetInfoReporter>
+							<disable>true</disable>
+						</statelessTestsetInfoReporter>
 						<!-- each test has a limit of its own; this is for the rest, such as a class that does not load -->
 						<forkedProcessTimeoutInSeconds>${fork.timeout}</forkedProcessTimeoutInSeconds>
 					</configuration>
@@ -340,9 +353,26 @@
 	</build>
 
 	<profiles>
+		<!-- every test, with coverage and Javadoc -->
+		<profile>
+			<id>full</id>
+			<modules>
+				<module>compatibility-tests</module>
+			</modules>
+			<properties>
+				<excluded.groups>jazzer</excluded.groups>
+				<slow-tests.phase>test</slow-tests.phase>
+				<skipITs>false</skipITs>
+				<jacoco.skip>false</jacoco.skip>
+				<maven.javadoc.skip>false</maven.javadoc.skip>
+			</properties>
+		</profile>
 		<!-- signs what is deployed; the key and its passphrase are those of gpg-agent -->
 		<profile>
 			<id>release</id>
+			<properties>
+				<maven.javadoc.skip>false</maven.javadoc.skip>
+			</properties>
 			<build>
 				<plugins>
 					<plugin>

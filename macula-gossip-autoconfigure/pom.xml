@@ -14,8 +14,6 @@
 
 	<properties>
 		<fuzz.argLine/>
-		<!-- those of Jazzer run apart; "once" are long ones for which it matters little which JDK runs them -->
-		<excluded.groups>jazzer</excluded.groups>
 		<test.forks>3</test.forks>
 		<pitest.version>1.20.4</pitest.version>
 		<pitest-junit5.version>1.2.3</pitest-junit5.version>
@@ -92,6 +90,11 @@
 		<dependency>
 			<groupId>net.jqwik</groupId>
 			<artifactId>jqwik</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.junit.platform</groupId>
+			<artifactId>junit-platform-launcher</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<!-- For what src/build does to the classes -->
@@ -221,11 +224,13 @@
 					<!-- what asserts times, and leaves the cores to others for most of its own -->
 					<execution>
 						<id>timed-tests</id>
+						<phase>${slow-tests.phase}</phase>
 						<goals>
 							<goal>test</goal>
 						</goals>
 						<configuration>
 							<groups>timed</groups>
+							<argLine>@{argLine} -Xshare:auto</argLine>
 							<excludedGroups>${excluded.groups}</excludedGroups>
 							<failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
 							<forkCount>${test.forks}</forkCount>
@@ -236,11 +241,13 @@
 					<!-- what takes a core for itself, or asserts times that it would not keep beside others -->
 					<execution>
 						<id>alone-tests</id>
+						<phase>${slow-tests.phase}</phase>
 						<goals>
 							<goal>test</goal>
 						</goals>
 						<configuration>
 							<groups>alone</groups>
+							<argLine>@{argLine} -Xshare:auto</argLine>
 							<excludedGroups>${excluded.groups}</excludedGroups>
 							<failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
 						</configuration>
@@ -248,11 +255,13 @@
 					<!-- in a process of their own: Jazzer's agent changes every class that is loaded beside it -->
 					<execution>
 						<id>fuzz-tests</id>
+						<phase>${slow-tests.phase}</phase>
 						<goals>
 							<goal>test</goal>
 						</goals>
 						<configuration>
 							<groups>jazzer</groups>
+							<excludedGroups combine.self="override"/>
 							<includes>
 								<include>**/*FuzzTests.java</include>
 							</includes>
@@ -379,6 +388,8 @@
 		<profile>
 			<id>fuzz</id>
 			<properties>
+				<excluded.groups>jazzer</excluded.groups>
+				<slow-tests.phase>test</slow-tests.phase>
 				<!-- Jazzer 0.24 breaks the constructors of these two records -->
 				<fuzz.argLine>-Djazzer.instrumentation_excludes=io.macula.gossip.distribution.ControlMessage:io.macula.gossip.distribution.epmd.EpmdAnswer -Dgossip.fuzz.figures=${project.build.directory}/fuzz -Djunit.jupiter.execution.timeout.mode=disabled</fuzz.argLine>
 				<fork.timeout>7200</fork.timeout>
@@ -434,18 +445,6 @@
 								<id>default-test</id>
 								<phase>none</phase>
 							</execution>
-							<execution>
-								<id>timed-tests</id>
-								<phase>none</phase>
-							</execution>
-							<execution>
-								<id>alone-tests</id>
-								<phase>none</phase>
-							</execution>
-							<execution>
-								<id>fuzz-tests</id>
-								<phase>none</phase>
-							</execution>
 						</executions>
 					</plugin>
 					<plugin>
@@ -496,6 +495,8 @@
 		<profile>
 			<id>soak</id>
 			<properties>
+				<excluded.groups>jazzer</excluded.groups>
+				<slow-tests.phase>test</slow-tests.phase>
 				<gossip.soak.seconds>3600</gossip.soak.seconds>
 				<fork.timeout>14400</fork.timeout>
 			</properties>
@@ -537,6 +538,8 @@
 		<profile>
 			<id>hostile</id>
 			<properties>
+				<excluded.groups>jazzer</excluded.groups>
+				<slow-tests.phase>test</slow-tests.phase>
 				<gossip.flood.seconds>60</gossip.flood.seconds>
 				<gossip.inputs>9000000</gossip.inputs>
 				<fork.timeout>14400</fork.timeout>

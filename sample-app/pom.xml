@@ -15,7 +15,6 @@
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
-		<excluded.groups/>
 	</properties>
 
 	<dependencies>
@@ -61,14 +60,6 @@
 
 	<build>
 		<plugins>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-surefire-plugin</artifactId>
-				<configuration>
-					<excludedGroups>${excluded.groups}</excludedGroups>
-					<argLine>@{argLine} -Xshare:auto ${test.argLine}</argLine>
-				</configuration>
-			</plugin>
 			<plugin>
 				<groupId>org.springframework.boot</groupId>
 				<artifactId>spring-boot-maven-plugin</artifactId>

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 
 import io.macula.gossip.testing.HostileInputs;
 import io.macula.gossip.testing.Seed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What each fuzz test reads, read without the fuzzer: nothing takes a parser long.
  */
 @Timeout(value = 3, unit = TimeUnit.HOURS)
+@Tag("slow")
 class HostileInputTests {
 
 	/**

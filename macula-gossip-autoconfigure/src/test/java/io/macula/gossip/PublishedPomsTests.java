@@ -51,7 +51,8 @@ class PublishedPomsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "groupId", "version", "url", "organization", "licenses", "developers", "scm", "profiles" })
+	@ValueSource(strings = { "groupId", "version", "url", "organization", "licenses", "developers", "scm",
+			"profiles/profile[id = 'release']/build" })
 	void theBillOfMaterialsHasNoParentAndSaysTheSame(String element) {
 		assertThat(texts(this.bom, "/project/parent")).isEmpty();
 		assertThat(texts(this.bom, "/project/" + element)).isNotEmpty()
@@ -88,7 +89,8 @@ class PublishedPomsTests {
 		String newest = texts(this.parent, "/project/properties/spring-boot.version").get(0);
 		String ci = Files.readString(PROJECT.resolve(".ci/run"));
 		String oldest = OLDEST_BOOT.matcher(ci).results().findFirst().orElseThrow().group(1);
-		assertThat(readme).contains("Spring Boot %s and %s,".formatted(oldest, newest));
+		String boot3 = texts(this.parent, "/project/properties/spring-boot-3.version").get(0);
+		assertThat(readme).contains("Spring Boot %s, %s and %s,".formatted(boot3, oldest, newest));
 	}
 
 	/**

@@ -21,6 +21,8 @@ import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * it: the code that comes of it is compiled, started, and forms a cluster.
  */
 @Tag("once")
+@Requires(Unix.class)
+@Tag("slow")
 class AheadOfTimeTests {
 
 	@TempDir

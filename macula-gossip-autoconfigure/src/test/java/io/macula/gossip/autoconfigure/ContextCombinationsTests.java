@@ -51,6 +51,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * and is told where its server is, and there is of Actuator's what there is place for.
  */
 @Tag("once")
+@Tag("slow")
 class ContextCombinationsTests {
 
 	private static final int PORT = Loopback.freePort();

@@ -16,6 +16,8 @@ import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * its first run nothing is left. The build puts devtools into {@code target/devtools}.
  */
 @Tag("once")
+@Requires(Unix.class)
+@Tag("slow")
 class DevtoolsRestartTests {
 
 	private static final Path CLASSES = Path.of("target", "classes").toAbsolutePath();

@@ -6,6 +6,7 @@ import java.util.concurrent.CountDownLatch;
 
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Loopback;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.SpringApplication;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Applications without a web server, in processes of their own: what else is alive there
  * decides.
  */
+@Tag("slow")
 class KeepAliveAdviceTests {
 
 	private static final String ADVICE = "Set spring.main.keep-alive=true if it is to stay";

@@ -28,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * application without their jars.
  */
 @Tag("once")
+@Tag("slow")
 class OptionalDependencyTests {
 
 	@Test

@@ -12,6 +12,7 @@ import io.macula.gossip.testing.NetworkNamespaces;
 import io.macula.gossip.testing.Requires;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -51,6 +52,8 @@ class QuietTestsTests {
 
 	@Test
 	@Requires(NetworkNamespaces.class)
+	@Tag("slow")
+	@Timeout(120)
 	void aTestSendsNoPacketUnlessItAsksTo() {
 		assertThat(packetsOf(AskingTest.class)).isPositive();
 		assertThat(packetsOf(PlainTest.class)).isZero();

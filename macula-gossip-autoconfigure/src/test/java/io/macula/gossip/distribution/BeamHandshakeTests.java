@@ -6,8 +6,11 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.RequiresBeam;
+import io.macula.gossip.testing.Unix;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -18,6 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RequiresBeam
 @Timeout(120)
+@Requires(Unix.class)
+@Tag("slow")
 class BeamHandshakeTests {
 
 	private static final String BEAM = "b@127.0.0.1";

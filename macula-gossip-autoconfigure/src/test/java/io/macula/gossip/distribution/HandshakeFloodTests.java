@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Connections of who never gets to the end of a handshake.
  */
+@Tag("slow")
 class HandshakeFloodTests {
 
 	private static final String NAME = "x@127.0.0.1";

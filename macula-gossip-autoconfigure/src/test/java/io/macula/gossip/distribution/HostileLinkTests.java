@@ -23,6 +23,8 @@ import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Seed;
 import io.macula.gossip.testing.WireScript;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,6 +152,7 @@ class HostileLinkTests {
 	}
 
 	@Test
+	@Requires(LoopbackAliases.class)
 	void whenNodesOfSeveralHostsDoNotAnswerShouldLeaveAPlaceToOneThatWasLinked() throws Exception {
 		try (ServerSocket silent = new ServerSocket(Loopback.freePort());
 				TestNode a = start((options) -> options.limits(LIMITS)
@@ -183,6 +186,7 @@ class HostileLinkTests {
 	}
 
 	@Test
+	@Requires(LoopbackAliases.class)
 	void whenAnAddressWasCheckedShouldConnectThereWhateverElseTheNameStandsFor() throws Exception {
 		InetAddress checked = InetAddress.getByName("127.0.0.3");
 		try (ServerSocket elsewhere = new ServerSocket(Loopback.freePort(), 50, InetAddress.getLoopbackAddress());

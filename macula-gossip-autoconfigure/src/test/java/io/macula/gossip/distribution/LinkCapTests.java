@@ -35,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
  */
 @Tag("once")
 @Timeout(60)
+@Tag("slow")
 class LinkCapTests {
 
 	private static final NodeName B = NodeName.of("b@127.0.0.1");

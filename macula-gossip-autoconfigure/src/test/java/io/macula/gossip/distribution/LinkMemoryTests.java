@@ -40,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @Tag("once")
 @Timeout(60)
+@Tag("slow")
 class LinkMemoryTests {
 
 	private static final int FRAME = 1024 * 1024;

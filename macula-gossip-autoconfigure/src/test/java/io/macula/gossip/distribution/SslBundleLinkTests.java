@@ -10,6 +10,8 @@ import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Timeout(60)
 @Tag("once")
+@Tag("slow")
 class SslBundleLinkTests {
 
 	@TempDir
@@ -135,6 +138,7 @@ class SslBundleLinkTests {
 	}
 
 	@Test
+	@Requires(LoopbackAliases.class)
 	void whenHostsAreVerifiedShouldLinkOnlyWhoseCertificateIsForItsHost() throws Exception {
 		TestCertificates certificates = TestCertificates.create(this.directory);
 		ApplicationContextRunner strict = secure(certificates)

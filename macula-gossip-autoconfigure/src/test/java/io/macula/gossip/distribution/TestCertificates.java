@@ -32,7 +32,7 @@ final class TestCertificates {
 
 	static TestCertificates create(Path directory) throws Exception {
 		TestCertificates certificates = new TestCertificates(directory);
-		certificates.keytool("-genkeypair", "-alias", "ca", "-keyalg", "RSA", "-dname", "CN=ca", "-ext", "bc:c");
+		certificates.keytool("-genkeypair", "-alias", "ca", "-keyalg", "EC", "-dname", "CN=ca", "-ext", "bc:c");
 		certificates.issue("node", "ip:127.0.0.1,dns:localhost");
 		return certificates;
 	}
@@ -45,7 +45,7 @@ final class TestCertificates {
 	void issue(String alias, String hosts) {
 		String request = this.directory.resolve("request").toString();
 		String signed = this.directory.resolve("signed").toString();
-		keytool("-genkeypair", "-alias", alias, "-keyalg", "RSA", "-dname", "CN=" + alias);
+		keytool("-genkeypair", "-alias", alias, "-keyalg", "EC", "-dname", "CN=" + alias);
 		keytool("-certreq", "-alias", alias, "-file", request);
 		keytool("-gencert", "-alias", "ca", "-infile", request, "-outfile", signed, "-rfc", "-ext", "SAN=" + hosts,
 				"-ext", "EKU=serverAuth,clientAuth");
@@ -55,6 +55,7 @@ final class TestCertificates {
 	private void keytool(String... arguments) {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+		command.add("-J-XX:TieredStopAtLevel=1");
 		command.addAll(Arrays.asList(arguments));
 		command.addAll(List.of("-keystore", store().toString(), "-storepass", PASSWORD, "-storetype", "PKCS12"));
 		ChildProcess.Result result = ChildProcess.run(command);

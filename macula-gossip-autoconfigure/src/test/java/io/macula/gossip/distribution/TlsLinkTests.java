@@ -17,6 +17,7 @@ import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.RequiresBeam;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Links over TLS, with nodes of this product and of Erlang/OTP.
  */
 @Timeout(120)
+@Tag("slow")
 class TlsLinkTests {
 
 	private static final String JAVA = "java@127.0.0.1";

@@ -7,6 +7,7 @@ import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.RequiresBeam;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RequiresBeam
 @Timeout(120)
+@Tag("slow")
 class VisibleNodeTests {
 
 	private static final NodeName B = NodeName.of("b@127.0.0.1");

@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * exception.
  */
 @Timeout(60)
+@org.junit.jupiter.api.Tag("slow")
 class HostileBytesTests {
 
 	private static final int SEED = Seed.of(HostileBytesTests.class);

@@ -30,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What holds for every history of inputs.
  */
 @Tag("once")
+@Tag("slow")
 class MembershipPropertyTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);

@@ -23,10 +23,13 @@ import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.message.JsonConverter;
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.RequiresBeam;
+import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +43,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RequiresBeam
 @Timeout(120)
+@Requires(Unix.class)
+@Tag("slow")
 class BeamClusterTests {
 
 	private static final String JVM = "jvm@127.0.0.1";

@@ -39,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RequiresBeam
 @Timeout(120)
+@Tag("slow")
 class BeamInteropTests {
 
 	private static final NodeName JVM = NodeName.of("jvm@127.0.0.1");

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
 import io.macula.gossip.testing.WireScript;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -27,6 +29,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  */
 @Tag("timed")
 @Timeout(90)
+@Requires(Unix.class)
 class ExhaustionTests {
 
 	private static final Duration RECOVERED_WITHIN = Duration.ofSeconds(5);

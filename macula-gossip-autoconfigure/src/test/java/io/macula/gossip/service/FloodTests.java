@@ -2,6 +2,9 @@ package io.macula.gossip.service;
 
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.testing.Flood;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +21,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("alone")
 @Tag("once")
 @Timeout(180)
+@Requires(LoopbackAliases.class)
+@Requires(Unix.class)
 class FloodTests {
 
 	static final String SECRET = "hush";

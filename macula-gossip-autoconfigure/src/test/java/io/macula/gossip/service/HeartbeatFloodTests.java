@@ -5,6 +5,9 @@ import java.util.function.UnaryOperator;
 
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.testing.Flood;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,6 +20,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @Tag("alone")
 @Tag("once")
 @Timeout(900)
+@Requires(LoopbackAliases.class)
+@Requires(Unix.class)
 class HeartbeatFloodTests {
 
 	@Test

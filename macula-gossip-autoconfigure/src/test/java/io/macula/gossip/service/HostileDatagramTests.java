@@ -12,6 +12,8 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.announcement.Secret;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Seed;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("alone")
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
+@Requires(LoopbackAliases.class)
 class HostileDatagramTests {
 
 	private static final int DATAGRAMS = 100_000;

@@ -24,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RequiresBeam
 @Tag("once")
 @Timeout(300)
+@Tag("slow")
 class MeshTests {
 
 	private static final int JVM_NODES = 10;

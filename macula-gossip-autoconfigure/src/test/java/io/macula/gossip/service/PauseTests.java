@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("alone")
 @Tag("once")
 @Timeout(90)
+@Requires(Unix.class)
 class PauseTests {
 
 	private static final int LOAD_AT_ONCE = 10;

@@ -6,6 +6,8 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("alone")
 @Tag("once")
 @Timeout(90)
+@Requires(Unix.class)
 class PausedReceiverTests {
 
 	private static final NodeName SENDER = NodeName.of("sender@127.0.0.1");

@@ -26,7 +26,9 @@ import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.LoopbackAliases;
 import io.macula.gossip.testing.Relay;
+import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Stopwatch;
 import io.macula.gossip.testing.WireScript;
 import org.awaitility.Awaitility;
@@ -48,6 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @Tag("alone")
 @Timeout(120)
+@Requires(LoopbackAliases.class)
 class RelinkTests {
 
 	private static final NodeName A = NodeName.of("a@127.0.0.1");

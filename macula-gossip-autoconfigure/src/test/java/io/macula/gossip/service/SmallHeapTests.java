@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.zip.DeflaterOutputStream;
 
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.WireScript;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -36,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("alone")
 @Tag("once")
 @Timeout(90)
+@Requires(LoopbackAliases.class)
 class SmallHeapTests {
 
 	private static final int MEGABYTE = 1024 * 1024;

@@ -28,6 +28,7 @@ import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Stopwatch;
 import io.macula.gossip.testing.WireScript;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -133,6 +134,7 @@ class StopTests {
 	 * none.
 	 */
 	@Test
+	@Tag("slow")
 	void stopDuringConnectsTakesNoLongerThanASecondAndLeavesNothingBehind() throws Exception {
 		List<Socket> backlog = new ArrayList<>();
 		try (TestCluster cluster = new TestCluster();

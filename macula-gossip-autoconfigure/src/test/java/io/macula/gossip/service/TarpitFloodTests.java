@@ -2,6 +2,9 @@ package io.macula.gossip.service;
 
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.testing.Flood;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,6 +20,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("alone")
 @Tag("once")
 @Timeout(180)
+@Requires(LoopbackAliases.class)
+@Requires(Unix.class)
 class TarpitFloodTests {
 
 	@Test

@@ -18,6 +18,8 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.WireScript;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("alone")
 @Timeout(90)
+@Requires(LoopbackAliases.class)
 class TarpitTests {
 
 	private static final int NAMES = 300;

@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("once")
 @Timeout(120)
+@Tag("slow")
 class ClusterSimulationTests {
 
 	private static final int NODES = 1000;

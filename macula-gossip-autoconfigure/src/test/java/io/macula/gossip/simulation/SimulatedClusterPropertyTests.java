@@ -10,6 +10,7 @@ import io.macula.gossip.NodeState;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What holds in every cluster, whatever the network and the processes do. A seed that
  * fails is printed and tried again the next time.
  */
+@Tag("slow")
 class SimulatedClusterPropertyTests {
 
 	private static final int INTERVAL = 1500;

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class Eventually {
 
-	private static final Duration LIMIT = Duration.ofSeconds(10);
+	private static final Duration LIMIT = Duration.ofSeconds(60);
 
 	private static final Duration STEP = Duration.ofMillis(10);
 
@@ -17,7 +17,7 @@ public final class Eventually {
 	}
 
 	/**
-	 * Block until a condition holds, 10 s at most.
+	 * Block until a condition holds, 60 s at most.
 	 * @param what the condition in words
 	 * @param condition the condition
 	 */

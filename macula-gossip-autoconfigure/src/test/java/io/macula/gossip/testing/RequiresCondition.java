@@ -1,5 +1,8 @@
 package io.macula.gossip.testing;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,7 +48,9 @@ final class RequiresCondition implements ExecutionCondition {
 					need.isDueOnCi());
 		}
 		if (finding.missing.isPresent() && !finding.isFailure()) {
-			System.out.println("Tests are skipped, for they need " + finding.missing.get());
+			// Not System.out, which Maven redirects to a file
+			new PrintStream(new FileOutputStream(FileDescriptor.err), true)
+				.println("Skipping tests that need " + finding.missing.get());
 		}
 		return finding;
 	}

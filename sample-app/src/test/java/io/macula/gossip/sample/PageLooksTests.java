@@ -37,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Requires(Chromium.class)
 @Tag("once")
 @Timeout(120)
+@Tag("slow")
 class PageLooksTests {
 
 	private static final String IMAGES = "gossip.test.images";

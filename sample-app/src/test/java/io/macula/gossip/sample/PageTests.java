@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("once")
 @Timeout(120)
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class PageTests {
 
 	private static final String UP = "[data-state=connected]";

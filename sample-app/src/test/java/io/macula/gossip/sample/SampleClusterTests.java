@@ -6,8 +6,11 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -17,6 +20,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Processes of the sample on one machine: endpoint, health and events say the same.
  */
 @Timeout(240)
+@Requires(Unix.class)
+@Tag("slow")
 class SampleClusterTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);

@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.parsing.Location;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.boot.origin.TextResourceOrigin;
+import org.springframework.boot.origin.TextResourceOrigin.Location;
 import org.springframework.core.io.Resource;
 
 /**
@@ -60,8 +60,7 @@ final class UnquotedValues {
 		return null;
 	}
 
-	private static @Nullable String readYaml(@Nullable Resource resource,
-			TextResourceOrigin.@Nullable Location location) {
+	private static @Nullable String readYaml(@Nullable Resource resource, @Nullable Location location) {
 		if (resource == null || location == null) {
 			return null;
 		}

@@ -9,6 +9,8 @@ import java.util.Map;
 import io.macula.gossip.distribution.epmd.EpmdException.Reason;
 import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -155,6 +157,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
+	@Requires(LoopbackAliases.class)
 	void whenNoAddressIsGivenShouldServeAll() throws Exception {
 		try (EmbeddedEpmd everywhere = EmbeddedEpmd.start(Loopback.freePort(), List.of(), EpmdLimits.defaults())) {
 			assertThat(EpmdNames.at(everywhere.getPort())).isEmpty();
@@ -163,6 +166,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
+	@Requires(LoopbackAliases.class)
 	void whenOtherAddressIsGivenShouldServeLoopbackToo() throws Exception {
 		List<InetAddress> other = List.of(InetAddress.getByName("127.1.2.3"));
 		try (EmbeddedEpmd both = EmbeddedEpmd.start(Loopback.freePort(), other, EpmdLimits.defaults())) {

@@ -14,6 +14,7 @@ import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -148,6 +149,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void whenManyLoseTheirEpmdShouldAllFindTheOneThatTakesOver() throws Exception {
 		EmbeddedEpmd first = keep(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, EpmdLimits.defaults()));
 		List<EpmdRegistrar> registrars = new ArrayList<>();

@@ -12,6 +12,7 @@ import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Seed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,7 @@ class HostileEpmdClientTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "00", "0002", "00027a", "000e7804d24d0000060005000161" })
+	@Tag("slow")
 	void whenRequestStopsHalfwayShouldEndTheConnectionInTime(String hex) throws Exception {
 		start(new EpmdLimits(16, 8, REQUEST_TIMEOUT));
 		RawConnection connection = connect().send(hex);

@@ -11,6 +11,8 @@ import java.util.List;
 
 import io.macula.gossip.distribution.epmd.EpmdException.Reason;
 import io.macula.gossip.net.ListeningScope;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -84,6 +86,7 @@ class NodePortsTests {
 	}
 
 	@Test
+	@Requires(LoopbackAliases.class)
 	void whenHostsAreManyShouldForgetTheFirst() throws Exception {
 		try (ScriptedPeer epmd = answering(A, A)) {
 			NodePorts ports = ports(epmd);
