@@ -2,7 +2,6 @@ package io.macula.gossip.autoconfigure;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.ThreadFactory;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
@@ -110,21 +109,17 @@ public final class GossipAutoConfiguration {
 			builder.links((links) -> links.followTls(tls));
 		}
 		if (usesVirtualThreads(environment)) {
-			builder.threads(virtualThreads());
+			builder.threads(new VirtualThreadTaskExecutor(THREAD_NAME_PREFIX).getVirtualThreadFactory());
 		}
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
 		return builder;
-	}
-
-	static ThreadFactory virtualThreads() {
-		return new VirtualThreadTaskExecutor(THREAD_NAME_PREFIX).getVirtualThreadFactory();
 	}
 
 	/**
 	 * Apply the rule of Spring Boot's {@code Threading}, whose package differs between
 	 * 3.5 and 4.
 	 */
-	static boolean usesVirtualThreads(Environment environment) {
+	private static boolean usesVirtualThreads(Environment environment) {
 		return environment.getProperty("spring.threads.virtual.enabled", boolean.class, false)
 				&& JavaVersion.getJavaVersion().isEqualOrNewerThan(JavaVersion.TWENTY_ONE);
 	}

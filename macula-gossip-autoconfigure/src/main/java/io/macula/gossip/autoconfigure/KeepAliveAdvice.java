@@ -28,7 +28,7 @@ class KeepAliveAdvice implements ApplicationListener<ApplicationReadyEvent> {
 		ConfigurableEnvironment environment = event.getApplicationContext().getEnvironment();
 		// A test keeps it for as long as it needs it
 		boolean kept = environment.getProperty("spring.main.keep-alive", Boolean.class, false)
-				|| environment.getPropertySources().contains(RehearsalApplicationListener.TEST);
+				|| environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME);
 		if (!kept && isAnyRunning() && !isAnotherThreadAlive()) {
 			logger
 				.warn("Nothing keeps this application running: it leaves its cluster and ends as soon as main() does. "

@@ -1,7 +1,5 @@
 package io.macula.gossip.autoconfigure;
 
-import org.jspecify.annotations.Nullable;
-
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -21,14 +19,10 @@ class OnSupportedSpringBoot implements Condition {
 
 	@Override
 	public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		if (!isSupported(context.getClassLoader())) {
+		if (!ClassUtils.isPresent(MARKER, context.getClassLoader())) {
 			throw new UnsupportedSpringBootException(SpringBootVersion.getVersion());
 		}
 		return true;
-	}
-
-	static boolean isSupported(@Nullable ClassLoader classLoader) {
-		return ClassUtils.isPresent(MARKER, classLoader);
 	}
 
 }

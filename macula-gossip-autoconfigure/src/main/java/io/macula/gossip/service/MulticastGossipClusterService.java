@@ -20,7 +20,6 @@ import io.macula.gossip.GossipStatus.Lifecycle;
 import io.macula.gossip.LinkStatistics;
 import io.macula.gossip.MessageStatistics;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.transport.Transport;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,7 @@ final class MulticastGossipClusterService implements GossipClusterService {
 
 	private final ConnectTimes connectTimes = new ConnectTimes();
 
-	private final Log logger;
+	private final Log logger = LogFactory.getLog(GossipClusterService.class);
 
 	private final RateLimitedLog warnings;
 
@@ -78,23 +77,15 @@ final class MulticastGossipClusterService implements GossipClusterService {
 	private volatile @Nullable Map<String, String> metadata;
 
 	MulticastGossipClusterService(GossipSettings settings) {
-		this(settings, LogFactory.getLog(GossipClusterService.class));
-		if (settings.autoStartup() && settings.transport() == Transport.sockets()) {
-			Rehearsal.once(() -> settings);
-		}
-	}
-
-	MulticastGossipClusterService(GossipSettings settings, Log logger) {
 		this.settings = settings;
-		this.logger = logger;
-		this.warnings = new RateLimitedLog(logger, System::nanoTime);
+		this.warnings = new RateLimitedLog(this.logger, System::nanoTime);
 		this.dispatcher = new EventDispatcher(
 				settings.transport()
 					.watched(settings.threads().pool("gossip-" + settings.cluster() + "-events", 1, Integer.MAX_VALUE)),
-				MAX_WAITING_DISCOVERIES, settings.listeners(), logger, this.warnings);
+				MAX_WAITING_DISCOVERIES, settings.listeners(), this.logger, this.warnings);
 		this.messenger = new Messenger(settings.cluster(), settings.codec(), settings.observer());
 		this.name = new OwnName(settings);
-		this.reporting = new Reporting(this.counters, this.connectTimes, logger, this.warnings,
+		this.reporting = new Reporting(this.counters, this.connectTimes, this.logger, this.warnings,
 				(event) -> this.dispatcher.dispatch(event.apply(this.source.get())), this.dispatcher::resume);
 	}
 
@@ -114,7 +105,6 @@ final class MulticastGossipClusterService implements GossipClusterService {
 			if (this.running != null) {
 				return;
 			}
-			Rehearsal.end();
 			this.source.set(this);
 			this.messenger.startHandlers();
 			RunningService starting = new RunningService(this.settings, this.name, this.reporting, this.messenger,

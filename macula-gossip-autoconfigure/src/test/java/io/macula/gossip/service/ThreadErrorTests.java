@@ -66,11 +66,6 @@ class ThreadErrorTests {
 			new Place("distribution.DistributionNode", "warmUp", "gossip-warm-up-", Cause.OWN_START),
 			new Place("distribution.epmd.EpmdRegistrar", "register", "gossip-epmd-", Cause.OWN_START));
 
-	/**
-	 * Of a rehearsal, which nothing depends on.
-	 */
-	private static final String REHEARSAL = "gossip-rehearsal-";
-
 	private final int port = Loopback.freePort();
 
 	private final int epmdPort = Loopback.freePort();
@@ -116,8 +111,7 @@ class ThreadErrorTests {
 			Stream<String> unknown = debugger.threads()
 				.stream()
 				.filter((name) -> name.matches("(gossip|macula)-.*"))
-				.filter((name) -> PLACES.stream().noneMatch((place) -> name.startsWith(place.thread)))
-				.filter((name) -> !name.startsWith(REHEARSAL));
+				.filter((name) -> PLACES.stream().noneMatch((place) -> name.startsWith(place.thread)));
 			assertThat(unknown).as("threads of which nothing is known here").isEmpty();
 		}
 	}
