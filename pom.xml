@@ -67,7 +67,6 @@
 
 		<spring-boot.version>4.2.0</spring-boot.version>
 		<spring-boot-3.version>3.5.16</spring-boot-3.version>
-		<asm.version>9.9.1</asm.version>
 		<archunit.version>1.5.0</archunit.version>
 		<jazzer.version>0.24.0</jazzer.version>
 		<jmh.version>1.37</jmh.version>
@@ -132,11 +131,6 @@
 				<groupId>org.openjdk.jmh</groupId>
 				<artifactId>jmh-core</artifactId>
 				<version>${jmh.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>org.ow2.asm</groupId>
-				<artifactId>asm-tree</artifactId>
-				<version>${asm.version}</version>
 			</dependency>
 		</dependencies>
 	</dependencyManagement>

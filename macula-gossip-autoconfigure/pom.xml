@@ -97,12 +97,6 @@
 			<artifactId>junit-platform-launcher</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- For what src/build does to the classes -->
-		<dependency>
-			<groupId>org.ow2.asm</groupId>
-			<artifactId>asm-tree</artifactId>
-			<scope>test</scope>
-		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-jackson</artifactId>
@@ -141,10 +135,7 @@
 					<execution>
 						<id>default-compile</id>
 						<configuration>
-							<debuglevel>lines,source</debuglevel>
 							<compilerArgs combine.children="append">
-								<!-- the first concatenation in a fresh process costs 20 ms otherwise -->
-								<arg>-XDstringConcat=inline</arg>
 								<arg>-XDcompilePolicy=simple</arg>
 								<arg>--should-stop=ifError=FLOW</arg>
 								<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -172,37 +163,6 @@
 									<version>${nullaway.version}</version>
 								</path>
 							</annotationProcessorPaths>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<!-- a third of what a fresh JVM took to start a node was to make classes for lambdas -->
-			<plugin>
-				<groupId>org.codehaus.mojo</groupId>
-				<artifactId>exec-maven-plugin</artifactId>
-				<version>3.6.2</version>
-				<executions>
-					<execution>
-						<id>lambda-classes</id>
-						<phase>process-classes</phase>
-						<goals>
-							<goal>exec</goal>
-						</goals>
-						<configuration>
-							<executable>${java.home}/bin/java</executable>
-							<classpathScope>test</classpathScope>
-							<arguments>
-								<argument>-cp</argument>
-								<classpath/>
-								<argument>src/build/LambdaClasses.java</argument>
-								<argument>${project.build.outputDirectory}</argument>
-								<argument>io/macula/gossip/distribution</argument>
-								<argument>io/macula/gossip/membership</argument>
-								<argument>io/macula/gossip/multicast</argument>
-								<argument>io/macula/gossip/net</argument>
-								<argument>io/macula/gossip/service</argument>
-								<argument>io/macula/gossip/transport</argument>
-							</arguments>
 						</configuration>
 					</execution>
 				</executions>
@@ -465,10 +425,6 @@
 									<goal>mutationCoverage</goal>
 								</goals>
 								<configuration>
-									<excludedClasses>
-										<!-- made by src/build -->
-										<param>io.macula.gossip.*$Lambdas</param>
-									</excludedClasses>
 									<excludedTestClasses>
 										<!-- Jazzer's agent and PIT's change the same classes -->
 										<param>io.macula.gossip.*FuzzTests</param>
