@@ -1,12 +1,20 @@
 package io.macula.gossip.announcement;
 
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Key that the nodes of a cluster share. Never shown: neither text nor bytes can be read
  * back from it.
  */
 public final class Secret {
+
+	private static final String HMAC = "HmacSHA256";
 
 	private final byte[] key;
 
@@ -39,8 +47,15 @@ public final class Secret {
 	/**
 	 * Return what makes signatures with this secret, for one thread.
 	 */
-	HmacSha256 newMac() {
-		return new HmacSha256(this.key);
+	Mac newMac() {
+		try {
+			Mac mac = Mac.getInstance(HMAC);
+			mac.init(new SecretKeySpec(this.key, HMAC));
+			return mac;
+		}
+		catch (GeneralSecurityException ex) {
+			throw new IllegalStateException("This Java runtime cannot compute " + HMAC, ex);
+		}
 	}
 
 	/**
@@ -49,9 +64,7 @@ public final class Secret {
 	 * @return its HMAC-SHA256 with this secret, 32 bytes
 	 */
 	public byte[] sign(byte[] message) {
-		byte[] signature = new byte[HmacSha256.BYTES];
-		newMac().compute(message, message.length, signature);
-		return signature;
+		return newMac().doFinal(message);
 	}
 
 	/**
@@ -59,7 +72,12 @@ public final class Secret {
 	 * @return the SHA-256 of the secret
 	 */
 	byte[] sha256() {
-		return HmacSha256.sha256().digest(this.key);
+		try {
+			return MessageDigest.getInstance("SHA-256").digest(this.key);
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("This Java runtime has no SHA-256", ex);
+		}
 	}
 
 	@Override

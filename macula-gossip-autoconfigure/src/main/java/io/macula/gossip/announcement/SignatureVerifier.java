@@ -1,7 +1,11 @@
 package io.macula.gossip.announcement;
 
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
+
+import javax.crypto.Mac;
 
 /**
  * Verifies hexadecimal HMAC-SHA256 signatures against the accepted secrets, in constant
@@ -9,13 +13,9 @@ import java.util.List;
  */
 final class SignatureVerifier {
 
-	static final int MAC_BYTES = HmacSha256.BYTES;
+	static final int MAC_BYTES = 32;
 
-	private final List<HmacSha256> macs;
-
-	private final byte[] expected = new byte[MAC_BYTES];
-
-	private final byte[] received = new byte[MAC_BYTES];
+	private final List<Mac> macs;
 
 	SignatureVerifier(List<Secret> secrets) {
 		this.macs = secrets.stream().map(Secret::newMac).toList();
@@ -46,13 +46,16 @@ final class SignatureVerifier {
 	 * @return which of the secrets made the signature, from 0, or -1 if none did
 	 */
 	int verifiedBy(byte[] buffer, int contentEnd, int digitsStart, int digitsEnd) {
-		if (!readDigits(buffer, digitsStart, digitsEnd)) {
+		if (digitsEnd - digitsStart != 2 * MAC_BYTES || !isHexadecimal(buffer, digitsStart, digitsEnd)) {
 			return -1;
 		}
+		byte[] received = HexFormat.of()
+			.parseHex(new String(buffer, digitsStart, 2 * MAC_BYTES, StandardCharsets.US_ASCII));
 		int signer = -1;
 		for (int i = 0; i < this.macs.size(); i++) {
-			this.macs.get(i).compute(buffer, contentEnd, this.expected);
-			if (MessageDigest.isEqual(this.expected, this.received) && signer == -1) {
+			Mac mac = this.macs.get(i);
+			mac.update(buffer, 0, contentEnd);
+			if (MessageDigest.isEqual(mac.doFinal(), received) && signer == -1) {
 				signer = i;
 			}
 		}
@@ -61,24 +64,9 @@ final class SignatureVerifier {
 
 	static boolean isHexadecimal(byte[] buffer, int start, int end) {
 		for (int i = start; i < end; i++) {
-			if (Character.digit(buffer[i], 16) == -1) {
+			if (!HexFormat.isHexDigit(buffer[i] & 0xFF)) {
 				return false;
 			}
-		}
-		return true;
-	}
-
-	private boolean readDigits(byte[] buffer, int start, int end) {
-		if (end - start != 2 * MAC_BYTES) {
-			return false;
-		}
-		for (int i = 0; i < MAC_BYTES; i++) {
-			int high = Character.digit(buffer[start + 2 * i], 16);
-			int low = Character.digit(buffer[start + 2 * i + 1], 16);
-			if (high == -1 || low == -1) {
-				return false;
-			}
-			this.received[i] = (byte) (high << 4 | low);
 		}
 		return true;
 	}
