@@ -15,7 +15,6 @@ import io.macula.gossip.distribution.epmd.EpmdNode;
 import io.macula.gossip.distribution.epmd.EpmdRegistrar;
 import io.macula.gossip.distribution.handshake.Challenges;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
-import io.macula.gossip.distribution.handshake.SecureNumbers;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
@@ -116,7 +115,6 @@ public final class DistributionNode implements LinkLayer {
 		LinkAcceptor acceptor = LinkAcceptor.open(this.settings, this.threads, this.admission::admit);
 		this.acceptor = acceptor;
 		this.answers.start();
-		this.threads.create("gossip-warm-up-" + this.settings.name(), this::warmUp).start();
 		this.listener.start(this.threads, "gossip-links-" + this.settings.name());
 		register(acceptor.port());
 		acceptor.start();
@@ -320,14 +318,6 @@ public final class DistributionNode implements LinkLayer {
 		this.answers.close();
 		this.processes.tellDropped();
 		this.listener.close();
-	}
-
-	/**
-	 * Have what the first handshake of a process needs loaded while EPMD is asked:
-	 * digests and secure random numbers cost tens of milliseconds at their first use.
-	 */
-	private void warmUp() {
-		this.settings.cookies().proven().get(0).digest(SecureNumbers.next());
 	}
 
 	/**

@@ -1,10 +1,10 @@
 package io.macula.gossip.distribution;
 
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.distribution.handshake.SecureNumbers;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.PidTerm;
 import io.macula.gossip.etf.ReferenceTerm;
@@ -18,6 +18,8 @@ final class Identifiers {
 	 * OTP takes no more in the first number of a reference.
 	 */
 	private static final int FIRST_BITS = 18;
+
+	private static final SecureRandom RANDOM = new SecureRandom();
 
 	private final AtomTerm node;
 
@@ -51,9 +53,8 @@ final class Identifiers {
 	 * in the place of who was called.
 	 */
 	ReferenceTerm reference() {
-		return new ReferenceTerm(this.node, this.incarnation,
-				List.of((long) SecureNumbers.next() & ((1 << FIRST_BITS) - 1),
-						Integer.toUnsignedLong(SecureNumbers.next()), Integer.toUnsignedLong(SecureNumbers.next())));
+		return new ReferenceTerm(this.node, this.incarnation, List.of((long) RANDOM.nextInt() & ((1 << FIRST_BITS) - 1),
+				Integer.toUnsignedLong(RANDOM.nextInt()), Integer.toUnsignedLong(RANDOM.nextInt())));
 	}
 
 }

@@ -65,19 +65,6 @@ public record AtomTerm(String name) implements Term {
 		return new AtomTerm(name);
 	}
 
-	// Those that the JDK makes for a record take a fresh process milliseconds, while it
-	// joins
-
-	@Override
-	public boolean equals(@Nullable Object other) {
-		return other instanceof AtomTerm atom && this.name.equals(atom.name);
-	}
-
-	@Override
-	public int hashCode() {
-		return this.name.hashCode();
-	}
-
 	@Override
 	public @Nullable Object toJava() {
 		if (equals(UNDEFINED) || this.name.equals(ELIXIR_NULL)) {

@@ -1,7 +1,5 @@
 package io.macula.gossip.etf;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * The identifier of a process.
  * <p>
@@ -22,19 +20,6 @@ public record PidTerm(AtomTerm node, long id, long serial, long creation) implem
 		Unsigned32.check("id of a pid", id);
 		Unsigned32.check("serial of a pid", serial);
 		Unsigned32.check("creation of a pid", creation);
-	}
-
-	// As in a reference
-
-	@Override
-	public boolean equals(@Nullable Object other) {
-		return other instanceof PidTerm pid && this.id == pid.id && this.serial == pid.serial
-				&& this.creation == pid.creation && this.node.equals(pid.node);
-	}
-
-	@Override
-	public int hashCode() {
-		return Long.hashCode(this.id);
 	}
 
 	@Override

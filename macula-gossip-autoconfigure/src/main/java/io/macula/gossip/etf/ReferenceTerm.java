@@ -2,8 +2,6 @@ package io.macula.gossip.etf;
 
 import java.util.List;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * A reference: a value unlike any other, such as the one that ties an answer to its
  * request.
@@ -36,20 +34,6 @@ public record ReferenceTerm(AtomTerm node, long creation, List<Long> ids) implem
 		}
 		Unsigned32.check("creation of a reference", creation);
 		ids.forEach((id) -> Unsigned32.check("id of a reference", id));
-	}
-
-	// Those that the JDK makes for a record take a fresh process milliseconds, while it
-	// joins
-
-	@Override
-	public boolean equals(@Nullable Object other) {
-		return other instanceof ReferenceTerm reference && this.creation == reference.creation
-				&& this.ids.equals(reference.ids) && this.node.equals(reference.node);
-	}
-
-	@Override
-	public int hashCode() {
-		return this.ids.hashCode();
 	}
 
 	@Override

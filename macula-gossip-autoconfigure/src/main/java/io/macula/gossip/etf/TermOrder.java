@@ -18,6 +18,25 @@ final class TermOrder implements Comparator<Term> {
 	private TermOrder() {
 	}
 
+	private static final Comparator<AtomTerm> ATOMS = Comparator.comparing(AtomTerm::name);
+
+	private static final Comparator<PidTerm> PIDS = Comparator.comparing(PidTerm::node, ATOMS)
+		.thenComparingLong(PidTerm::id)
+		.thenComparingLong(PidTerm::serial)
+		.thenComparingLong(PidTerm::creation);
+
+	private static final Comparator<PortTerm> PORTS = Comparator.comparing(PortTerm::node, ATOMS)
+		.thenComparingLong(PortTerm::id)
+		.thenComparingLong(PortTerm::creation);
+
+	private static final Comparator<ReferenceTerm> REFERENCES = Comparator.comparing(ReferenceTerm::node, ATOMS)
+		.thenComparingLong(ReferenceTerm::creation)
+		.thenComparing(ReferenceTerm::ids, TermOrder::compareIds);
+
+	private static final Comparator<ExportTerm> EXPORTS = Comparator.comparing(ExportTerm::module, ATOMS)
+		.thenComparing(ExportTerm::function, ATOMS)
+		.thenComparingInt(ExportTerm::arity);
+
 	@Override
 	public int compare(Term one, Term other) {
 		int byType = Integer.compare(rank(one), rank(other));
@@ -54,51 +73,18 @@ final class TermOrder implements Comparator<Term> {
 			return (byBytes != 0) ? byBytes : Integer.compare(bits.lastBits(), ((BitStringTerm) other).lastBits());
 		}
 		if (one instanceof PidTerm pid) {
-			return comparePids(pid, (PidTerm) other);
+			return PIDS.compare(pid, (PidTerm) other);
 		}
 		if (one instanceof PortTerm port) {
-			return comparePorts(port, (PortTerm) other);
+			return PORTS.compare(port, (PortTerm) other);
 		}
 		if (one instanceof ReferenceTerm reference) {
-			return compareReferences(reference, (ReferenceTerm) other);
+			return REFERENCES.compare(reference, (ReferenceTerm) other);
 		}
 		if (one instanceof ExportTerm export) {
-			return compareExports(export, (ExportTerm) other);
+			return EXPORTS.compare(export, (ExportTerm) other);
 		}
 		return Arrays.compareUnsigned(((FunctionTerm) one).sharedBytes(), ((FunctionTerm) other).sharedBytes());
-	}
-
-	private int comparePids(PidTerm one, PidTerm other) {
-		return first(compare(one.node(), other.node()), Long.compare(one.id(), other.id()),
-				Long.compare(one.serial(), other.serial()), Long.compare(one.creation(), other.creation()));
-	}
-
-	private int comparePorts(PortTerm one, PortTerm other) {
-		return first(compare(one.node(), other.node()), Long.compare(one.id(), other.id()),
-				Long.compare(one.creation(), other.creation()));
-	}
-
-	private int compareReferences(ReferenceTerm one, ReferenceTerm other) {
-		return first(compare(one.node(), other.node()), Long.compare(one.creation(), other.creation()),
-				compareIds(one.ids(), other.ids()));
-	}
-
-	private int compareExports(ExportTerm one, ExportTerm other) {
-		return first(compare(one.module(), other.module()), compare(one.function(), other.function()),
-				Integer.compare(one.arity(), other.arity()));
-	}
-
-	/**
-	 * Return the first that tells two terms apart. Comparators made of lambdas would take
-	 * a fresh process milliseconds, while it joins.
-	 */
-	private static int first(int... differences) {
-		for (int difference : differences) {
-			if (difference != 0) {
-				return difference;
-			}
-		}
-		return 0;
 	}
 
 	private int compareSized(List<Term> one, List<Term> other) {

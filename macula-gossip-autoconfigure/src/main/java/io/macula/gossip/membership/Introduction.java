@@ -1,7 +1,6 @@
 package io.macula.gossip.membership;
 
 import java.util.Map;
-import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,20 +20,6 @@ public record Introduction(@Nullable String application, Map<String, String> met
 
 	public Introduction {
 		metadata = Map.copyOf(metadata);
-	}
-
-	// Those that the JDK makes for a record take a fresh process milliseconds, while it
-	// joins
-
-	@Override
-	public boolean equals(@Nullable Object other) {
-		return other instanceof Introduction introduction && Objects.equals(this.application, introduction.application)
-				&& this.metadata.equals(introduction.metadata);
-	}
-
-	@Override
-	public int hashCode() {
-		return this.metadata.hashCode();
 	}
 
 }

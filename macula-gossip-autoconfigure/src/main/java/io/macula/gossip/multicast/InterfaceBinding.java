@@ -20,19 +20,4 @@ public record InterfaceBinding(String name, int index, InetAddress address, Stri
 		return List.of(this.name, this.index, this.address);
 	}
 
-	// Those that the JDK makes for a record take a fresh process ten milliseconds, while
-	// the start of a node waits
-
-	@Override
-	public boolean equals(Object other) {
-		return other instanceof InterfaceBinding binding && this.index == binding.index
-				&& this.name.equals(binding.name) && this.address.equals(binding.address)
-				&& this.reason.equals(binding.reason);
-	}
-
-	@Override
-	public int hashCode() {
-		return this.name.hashCode() + 31 * this.address.hashCode();
-	}
-
 }

@@ -12,12 +12,7 @@ import java.util.List;
  */
 final class LocalInterfaces {
 
-	/**
-	 * Of each interface that is up the interface itself, which is equal to one with the
-	 * same name and addresses, its index, and whether it carries multicast. No record,
-	 * whose first comparison in a process takes milliseconds.
-	 */
-	private List<List<Object>> sightings = List.of();
+	private List<Sighting> sightings = List.of();
 
 	private List<LocalInterface> interfaces = List.of();
 
@@ -27,12 +22,12 @@ final class LocalInterfaces {
 	 */
 	List<LocalInterface> list() throws SocketException {
 		List<NetworkInterface> up = new ArrayList<>();
-		List<List<Object>> seen = new ArrayList<>();
+		List<Sighting> seen = new ArrayList<>();
 		for (Iterator<NetworkInterface> all = NetworkInterface.networkInterfaces().iterator(); all.hasNext();) {
 			NetworkInterface networkInterface = all.next();
 			try {
 				if (networkInterface.isUp()) {
-					seen.add(List.of(networkInterface, networkInterface.getIndex(),
+					seen.add(new Sighting(networkInterface, networkInterface.getIndex(),
 							networkInterface.supportsMulticast()));
 					up.add(networkInterface);
 				}
@@ -58,6 +53,14 @@ final class LocalInterfaces {
 			described.add(LocalInterface.of(networkInterface));
 		}
 		return described;
+	}
+
+	/**
+	 * What is compared to detect a change. Interfaces are equal if their names and
+	 * addresses are.
+	 */
+	private record Sighting(NetworkInterface networkInterface, int index, boolean multicast) {
+
 	}
 
 }

@@ -215,7 +215,6 @@ public final class EpmdRegistrar implements AutoCloseable {
 		try {
 			this.embedded = EmbeddedEpmd.start(this.settings.port(), this.settings.bindAddresses(),
 					this.settings.scope(), this.settings.limits());
-			// Not formatted, whose first use in a process would hold up the registration
 			logger.info("No EPMD answered on port " + this.settings.port() + ": this process serves it now");
 			return null;
 		}

@@ -1,5 +1,6 @@
 package io.macula.gossip.distribution.handshake;
 
+import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -11,6 +12,8 @@ import java.util.Set;
  */
 public final class Challenges {
 
+	private static final SecureRandom RANDOM = new SecureRandom();
+
 	private final Set<Integer> outstanding = new HashSet<>();
 
 	/**
@@ -18,9 +21,9 @@ public final class Challenges {
 	 * @return a number that nobody can foresee and that awaits no other answer
 	 */
 	synchronized int give() {
-		int challenge = SecureNumbers.next();
+		int challenge = RANDOM.nextInt();
 		while (!this.outstanding.add(challenge)) {
-			challenge = SecureNumbers.next();
+			challenge = RANDOM.nextInt();
 		}
 		return challenge;
 	}
