@@ -76,8 +76,8 @@ public interface GossipMessenger {
 	 * @param request the request
 	 * @param timeout the most that the answer may take, however long
 	 * @return the answer; it fails at once where there is no link or no such process, and
-	 * when the link ends. Completed by a thread that waits for it, or by one that waits
-	 * for no handler, so that a handler can wait for it. Whoever cancels it ends the call
+	 * when the link ends. Completed by a thread that waits for no handler, so that a
+	 * handler can wait for it. Whoever cancels it ends the call
 	 * @throws MessageTooLargeException if the request is larger than a link carries
 	 * @throws IllegalArgumentException if the request cannot be sent
 	 */
@@ -114,8 +114,8 @@ public interface GossipMessenger {
 	 * @param timeout the most that the answer may take, however long
 	 * @return the answer, or a {@link CallException} that says which side failed: at once
 	 * where there is no link or no such process, and when the link ends. Completed by a
-	 * thread that waits for it, or by one that waits for no handler, so that a handler
-	 * can wait for it. Whoever cancels it ends the call
+	 * thread that waits for no handler, so that a handler can wait for it. Whoever
+	 * cancels it ends the call
 	 * @throws MessageTooLargeException if the request is larger than a link carries
 	 * @throws IllegalArgumentException if the request cannot be sent
 	 */

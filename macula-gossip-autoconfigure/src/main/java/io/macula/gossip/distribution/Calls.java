@@ -48,7 +48,7 @@ final class Calls {
 
 	private final RegisteredProcesses processes;
 
-	private final CallTimer timer;
+	private final ScheduledExecutorService timer;
 
 	private final AnswerThreads answers;
 
@@ -74,7 +74,7 @@ final class Calls {
 			int limit) {
 		this.identifiers = identifiers;
 		this.processes = processes;
-		this.timer = new CallTimer(timer);
+		this.timer = timer;
 		this.answers = answers;
 		this.limit = limit;
 		this.free = new Semaphore(limit);
@@ -100,14 +100,13 @@ final class Calls {
 	 * @param request the request
 	 * @param timeout the most that the answer may take
 	 * @param reader reads the answer
-	 * @return the answer, or a {@link CallException}; completed by whoever waits for it,
-	 * or else by the threads of answers. Whoever completes it, as by cancelling it, ends
-	 * the call
+	 * @return the answer, or a {@link CallException}; completed by the threads of
+	 * answers. Whoever completes it, as by cancelling it, ends the call
 	 * @throws io.macula.gossip.MessageTooLargeException if the request is larger than the
 	 * link carries
 	 */
 	<T extends @Nullable Object> CompletableFuture<T> call(Link link, String name, Term request, Duration timeout,
-			Answer.Reader<T> reader) {
+			ResponseReader<T> reader) {
 		if (!this.free.tryAcquire()) {
 			return failed(Reason.TOO_MANY, name, link.name(),
 					"%d calls await their answer already".formatted(this.limit));
@@ -120,21 +119,34 @@ final class Calls {
 		try {
 			CompletableFuture<Term> arrived = call(link, name, request, timeout);
 			begun = true;
-			Answer<T> answer = new Answer<>(arrived, reader,
-					(taken) -> this.answers.run(taken::take,
-							() -> taken.refuse(exception(Reason.TOO_MANY, name, link.name(), BUSY))),
-					this.threads::release);
-			arrived.whenComplete((term, failure) -> {
+			CompletableFuture<T> result = new CompletableFuture<>();
+			result.whenComplete((value, failure) -> arrived.cancel(false));
+			arrived.whenComplete((response, failure) -> {
 				this.free.release();
-				answer.hasArrived();
+				if (result.isDone()) {
+					this.threads.release();
+					return;
+				}
+				this.answers.run(() -> complete(result, reader, response, failure), () -> complete(result, reader,
+						response, (failure != null) ? failure : exception(Reason.TOO_MANY, name, link.name(), BUSY)));
 			});
-			return answer;
+			return result;
 		}
 		finally {
 			if (!begun) {
 				this.free.release();
 				this.threads.release();
 			}
+		}
+	}
+
+	private <T extends @Nullable Object> void complete(CompletableFuture<T> result, ResponseReader<T> reader,
+			Term response, @Nullable Throwable failure) {
+		try {
+			reader.complete(result, response, failure);
+		}
+		finally {
+			this.threads.release();
 		}
 	}
 
@@ -175,8 +187,10 @@ final class Calls {
 		this.open.put(reference, call);
 		boolean sent = false;
 		try {
-			Future<?> expiry = this.timer.schedule(() -> end(reference, Reason.TIMED_OUT,
-					"no answer within %d ms".formatted(TimeUnit.NANOSECONDS.toMillis(nanos))), nanos);
+			Future<?> expiry = this.timer.schedule(
+					() -> end(reference, Reason.TIMED_OUT,
+							"no answer within %d ms".formatted(TimeUnit.NANOSECONDS.toMillis(nanos))),
+					nanos, TimeUnit.NANOSECONDS);
 			call.answer().whenComplete((answer, failure) -> {
 				expiry.cancel(false);
 				abandon(reference);

@@ -221,13 +221,12 @@ public final class DistributionNode implements LinkLayer {
 	 * @param timeout the most that the answer may take
 	 * @param reader reads the answer; what it throws is the failure
 	 * @return the answer, or a {@link CallException}, at once where there is no link or
-	 * no such process. Completed by the thread that waits for it, if there is one, or
-	 * else by one that waits for no handler and for no other answer; whoever cancels it
-	 * ends the call
+	 * no such process. Completed by a thread that waits for no handler and for no other
+	 * answer; whoever cancels it ends the call
 	 */
 	@Override
 	public <T extends @Nullable Object> CompletableFuture<T> call(NodeName node, String name, Payload request,
-			Duration timeout, Answer.Reader<T> reader) {
+			Duration timeout, ResponseReader<T> reader) {
 		Link link = this.table.link(node);
 		return (link != null) ? this.calls.call(link, name, request.as(link.peer().takesTypes()), timeout, reader)
 				: Calls.failed(CallException.Reason.NODE_DOWN, name, node, "there is no link to it");

@@ -143,7 +143,7 @@ public interface LinkLayer extends AutoCloseable {
 	 * link carries
 	 */
 	<T extends @Nullable Object> CompletableFuture<T> call(NodeName node, String name, Payload request,
-			Duration timeout, Answer.Reader<T> reader);
+			Duration timeout, ResponseReader<T> reader);
 
 	/**
 	 * Call a process with a request that is the same for every node.

@@ -12,7 +12,6 @@ import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.MessageStatistics;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.distribution.Answer;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.Payload;
 import io.macula.gossip.message.MessageCodec;
@@ -76,12 +75,8 @@ final class Messenger implements GossipMessenger {
 	@SuppressWarnings("unchecked")
 	public <T> CompletableFuture<@Nullable T> call(NodeName node, String process, @Nullable Object request,
 			ParameterizedTypeReference<T> type, Duration timeout) {
-		CompletableFuture<@Nullable T> answer = this.observer.call(this.cluster, node, process,
+		return this.observer.call(this.cluster, node, process,
 				() -> (CompletableFuture<@Nullable T>) callUnobserved(node, process, request, type.getType(), timeout));
-		if (answer instanceof Answer<?> handed) {
-			handed.handOut();
-		}
-		return answer;
 	}
 
 	private CompletableFuture<@Nullable Object> callUnobserved(NodeName node, String process, @Nullable Object request,

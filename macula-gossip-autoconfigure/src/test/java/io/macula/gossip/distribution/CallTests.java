@@ -134,6 +134,20 @@ class CallTests {
 	}
 
 	@Test
+	void whenReaderThrowsShouldFailTheCall() {
+		assertThatFails(this.a.node().call(B, "echo", (typed) -> Term.of(7), LONG, (response) -> {
+			throw new CallException(CallException.Reason.ANSWER_UNREADABLE, "for the test");
+		}), CallException.Reason.ANSWER_UNREADABLE);
+	}
+
+	@Test
+	void callbacksDoNotRunOnALinksThread() throws Exception {
+		CompletableFuture<String> thread = call("late", LONG).thenApply((response) -> Thread.currentThread().getName());
+		this.go.release();
+		assertThat(thread.get()).startsWith("gossip-answers-");
+	}
+
+	@Test
 	void aTimeoutThatIsOverAlreadyEndsTheCallAtOnce() {
 		for (Duration timeout : List.of(Duration.ZERO, Duration.ofSeconds(Long.MIN_VALUE))) {
 			assertThatFails(call("silent", timeout), CallException.Reason.TIMED_OUT);

@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import io.macula.gossip.CallException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.UnreadableMessageException;
-import io.macula.gossip.distribution.Answer;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.DistributionSettings;
@@ -22,6 +21,7 @@ import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.MessageHandler;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.Payload;
+import io.macula.gossip.distribution.ResponseReader;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
@@ -128,7 +128,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 
 	@Override
 	public <T extends @Nullable Object> CompletableFuture<T> call(NodeName node, String name, Payload request,
-			Duration timeout, Answer.Reader<T> reader) {
+			Duration timeout, ResponseReader<T> reader) {
 		Endpoint peer = this.table.peer(this, node);
 		if (peer == null) {
 			return CompletableFuture.failedFuture(new CallException(CallException.Reason.NODE_DOWN,
@@ -145,9 +145,9 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 		CompletableFuture.delayedExecutor(limit.toNanos(), TimeUnit.NANOSECONDS)
 			.execute(() -> answer.completeExceptionally(new CallException(CallException.Reason.TIMED_OUT,
 					"Call to '%s' on '%s' failed: no answer within %s".formatted(name, node, timeout))));
-		Answer<T> result = new Answer<>(answer, reader, Answer::take, () -> {
-		});
-		answer.whenComplete((value, failure) -> result.hasArrived());
+		CompletableFuture<T> result = new CompletableFuture<>();
+		result.whenComplete((value, failure) -> answer.cancel(false));
+		answer.whenComplete((response, failure) -> reader.complete(result, response, failure));
 		return result;
 	}
 
