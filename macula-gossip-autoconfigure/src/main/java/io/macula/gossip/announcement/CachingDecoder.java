@@ -1,14 +1,14 @@
 package io.macula.gossip.announcement;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 
 import io.macula.gossip.NodeName;
 
 /**
  * Remembers announcements. A node sends the same bytes every time, so one look-up stands
- * for the check of its signature and name, and makes no garbage.
+ * for the check of its signature and name.
  * <p>
  * Only what the delegate accepted is remembered, so nobody without the secret can fill
  * the memory; with no secret, filling it costs the sender more than it costs us. Of each
@@ -21,11 +21,13 @@ final class CachingDecoder implements AnnouncementDecoder {
 
 	private final int capacity;
 
-	private final Map<Bytes, Decoded> accepted = new HashMap<>();
+	/**
+	 * By the datagram as Latin-1 text. Strings are comparable, so a look-up stays fast
+	 * even if a sender makes their hashes collide.
+	 */
+	private final Map<String, Decoded> accepted = new HashMap<>();
 
-	private final Map<NodeName, Bytes> lastOf = new HashMap<>();
-
-	private final Bytes probe = new Bytes(ThreadLocalRandom.current().nextLong());
+	private final Map<NodeName, String> lastOf = new HashMap<>();
 
 	CachingDecoder(AnnouncementDecoder delegate, int capacity) {
 		this.delegate = delegate;
@@ -34,20 +36,20 @@ final class CachingDecoder implements AnnouncementDecoder {
 
 	@Override
 	public Decoded decode(byte[] buffer, int length) {
-		this.probe.wrap(buffer, length);
-		Decoded known = this.accepted.get(this.probe);
+		String datagram = new String(buffer, 0, length, StandardCharsets.ISO_8859_1);
+		Decoded known = this.accepted.get(datagram);
 		if (known != null) {
 			return known;
 		}
 		Decoded decoded = this.delegate.decode(buffer, length);
 		if (decoded instanceof Decoded.Announcement announcement) {
-			remember(this.probe.copy(), announcement);
+			remember(datagram, announcement);
 		}
 		return decoded;
 	}
 
-	private void remember(Bytes bytes, Decoded.Announcement announcement) {
-		Bytes before = this.lastOf.remove(announcement.node());
+	private void remember(String datagram, Decoded.Announcement announcement) {
+		String before = this.lastOf.remove(announcement.node());
 		if (before != null) {
 			this.accepted.remove(before);
 		}
@@ -55,8 +57,8 @@ final class CachingDecoder implements AnnouncementDecoder {
 			this.accepted.clear();
 			this.lastOf.clear();
 		}
-		this.accepted.put(bytes, announcement);
-		this.lastOf.put(announcement.node(), bytes);
+		this.accepted.put(datagram, announcement);
+		this.lastOf.put(announcement.node(), datagram);
 	}
 
 }

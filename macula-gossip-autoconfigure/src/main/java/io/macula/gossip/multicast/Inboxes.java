@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -49,10 +48,6 @@ final class Inboxes implements Closeable {
 	private final List<SelectionKey> resting = new ArrayList<>();
 
 	private long restUntil;
-
-	private final Gathering gathering = new Gathering();
-
-	private boolean gathers;
 
 	/**
 	 * Where the datagram arrived that is being handed over. The receiving thread's own.
@@ -144,22 +139,18 @@ final class Inboxes implements Closeable {
 
 	private @Nullable IOException receiveOnce(ByteBuffer buffer, Duration patience, Handler handler)
 			throws IOException {
-		if (this.gathers) {
-			LockSupport.parkNanos(Gathering.NANOS);
-		}
 		this.selector.select(patience(patience).toMillis());
 		if (!this.resting.isEmpty() && System.nanoTime() - this.restUntil >= 0) {
 			this.resting.forEach(Inboxes::enable);
 			this.resting.clear();
 		}
 		IOException failure = null;
-		int received = 0;
 		Iterator<SelectionKey> ready = this.selector.selectedKeys().iterator();
 		while (ready.hasNext()) {
 			SelectionKey key = ready.next();
 			ready.remove();
 			try {
-				received += drain(key, buffer, handler);
+				drain(key, buffer, handler);
 			}
 			catch (ClosedChannelException | CancelledKeyException ex) {
 				// Its interface went away
@@ -169,18 +160,17 @@ final class Inboxes implements Closeable {
 				rest(key);
 			}
 		}
-		this.gathers = this.gathering.after(received, System.nanoTime());
 		return failure;
 	}
 
-	private int drain(SelectionKey key, ByteBuffer buffer, Handler handler) throws IOException {
+	private void drain(SelectionKey key, ByteBuffer buffer, Handler handler) throws IOException {
 		DatagramChannel channel = (DatagramChannel) key.channel();
 		Inbox inbox = (Inbox) key.attachment();
 		for (int i = 0; i < MAX_IN_A_ROW; i++) {
 			InetSocketAddress source = (InetSocketAddress) this.reader.read(channel, buffer.clear());
 			if (source == null) {
 				inbox.backlog().clear();
-				return i;
+				return;
 			}
 			inbox.backlog().add(buffer.position());
 			if (inbox.backlog().exceedsBuffer()) {
@@ -191,7 +181,6 @@ final class Inboxes implements Closeable {
 				handler.received(buffer, source, inbox.arrival(), this.origins.apply(source));
 			}
 		}
-		return MAX_IN_A_ROW;
 	}
 
 	/**
