@@ -27,7 +27,7 @@ import org.apache.commons.logging.LogFactory;
  * Source: ERTS User's Guide, "Distribution Protocol", sections "Protocol between
  * Connected Nodes" and "Link Protocol".
  */
-final class ControlMessageHandler {
+final class ControlMessageHandler implements LinkReceiver {
 
 	private static final Log logger = LogFactory.getLog(ControlMessageHandler.class);
 
@@ -71,6 +71,10 @@ final class ControlMessageHandler {
 	 */
 	private static final long VALUE_BYTES = 128;
 
+	private final LinkMemory memory;
+
+	private final LinkTable table;
+
 	private final TermDecoder controls;
 
 	private final TermDecoder messages;
@@ -83,8 +87,11 @@ final class ControlMessageHandler {
 
 	private final UnreadMessages unread;
 
-	ControlMessageHandler(int maxBytes, RegisteredProcesses processes, Calls calls, Delivery delivery,
-			UnreadMessages unread) {
+	ControlMessageHandler(DistributionLimits limits, LinkTable table, RegisteredProcesses processes, Calls calls,
+			Delivery delivery, UnreadMessages unread) {
+		int maxBytes = limits.frameBytes();
+		this.memory = LinkMemory.of(limits);
+		this.table = table;
 		this.controls = decoder(Math.min(maxBytes, CONTROL_BYTES));
 		this.messages = decoder(maxBytes);
 		this.processes = processes;
@@ -98,14 +105,19 @@ final class ControlMessageHandler {
 				true);
 	}
 
-	/**
-	 * Deal with a frame.
-	 * @param link the link that it came by
-	 * @param frame the frame
-	 * @param share the memory that it holds, which is handed over where it is kept
-	 * @throws IOException if it is none that the protocol knows
-	 */
-	void receive(Link link, ByteBuffer frame, ByteBudget.Share share) throws IOException {
+	@Override
+	public LinkMemory memory() {
+		return this.memory;
+	}
+
+	@Override
+	public void closed(Link link, String reason) {
+		this.table.remove(link, reason);
+		this.calls.closed(link, reason);
+	}
+
+	@Override
+	public void received(Link link, ByteBuffer frame, ByteBudget.Share share) throws IOException {
 		try {
 			receive(link, ControlMessage.read(frame, this.controls), share);
 		}
@@ -121,7 +133,8 @@ final class ControlMessageHandler {
 	 * @param beginning how it begins
 	 * @param why why it was dropped, in words
 	 */
-	void dropped(Link link, ByteBuffer beginning, String why) {
+	@Override
+	public void dropped(Link link, ByteBuffer beginning, String why) {
 		this.unread.add(link, why);
 		try {
 			ControlMessage message = ControlMessage.read(beginning, this.controls);

@@ -59,7 +59,7 @@ public final class DistributionNode implements LinkLayer {
 
 	private final LinkTable table;
 
-	private final IncomingMessages incoming;
+	private final LinkReceiver incoming;
 
 	private final Dialer dialer;
 
@@ -90,9 +90,8 @@ public final class DistributionNode implements LinkLayer {
 		this.prober = new Prober(this.calls);
 		this.table = new LinkTable(settings.name(), settings.limits().links(), settings.limits().linksPerHost(),
 				this.listener, System::nanoTime);
-		ControlMessageHandler handler = new ControlMessageHandler(settings.limits().frameBytes(), this.processes,
-				this.calls, new Delivery(this.identifiers, this.table), new UnreadMessages(this.drops));
-		this.incoming = new IncomingMessages(LinkMemory.of(settings.limits()), handler, this.table, this.calls);
+		this.incoming = new ControlMessageHandler(settings.limits(), this.table, this.processes, this.calls,
+				new Delivery(this.identifiers, this.table), new UnreadMessages(this.drops));
 		Challenges challenges = new Challenges();
 		HandshakeNode self = settings.self(this.incarnation);
 		this.dialer = new Dialer(settings, self, this.table,
@@ -124,7 +123,7 @@ public final class DistributionNode implements LinkLayer {
 		EpmdRegistrar registrar = new EpmdRegistrar(
 				new EpmdNode(this.settings.name().localPart(), port, this.settings.links().isHidden()),
 				this.settings.epmd(), (task) -> this.threads.create("gossip-epmd-" + this.settings.name(), task),
-				new RegistrationEvents(this.listener));
+				this.listener);
 		this.registrar = registrar;
 		registrar.start();
 	}
@@ -283,15 +282,11 @@ public final class DistributionNode implements LinkLayer {
 	 */
 	@Override
 	public List<NodeLink> links() {
-		return this.table.links().stream().map(NodeLink::of).toList();
+		return this.table.links().stream().map(Link::toNodeLink).toList();
 	}
 
-	/**
-	 * Return what takes the messages of other nodes.
-	 * @return the messages
-	 */
-	IncomingMessages incoming() {
-		return this.incoming;
+	LinkMemory memory() {
+		return this.incoming.memory();
 	}
 
 	/**
@@ -308,7 +303,7 @@ public final class DistributionNode implements LinkLayer {
 		if (this.acceptor != null) {
 			this.acceptor.close();
 		}
-		LinkShutdown.close(this.table.close(), "this node has left");
+		this.table.close("this node has left");
 		this.dialer.close();
 		if (this.registrar != null) {
 			this.registrar.close();

@@ -6,6 +6,8 @@ import java.net.InetAddress;
 import java.net.ProtocolException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.macula.gossip.MessageTooLargeException;
@@ -53,7 +55,7 @@ final class Link {
 
 	private final IncomingFrames incoming;
 
-	private final SignsOfLife life = new SignsOfLife();
+	private final AtomicReference<@Nullable CompletableFuture<Void>> nextActivity = new AtomicReference<>();
 
 	private final Watches watches = new Watches();
 
@@ -78,9 +80,9 @@ final class Link {
 		this.outgoing = new OutgoingFrames(this.limits.queuedFrames(), this.limits.queuedBytes(),
 				receiver.memory().outgoing().account(), receiver.memory().control().account());
 		long quarter = this.tickTime.toNanos() / PatientInput.QUARTERS;
-		this.output = new WatchedOutput(connection.output(), quarter, this.life::came);
+		this.output = new WatchedOutput(connection.output(), quarter, this::onActivity);
 		this.writer = new FrameWriter(this.outgoing, this.output, quarter, peer.takesFragments());
-		this.incoming = new IncomingFrames(new PatientInput(connection.input(), this.life::came, this::look),
+		this.incoming = new IncomingFrames(new PatientInput(connection.input(), this::onActivity, this::look),
 				this.limits.frameBytes(), this.tickTime, receiver.memory().incoming(),
 				(beginning, reason) -> receiver.dropped(this, beginning, reason), peer.takesFragments());
 	}
@@ -99,6 +101,11 @@ final class Link {
 
 	InetAddress remote() {
 		return this.connection.remote();
+	}
+
+	NodeLink toNodeLink() {
+		return new NodeLink(name(), this.peer.creation(), remote(), this.peer.isHidden(), this.peer.introducesItself(),
+				this.cookie);
 	}
 
 	/** Return what processes of the other node watch here. */
@@ -208,11 +215,20 @@ final class Link {
 	}
 
 	/**
-	 * Return what tells of the other node's signs of life: bytes that were read, and data
-	 * that had to wait until it took them in.
+	 * Return a future that completes when the other node next shows that it is alive:
+	 * bytes arrive, or it reads data that had to wait. Completed on a thread of the link,
+	 * which must not be held up.
 	 */
-	SignsOfLife life() {
-		return this.life;
+	CompletableFuture<Void> nextActivity() {
+		return Objects.requireNonNull(
+				this.nextActivity.updateAndGet((next) -> (next != null) ? next : new CompletableFuture<>()));
+	}
+
+	private void onActivity() {
+		CompletableFuture<Void> next = this.nextActivity.getAndSet(null);
+		if (next != null) {
+			next.complete(null);
+		}
 	}
 
 	/** Say whether nothing waits to be written any more. */

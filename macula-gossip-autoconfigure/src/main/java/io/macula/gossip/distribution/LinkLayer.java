@@ -28,7 +28,7 @@ public interface LinkLayer extends AutoCloseable {
 	 * The names of processes that each node has, which no handler of an application may
 	 * have.
 	 */
-	Set<String> RESERVED = Set.of(INTRODUCTIONS, RegisteredProcesses.NET_KERNEL, GlobalNames.SERVER, Prober.NOBODY);
+	Set<String> RESERVED = Set.of(INTRODUCTIONS, ReservedNames.NET_KERNEL, GlobalNames.SERVER, ReservedNames.NOBODY);
 
 	/**
 	 * Accept links from now on.

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -31,6 +32,19 @@ final class LinkTable {
 	 * does. Without a limit anyone who uses its name could hold us up.
 	 */
 	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	/**
+	 * How long all other nodes together have to read their last responses.
+	 */
+	private static final long CLOSE_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	private static final long CLOSE_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+	/**
+	 * The most that one step counts for, so that a pause of this process is not held
+	 * against other nodes.
+	 */
+	private static final long MAX_CLOSE_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	private static final String REPLACED = "replaced by a new connection of the same node";
 
@@ -314,17 +328,44 @@ final class LinkTable {
 	}
 
 	/**
-	 * Let no more links come.
-	 * @return all there are, to be closed
+	 * Accept no more links, and close each once the other node has received its last
+	 * responses. An interrupt does not cut that short, and is restored afterwards.
+	 * @param reason why, in words
 	 */
-	List<Link> close() {
+	void close(String reason) {
 		List<Link> links = this.slots.withAll((slots) -> {
 			this.closed = true;
 			slots.forEach(LinkSlot::endDial);
 			return slots.stream().flatMap((slot) -> Stream.ofNullable(slot.link)).toList();
 		});
 		this.slots.changed();
-		return links;
+		finish(links, reason);
+		// It may be for another address that this node ends
+		release(links.stream().filter(Link::isCutOff).toList(), reason);
+		boolean interrupted = false;
+		long left = CLOSE_TIMEOUT_NANOS;
+		long before = System.nanoTime();
+		while (left > 0 && !links.stream().allMatch(Link::isReleased)) {
+			interrupted |= Thread.interrupted();
+			LockSupport.parkNanos(CLOSE_STEP_NANOS);
+			finish(links, reason);
+			long now = System.nanoTime();
+			left -= Math.min(now - before, MAX_CLOSE_STEP_NANOS);
+			before = now;
+		}
+		release(links, reason);
+		if (interrupted) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	private static void finish(List<Link> links, String reason) {
+		links.stream().filter(Link::isWritten).forEach((link) -> link.finish(reason));
+	}
+
+	private static void release(List<Link> links, String reason) {
+		links.forEach((link) -> link.close(reason));
+		links.forEach(Link::release);
 	}
 
 	/**

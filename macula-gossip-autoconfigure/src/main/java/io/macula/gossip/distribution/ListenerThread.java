@@ -5,6 +5,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import io.macula.gossip.distribution.epmd.EpmdListener;
 import io.macula.gossip.net.ThreadFaults;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Brings news to the listener, on one thread, in the order in which they were told.
  */
-final class ListenerThread {
+final class ListenerThread implements EpmdListener {
 
 	private static final Log logger = LogFactory.getLog(ListenerThread.class);
 
@@ -51,7 +52,7 @@ final class ListenerThread {
 	 * @param link the link
 	 */
 	void tellUp(Link link) {
-		NodeLink up = NodeLink.of(link);
+		NodeLink up = link.toNodeLink();
 		tell((listener) -> {
 			boolean told = false;
 			try {
@@ -66,6 +67,21 @@ final class ListenerThread {
 				}
 			}
 		});
+	}
+
+	@Override
+	public void registered(long creation) {
+		tell(DistributionListener::registered);
+	}
+
+	@Override
+	public void lost(String reason) {
+		failed(reason, false);
+	}
+
+	@Override
+	public void failed(String reason, boolean nameRefused) {
+		tell((listener) -> listener.notRegistered(reason, nameRefused));
 	}
 
 	/**

@@ -4,7 +4,6 @@ import java.net.InetAddress;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.handshake.Cookie;
-import io.macula.gossip.distribution.handshake.HandshakeNode;
 
 /**
  * A link that stands.
@@ -19,11 +18,5 @@ import io.macula.gossip.distribution.handshake.HandshakeNode;
  */
 public record NodeLink(NodeName node, long incarnation, InetAddress remote, boolean hidden, boolean introducesItself,
 		Cookie cookie) {
-
-	static NodeLink of(Link link) {
-		HandshakeNode peer = link.peer();
-		return new NodeLink(peer.name(), peer.creation(), link.remote(), peer.isHidden(), peer.introducesItself(),
-				link.cookie());
-	}
 
 }

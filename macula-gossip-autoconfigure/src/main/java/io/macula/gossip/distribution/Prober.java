@@ -32,11 +32,6 @@ final class Prober {
 	 */
 	private static final long STEP_MILLIS = 50;
 
-	/**
-	 * A name that no process has.
-	 */
-	static final String NOBODY = "macula_gossip_nobody";
-
 	private final Calls calls;
 
 	Prober(Calls calls) {
@@ -54,8 +49,9 @@ final class Prober {
 		if (!link.peer().monitorsNames()) {
 			return CompletableFuture.completedFuture(link.isOpen());
 		}
-		CompletableFuture<Boolean> alive = link.life().next().thenApply((sign) -> true);
-		this.calls.monitor(link, NOBODY, timeout).whenComplete((none, end) -> alive.complete(isSignOfLife(end)));
+		CompletableFuture<Boolean> alive = link.nextActivity().thenApply((sign) -> true);
+		this.calls.monitor(link, ReservedNames.NOBODY, timeout)
+			.whenComplete((none, end) -> alive.complete(isSignOfLife(end)));
 		return alive;
 	}
 

@@ -13,11 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegisteredProcesses {
 
-	/**
-	 * The name of the process that answers {@code is_auth}.
-	 */
-	static final String NET_KERNEL = "net_kernel";
-
 	private final Map<String, Mailbox> mailboxes = new ConcurrentHashMap<>();
 
 	private final Identifiers identifiers;
@@ -45,7 +40,8 @@ final class RegisteredProcesses {
 	}
 
 	void add(Mailbox mailbox) {
-		if (mailbox.name().equals(NET_KERNEL) || this.mailboxes.putIfAbsent(mailbox.name(), mailbox) != null) {
+		if (mailbox.name().equals(ReservedNames.NET_KERNEL)
+				|| this.mailboxes.putIfAbsent(mailbox.name(), mailbox) != null) {
 			throw new IllegalArgumentException(
 					"The name '%s' is taken on this node: choose another".formatted(mailbox.name()));
 		}
@@ -87,7 +83,7 @@ final class RegisteredProcesses {
 	 * @return the number, or 0 if there is none
 	 */
 	long process(Term target) {
-		if (target.equals(AtomTerm.of(NET_KERNEL)) || target.equals(netKernel())) {
+		if (target.equals(AtomTerm.of(ReservedNames.NET_KERNEL)) || target.equals(netKernel())) {
 			return this.netKernel;
 		}
 		if (target.equals(caller())) {

@@ -23,6 +23,16 @@ public final class Membership {
 	/** How long a place from where a node was heard stays one of its own. */
 	private static final int FORMER_INTERVALS = 2;
 
+	/**
+	 * How long to rest after a look at all nodes, for each hundred of them.
+	 */
+	private static final long REST_NANOS_PER_HUNDRED = 1_000_000;
+
+	/**
+	 * The most of an interval that it takes.
+	 */
+	private static final int MOST_REST_FRACTION = 100;
+
 	private final NodeTable table;
 
 	private final MembershipSettings settings;
@@ -282,7 +292,8 @@ public final class Membership {
 		}
 		this.table.updateAll(changed);
 		this.farewells.prune(now);
-		this.nextDeadline = MonotonicTime.later(next, now + this.table.restAfterScan(this.interval));
+		long rest = Math.min(view().size() / 100 * REST_NANOS_PER_HUNDRED, this.interval / MOST_REST_FRACTION);
+		this.nextDeadline = MonotonicTime.later(next, now + rest);
 	}
 
 	/**

@@ -30,16 +30,6 @@ final class NodeTable implements Iterable<MemberEntry> {
 	private static final long NEXT_NAME_NANOS = 16_000_000;
 
 	/**
-	 * How long to rest after a look at all nodes, for each hundred of them.
-	 */
-	private static final long REST_NANOS_PER_HUNDRED = 1_000_000;
-
-	/**
-	 * The most of an interval that it takes.
-	 */
-	private static final int MOST_REST_FRACTION = 100;
-
-	/**
 	 * Read by whoever has the view.
 	 */
 	private final Map<NodeName, MemberEntry> entries = new ConcurrentHashMap<>();
@@ -136,13 +126,6 @@ final class NodeTable implements Iterable<MemberEntry> {
 
 	boolean isOutdated(MemberEntry entry) {
 		return this.order.isOutdated(entry);
-	}
-
-	/**
-	 * Return for how many nanoseconds to rest after a look at all nodes.
-	 */
-	long restAfterScan(long interval) {
-		return Math.min(this.view.size() / 100 * REST_NANOS_PER_HUNDRED, interval / MOST_REST_FRACTION);
 	}
 
 	List<MemberEntry> removeAll() {

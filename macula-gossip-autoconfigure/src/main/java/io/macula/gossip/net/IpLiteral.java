@@ -46,6 +46,15 @@ public final class IpLiteral {
 		return (percent != -1) ? scoped(bytes, text.substring(percent + 1)) : address(bytes);
 	}
 
+	/**
+	 * Remove the scope from an IPv6 address, whose interface need not exist yet.
+	 * @param text an address, or any other text
+	 * @return the address without its scope; other text unchanged
+	 */
+	public static String withoutScope(String text) {
+		return text.contains(":") ? text.replaceFirst("%[\\w.-]+$", "") : text;
+	}
+
 	private static byte[] ipv4(String text) {
 		byte[] bytes = new byte[4];
 		int part = 0;

@@ -112,7 +112,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	private AnnouncementResult refused(Decoded.Refusal refusal, ByteBuffer datagram, InetSocketAddress source) {
 		AnnouncementResult proof = (this.proofs != null)
 				? this.proofs.received(datagram.array(), datagram.position(), source, this::proven) : null;
-		return (proof != null) ? proof : result(refusal);
+		return (proof != null) ? proof : Refusals.result(refusal);
 	}
 
 	/**
@@ -126,15 +126,6 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 				membership.heard(node, new InetSocketAddress(source.getAddress(), member.port()), 0, now);
 			}
 		});
-	}
-
-	static AnnouncementResult result(Decoded.Refusal refusal) {
-		return switch (refusal) {
-			case FOREIGN -> AnnouncementResult.FOREIGN;
-			case MALFORMED -> AnnouncementResult.MALFORMED;
-			case UNSIGNED -> AnnouncementResult.UNSIGNED;
-			case FORGED -> AnnouncementResult.FORGED;
-		};
 	}
 
 	/**

@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Decides whom this node connects to, and where. The side that connects proves the cookie
  * first, in a way that can be passed on; so where there is a key, the other side has to
  * prove it before, for the port and the host that are then connected to, and is proven no
- * other cookie than the one that it has. See decision 0010. Thread-safe; nothing here
- * blocks.
+ * other cookie than the one that it has. Thread-safe; nothing here blocks.
  */
 final class DialRule {
 

@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Questions that are due to be repeated, which the thread that receives does between its
  * rounds. While that is behind, the answer may be among what it has not read, and more
- * questions would put it and the others further behind. Hosts take turns. See decision
- * 0022. Thread-safe.
+ * questions would put it and the others further behind. Hosts take turns. Thread-safe.
  */
 final class DueQuestions {
 

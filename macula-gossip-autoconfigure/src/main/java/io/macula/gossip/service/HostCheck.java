@@ -57,7 +57,7 @@ final class HostCheck {
 	 */
 	void check(NodeName node, InetAddress source, boolean known, Answer answer) {
 		// The scope is an interface, after which the system would have to be asked
-		InetAddress literal = IpLiteral.parse(SettingChecks.withoutScope(node.host()));
+		InetAddress literal = IpLiteral.parse(IpLiteral.withoutScope(node.host()));
 		if (source.equals(literal)) {
 			answer.right(source);
 			return;

@@ -111,8 +111,7 @@ final class ProofAnswers {
 			alive.accept(proof.node(), source);
 			return AnnouncementResult.PROOF;
 		}
-		return (this.asks != null && decoded instanceof Decoded.Refusal refusal) ? AnnouncementReceiver.result(refusal)
-				: null;
+		return (this.asks != null && decoded instanceof Decoded.Refusal refusal) ? Refusals.result(refusal) : null;
 	}
 
 	/**

@@ -11,6 +11,7 @@ import java.util.Objects;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.GossipRefusal;
+import io.macula.gossip.announcement.Decoded;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +72,15 @@ final class Refusals {
 		this.counts.forEach((source, count) -> refusals.add(new GossipRefusal(source.reason(), source.address(),
 				count.number, this.wallClock.toInstant(count.lastAt), explanation(source.reason()))));
 		return refusals;
+	}
+
+	static AnnouncementResult result(Decoded.Refusal refusal) {
+		return switch (refusal) {
+			case FOREIGN -> AnnouncementResult.FOREIGN;
+			case MALFORMED -> AnnouncementResult.MALFORMED;
+			case UNSIGNED -> AnnouncementResult.UNSIGNED;
+			case FORGED -> AnnouncementResult.FORGED;
+		};
 	}
 
 	private synchronized void count(AnnouncementResult reason, InetAddress address, long now) {

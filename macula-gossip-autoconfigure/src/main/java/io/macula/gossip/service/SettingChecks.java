@@ -70,7 +70,7 @@ final class SettingChecks {
 		require(ttl > 0 || !addr.equals(BROADCAST), "ttl",
 				"0 keeps announcements on this machine, which a broadcast cannot do.",
 				"Use 1, or a multicast group in macula.gossip.addr.");
-		InetAddress group = IpLiteral.parse(withoutScope(addr));
+		InetAddress group = IpLiteral.parse(IpLiteral.withoutScope(addr));
 		if (group == null || !(group.isMulticastAddress() || group.getHostAddress().equals(BROADCAST))) {
 			throw new GossipConfigurationException("addr", "'%s' is not a multicast address.".formatted(addr),
 					"Use one in 224.0.0.0/4, such as %s, or in ff00::/8, such as ff15::6d61:6375; or %s to broadcast."
@@ -112,15 +112,7 @@ final class SettingChecks {
 
 	private static @Nullable InetAddress addressOf(String pattern) {
 		IpNetwork network = IpNetwork.parse(pattern);
-		return (network != null) ? network.address() : IpLiteral.parse(withoutScope(pattern));
-	}
-
-	/**
-	 * Return an IPv6 address without the interface that it names, which need not be there
-	 * yet; anything else as it is.
-	 */
-	static String withoutScope(String addr) {
-		return addr.contains(":") ? addr.replaceFirst("%[\\w.-]+$", "") : addr;
+		return (network != null) ? network.address() : IpLiteral.parse(IpLiteral.withoutScope(pattern));
 	}
 
 	static List<GossipPeerSource> peerSources(List<String> peers, int port, List<GossipPeerSource> others) {

@@ -80,8 +80,8 @@ class FragmentTests {
 			assertThat(this.messages.poll(30, TimeUnit.SECONDS)).isEqualTo(message);
 			assertThat(this.messages.poll(30, TimeUnit.SECONDS)).isEqualTo(AtomTerm.of("last"));
 			assertThat(c.events().isEmpty()).isTrue();
-			assertThat(d.node().incoming().memory().outgoing().held()).isZero();
-			Eventually.holds("all is given back", () -> d.node().incoming().held() == 0);
+			assertThat(d.node().memory().outgoing().held()).isZero();
+			Eventually.holds("all is given back", () -> d.node().memory().incoming().held() == 0);
 		}
 	}
 
@@ -127,7 +127,7 @@ class FragmentTests {
 		assertThat(size()).isEqualTo(200_000);
 		assertThat(size()).isEqualTo(300_000);
 		assertThat(size()).as("its number may be used again").isEqualTo(300_000);
-		Eventually.holds("all is given back", () -> this.node.node().incoming().held() == 0);
+		Eventually.holds("all is given back", () -> this.node.node().memory().incoming().held() == 0);
 	}
 
 	@Test
@@ -146,7 +146,7 @@ class FragmentTests {
 		write(link, message("here", 1, 3));
 		assertThat(size()).isEqualTo(1);
 		assertThat(this.node.node().droppedMessages()).isEqualTo(2);
-		Eventually.holds("nothing is held", () -> this.node.node().incoming().held() == 0);
+		Eventually.holds("nothing is held", () -> this.node.node().memory().incoming().held() == 0);
 		assertThat(this.node.events().isEmpty()).isTrue();
 	}
 
@@ -192,12 +192,12 @@ class FragmentTests {
 			for (int sequence = 1; sequence <= 2; sequence++) {
 				write(link, first(sequence, 1000), piece, 0, piece.length);
 			}
-			assertThat(this.node.node().incoming().held()).isLessThanOrEqualTo(8 * MEGABYTE);
+			assertThat(this.node.node().memory().incoming().held()).isLessThanOrEqualTo(8 * MEGABYTE);
 		}
 		Eventually.holds("some had no room", () -> this.node.node().droppedMessages() > 0);
 		assertThat(this.node.node().links()).hasSize(6);
 		this.script.close();
-		Eventually.holds("all is given back", () -> this.node.node().incoming().held() == 0);
+		Eventually.holds("all is given back", () -> this.node.node().memory().incoming().held() == 0);
 	}
 
 	@Test
@@ -327,11 +327,11 @@ class FragmentTests {
 		byte[] piece = new byte[Fragments.BYTES];
 		int fits = 2 * MEGABYTE / Fragments.BYTES + 1;
 		write(link, first(1, fits), piece, 0, piece.length);
-		Eventually.holds("it is begun", () -> this.node.node().incoming().held() > 0);
+		Eventually.holds("it is begun", () -> this.node.node().memory().incoming().held() > 0);
 		write(link, first(2, fits + 1), piece, 0, piece.length);
 		write(link, first(3, Long.MAX_VALUE), piece, 0, piece.length);
 		Eventually.holds("both are dropped", () -> this.node.node().droppedMessages() == 2);
-		assertThat(this.node.node().incoming().held()).as("the first alone").isLessThan(5 * piece.length);
+		assertThat(this.node.node().memory().incoming().held()).as("the first alone").isLessThan(5 * piece.length);
 		write(link, next(2, fits), piece, 0, piece.length);
 		write(link, message("here", 1, 3));
 		assertThat(size()).isEqualTo(1);

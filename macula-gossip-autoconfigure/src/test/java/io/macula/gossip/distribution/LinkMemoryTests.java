@@ -65,7 +65,7 @@ class LinkMemoryTests {
 				link.output().writeInt(frame.length);
 				link.output().write(frame, 0, frame.length - 1);
 			}
-			IncomingMessages incoming = a.node().incoming();
+			ByteBudget incoming = a.node().memory().incoming();
 			Eventually.holds("some had no room", () -> a.node().droppedMessages() > 0);
 			for (RawLink link : links) {
 				assertThat(incoming.held()).isLessThanOrEqualTo(ALL);
@@ -85,7 +85,7 @@ class LinkMemoryTests {
 	@Test
 	void whenLinksEndAmidFramesShouldGiveTheirMemoryBack() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS))) {
-			IncomingMessages incoming = a.node().incoming();
+			ByteBudget incoming = a.node().memory().incoming();
 			for (int i = 0; i < 30; i++) {
 				try (RawLink link = RawLink.open(a.node().port(), "x@127.0.0.1", 77 + i, a.name())) {
 					assertThat(a.next()).startsWith("up");
@@ -105,7 +105,7 @@ class LinkMemoryTests {
 		try (TestNode a = start((options) -> options.limits(LIMITS).handlers(this.handlers::add));
 				RawLink link = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name())) {
 			a.node().register("here", (message) -> null);
-			IncomingMessages incoming = a.node().incoming();
+			ByteBudget incoming = a.node().memory().incoming();
 			for (int i = 0; i < 30; i++) {
 				write(link, Frames.sendToName(SENDER, "here", BinaryTerm.of(new byte[FRAME / 2])));
 			}
@@ -123,7 +123,7 @@ class LinkMemoryTests {
 		try (TestNode a = start((options) -> options.limits(LIMITS).handlers(this.handlers::add));
 				RawLink link = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name())) {
 			a.node().register("here", (message) -> null);
-			IncomingMessages incoming = a.node().incoming();
+			ByteBudget incoming = a.node().memory().incoming();
 			for (int i = 0; i < 30; i++) {
 				write(link, compressed("nobody"));
 			}
@@ -151,7 +151,7 @@ class LinkMemoryTests {
 				RawLink other = RawLink.open(a.node().port(), "y@127.0.0.1", 77, a.name())) {
 			hoard.output().writeInt(FRAME);
 			hoard.output().write(frame);
-			Eventually.holds("it is being read", () -> a.node().incoming().held() == FRAME);
+			Eventually.holds("it is being read", () -> a.node().memory().incoming().held() == FRAME);
 			write(other, frame);
 			AtomicInteger more = new AtomicInteger(FRAME - frame.length);
 			Eventually.holds("both have lost their frames", () -> {
@@ -185,12 +185,12 @@ class LinkMemoryTests {
 			hoard.output().write(fragment);
 			hoard.output().writeInt(0);
 			assertThat(hoard.input().readInt()).isZero();
-			assertThat(a.node().incoming().held()).isGreaterThanOrEqualTo(fragment.length);
+			assertThat(a.node().memory().incoming().held()).isGreaterThanOrEqualTo(fragment.length);
 			hoard.output().writeInt(60_000);
 			Eventually.holds("it is lost", () -> {
 				hoard.output().write(0);
 				write(other, frame);
-				return a.node().incoming().held() == 0;
+				return a.node().memory().incoming().held() == 0;
 			});
 			assertThat(a.node().links()).hasSize(2);
 		}

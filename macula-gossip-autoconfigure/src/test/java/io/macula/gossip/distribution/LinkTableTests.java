@@ -317,8 +317,10 @@ class LinkTableTests {
 	@Test
 	void whenClosedShouldTakeNoMore() throws Exception {
 		Dial dial = begun(LESSER);
-		this.table.claim(link(GREATER), new Acceptance(GREATER));
-		assertThat(this.table.close()).hasSize(1);
+		Link link = link(GREATER);
+		this.table.claim(link, new Acceptance(GREATER));
+		this.table.close("for the test");
+		assertThat(link.isOpen()).isFalse();
 		assertThat(dial.isCancelled()).isTrue();
 		assertThat(this.table.offer(new Dial(NodeName.of("b@host"), null))).isFalse();
 		assertThatFails(() -> this.table.claim(link(LESSER), dial), Reason.CLOSED);

@@ -12,11 +12,11 @@ import java.util.concurrent.CountDownLatch;
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.distribution.Answer;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.MessageHandler;
 import io.macula.gossip.distribution.Payload;
+import io.macula.gossip.distribution.ResponseReader;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
@@ -54,10 +54,11 @@ class MessengerTests {
 	@BeforeEach
 	void attach() {
 		given(this.links.call(any(), any(), any(Payload.class), any(), any())).willAnswer((call) -> {
-			Answer<?> read = new Answer<>(this.answer, call.getArgument(4), Answer::take, () -> {
-			});
-			this.answer.whenComplete((term, failure) -> read.hasArrived());
-			return read;
+			ResponseReader<Object> reader = call.getArgument(4);
+			CompletableFuture<Object> result = new CompletableFuture<>();
+			result.whenComplete((value, failure) -> this.answer.cancel(false));
+			this.answer.whenComplete((response, failure) -> reader.complete(result, response, failure));
+			return result;
 		});
 		this.messenger.attach(this.links);
 	}
