@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A connection that came in and is in its handshake. Equal to itself alone.
  */
-final class Acceptance {
+public final class Acceptance {
 
 	private final NodeName peer;
 
@@ -14,7 +14,7 @@ final class Acceptance {
 	 * The link that it may replace, as the other node holds it for dead. The
 	 * {@link LinkSlots} guard it.
 	 */
-	@Nullable Link replaces;
+	public @Nullable Link replaces;
 
 	/**
 	 * The attempt of ours that has waited for it for long enough, and has told the other
@@ -22,7 +22,7 @@ final class Acceptance {
 	 */
 	@Nullable Dial overtakenBy;
 
-	Acceptance(NodeName peer) {
+	public Acceptance(NodeName peer) {
 		this.peer = peer;
 	}
 

@@ -12,7 +12,7 @@ import io.macula.gossip.net.ThreadFaults;
  * for the answer to another call: so nothing waits for a thread here, and there are as
  * many as there are answers being taken, up to a limit. Safe for use by several threads.
  */
-final class AnswerThreads {
+public final class AnswerThreads {
 
 	private final ThreadPoolExecutor pool;
 
@@ -27,7 +27,7 @@ final class AnswerThreads {
 	 * @param name their name
 	 * @param most how many there may be, beside the one in reserve
 	 */
-	AnswerThreads(LinkThreads threads, String name, int most) {
+	public AnswerThreads(LinkThreads threads, String name, int most) {
 		this.pool = threads.pool(name, most);
 		this.reserve = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
 				(task) -> threads.create(name, task));
@@ -36,7 +36,7 @@ final class AnswerThreads {
 	/**
 	 * Start the thread in reserve.
 	 */
-	void start() {
+	public void start() {
 		this.reserve.prestartCoreThread();
 	}
 
@@ -69,7 +69,7 @@ final class AnswerThreads {
 	/**
 	 * Let the threads end when they are done.
 	 */
-	void close() {
+	public void close() {
 		this.pool.shutdown();
 		this.reserve.shutdown();
 	}

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
  * what he holds already counts twice when he wants more: so whoever takes all that he can
  * leaves as much to the others. Safe for use by several threads.
  */
-final class ByteBudget {
+public final class ByteBudget {
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -22,7 +22,7 @@ final class ByteBudget {
 
 	private final AtomicLong refusals = new AtomicLong();
 
-	ByteBudget(long limit) {
+	public ByteBudget(long limit) {
 		this.limit = limit;
 	}
 
@@ -30,7 +30,7 @@ final class ByteBudget {
 	 * Return an account that holds nothing yet.
 	 * @return the account
 	 */
-	Account account() {
+	public Account account() {
 		return new Account();
 	}
 
@@ -38,7 +38,7 @@ final class ByteBudget {
 	 * Return how many bytes are held.
 	 * @return the number
 	 */
-	long held() {
+	public long held() {
 		this.lock.lock();
 		try {
 			return this.held;
@@ -177,7 +177,7 @@ final class ByteBudget {
 	/**
 	 * What one message holds. Closed by whoever has it last.
 	 */
-	final class Share implements AutoCloseable {
+	public final class Share implements AutoCloseable {
 
 		private final Account account;
 
@@ -218,7 +218,7 @@ final class ByteBudget {
 		 * @param bytes how many
 		 * @return whether there was room
 		 */
-		boolean raise(long bytes) {
+		public boolean raise(long bytes) {
 			ByteBudget.this.lock.lock();
 			try {
 				long most = Math.max(this.bytes, bytes);
@@ -233,7 +233,7 @@ final class ByteBudget {
 		 * Hold so many bytes at most.
 		 * @param bytes how many
 		 */
-		void lower(long bytes) {
+		public void lower(long bytes) {
 			ByteBudget.this.lock.lock();
 			try {
 				hold(Math.min(this.bytes, bytes));
@@ -247,7 +247,7 @@ final class ByteBudget {
 		 * Hand over what this holds, so that closing this gives nothing back.
 		 * @return a share that holds it instead
 		 */
-		Share handOver() {
+		public Share handOver() {
 			ByteBudget.this.lock.lock();
 			try {
 				Share other = new Share(this.account);

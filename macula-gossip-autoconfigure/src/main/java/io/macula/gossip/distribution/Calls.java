@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * agreed to that, so that it ends at once when there is no such process. Safe for use by
  * several threads.
  */
-final class Calls {
+public final class Calls {
 
 	private static final String HELD_UP = "the application holds up too many threads that take answers";
 
@@ -70,8 +70,8 @@ final class Calls {
 	 * @param answers runs what depends on an answer
 	 * @param limit how many there may be at once
 	 */
-	Calls(Identifiers identifiers, RegisteredProcesses processes, ScheduledExecutorService timer, AnswerThreads answers,
-			int limit) {
+	public Calls(Identifiers identifiers, RegisteredProcesses processes, ScheduledExecutorService timer,
+			AnswerThreads answers, int limit) {
 		this.identifiers = identifiers;
 		this.processes = processes;
 		this.timer = timer;
@@ -84,7 +84,7 @@ final class Calls {
 	/**
 	 * Return how many threads may take answers, where so many calls may await theirs.
 	 */
-	static int threads(int limit) {
+	public static int threads(int limit) {
 		return (int) Math.min(2L * limit, Integer.MAX_VALUE);
 	}
 
@@ -105,8 +105,8 @@ final class Calls {
 	 * @throws io.macula.gossip.MessageTooLargeException if the request is larger than the
 	 * link carries
 	 */
-	<T extends @Nullable Object> CompletableFuture<T> call(Link link, String name, Term request, Duration timeout,
-			ResponseReader<T> reader) {
+	public <T extends @Nullable Object> CompletableFuture<T> call(Link link, String name, Term request,
+			Duration timeout, ResponseReader<T> reader) {
 		if (!this.free.tryAcquire()) {
 			return failed(Reason.TOO_MANY, name, link.name(),
 					"%d calls await their answer already".formatted(this.limit));
@@ -227,7 +227,7 @@ final class Calls {
 		}
 	}
 
-	static <T extends @Nullable Object> CompletableFuture<T> failed(Reason reason, String name, NodeName node,
+	public static <T extends @Nullable Object> CompletableFuture<T> failed(Reason reason, String name, NodeName node,
 			String why) {
 		return CompletableFuture.failedFuture(exception(reason, name, node, why));
 	}

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param closer closes the connection
  * @param hostCheck knows whether the other node can be on a host
  */
-record Connection(InputStream input, OutputStream output, int headerLength, InetAddress remote, ReadTimeout readTimeout,
-		Closeable closer, HostCheck hostCheck) implements Closeable {
+public record Connection(InputStream input, OutputStream output, int headerLength, InetAddress remote,
+		ReadTimeout readTimeout, Closeable closer, HostCheck hostCheck) implements Closeable {
 
 	Connection(InputStream input, OutputStream output, int headerLength, InetAddress remote, ReadTimeout readTimeout,
 			Closeable closer) {
@@ -43,7 +43,7 @@ record Connection(InputStream input, OutputStream output, int headerLength, Inet
 	 * @return the connection
 	 * @throws IOException if the socket is closed or there is no TLS session
 	 */
-	static Connection accepted(Socket socket, @Nullable LinkTls tls) throws IOException {
+	public static Connection accepted(Socket socket, @Nullable LinkTls tls) throws IOException {
 		return (tls != null) ? tls(TlsHandshake.run(tls, socket, false, ""), socket, tls.verifyHost()) : tcp(socket);
 	}
 
@@ -56,7 +56,7 @@ record Connection(InputStream input, OutputStream output, int headerLength, Inet
 	 * @return the connection
 	 * @throws IOException if the socket is closed or there is no TLS session
 	 */
-	static Connection dialled(Socket socket, @Nullable LinkTls tls, String host) throws IOException {
+	public static Connection dialled(Socket socket, @Nullable LinkTls tls, String host) throws IOException {
 		return (tls != null) ? tls(TlsHandshake.run(tls, socket, true, host), socket, tls.verifyHost()) : tcp(socket);
 	}
 
@@ -83,7 +83,7 @@ record Connection(InputStream input, OutputStream output, int headerLength, Inet
 	 * @param deadline when the handshake has to be complete
 	 * @return the channel
 	 */
-	HandshakeChannel handshakeChannel(Deadline deadline) {
+	public HandshakeChannel handshakeChannel(Deadline deadline) {
 		return new HandshakeChannel(this.input, this.output, this.headerLength, deadline);
 	}
 
@@ -92,7 +92,7 @@ record Connection(InputStream input, OutputStream output, int headerLength, Inet
 	 * @param host the host
 	 * @return why, in words, or {@code null} if it can or nobody wants to know
 	 */
-	@Nullable String objection(String host) {
+	public @Nullable String objection(String host) {
 		return this.hostCheck.objection(host);
 	}
 
@@ -127,7 +127,7 @@ record Connection(InputStream input, OutputStream output, int headerLength, Inet
 		return this.closer instanceof Socket socket && LocalAddresses.lack(socket.getLocalAddress());
 	}
 
-	boolean isClosed() {
+	public boolean isClosed() {
 		return this.closer instanceof Socket socket && socket.isClosed();
 	}
 
@@ -135,7 +135,7 @@ record Connection(InputStream input, OutputStream output, int headerLength, Inet
 	 * Close without waiting for the other node to acknowledge what it was sent, which it
 	 * may be unable to: it is reset, and sees at once that this is the end.
 	 */
-	void abort() {
+	public void abort() {
 		if (this.closer instanceof Socket socket) {
 			QuietClose.reset(socket);
 		}

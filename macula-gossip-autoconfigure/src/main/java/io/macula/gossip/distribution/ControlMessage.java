@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param control the tuple
  * @param payload the message as it came, not read yet, or {@code null}
  */
-record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuffer payload) {
+public record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuffer payload) {
 
 	/**
 	 * The type of every message as long as no distribution header was agreed on.
@@ -55,7 +55,7 @@ record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuffer pay
 	 */
 	private static final int BEGINNING_BYTES = 4096;
 
-	static ControlMessage read(ByteBuffer bytes, TermDecoder decoder) throws IOException {
+	public static ControlMessage read(ByteBuffer bytes, TermDecoder decoder) throws IOException {
 		int type = bytes.get() & 0xFF;
 		if (type != PASS_THROUGH) {
 			throw new ProtocolException("its type is %d, not %d".formatted(type, PASS_THROUGH));
@@ -67,7 +67,7 @@ record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuffer pay
 		return new ControlMessage((int) operation.longValue(), control, (bytes.hasRemaining()) ? bytes.slice() : null);
 	}
 
-	static byte[] write(TupleTerm control, @Nullable Term payload) {
+	public static byte[] write(TupleTerm control, @Nullable Term payload) {
 		TermEncoder encoder = new TermEncoder((byte) PASS_THROUGH).write(control);
 		return ((payload != null) ? encoder.write(payload) : encoder).take();
 	}
@@ -79,7 +79,7 @@ record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuffer pay
 	 * is none for a process that can be here
 	 * @throws ProtocolException if the tuple does not tell
 	 */
-	@Nullable Term target() throws ProtocolException {
+	public @Nullable Term target() throws ProtocolException {
 		return switch (this.operation) {
 			case Operation.SEND, Operation.SEND_TT, Operation.SEND_SENDER, Operation.SEND_SENDER_TT -> pid(2);
 			case Operation.REG_SEND, Operation.REG_SEND_TT -> atom(3);
@@ -94,7 +94,7 @@ record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuffer pay
 		};
 	}
 
-	Term get(int index) throws ProtocolException {
+	public Term get(int index) throws ProtocolException {
 		if (index >= this.control.size()) {
 			throw new ProtocolException("its control tuple with operation %d has %d elements".formatted(this.operation,
 					this.control.size()));
@@ -102,19 +102,19 @@ record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuffer pay
 		return this.control.get(index);
 	}
 
-	PidTerm pid(int index) throws ProtocolException {
+	public PidTerm pid(int index) throws ProtocolException {
 		return element(index, PidTerm.class);
 	}
 
-	AtomTerm atom(int index) throws ProtocolException {
+	public AtomTerm atom(int index) throws ProtocolException {
 		return element(index, AtomTerm.class);
 	}
 
-	ReferenceTerm reference(int index) throws ProtocolException {
+	public ReferenceTerm reference(int index) throws ProtocolException {
 		return element(index, ReferenceTerm.class);
 	}
 
-	long number(int index) throws ProtocolException {
+	public long number(int index) throws ProtocolException {
 		IntegerTerm number = element(index, IntegerTerm.class);
 		if (!number.isLong()) {
 			throw new ProtocolException(
@@ -129,7 +129,7 @@ record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuffer pay
 	 * @return the message
 	 * @throws IOException if there is none, or what is there is no term
 	 */
-	Term message(TermDecoder decoder) throws IOException {
+	public Term message(TermDecoder decoder) throws IOException {
 		return decoder.decode(bytes().duplicate());
 	}
 
@@ -138,7 +138,7 @@ record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuffer pay
 	 * @return the number, of what it is inflated to where it is compressed
 	 * @throws ProtocolException if there is none
 	 */
-	long messageBytes() throws ProtocolException {
+	public long messageBytes() throws ProtocolException {
 		ByteBuffer bytes = bytes();
 		boolean compressed = bytes.remaining() >= COMPRESSED_HEADER && bytes.get(1) == COMPRESSED;
 		return bytes.remaining() + ((compressed) ? Integer.toUnsignedLong(bytes.getInt(2)) : 0);
@@ -152,7 +152,7 @@ record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuffer pay
 	 * @return the first elements, or none if it is no such tuple
 	 * @throws ProtocolException if there is no message
 	 */
-	List<Term> beginning(int size, int count, TermDecoder decoder) throws ProtocolException {
+	public List<Term> beginning(int size, int count, TermDecoder decoder) throws ProtocolException {
 		ByteBuffer bytes = ByteBuffer.allocate(Math.min(bytes().remaining(), BEGINNING_BYTES));
 		bytes.put(bytes().slice().limit(bytes.capacity())).flip();
 		if (bytes.remaining() < TUPLE_HEADER || bytes.getShort() != SMALL_TUPLE || bytes.get() != size) {

@@ -27,7 +27,7 @@ import org.apache.commons.logging.LogFactory;
  * Source: ERTS User's Guide, "Distribution Protocol", sections "Protocol between
  * Connected Nodes" and "Link Protocol".
  */
-final class ControlMessageHandler implements LinkReceiver {
+public final class ControlMessageHandler implements LinkReceiver {
 
 	private static final Log logger = LogFactory.getLog(ControlMessageHandler.class);
 
@@ -47,7 +47,7 @@ final class ControlMessageHandler implements LinkReceiver {
 	/**
 	 * Why a call ends for which there is no room.
 	 */
-	static final AtomTerm SYSTEM_LIMIT = AtomTerm.of("system_limit");
+	public static final AtomTerm SYSTEM_LIMIT = AtomTerm.of("system_limit");
 
 	/**
 	 * What OTP turns into <code>{badrpc, notsup}</code> and, for {@code spawn}, into a
@@ -87,7 +87,7 @@ final class ControlMessageHandler implements LinkReceiver {
 
 	private final UnreadMessages unread;
 
-	ControlMessageHandler(DistributionLimits limits, LinkTable table, RegisteredProcesses processes, Calls calls,
+	public ControlMessageHandler(DistributionLimits limits, LinkTable table, RegisteredProcesses processes, Calls calls,
 			Delivery delivery, UnreadMessages unread) {
 		int maxBytes = limits.frameBytes();
 		this.memory = LinkMemory.of(limits);

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  * once for its caller, as if the process called had ended: by the monitor that comes with
  * it.
  */
-final class Delivery {
+public final class Delivery {
 
 	/**
 	 * Why a call ends whose handler cannot read the request.
 	 */
-	static final AtomTerm REQUEST_UNREADABLE = AtomTerm.of("request_unreadable");
+	public static final AtomTerm REQUEST_UNREADABLE = AtomTerm.of("request_unreadable");
 
 	/**
 	 * Why a call ends whose handler failed.
@@ -43,7 +43,7 @@ final class Delivery {
 	 * @param identifiers make pids
 	 * @param table takes what nodes tell of themselves, and has the links to them
 	 */
-	Delivery(Identifiers identifiers, LinkTable table) {
+	public Delivery(Identifiers identifiers, LinkTable table) {
 		this.identifiers = identifiers;
 		this.table = table;
 	}

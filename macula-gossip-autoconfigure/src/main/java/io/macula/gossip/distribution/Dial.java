@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * moves it from stage to stage, under the lock of the {@link LinkSlots}; whoever has done
  * with it may end it without. Safe for use by several threads.
  */
-final class Dial {
+public final class Dial {
 
 	/**
 	 * After how long a handshake that is not over is held up by something: by a full
@@ -46,33 +46,33 @@ final class Dial {
 	 */
 	private final AtomicReference<@Nullable Future<?>> timeout = new AtomicReference<>();
 
-	Dial(NodeName peer, @Nullable Destination destination) {
+	public Dial(NodeName peer, @Nullable Destination destination) {
 		this.peer = peer;
 		this.destination = destination;
 	}
 
-	NodeName peer() {
+	public NodeName peer() {
 		return this.peer;
 	}
 
 	/**
 	 * Return when the link was wanted first, as {@link System#nanoTime()} tells.
 	 */
-	long since() {
+	public long since() {
 		return this.since;
 	}
 
 	/**
 	 * Return where to connect, or {@code null} for where the node's name says.
 	 */
-	@Nullable Destination destination() {
+	public @Nullable Destination destination() {
 		return this.destination;
 	}
 
 	/**
 	 * Say whether the node has told its port itself, so that its EPMD is not asked.
 	 */
-	boolean isPortTold() {
+	public boolean isPortTold() {
 		return this.destination != null && this.destination.port() != 0;
 	}
 
@@ -82,7 +82,7 @@ final class Dial {
 	 * @return the one that its destination names, or else each that is proven by
 	 * connecting
 	 */
-	List<Cookie> cookies(Cookies cookies) {
+	public List<Cookie> cookies(Cookies cookies) {
 		Cookie only = (this.destination != null) ? this.destination.cookie() : null;
 		return (only != null) ? List.of(only) : cookies.proven();
 	}
@@ -92,7 +92,7 @@ final class Dial {
 	 * @param node what it says of itself
 	 * @throws HandshakeException if it is another incarnation
 	 */
-	void check(HandshakeNode node) throws HandshakeException {
+	public void check(HandshakeNode node) throws HandshakeException {
 		if (this.destination != null && this.destination.incarnation() != 0
 				&& this.destination.incarnation() != node.creation()) {
 			throw new HandshakeException(HandshakeException.Reason.NAME_MISMATCH,
@@ -104,7 +104,7 @@ final class Dial {
 	 * Set what is closed when the attempt comes to nothing.
 	 * @param socket the socket
 	 */
-	synchronized void use(Socket socket) {
+	public synchronized void use(Socket socket) {
 		this.socket = socket;
 		if (isCancelled()) {
 			QuietClose.close(socket);
@@ -115,7 +115,7 @@ final class Dial {
 	 * Set what ends the attempt when it takes too long, and is no longer needed after it.
 	 * @param timeout the task
 	 */
-	void limit(Future<?> timeout) {
+	public void limit(Future<?> timeout) {
 		cancel(this.timeout.getAndSet(timeout));
 		if (hasEnded()) {
 			timeout.cancel(false);
@@ -202,7 +202,7 @@ final class Dial {
 	/**
 	 * End the attempt, whatever has come of it.
 	 */
-	void end() {
+	public void end() {
 		synchronized (this) {
 			if (!(this.stage instanceof Stage.Linked)) {
 				this.stage = new Stage.Ended();
@@ -245,14 +245,14 @@ final class Dial {
 				|| (this.stage instanceof Stage.Proving proving && now - proving.since() > STUCK_AT_THE_END_NANOS);
 	}
 
-	synchronized boolean hasYielded() {
+	public synchronized boolean hasYielded() {
 		return this.stage instanceof Stage.Yielded;
 	}
 
 	/**
 	 * Say whether there is nothing left to do for the attempt.
 	 */
-	synchronized boolean isCancelled() {
+	public synchronized boolean isCancelled() {
 		return this.stage instanceof Stage.Yielded || this.stage instanceof Stage.Ended;
 	}
 

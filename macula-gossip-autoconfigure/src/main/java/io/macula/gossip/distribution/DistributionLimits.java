@@ -82,7 +82,7 @@ public record DistributionLimits(int frameBytes, int queuedFrames, long queuedBy
 	 * Return how many bytes a message may have to be sent.
 	 * @return the number
 	 */
-	int sentBytes() {
+	public int sentBytes() {
 		return (int) Math.min(this.frameBytes, this.outgoingBytes - OutgoingFrames.FRAME_BYTES);
 	}
 
@@ -90,7 +90,7 @@ public record DistributionLimits(int frameBytes, int queuedFrames, long queuedBy
 	 * Return how many links one address may have by the cookie that everybody knows.
 	 * @return a quarter of all, but at least 64
 	 */
-	int linksPerHost() {
+	public int linksPerHost() {
 		return Math.min(this.links, Math.max(this.links / HOST_PART, MIN_PER_HOST));
 	}
 

@@ -31,7 +31,7 @@ public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings 
 	/**
 	 * The most that the handshake of either side may take, as in Erlang.
 	 */
-	static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(7);
+	public static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(7);
 
 	/**
 	 * Create settings.
@@ -64,15 +64,15 @@ public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings 
 	 * @param creation its incarnation
 	 * @return what it says
 	 */
-	HandshakeNode self(long creation) {
+	public HandshakeNode self(long creation) {
 		return new HandshakeNode(this.name, DistributionFlags.ours(this.links.isHidden()), creation);
 	}
 
-	EpmdSettings epmd() {
+	public EpmdSettings epmd() {
 		return EpmdSettings.of(this.links.getEpmdPort(), this.links.isEmbeddedEpmd()).within(this.scope);
 	}
 
-	LinkThreads threads() {
+	public LinkThreads threads() {
 		return new LinkThreads(this.links.threads());
 	}
 

@@ -9,17 +9,17 @@ import io.macula.gossip.NodeName;
  * one, and told to the listener when a series begins and when it has ended. Safe for use
  * by several threads.
  */
-final class DroppedMessages {
+public final class DroppedMessages {
 
 	private final ListenerThread listener;
 
 	private final LongAdder total = new LongAdder();
 
-	DroppedMessages(ListenerThread listener) {
+	public DroppedMessages(ListenerThread listener) {
 		this.listener = listener;
 	}
 
-	long total() {
+	public long total() {
 		return this.total.sum();
 	}
 

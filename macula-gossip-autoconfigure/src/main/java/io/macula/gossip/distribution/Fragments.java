@@ -12,13 +12,13 @@ import java.nio.ByteBuffer;
  * each other: who agrees to OTP's flag for them agrees to such a header before every
  * message.
  */
-final class Fragments {
+public final class Fragments {
 
 	/**
 	 * How much of a frame one fragment has: with its header no more than a link may read
 	 * without asking for memory, and than fits into one packet of a loopback interface.
 	 */
-	static final int BYTES = 64 * 1024 - 128;
+	public static final int BYTES = 64 * 1024 - 128;
 
 	/**
 	 * What no frame begins with that is not in fragments.
@@ -43,7 +43,7 @@ final class Fragments {
 		return (length + BYTES - 1) / BYTES;
 	}
 
-	static byte[] header(long sequence, long id, boolean first) {
+	public static byte[] header(long sequence, long id, boolean first) {
 		ByteBuffer header = ByteBuffer.allocate((first) ? FIRST_HEADER : NEXT_HEADER);
 		return header.put(VERSION).put((first) ? FIRST : NEXT).putLong(sequence).putLong(id).array();
 	}

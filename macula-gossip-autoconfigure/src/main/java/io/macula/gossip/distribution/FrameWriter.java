@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
  * fragments, what goes before data goes between those of a large message. One thread runs
  * it.
  */
-final class FrameWriter {
+public final class FrameWriter {
 
 	private static final byte[] TICK = {};
 
@@ -43,7 +43,7 @@ final class FrameWriter {
 	 * @param tickAfter after how long a tick is written, in nanoseconds
 	 * @param fragments whether the other end takes large frames in fragments
 	 */
-	FrameWriter(OutgoingFrames frames, OutputStream output, long tickAfter, boolean fragments) {
+	public FrameWriter(OutgoingFrames frames, OutputStream output, long tickAfter, boolean fragments) {
 		this.fragments = fragments;
 		this.frames = frames;
 		this.output = new FrameOutput(output);
@@ -56,7 +56,7 @@ final class FrameWriter {
 	 * @throws IOException if the connection breaks
 	 * @throws InterruptedException if the thread is interrupted
 	 */
-	void run(BooleanSupplier open) throws IOException, InterruptedException {
+	public void run(BooleanSupplier open) throws IOException, InterruptedException {
 		while (open.getAsBoolean()) {
 			byte[] frame = this.frames.poll(this.tickAfter);
 			if (frame == null && open.getAsBoolean()) {
@@ -76,7 +76,7 @@ final class FrameWriter {
 	/**
 	 * Say whether all that there was to write is on its way.
 	 */
-	boolean isIdle() {
+	public boolean isIdle() {
 		// In this order: a frame that was taken is there until it is written
 		return this.frames.isEmpty() && this.written;
 	}
@@ -127,7 +127,7 @@ final class FrameWriter {
 	 * nothing was written for a while, so that two nodes that both answer do not do so
 	 * for ever. Where anything waits, that is sign of life enough.
 	 */
-	void answerTick() {
+	public void answerTick() {
 		if (System.nanoTime() - this.lastWritten >= QUIET_NANOS) {
 			this.frames.offerIfNoneWaits(TICK);
 		}

@@ -13,7 +13,7 @@ import io.macula.gossip.etf.TupleTerm;
  * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected
  * Nodes".
  */
-final class Frames {
+public final class Frames {
 
 	/**
 	 * Where once a cookie was.
@@ -23,11 +23,11 @@ final class Frames {
 	private Frames() {
 	}
 
-	static byte[] send(PidTerm to, Term message) {
+	public static byte[] send(PidTerm to, Term message) {
 		return ControlMessage.write(control(Operation.SEND, UNUSED, to), message);
 	}
 
-	static byte[] sendToName(PidTerm from, String name, Term message) {
+	public static byte[] sendToName(PidTerm from, String name, Term message) {
 		return ControlMessage.write(control(Operation.REG_SEND, from, UNUSED, AtomTerm.of(name)), message);
 	}
 
@@ -40,27 +40,27 @@ final class Frames {
 				message);
 	}
 
-	static byte[] monitor(PidTerm watcher, Term watched, ReferenceTerm reference) {
+	public static byte[] monitor(PidTerm watcher, Term watched, ReferenceTerm reference) {
 		return ControlMessage.write(control(Operation.MONITOR_P, watcher, watched, reference), null);
 	}
 
-	static byte[] demonitor(PidTerm watcher, Term watched, ReferenceTerm reference) {
+	public static byte[] demonitor(PidTerm watcher, Term watched, ReferenceTerm reference) {
 		return ControlMessage.write(control(Operation.DEMONITOR_P, watcher, watched, reference), null);
 	}
 
-	static byte[] monitorExit(Term watched, PidTerm watcher, ReferenceTerm reference, Term reason) {
+	public static byte[] monitorExit(Term watched, PidTerm watcher, ReferenceTerm reference, Term reason) {
 		return ControlMessage.write(control(Operation.MONITOR_P_EXIT, watched, watcher, reference, reason), null);
 	}
 
-	static byte[] exit(PidTerm from, PidTerm to, Term reason) {
+	public static byte[] exit(PidTerm from, PidTerm to, Term reason) {
 		return ControlMessage.write(control(Operation.EXIT, from, to, reason), null);
 	}
 
-	static byte[] unlinkAck(Term id, PidTerm from, PidTerm to) {
+	public static byte[] unlinkAck(Term id, PidTerm from, PidTerm to) {
 		return ControlMessage.write(control(Operation.UNLINK_ID_ACK, id, from, to), null);
 	}
 
-	static byte[] spawnRefused(Term request, PidTerm to, String error) {
+	public static byte[] spawnRefused(Term request, PidTerm to, String error) {
 		return ControlMessage.write(control(Operation.SPAWN_REPLY, request, to, IntegerTerm.of(0), AtomTerm.of(error)),
 				null);
 	}

@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  * @param tag what the answer begins with
  * @param request the request
  */
-record GenCall(PidTerm from, Term tag, Term request) {
+public record GenCall(PidTerm from, Term tag, Term request) {
 
 	private static final AtomTerm CALL = AtomTerm.of("$gen_call");
 
 	private static final AtomTerm ALIAS = AtomTerm.of("alias");
 
-	static Term message(PidTerm from, ReferenceTerm tag, Term request) {
+	public static Term message(PidTerm from, ReferenceTerm tag, Term request) {
 		return TupleTerm.of(CALL, TupleTerm.of(from, tag), request);
 	}
 
@@ -37,7 +37,7 @@ record GenCall(PidTerm from, Term tag, Term request) {
 	 * @param message the message
 	 * @return the call, or {@code null} if it is none
 	 */
-	static @Nullable GenCall read(Term message) {
+	public static @Nullable GenCall read(Term message) {
 		if (message instanceof TupleTerm tuple && tuple.size() == 3 && tuple.get(0).equals(CALL)
 				&& tuple.get(1) instanceof TupleTerm caller && caller.size() == 2
 				&& caller.get(0) instanceof PidTerm from) {
@@ -53,7 +53,7 @@ record GenCall(PidTerm from, Term tag, Term request) {
 	 * @param caller the node of who calls, which takes it to an alias or does not
 	 * @return the frame
 	 */
-	byte[] answer(PidTerm self, Term reply, HandshakeNode caller) {
+	public byte[] answer(PidTerm self, Term reply, HandshakeNode caller) {
 		Term message = TupleTerm.of(this.tag, reply);
 		ReferenceTerm alias = alias(this.tag);
 		if (alias != null && caller.takesFlaggedMessages()) {
@@ -67,7 +67,7 @@ record GenCall(PidTerm from, Term tag, Term request) {
 	 * Return what the caller monitors the callee by.
 	 * @return the reference, or {@code null} where there is none
 	 */
-	@Nullable ReferenceTerm monitor() {
+	public @Nullable ReferenceTerm monitor() {
 		return (this.tag instanceof ReferenceTerm reference) ? reference : alias(this.tag);
 	}
 

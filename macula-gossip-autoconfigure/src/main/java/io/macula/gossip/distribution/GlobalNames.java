@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Source: module {@code global} of Erlang/OTP, "Messages in the protocol".
  */
-final class GlobalNames {
+public final class GlobalNames {
 
 	/**
 	 * The name of the server.
 	 */
-	static final String SERVER = "global_name_server";
+	public static final String SERVER = "global_name_server";
 
 	private static final AtomTerm CAST = AtomTerm.of("$gen_cast");
 
@@ -35,7 +35,7 @@ final class GlobalNames {
 	 * @param self the name of this node
 	 * @return the message for the other node's server, or {@code null} for none
 	 */
-	static @Nullable Term answer(Term message, AtomTerm self) {
+	public static @Nullable Term answer(Term message, AtomTerm self) {
 		boolean invitation = message instanceof TupleTerm cast && cast.size() == 2 && cast.get(0).equals(CAST)
 				&& cast.get(1) instanceof TupleTerm request && request.size() > 0
 				&& request.get(0).equals(INIT_CONNECT);

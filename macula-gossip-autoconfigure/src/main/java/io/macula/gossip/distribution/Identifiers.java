@@ -12,7 +12,7 @@ import io.macula.gossip.etf.ReferenceTerm;
 /**
  * Makes the pids and references of this node. Safe for use by several threads.
  */
-final class Identifiers {
+public final class Identifiers {
 
 	/**
 	 * OTP takes no more in the first number of a reference.
@@ -27,7 +27,7 @@ final class Identifiers {
 
 	private final AtomicLong processes = new AtomicLong();
 
-	Identifiers(NodeName node, long incarnation) {
+	public Identifiers(NodeName node, long incarnation) {
 		this.node = AtomTerm.of(node.value());
 		this.incarnation = incarnation;
 	}
@@ -36,15 +36,15 @@ final class Identifiers {
 	 * Return a number for a process that is to be.
 	 * @return the number, 1 or more
 	 */
-	long nextProcess() {
+	public long nextProcess() {
 		return this.processes.incrementAndGet() & 0xFFFFFFFFL;
 	}
 
-	PidTerm pid(long process) {
+	public PidTerm pid(long process) {
 		return new PidTerm(this.node, process, 0, this.incarnation);
 	}
 
-	boolean isOurs(PidTerm pid) {
+	public boolean isOurs(PidTerm pid) {
 		return pid.equals(pid(pid.id()));
 	}
 
@@ -52,7 +52,7 @@ final class Identifiers {
 	 * Return a reference that none guesses: who knows it was told, and may answer a call
 	 * in the place of who was called.
 	 */
-	ReferenceTerm reference() {
+	public ReferenceTerm reference() {
 		return new ReferenceTerm(this.node, this.incarnation, List.of((long) RANDOM.nextInt() & ((1 << FIRST_BITS) - 1),
 				Integer.toUnsignedLong(RANDOM.nextInt()), Integer.toUnsignedLong(RANDOM.nextInt())));
 	}

@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * share. One for which there is none is dropped, as is one over the limit, and one that
  * takes long while others lack what it holds; the link goes on behind it. For one thread.
  */
-final class IncomingFrames implements AutoCloseable {
+public final class IncomingFrames implements AutoCloseable {
 
 	/**
 	 * What each link may take besides the common memory, so that ticks, probes and
 	 * control messages are read whoever else uses that up: a message of 64 KB, with what
 	 * goes around it, is read and written in one piece.
 	 */
-	static final int OWN_BYTES = 68 * 1024;
+	public static final int OWN_BYTES = 68 * 1024;
 
 	/**
 	 * How many frames in fragments may be unfinished at once. Nodes send one after the
@@ -96,7 +96,7 @@ final class IncomingFrames implements AutoCloseable {
 	 * @param dropped told of each message that is skipped: how it begins, and the reason
 	 * @param takesFragments whether messages may come in fragments
 	 */
-	IncomingFrames(InputStream input, int maxBytes, Duration slow, ByteBudget memory,
+	public IncomingFrames(InputStream input, int maxBytes, Duration slow, ByteBudget memory,
 			BiConsumer<ByteBuffer, String> dropped, boolean takesFragments) {
 		this.buffer = new PushbackInputStream(new BufferedInputStream(input));
 		this.input = new DataInputStream(this.buffer);
@@ -114,7 +114,7 @@ final class IncomingFrames implements AutoCloseable {
 	 * @throws IOException if the connection ends or breaks, or what the taker threw
 	 * @throws InterruptedException if the thread is interrupted
 	 */
-	void next(Runnable tick, Taker message) throws IOException, InterruptedException {
+	public void next(Runnable tick, Taker message) throws IOException, InterruptedException {
 		long length = Integer.toUnsignedLong(this.input.readInt());
 		if (length == 0) {
 			tick.run();
@@ -180,7 +180,7 @@ final class IncomingFrames implements AutoCloseable {
 	 * the one that is being read. To be called whenever bytes came or time passed, as who
 	 * is slow may send next to nothing.
 	 */
-	void letSlowOnesGo() {
+	public void letSlowOnesGo() {
 		for (Frame frame : this.frames.values()) {
 			if (frame != this.current) {
 				frame.dropIfSlow();
@@ -192,7 +192,7 @@ final class IncomingFrames implements AutoCloseable {
 	 * Drop all that comes until the other node closes the connection.
 	 * @throws IOException if the connection breaks
 	 */
-	void skipRest() throws IOException {
+	public void skipRest() throws IOException {
 		this.input.transferTo(OutputStream.nullOutputStream());
 	}
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected
  * Nodes".
  */
-final class Link {
+public final class Link {
 
 	private static final Log logger = LogFactory.getLog(Link.class);
 
@@ -69,7 +69,7 @@ final class Link {
 	 * @param settings tell how long a node may be silent, and what it may cost
 	 * @param receiver takes what arrives
 	 */
-	Link(HandshakeNode peer, Cookie cookie, Connection connection, DistributionSettings settings,
+	public Link(HandshakeNode peer, Cookie cookie, Connection connection, DistributionSettings settings,
 			LinkReceiver receiver) {
 		this.peer = peer;
 		this.cookie = cookie;
@@ -87,7 +87,7 @@ final class Link {
 				(beginning, reason) -> receiver.dropped(this, beginning, reason), peer.takesFragments());
 	}
 
-	HandshakeNode peer() {
+	public HandshakeNode peer() {
 		return this.peer;
 	}
 
@@ -95,32 +95,32 @@ final class Link {
 		return this.cookie;
 	}
 
-	NodeName name() {
+	public NodeName name() {
 		return this.peer.name();
 	}
 
-	InetAddress remote() {
+	public InetAddress remote() {
 		return this.connection.remote();
 	}
 
-	NodeLink toNodeLink() {
+	public NodeLink toNodeLink() {
 		return new NodeLink(name(), this.peer.creation(), remote(), this.peer.isHidden(), this.peer.introducesItself(),
 				this.cookie);
 	}
 
 	/** Return what processes of the other node watch here. */
-	Watches watches() {
+	public Watches watches() {
 		return this.watches;
 	}
 
-	boolean isOpen() {
+	public boolean isOpen() {
 		return this.closeReason.get() == null;
 	}
 
 	/**
 	 * Start to read and to write, or close the link.
 	 */
-	void start(LinkThreads threads) {
+	public void start(LinkThreads threads) {
 		String name = "gossip-link-" + this.peer.name();
 		Runnable end = this::readerEnded;
 		boolean started = false;
@@ -143,7 +143,7 @@ final class Link {
 	 * @return whether it will be: not if the link has ended or too much waits already
 	 * @throws MessageTooLargeException if it is larger than the link carries
 	 */
-	boolean send(byte[] frame) {
+	public boolean send(byte[] frame) {
 		requireFits(frame);
 		return isOpen() && this.outgoing.offer(frame);
 	}
@@ -155,12 +155,12 @@ final class Link {
 	 * @return whether it will be: not if the link has ended or too much waits already
 	 * @throws MessageTooLargeException if it is larger than the link carries
 	 */
-	boolean sendAnswer(byte[] frame) {
+	public boolean sendAnswer(byte[] frame) {
 		requireFits(frame);
 		return isOpen() && this.outgoing.offerAnswer(frame);
 	}
 
-	boolean isFullFor(byte[] frame) {
+	public boolean isFullFor(byte[] frame) {
 		return this.outgoing.isFullFor(frame);
 	}
 
@@ -172,7 +172,7 @@ final class Link {
 	 * room in time
 	 * @throws MessageTooLargeException if it is larger than the link carries
 	 */
-	boolean send(byte[] frame, long nanos) throws InterruptedException {
+	public boolean send(byte[] frame, long nanos) throws InterruptedException {
 		requireFits(frame);
 		return isOpen() && this.outgoing.offer(frame, nanos);
 	}
@@ -183,7 +183,7 @@ final class Link {
 	 * @param frame the message without its length
 	 * @return whether the link was open
 	 */
-	boolean sendControl(byte[] frame) {
+	public boolean sendControl(byte[] frame) {
 		if (isOpen() && !this.outgoing.offerControl(frame)) {
 			abort("it does not read the answers to what it sends: too much waits to be sent to it already");
 		}
@@ -198,7 +198,7 @@ final class Link {
 	 * @return whether the link was open
 	 * @throws MessageTooLargeException if it is larger than the link carries
 	 */
-	boolean sendState(String process, byte[] frame) {
+	public boolean sendState(String process, byte[] frame) {
 		requireFits(frame);
 		return isOpen() && this.outgoing.offerState(process, frame);
 	}
@@ -208,7 +208,7 @@ final class Link {
 	 * @param frame the message without its length
 	 * @throws MessageTooLargeException if it is
 	 */
-	void requireFits(byte[] frame) {
+	public void requireFits(byte[] frame) {
 		if (frame.length > this.limits.sentBytes()) {
 			throw new MessageTooLargeException(name(), frame.length, this.limits.sentBytes());
 		}
@@ -219,7 +219,7 @@ final class Link {
 	 * bytes arrive, or it reads data that had to wait. Completed on a thread of the link,
 	 * which must not be held up.
 	 */
-	CompletableFuture<Void> nextActivity() {
+	public CompletableFuture<Void> nextActivity() {
 		return Objects.requireNonNull(
 				this.nextActivity.updateAndGet((next) -> (next != null) ? next : new CompletableFuture<>()));
 	}
@@ -239,7 +239,7 @@ final class Link {
 	/**
 	 * Close the link. The first reason counts.
 	 */
-	void close(String reason) {
+	public void close(String reason) {
 		end(reason, this.connection::close);
 	}
 
@@ -270,7 +270,7 @@ final class Link {
 	/**
 	 * Close the link to a node that does not answer. The first reason counts.
 	 */
-	void abort(String reason) {
+	public void abort(String reason) {
 		end(reason, this.connection::abort);
 	}
 

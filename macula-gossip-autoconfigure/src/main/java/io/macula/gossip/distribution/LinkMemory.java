@@ -7,7 +7,7 @@ package io.macula.gossip.distribution;
  * @param outgoing for those that wait to be sent
  * @param control for what keeps the links going and waits to be sent
  */
-record LinkMemory(ByteBudget incoming, ByteBudget outgoing, ByteBudget control) {
+public record LinkMemory(ByteBudget incoming, ByteBudget outgoing, ByteBudget control) {
 
 	/**
 	 * The part of the bytes for messages that wait to be sent, beyond them, that is for
@@ -15,7 +15,7 @@ record LinkMemory(ByteBudget incoming, ByteBudget outgoing, ByteBudget control) 
 	 */
 	private static final int CONTROL_PART = 4;
 
-	static LinkMemory of(DistributionLimits limits) {
+	public static LinkMemory of(DistributionLimits limits) {
 		return new LinkMemory(new ByteBudget(limits.incomingBytes()), new ByteBudget(limits.outgoingBytes()),
 				new ByteBudget(limits.outgoingBytes() / CONTROL_PART));
 	}

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 /**
  * Takes what links bring.
  */
-interface LinkReceiver {
+public interface LinkReceiver {
 
 	/**
 	 * Return the memory that all links share.

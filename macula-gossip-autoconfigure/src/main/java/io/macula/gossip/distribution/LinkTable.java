@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Source: ERTS User's Guide, "Distribution Protocol", section "Distribution Handshake",
  * on simultaneous connects; what it leaves open is done as in {@code net_kernel}.
  */
-final class LinkTable {
+public final class LinkTable {
 
 	/**
 	 * How long an attempt of ours waits for one of the other node, each time that it
@@ -71,7 +71,7 @@ final class LinkTable {
 	 * @param listener hears of the links
 	 * @param clock tells the time, in nanoseconds of a monotonic clock
 	 */
-	LinkTable(NodeName self, int maxLinks, int maxPerHost, ListenerThread listener, LongSupplier clock) {
+	public LinkTable(NodeName self, int maxLinks, int maxPerHost, ListenerThread listener, LongSupplier clock) {
 		this.self = self;
 		this.maxLinks = maxLinks;
 		this.maxPerHost = maxPerHost;
@@ -83,7 +83,7 @@ final class LinkTable {
 	 * Note an attempt to connect, if it is wanted: there is no link yet and no other
 	 * attempt.
 	 */
-	boolean offer(Dial dial) {
+	public boolean offer(Dial dial) {
 		return this.slots.with(dial.peer(), (slot) -> {
 			if (this.closed || slot.link != null || (slot.dial != null && !slot.dial.isOver())) {
 				// One that is about to be taken out answers as well
@@ -101,7 +101,7 @@ final class LinkTable {
 	 * @param dial the attempt
 	 * @return whether the attempt goes on
 	 */
-	boolean begin(Dial dial) throws InterruptedException {
+	public boolean begin(Dial dial) throws InterruptedException {
 		return this.slots.with(dial.peer(), (slot) -> slot.isHeldUp(dial), PATIENCE_NANOS,
 				(slot) -> slot.begin(dial, this.clock.getAsLong()));
 	}
@@ -113,7 +113,7 @@ final class LinkTable {
 	 * @param peer what the other node says of itself
 	 * @throws HandshakeException if the attempt was ended
 	 */
-	void prove(Dial dial, HandshakeNode peer) throws HandshakeException, InterruptedException {
+	public void prove(Dial dial, HandshakeNode peer) throws HandshakeException, InterruptedException {
 		boolean proves = this.slots.with(dial.peer(), (slot) -> slot.mayNotProve(dial, peer, this.self), PATIENCE_NANOS,
 				(slot) -> slot.dial == dial && dial.prove(this.clock.getAsLong()));
 		if (!proves) {
@@ -129,7 +129,7 @@ final class LinkTable {
 	 * Take note that an attempt has ended its connection and will make another.
 	 * @param dial the attempt
 	 */
-	void pause(Dial dial) {
+	public void pause(Dial dial) {
 		this.slots.with(dial.peer(), (slot) -> dial.pause());
 	}
 
@@ -137,7 +137,7 @@ final class LinkTable {
 	 * End the connection of an attempt in the hope of the other node's own.
 	 * @param dial the attempt
 	 */
-	void yield(Dial dial) {
+	public void yield(Dial dial) {
 		this.slots.with(dial.peer(), (slot) -> dial.giveWay());
 	}
 
@@ -146,7 +146,7 @@ final class LinkTable {
 	 * @param dial the attempt
 	 * @param reason why, in words
 	 */
-	void fail(Dial dial, String reason) {
+	public void fail(Dial dial, String reason) {
 		this.slots.with(dial.peer(), (slot) -> !dial.hasYielded() && drop(slot, dial, reason));
 		this.slots.changed();
 	}
@@ -156,7 +156,7 @@ final class LinkTable {
 	 * @param dial the attempt
 	 * @param reason what to say, in words
 	 */
-	void expire(Dial dial, String reason) {
+	public void expire(Dial dial, String reason) {
 		this.slots.with(dial.peer(), (slot) -> drop(slot, dial, reason));
 		this.slots.changed();
 	}
@@ -175,14 +175,14 @@ final class LinkTable {
 	 * @param acceptance its connection
 	 * @return {@code OK}, {@code OK_SIMULTANEOUS}, {@code NOK} or {@code ALIVE}
 	 */
-	HandshakeStatus arrive(Acceptance acceptance) {
+	public HandshakeStatus arrive(Acceptance acceptance) {
 		return this.slots.with(acceptance.peer(), (slot) -> slot.arrive(acceptance, this.self, this.clock.getAsLong()));
 	}
 
 	/**
 	 * Say whether a node connects to us and has not ended its handshake.
 	 */
-	boolean isAccepting(NodeName peer) {
+	public boolean isAccepting(NodeName peer) {
 		return this.slots.with(peer, (slot) -> !slot.accepting.isEmpty());
 	}
 
@@ -190,7 +190,7 @@ final class LinkTable {
 	 * Take note that the handshake of a connection is over.
 	 * @param acceptance the connection
 	 */
-	void leave(Acceptance acceptance) {
+	public void leave(Acceptance acceptance) {
 		this.slots.with(acceptance.peer(), (slot) -> slot.accepting.remove(acceptance));
 		this.slots.changed();
 	}
@@ -201,7 +201,7 @@ final class LinkTable {
 	 * @param dial the attempt of ours that led to it
 	 * @throws HandshakeException if there is another link or no room, or it was ended
 	 */
-	void claim(Link link, Dial dial) throws HandshakeException {
+	public void claim(Link link, Dial dial) throws HandshakeException {
 		claim(link, (slot) -> slot.link == null && slot.dial == dial && dial.succeed());
 	}
 
@@ -211,7 +211,7 @@ final class LinkTable {
 	 * @param acceptance the connection that led to it
 	 * @throws HandshakeException if there is another link than the one it may replace
 	 */
-	void claim(Link link, Acceptance acceptance) throws HandshakeException {
+	public void claim(Link link, Acceptance acceptance) throws HandshakeException {
 		claim(link, (slot) -> slot.isFreeFor(acceptance, link.peer(), this.self, this.clock.getAsLong()));
 	}
 
@@ -241,7 +241,7 @@ final class LinkTable {
 	/**
 	 * Tell the listener of a link, now that both sides know it.
 	 */
-	void announce(Link link) {
+	public void announce(Link link) {
 		this.slots.with(link.name(), (slot) -> {
 			boolean tells = slot.link == link && !slot.announced;
 			if (tells) {
@@ -259,7 +259,7 @@ final class LinkTable {
 	 * @param link the link that it came by
 	 * @param introduction what it has told
 	 */
-	void introduce(Link link, Term introduction) {
+	public void introduce(Link link, Term introduction) {
 		this.slots.with(link.name(), (slot) -> {
 			boolean tells = slot.link == link && slot.announced;
 			if (tells) {
@@ -274,7 +274,7 @@ final class LinkTable {
 	 * now.
 	 * @param link the link that was probed
 	 */
-	void answered(Link link) {
+	public void answered(Link link) {
 		this.slots.with(link.name(), (slot) -> {
 			boolean tells = slot.link == link && slot.announced;
 			if (tells) {
@@ -289,7 +289,7 @@ final class LinkTable {
 	 * @param link the link
 	 * @param reason why, in words
 	 */
-	void remove(Link link, String reason) {
+	public void remove(Link link, String reason) {
 		this.slots.with(link.name(), (slot) -> {
 			boolean removes = slot.link == link;
 			if (removes) {
@@ -302,14 +302,14 @@ final class LinkTable {
 	/**
 	 * Return the link to a node, or {@code null}.
 	 */
-	@Nullable Link link(NodeName node) {
+	public @Nullable Link link(NodeName node) {
 		return this.slots.with(node, (slot) -> Optional.ofNullable(slot.link)).orElse(null);
 	}
 
 	/**
 	 * Say why there can be no link to another node, or {@code null} if there can be one.
 	 */
-	@Nullable String objection(NodeName node) {
+	public @Nullable String objection(NodeName node) {
 		if (this.slots.hasLinks(this.maxLinks, (link) -> true) && link(node) == null) {
 			return "this node has %d links, as many as its limit allows".formatted(this.maxLinks);
 		}
@@ -320,7 +320,7 @@ final class LinkTable {
 	/**
 	 * Return the links that the listener has been told of.
 	 */
-	List<Link> links() {
+	public List<Link> links() {
 		return this.slots.withAll((slots) -> slots.stream()
 			.filter((slot) -> slot.announced)
 			.flatMap((slot) -> Stream.ofNullable(slot.link))
@@ -332,7 +332,7 @@ final class LinkTable {
 	 * responses. An interrupt does not cut that short, and is restored afterwards.
 	 * @param reason why, in words
 	 */
-	void close(String reason) {
+	public void close(String reason) {
 		List<Link> links = this.slots.withAll((slots) -> {
 			this.closed = true;
 			slots.forEach(LinkSlot::endDial);
@@ -372,7 +372,7 @@ final class LinkTable {
 	 * Say why there can be no link to another node at a host by the cookie that everybody
 	 * knows, or {@code null} if there can be one.
 	 */
-	@Nullable String objection(NodeName node, InetAddress host) {
+	public @Nullable String objection(NodeName node, InetAddress host) {
 		boolean full = this.slots.hasLinks(this.maxPerHost,
 				(link) -> link.cookie().isKnownToAll() && link.remote().equals(host));
 		return (full && link(node) == null)

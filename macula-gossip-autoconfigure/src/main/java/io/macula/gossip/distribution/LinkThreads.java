@@ -14,7 +14,7 @@ import org.apache.commons.logging.LogFactory;
 /**
  * Starts the threads of a node: daemons with names that tell what they are for.
  */
-final class LinkThreads {
+public final class LinkThreads {
 
 	private static final Log logger = LogFactory.getLog(LinkThreads.class);
 
@@ -22,11 +22,11 @@ final class LinkThreads {
 
 	private final ThreadFactory factory;
 
-	LinkThreads(ThreadFactory factory) {
+	public LinkThreads(ThreadFactory factory) {
 		this.factory = factory;
 	}
 
-	Thread create(String name, Runnable task) {
+	public Thread create(String name, Runnable task) {
 		Thread thread = this.factory.newThread(ThreadFaults.noting(task));
 		thread.setName(name);
 		if (!thread.isDaemon()) {
@@ -35,7 +35,7 @@ final class LinkThreads {
 		return thread;
 	}
 
-	void start(String name, Runnable task) {
+	public void start(String name, Runnable task) {
 		create(name, task).start();
 	}
 
@@ -46,7 +46,7 @@ final class LinkThreads {
 	 * @param end what it does then, however the task ended and however often there is no
 	 * memory for it
 	 */
-	void start(String name, Runnable task, Runnable end) {
+	public void start(String name, Runnable task, Runnable end) {
 		start(name, () -> {
 			try {
 				task.run();
@@ -63,7 +63,7 @@ final class LinkThreads {
 	 * @param name the name of each thread
 	 * @param most how many there may be; a task beyond is refused
 	 */
-	ThreadPoolExecutor pool(String name, int most) {
+	public ThreadPoolExecutor pool(String name, int most) {
 		return new ThreadPoolExecutor(0, most, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
 				(task) -> create(name, task));
 	}
@@ -73,7 +73,7 @@ final class LinkThreads {
 	 * outcome.
 	 * @param name the name of the thread
 	 */
-	ScheduledThreadPoolExecutor timer(String name) {
+	public ScheduledThreadPoolExecutor timer(String name) {
 		ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, (task) -> create(name, task)) {
 
 			@Override

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Brings news to the listener, on one thread, in the order in which they were told.
  */
-final class ListenerThread implements EpmdListener {
+public final class ListenerThread implements EpmdListener {
 
 	private static final Log logger = LogFactory.getLog(ListenerThread.class);
 
@@ -29,11 +29,11 @@ final class ListenerThread implements EpmdListener {
 
 	private @Nullable Thread thread;
 
-	ListenerThread(DistributionListener listener) {
+	public ListenerThread(DistributionListener listener) {
 		this.listener = listener;
 	}
 
-	void start(LinkThreads threads, String name) {
+	public void start(LinkThreads threads, String name) {
 		this.thread = threads.create(name, this::run);
 		this.thread.start();
 	}
@@ -42,7 +42,7 @@ final class ListenerThread implements EpmdListener {
 	 * Tell the listener. Returns at once.
 	 * @param event what to tell it
 	 */
-	void tell(Consumer<DistributionListener> event) {
+	public void tell(Consumer<DistributionListener> event) {
 		this.news.add(event);
 	}
 
@@ -88,7 +88,7 @@ final class ListenerThread implements EpmdListener {
 	 * Wait until the listener has heard all that was told, 2 s at most, and end the
 	 * thread. Does not wait where the listener itself calls it.
 	 */
-	void close() {
+	public void close() {
 		this.news.add(END);
 		Thread thread = this.thread;
 		if (thread == null || thread == Thread.currentThread()) {

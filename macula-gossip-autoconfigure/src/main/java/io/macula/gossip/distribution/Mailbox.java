@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * by the executor one after the other. Safe for use by several threads; adding never
  * waits.
  */
-final class Mailbox {
+public final class Mailbox {
 
 	private final String name;
 
@@ -45,7 +45,8 @@ final class Mailbox {
 	 */
 	private long dropped;
 
-	Mailbox(String name, long process, MessageHandler handler, Executor executor, int capacity, DroppedMessages drops) {
+	public Mailbox(String name, long process, MessageHandler handler, Executor executor, int capacity,
+			DroppedMessages drops) {
 		this.name = name;
 		this.process = process;
 		this.handler = handler;
@@ -60,7 +61,7 @@ final class Mailbox {
 		return this.name;
 	}
 
-	long process() {
+	public long process() {
 		return this.process;
 	}
 
@@ -131,7 +132,7 @@ final class Mailbox {
 	/**
 	 * Tell how many were dropped, if any were that nobody was told of.
 	 */
-	void tellDropped() {
+	public void tellDropped() {
 		synchronized (this.deliveries) {
 			if (this.dropped > 0) {
 				this.drops.ended(this.name, this.dropped);

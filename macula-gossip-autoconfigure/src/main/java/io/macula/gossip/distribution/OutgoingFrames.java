@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  * has for itself. A frame counts until it is written, with what it takes beside its
  * bytes; whoever writes it may write over it. Safe for use by several threads.
  */
-final class OutgoingFrames {
+public final class OutgoingFrames {
 
 	/**
 	 * What a frame takes beside its bytes: its array and its place in a lane, in bytes.
 	 */
-	static final int FRAME_BYTES = 32;
+	public static final int FRAME_BYTES = 32;
 
 	/**
 	 * How many bytes of control may wait that no other link needs to have room for.
@@ -81,7 +81,7 @@ final class OutgoingFrames {
 	 * @param memory holds the data of this link, of what all links share
 	 * @param controlMemory holds its control, of what all links share for that
 	 */
-	OutgoingFrames(int maxFrames, long maxBytes, ByteBudget.Account memory, ByteBudget.Account controlMemory) {
+	public OutgoingFrames(int maxFrames, long maxBytes, ByteBudget.Account memory, ByteBudget.Account controlMemory) {
 		this.memory = memory;
 		this.controlMemory = controlMemory;
 		this.maxFrames = maxFrames;
@@ -93,7 +93,7 @@ final class OutgoingFrames {
 	 * @param frame the frame
 	 * @return whether there was room for it before the end
 	 */
-	boolean offer(byte[] frame) {
+	public boolean offer(byte[] frame) {
 		return locked(() -> !this.closed && hasRoom(frame) && this.memory.take(cost(frame)) && add(this.data, frame));
 	}
 
@@ -103,7 +103,7 @@ final class OutgoingFrames {
 	 * @param frame the frame
 	 * @return whether there was room for it before the end
 	 */
-	boolean offerAnswer(byte[] frame) {
+	public boolean offerAnswer(byte[] frame) {
 		return locked(() -> !this.closed && this.data.size() < this.maxFrames + this.maxFrames / ANSWERS_PART
 				&& this.bytes + cost(frame) <= this.maxBytes + this.maxBytes / (2 * ANSWERS_PART)
 				&& this.memory.take(cost(frame)) && add(this.data, frame));
@@ -114,7 +114,7 @@ final class OutgoingFrames {
 	 * @param frame the frame
 	 * @return whether it would not, before the end
 	 */
-	boolean isFullFor(byte[] frame) {
+	public boolean isFullFor(byte[] frame) {
 		return locked(() -> !this.closed && (!hasRoom(frame) || this.memory.isFullFor(cost(frame))));
 	}
 
@@ -124,7 +124,7 @@ final class OutgoingFrames {
 	 * @param nanos how long to wait, in nanoseconds
 	 * @return whether there was room for it in time and before the end
 	 */
-	boolean offer(byte[] frame, long nanos) throws InterruptedException {
+	public boolean offer(byte[] frame, long nanos) throws InterruptedException {
 		long begin = System.nanoTime();
 		while (awaitRoom(frame, nanos - (System.nanoTime() - begin))) {
 			// Not while it waits for its own lane: others may send meanwhile
@@ -165,7 +165,7 @@ final class OutgoingFrames {
 	 * @param frame the frame
 	 * @return whether there was room for it before the end
 	 */
-	boolean offerControl(byte[] frame) {
+	public boolean offerControl(byte[] frame) {
 		return locked(() -> !this.closed && this.bytes + cost(frame) <= this.maxBytes + this.maxBytes / CONTROL_PART
 				&& resizeControl(cost(frame)) && add(this.control, frame));
 	}
@@ -209,7 +209,7 @@ final class OutgoingFrames {
 	 * @param frame the frame
 	 * @return whether the end is not there yet
 	 */
-	boolean offerState(String name, byte[] frame) {
+	public boolean offerState(String name, byte[] frame) {
 		return locked(() -> {
 			if (this.closed) {
 				return false;
@@ -324,7 +324,7 @@ final class OutgoingFrames {
 	/**
 	 * End the queue and drop what is in it.
 	 */
-	void close() {
+	public void close() {
 		this.lock.lock();
 		try {
 			this.closed = true;

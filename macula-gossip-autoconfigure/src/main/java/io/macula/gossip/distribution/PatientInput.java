@@ -10,12 +10,12 @@ import java.net.SocketTimeoutException;
  * counted, not the time, so that a pause of this process counts for one of them at most
  * and nobody is judged for it. For one thread.
  */
-final class PatientInput extends FilterInputStream {
+public final class PatientInput extends FilterInputStream {
 
 	/**
 	 * How many timeouts make a silence, as in Erlang's {@code net_kernel}.
 	 */
-	static final int QUARTERS = 4;
+	public static final int QUARTERS = 4;
 
 	private final Runnable came;
 
@@ -29,7 +29,7 @@ final class PatientInput extends FilterInputStream {
 	 * @param came called when bytes came
 	 * @param passed called after each read and each timeout
 	 */
-	PatientInput(InputStream input, Runnable came, Runnable passed) {
+	public PatientInput(InputStream input, Runnable came, Runnable passed) {
 		super(input);
 		this.came = came;
 		this.passed = passed;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * what it sends. Those that have not agreed to monitors are asked nothing: their ticks
  * keep their links, or do not.
  */
-final class Prober {
+public final class Prober {
 
 	/**
 	 * How long a link gets to show that it is alive while a newcomer of the same name
@@ -34,7 +34,7 @@ final class Prober {
 
 	private final Calls calls;
 
-	Prober(Calls calls) {
+	public Prober(Calls calls) {
 		this.calls = calls;
 	}
 
@@ -45,7 +45,7 @@ final class Prober {
 	 * @return whether it answered as a live node does, gave another sign of life before,
 	 * or cannot be asked and has its link; completed on threads that must not be held up
 	 */
-	CompletableFuture<Boolean> probe(Link link, Duration timeout) {
+	public CompletableFuture<Boolean> probe(Link link, Duration timeout) {
 		if (!link.peer().monitorsNames()) {
 			return CompletableFuture.completedFuture(link.isOpen());
 		}
@@ -70,7 +70,7 @@ final class Prober {
 	 * @throws IOException if the newcomer's connection was closed here meanwhile: else
 	 * its thread would outlast it
 	 */
-	boolean isAlive(Link link, Connection newcomer) throws IOException, InterruptedException {
+	public boolean isAlive(Link link, Connection newcomer) throws IOException, InterruptedException {
 		CompletableFuture<Boolean> answer = probe(link, PATIENCE);
 		while (!newcomer.isClosed()) {
 			try {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The processes of this node that have names. Safe for use by several threads.
  */
-final class RegisteredProcesses {
+public final class RegisteredProcesses {
 
 	private final Map<String, Mailbox> mailboxes = new ConcurrentHashMap<>();
 
@@ -21,7 +21,7 @@ final class RegisteredProcesses {
 
 	private final long caller;
 
-	RegisteredProcesses(Identifiers identifiers) {
+	public RegisteredProcesses(Identifiers identifiers) {
 		this.identifiers = identifiers;
 		this.netKernel = identifiers.nextProcess();
 		this.caller = identifiers.nextProcess();
@@ -35,11 +35,11 @@ final class RegisteredProcesses {
 	 * Return the pid of the process that makes the calls of this node.
 	 * @return the pid
 	 */
-	PidTerm caller() {
+	public PidTerm caller() {
 		return this.identifiers.pid(this.caller);
 	}
 
-	void add(Mailbox mailbox) {
+	public void add(Mailbox mailbox) {
 		if (mailbox.name().equals(ReservedNames.NET_KERNEL)
 				|| this.mailboxes.putIfAbsent(mailbox.name(), mailbox) != null) {
 			throw new IllegalArgumentException(
@@ -47,14 +47,14 @@ final class RegisteredProcesses {
 		}
 	}
 
-	@Nullable Mailbox remove(String name) {
+	public @Nullable Mailbox remove(String name) {
 		return this.mailboxes.remove(name);
 	}
 
 	/**
 	 * Tell how many messages were dropped that nobody was told of.
 	 */
-	void tellDropped() {
+	public void tellDropped() {
 		this.mailboxes.values().forEach(Mailbox::tellDropped);
 	}
 

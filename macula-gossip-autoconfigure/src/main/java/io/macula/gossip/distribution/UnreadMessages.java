@@ -12,7 +12,7 @@ import org.apache.commons.logging.LogFactory;
  * large, by itself or for the memory that was left, or of a kind that is not known here.
  * Tells once for each link. Safe for use by several threads.
  */
-final class UnreadMessages {
+public final class UnreadMessages {
 
 	private static final Log logger = LogFactory.getLog(UnreadMessages.class);
 
@@ -20,7 +20,7 @@ final class UnreadMessages {
 
 	private final Set<Link> told = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-	UnreadMessages(DroppedMessages drops) {
+	public UnreadMessages(DroppedMessages drops) {
 		this.drops = drops;
 	}
 

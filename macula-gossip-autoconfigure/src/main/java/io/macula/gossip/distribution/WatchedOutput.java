@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Writes in pieces and knows whether they move. One thread writes, another looks.
  */
-final class WatchedOutput extends FilterOutputStream {
+public final class WatchedOutput extends FilterOutputStream {
 
 	static final int PIECE = 72 * 1024;
 
@@ -55,7 +55,7 @@ final class WatchedOutput extends FilterOutputStream {
 	 * @param moved called on the writer's thread when the other node took in data that
 	 * had to wait for it
 	 */
-	WatchedOutput(OutputStream output, long lookNanos, Runnable moved) {
+	public WatchedOutput(OutputStream output, long lookNanos, Runnable moved) {
 		super(output);
 		this.lookNanos = lookNanos;
 		this.moved = moved;
@@ -97,7 +97,7 @@ final class WatchedOutput extends FilterOutputStream {
 	 * @return for how many looks, this one included, the same piece has been under way,
 	 * and was before the first of them
 	 */
-	int stalls() {
+	public int stalls() {
 		long time = System.nanoTime();
 		if (time - this.lastLook < this.lookNanos) {
 			return this.stalls;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The monitors and links that processes of one other node have set on those of this one.
  * Safe for use by several threads.
  */
-final class Watches {
+public final class Watches {
 
 	private static final int LIMIT = 10_000;
 
@@ -32,7 +32,7 @@ final class Watches {
 	 * @param process the number of the process here
 	 * @return {@code false} if there are too many
 	 */
-	synchronized boolean monitor(ReferenceTerm reference, Term watched, PidTerm watcher, long process) {
+	public synchronized boolean monitor(ReferenceTerm reference, Term watched, PidTerm watcher, long process) {
 		if (this.monitors.size() >= LIMIT) {
 			return false;
 		}
@@ -40,16 +40,16 @@ final class Watches {
 		return true;
 	}
 
-	synchronized @Nullable Watch demonitor(ReferenceTerm reference) {
+	public synchronized @Nullable Watch demonitor(ReferenceTerm reference) {
 		return this.monitors.remove(reference);
 	}
 
-	synchronized boolean link(PidTerm ours, PidTerm theirs) {
+	public synchronized boolean link(PidTerm ours, PidTerm theirs) {
 		Tie tie = new Tie(ours, theirs);
 		return this.ties.contains(tie) || (this.ties.size() < LIMIT && this.ties.add(tie));
 	}
 
-	synchronized boolean unlink(PidTerm ours, PidTerm theirs) {
+	public synchronized boolean unlink(PidTerm ours, PidTerm theirs) {
 		return this.ties.remove(new Tie(ours, theirs));
 	}
 
@@ -59,7 +59,7 @@ final class Watches {
 	 * @param reason why it ended
 	 * @return the frames that tell so
 	 */
-	synchronized List<byte[]> end(long process, Term reason) {
+	public synchronized List<byte[]> end(long process, Term reason) {
 		List<byte[]> frames = new ArrayList<>();
 		this.monitors.entrySet().removeIf((entry) -> {
 			Watch watch = entry.getValue();
@@ -78,7 +78,7 @@ final class Watches {
 	 * @param watcher the process there
 	 * @param process the number of the process here
 	 */
-	record Watch(Term watched, PidTerm watcher, long process) {
+	public record Watch(Term watched, PidTerm watcher, long process) {
 
 	}
 

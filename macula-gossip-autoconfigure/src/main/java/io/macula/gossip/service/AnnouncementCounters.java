@@ -8,17 +8,17 @@ import io.macula.gossip.AnnouncementResult;
 /**
  * Counts announcements by what became of them. Thread-safe.
  */
-final class AnnouncementCounters {
+public final class AnnouncementCounters {
 
 	private final LongAdder[] counters = Stream.generate(LongAdder::new)
 		.limit(AnnouncementResult.values().length)
 		.toArray(LongAdder[]::new);
 
-	void count(AnnouncementResult result) {
+	public void count(AnnouncementResult result) {
 		this.counters[result.ordinal()].increment();
 	}
 
-	long get(AnnouncementResult result) {
+	public long get(AnnouncementResult result) {
 		return this.counters[result.ordinal()].sum();
 	}
 

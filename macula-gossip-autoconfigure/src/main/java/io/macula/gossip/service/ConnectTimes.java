@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Measures attempts to link, and counts those of others that were dropped. Thread-safe.
  */
-final class ConnectTimes {
+public final class ConnectTimes {
 
 	/**
 	 * How many attempts are measured at once; those beyond are only made. There are as
@@ -44,7 +44,7 @@ final class ConnectTimes {
 	/**
 	 * Count for a new session as well.
 	 */
-	synchronized void attach(LinkLayer links) {
+	public synchronized void attach(LinkLayer links) {
 		this.droppedBefore = droppedHandshakes();
 		this.last = links;
 	}
@@ -54,7 +54,7 @@ final class ConnectTimes {
 		return this.droppedBefore + ((last != null) ? last.droppedHandshakes() : 0);
 	}
 
-	void begin(NodeName node) {
+	public void begin(NodeName node) {
 		if (this.underWay.size() < MAX) {
 			this.underWay.put(node, System.nanoTime());
 		}
@@ -63,7 +63,7 @@ final class ConnectTimes {
 	/**
 	 * A link stands. One that the other side made is no attempt of ours.
 	 */
-	void linked(NodeName node) {
+	public void linked(NodeName node) {
 		Long begun = this.underWay.remove(node);
 		if (begun != null) {
 			this.succeeded.increment();
@@ -71,7 +71,7 @@ final class ConnectTimes {
 		}
 	}
 
-	void failed(NodeName node) {
+	public void failed(NodeName node) {
 		if (this.underWay.remove(node) != null) {
 			this.failed.increment();
 		}
@@ -80,7 +80,7 @@ final class ConnectTimes {
 	/**
 	 * No attempt was made after all.
 	 */
-	void refused(NodeName node, ConnectRefusal reason) {
+	public void refused(NodeName node, ConnectRefusal reason) {
 		this.underWay.remove(node);
 		this.refused.computeIfAbsent(reason, (key) -> new LongAdder()).increment();
 	}
@@ -88,11 +88,11 @@ final class ConnectTimes {
 	/**
 	 * Forget the attempts under way: the session has ended.
 	 */
-	void clear() {
+	public void clear() {
 		this.underWay.clear();
 	}
 
-	LinkStatistics statistics() {
+	public LinkStatistics statistics() {
 		Map<ConnectRefusal, Long> refused = new EnumMap<>(ConnectRefusal.class);
 		this.refused.forEach((reason, count) -> refused.put(reason, count.sum()));
 		return new LinkStatistics(this.succeeded.sum(), this.failed.sum(), Duration.ofNanos(this.nanos.sum()), refused,

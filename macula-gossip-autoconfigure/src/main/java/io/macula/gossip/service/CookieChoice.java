@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  * @param keys what nodes ask each other to prove with, this node's own first. Empty where
  * there is neither secret nor cookie
  */
-record CookieChoice(Cookies cookies, String source, boolean open, List<Key> keys) {
+public record CookieChoice(Cookies cookies, String source, boolean open, List<Key> keys) {
 
 	/**
 	 * Cookie of a cluster that nobody closed.
 	 */
-	static final String OPEN_CLUSTER = Cookie.KNOWN_TO_ALL;
+	public static final String OPEN_CLUSTER = Cookie.KNOWN_TO_ALL;
 
 	private static final String NO_SECRET = "";
 
@@ -51,7 +51,7 @@ record CookieChoice(Cookies cookies, String source, boolean open, List<Key> keys
 	 * @param home the user's home directory
 	 * @return the cookies
 	 */
-	static CookieChoice choose(@Nullable String configured, List<String> accepted, @Nullable String secret,
+	public static CookieChoice choose(@Nullable String configured, List<String> accepted, @Nullable String secret,
 			List<String> acceptedSecrets, UnaryOperator<@Nullable String> environment, Path home) {
 		List<String> proven = new ArrayList<>();
 		List<Cookie> acceptedOnly = new ArrayList<>();
@@ -103,7 +103,7 @@ record CookieChoice(Cookies cookies, String source, boolean open, List<Key> keys
 	 * know it: there an answer proves nothing but that somebody is there.
 	 * @return the secrets of the keys, or one that everybody has
 	 */
-	List<Secret> secrets() {
+	public List<Secret> secrets() {
 		return this.keys.isEmpty() ? List.of(ProofFormat.key(NO_SECRET, OPEN_CLUSTER))
 				: this.keys.stream().map(Key::secret).toList();
 	}
@@ -111,7 +111,7 @@ record CookieChoice(Cookies cookies, String source, boolean open, List<Key> keys
 	/**
 	 * Say whether who has no key is let in by connecting, though the cluster is not open.
 	 */
-	boolean acceptsWhatAllKnow() {
+	public boolean acceptsWhatAllKnow() {
 		return !this.open && this.cookies.accepted().contains(Cookie.OF_OPEN_CLUSTERS);
 	}
 
@@ -175,7 +175,7 @@ record CookieChoice(Cookies cookies, String source, boolean open, List<Key> keys
 	 * @param cookie the cookie: who has proven this key may be proven this cookie, and no
 	 * other
 	 */
-	record Key(Secret secret, Cookie cookie) {
+	public record Key(Secret secret, Cookie cookie) {
 
 		private static Key of(String secret, String cookie) {
 			return new Key(ProofFormat.key(secret, cookie), Cookie.of(cookie));

@@ -13,7 +13,7 @@ import io.macula.gossip.net.ThreadFaults;
  * Makes pools of daemon threads that end when there is nothing to do. What the threads
  * are is the user's choice: virtual ones will do.
  */
-final class DaemonThreads {
+public final class DaemonThreads {
 
 	private static final int IDLE_SECONDS = 5;
 
@@ -23,11 +23,11 @@ final class DaemonThreads {
 	 * Create a maker of pools.
 	 * @param factory makes the threads, which are given their names here
 	 */
-	DaemonThreads(ThreadFactory factory) {
+	public DaemonThreads(ThreadFactory factory) {
 		this.factory = factory;
 	}
 
-	ThreadPoolExecutor pool(String threadName, int threads, int capacity) {
+	public ThreadPoolExecutor pool(String threadName, int threads, int capacity) {
 		ThreadPoolExecutor executor = new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS,
 				new LinkedBlockingQueue<>(capacity), (task) -> thread(threadName, task));
 		executor.allowCoreThreadTimeOut(true);
@@ -38,12 +38,12 @@ final class DaemonThreads {
 	 * Make a pool in which no task waits for another: for those whose number is bounded
 	 * by what gives them to it.
 	 */
-	ThreadPoolExecutor elastic(String threadName) {
+	public ThreadPoolExecutor elastic(String threadName) {
 		return new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
 				(task) -> thread(threadName, task));
 	}
 
-	ScheduledThreadPoolExecutor timer(String threadName) {
+	public ScheduledThreadPoolExecutor timer(String threadName) {
 		ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, (task) -> thread(threadName, task));
 		timer.setRemoveOnCancelPolicy(true);
 		timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What keeps a session from hearing or being heard on the interfaces in use. Thread-safe.
  */
-final class Diagnosis {
+public final class Diagnosis {
 
 	private static final int TOLERATED_INTERVALS = 3;
 
@@ -56,7 +56,7 @@ final class Diagnosis {
 	 * @param refusals is told what became of each datagram
 	 * @param now the time now
 	 */
-	Diagnosis(GossipSettings settings, Refusals refusals, long now) {
+	public Diagnosis(GossipSettings settings, Refusals refusals, long now) {
 		this.settings = settings;
 		this.refusals = refusals;
 		this.tolerance = Math.max(TOLERATED_INTERVALS * settings.interval().toNanos(), MIN_TOLERANCE_NANOS);
@@ -68,7 +68,7 @@ final class Diagnosis {
 	/**
 	 * Other interfaces are in use than before.
 	 */
-	synchronized void networkChanged(List<InterfaceBinding> inUse, long now) {
+	public synchronized void networkChanged(List<InterfaceBinding> inUse, long now) {
 		Map<InterfaceBinding, Standing> standings = new LinkedHashMap<>();
 		for (InterfaceBinding used : inUse) {
 			Standing known = this.interfaces.get(used);
@@ -77,14 +77,14 @@ final class Diagnosis {
 		this.interfaces = standings;
 	}
 
-	void ticked(long now) {
+	public void ticked(long now) {
 		this.lastTickAt = now;
 	}
 
 	/**
 	 * Something was received. Costs next to nothing for what was accepted.
 	 */
-	void received(AnnouncementResult result, InetSocketAddress source, Origin origin) {
+	public void received(AnnouncementResult result, InetSocketAddress source, Origin origin) {
 		if (this.receiveFailure != null) {
 			this.receiveFailure = null;
 		}
@@ -111,26 +111,26 @@ final class Diagnosis {
 	/**
 	 * A new node was not let in, since the table is full.
 	 */
-	void tableFull(long now) {
+	public void tableFull(long now) {
 		this.fullAt = now;
 	}
 
-	void sent(InterfaceBinding on, @Nullable String failure) {
+	public void sent(InterfaceBinding on, @Nullable String failure) {
 		Standing standing = this.interfaces.get(on);
 		if (standing != null) {
 			standing.sendFailure = failure;
 		}
 	}
 
-	void receiveFailed(String failure) {
+	public void receiveFailed(String failure) {
 		this.receiveFailure = failure;
 	}
 
-	Registration registration() {
+	public Registration registration() {
 		return this.registration;
 	}
 
-	List<GossipInterface> interfaces(WallClock wallClock) {
+	public List<GossipInterface> interfaces(WallClock wallClock) {
 		List<GossipInterface> described = new ArrayList<>();
 		this.interfaces.forEach((used, standing) -> {
 			Long ownHeardAt = standing.ownHeardAt;
@@ -140,7 +140,7 @@ final class Diagnosis {
 		return described;
 	}
 
-	List<String> problems(long now) {
+	public List<String> problems(long now) {
 		List<String> problems = new ArrayList<>();
 		if (now - this.lastTickAt > this.tolerance) {
 			problems

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Delivers events one at a time and in order, on a thread that does nothing else and ends
  * when there is nothing to do. Thread-safe.
  */
-final class EventDispatcher {
+public final class EventDispatcher {
 
 	/**
 	 * How many events wait when it is time to say so.
@@ -49,7 +49,7 @@ final class EventDispatcher {
 	 * @param logger logs what listeners throw, each time
 	 * @param warnings logs that a listener is slow
 	 */
-	EventDispatcher(Executor executor, int maxDiscovered, List<Supplier<List<Consumer<GossipEvent>>>> listeners,
+	public EventDispatcher(Executor executor, int maxDiscovered, List<Supplier<List<Consumer<GossipEvent>>>> listeners,
 			Log logger, RateLimitedLog warnings) {
 		this.listeners = List.copyOf(listeners);
 		this.lanes = new EventLanes(maxDiscovered, LONG_BACKLOG);
@@ -61,7 +61,7 @@ final class EventDispatcher {
 	/**
 	 * Deliver an event soon, on the dispatcher's thread.
 	 */
-	void dispatch(GossipEvent event) {
+	public void dispatch(GossipEvent event) {
 		boolean added = this.lanes.add(event);
 		if (!added || this.lanes.size() >= LONG_BACKLOG) {
 			this.warnings.note(RateLimitedLog.Kind.EVENTS,
@@ -75,7 +75,7 @@ final class EventDispatcher {
 	 * Have what waits delivered if no thread is at it: the system may have had none left
 	 * when it came.
 	 */
-	void resume() {
+	public void resume() {
 		try {
 			startDelivery();
 		}
@@ -105,7 +105,7 @@ final class EventDispatcher {
 		}
 	}
 
-	EventStatistics statistics() {
+	public EventStatistics statistics() {
 		return new EventStatistics(this.lanes.size(), this.lanes.dropped());
 	}
 
@@ -114,7 +114,7 @@ final class EventDispatcher {
 	 * by a listener.
 	 * @return whether they were delivered in time
 	 */
-	boolean awaitDelivery(Duration timeout) {
+	public boolean awaitDelivery(Duration timeout) {
 		if (Thread.currentThread() == this.thread) {
 			return false;
 		}

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Why a node is here or not, as far as this node can tell: a sentence for each thing that
  * an operator would look at, the likeliest first.
  */
-final class Explanation {
+public final class Explanation {
 
 	private final NodeName name;
 
@@ -38,7 +38,8 @@ final class Explanation {
 		this.status = status;
 	}
 
-	static List<String> of(NodeName name, @Nullable NodeName self, @Nullable GossipNode node, GossipStatus status) {
+	public static List<String> of(NodeName name, @Nullable NodeName self, @Nullable GossipNode node,
+			GossipStatus status) {
 		Explanation explanation = new Explanation(name, status);
 		explanation.explain(self, node);
 		return List.copyOf(explanation.sentences);
@@ -47,7 +48,7 @@ final class Explanation {
 	/**
 	 * Say that a node announces itself more seldom than this one.
 	 */
-	static String slower(Duration every, Duration own) {
+	public static String slower(Duration every, Duration own) {
 		return "announces itself every %d ms, and this node every %d ms: it is given more time. Set the same macula.gossip.interval on both"
 			.formatted(every.toMillis(), own.toMillis());
 	}

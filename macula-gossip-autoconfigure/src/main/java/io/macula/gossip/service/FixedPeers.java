@@ -9,7 +9,7 @@ import io.macula.gossip.GossipPeerSource;
  *
  * @param peers as they were configured, all of them valid
  */
-record FixedPeers(List<String> peers) implements GossipPeerSource {
+public record FixedPeers(List<String> peers) implements GossipPeerSource {
 
 	@Override
 	public List<String> getPeers() {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * lock is released, in order; whoever only looks at the state does without the lock.
  * Thread-safe.
  */
-final class GossipLoop {
+public final class GossipLoop {
 
 	/**
 	 * How long the end waits for what is being carried out on another thread.
@@ -62,7 +62,7 @@ final class GossipLoop {
 	 * @param owner carries out what the inputs lead to
 	 * @param now the time now
 	 */
-	GossipLoop(GossipSettings settings, long firstAt, Reporting reporting, Owner owner, long now) {
+	public GossipLoop(GossipSettings settings, long firstAt, Reporting reporting, Owner owner, long now) {
 		this.transport = settings.transport();
 		SplittableRandom random = new SplittableRandom();
 		this.membershipLog = new MembershipLog(settings.cluster(), now);
@@ -75,7 +75,7 @@ final class GossipLoop {
 		this.owner = owner;
 	}
 
-	void open() {
+	public void open() {
 		input((membership, now) -> this.opened = true);
 	}
 
@@ -83,7 +83,7 @@ final class GossipLoop {
 	 * Take every node down that is up, and nothing in from now on. Returns when that is
 	 * carried out.
 	 */
-	void close() {
+	public void close() {
 		String line;
 		this.lock.lock();
 		try {
@@ -102,14 +102,14 @@ final class GossipLoop {
 	/**
 	 * Return the nodes for those who only look at them.
 	 */
-	MembershipView view() {
+	public MembershipView view() {
 		return this.membership.view();
 	}
 
 	/**
 	 * Put an announcement in. For a node that is known this is all that there is to do.
 	 */
-	Hearing heard(Decoded.Announcement announcement, InetSocketAddress source) {
+	public Hearing heard(Decoded.Announcement announcement, InetSocketAddress source) {
 		Hearing hearing;
 		this.lock.lock();
 		try {
@@ -142,7 +142,7 @@ final class GossipLoop {
 	/**
 	 * Put something else in.
 	 */
-	void input(Input input) {
+	public void input(Input input) {
 		this.lock.lock();
 		try {
 			if (this.closed) {
@@ -162,28 +162,28 @@ final class GossipLoop {
 	/**
 	 * This node was announced just now.
 	 */
-	void announced() {
+	public void announced() {
 		input((membership, now) -> this.schedule.announced(now));
 	}
 
 	/**
 	 * Have this node announced now.
 	 */
-	void expedite() {
+	public void expedite() {
 		input((membership, now) -> this.schedule.expedite(now));
 	}
 
 	/**
 	 * Have this node announced before long, and not again and again.
 	 */
-	void announceSoon() {
+	public void announceSoon() {
 		input((membership, now) -> this.schedule.newcomer(membership.view().size(), now));
 	}
 
 	/**
 	 * Have a tick that the scheduler lost replaced.
 	 */
-	void keepTicking() {
+	public void keepTicking() {
 		input((membership, now) -> {
 		});
 	}
@@ -320,7 +320,7 @@ final class GossipLoop {
 	 * Carries out what the inputs lead to, without blocking, and not while the state is
 	 * locked.
 	 */
-	interface Owner extends Effect.Executor {
+	public interface Owner extends Effect.Executor {
 
 		/**
 		 * The loop runs.

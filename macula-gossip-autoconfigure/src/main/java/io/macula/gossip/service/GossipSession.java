@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * One life under one name: puts what sockets and links bring into the loop, and carries
  * out what comes of it.
  */
-final class GossipSession implements DistributionListener, GossipLoop.Owner {
+public final class GossipSession implements DistributionListener, GossipLoop.Owner {
 
 	/**
 	 * How long the first announcement waits for EPMD, without which BEAM nodes could not
@@ -129,11 +129,11 @@ final class GossipSession implements DistributionListener, GossipLoop.Owner {
 		}
 	}
 
-	@Nullable Links links() {
+	public @Nullable Links links() {
 		return this.links;
 	}
 
-	void announceNow() {
+	public void announceNow() {
 		this.loop.announced();
 		this.announcer.announce();
 	}
@@ -170,11 +170,11 @@ final class GossipSession implements DistributionListener, GossipLoop.Owner {
 		this.loop.expedite();
 	}
 
-	List<GossipInterface> interfaces() {
+	public List<GossipInterface> interfaces() {
 		return this.diagnosis.interfaces(this.wallClock);
 	}
 
-	List<GossipRefusal> refusals() {
+	public List<GossipRefusal> refusals() {
 		return this.refusals.list();
 	}
 
@@ -182,7 +182,7 @@ final class GossipSession implements DistributionListener, GossipLoop.Owner {
 		return this.diagnosis.problems(this.transport.nanoTime());
 	}
 
-	List<GossipNode> nodes() {
+	public List<GossipNode> nodes() {
 		return this.loop.view()
 			.members()
 			.stream()
@@ -191,11 +191,11 @@ final class GossipSession implements DistributionListener, GossipLoop.Owner {
 			.toList();
 	}
 
-	@Nullable Duration announcesEvery(NodeName name) {
+	public @Nullable Duration announcesEvery(NodeName name) {
 		return this.loop.view().announcesEvery(name);
 	}
 
-	Optional<GossipNode> node(NodeName name) {
+	public Optional<GossipNode> node(NodeName name) {
 		return Optional.ofNullable(this.loop.view().member(name)).map(this::node);
 	}
 

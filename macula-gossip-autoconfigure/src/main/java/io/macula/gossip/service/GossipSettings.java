@@ -26,7 +26,7 @@ import org.springframework.scheduling.TaskScheduler;
  * What a {@link GossipClusterBuilder} was told, checked. Its cookies are {@code null}
  * where nodes do not link.
  */
-record GossipSettings(String cluster, boolean autoStartup, @Nullable NodeName nodeName,
+public record GossipSettings(String cluster, boolean autoStartup, @Nullable NodeName nodeName,
 		@Nullable String applicationName, InetSocketAddress group, int ttl, List<String> interfaces,
 		List<GossipPeerSource> peerSources, Protocol protocol, AnnouncementFormat format, boolean authenticated,
 		MembershipSettings membership, LinkSettings links, @Nullable CookieChoice cookies, Transport transport,
@@ -34,18 +34,18 @@ record GossipSettings(String cluster, boolean autoStartup, @Nullable NodeName no
 		TaskScheduler taskScheduler, DaemonThreads threads, Clock clock,
 		List<Supplier<List<Consumer<GossipEvent>>>> listeners) {
 
-	GossipSettings {
+	public GossipSettings {
 		links = new LinkSettings(links);
 	}
 
-	Duration interval() {
+	public Duration interval() {
 		return this.membership.interval();
 	}
 
 	/**
 	 * Say whether who has no key can become a member.
 	 */
-	boolean open() {
+	public boolean open() {
 		return (this.cookies != null) ? this.cookies.open() || this.cookies.acceptsWhatAllKnow() : !this.authenticated;
 	}
 

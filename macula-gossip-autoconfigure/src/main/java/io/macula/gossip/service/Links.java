@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The links of one session. Nothing here blocks but {@link #open()} and {@link #close()}.
  * Thread-safe.
  */
-final class Links {
+public final class Links {
 
 	private final LinkLayer node;
 
@@ -69,7 +69,7 @@ final class Links {
 	 * @param reporting takes what goes wrong with that
 	 * @throws GossipConfigurationException if this node cannot link under its name
 	 */
-	Links(GossipSettings settings, CookieChoice cookies, NodeName self, AnnouncementChannel channel,
+	public Links(GossipSettings settings, CookieChoice cookies, NodeName self, AnnouncementChannel channel,
 			DistributionListener listener, Supplier<Map<String, String>> metadata, Registration registration,
 			Reporting reporting) {
 		this.registration = registration;
@@ -103,7 +103,7 @@ final class Links {
 				? Metadata.message(self, this.introductions.ask()) : null);
 	}
 
-	void open() {
+	public void open() {
 		this.introductions.prepare();
 		try {
 			this.node.start();
@@ -118,14 +118,14 @@ final class Links {
 	/**
 	 * Return what answers who asks this node, or {@code null} where links are no sockets.
 	 */
-	@Nullable ProofAnswers proofs() {
+	public @Nullable ProofAnswers proofs() {
 		return this.proofs;
 	}
 
 	/**
 	 * Return the TCP port at which others are to link to this node, or 0 if they are not.
 	 */
-	int port() {
+	public int port() {
 		return isNameTaken() ? 0 : this.node.port();
 	}
 
@@ -136,7 +136,7 @@ final class Links {
 	/**
 	 * Connect to a node, if that is allowed: else nothing was tried.
 	 */
-	void connect(Member member, int linkPort, BiConsumer<ConnectRefusal, String> refused) {
+	public void connect(Member member, int linkPort, BiConsumer<ConnectRefusal, String> refused) {
 		if (isNameTaken()) {
 			refused.accept(ConnectRefusal.NAME_TAKEN, "this node has the name of another one on its host");
 			return;
@@ -147,7 +147,7 @@ final class Links {
 	/**
 	 * A link stands, of which nobody was told yet: the other node is told of this one.
 	 */
-	void linked(NodeLink link) {
+	public void linked(NodeLink link) {
 		this.rule.linked(link);
 		this.introductions.greet(link.node());
 	}
@@ -155,28 +155,28 @@ final class Links {
 	/**
 	 * A link has ended.
 	 */
-	void unlinked(NodeName node) {
+	public void unlinked(NodeName node) {
 		this.introductions.forget(node);
 	}
 
 	/**
 	 * A node is up.
 	 */
-	void up(Member member) {
+	public void up(Member member) {
 		this.rule.up(member);
 	}
 
 	/**
 	 * Tell all nodes the metadata of this one.
 	 */
-	void tellMetadata() {
+	public void tellMetadata() {
 		this.introductions.tell(this.node.links().stream().map(NodeLink::node).toList());
 	}
 
 	/**
 	 * Ask a node for a sign of life, once, over its link or by datagram.
 	 */
-	void probe(Member member, boolean byDatagram) {
+	public void probe(Member member, boolean byDatagram) {
 		if (byDatagram) {
 			ask(member);
 		}
@@ -210,15 +210,15 @@ final class Links {
 		}
 	}
 
-	void disconnect(NodeName name, String cause) {
+	public void disconnect(NodeName name, String cause) {
 		this.node.disconnect(name, cause);
 	}
 
-	LinkLayer node() {
+	public LinkLayer node() {
 		return this.node;
 	}
 
-	void close() {
+	public void close() {
 		Teardown.run(this.introductions::close, this.node::close, this.rule::close, () -> {
 			if (this.asks != null) {
 				this.asks.close();

@@ -24,7 +24,7 @@ import org.springframework.core.ParameterizedTypeReference;
  * Sends over the links of whatever session is running, and keeps the handlers from one to
  * the next. Thread-safe.
  */
-final class Messenger implements GossipMessenger {
+public final class Messenger implements GossipMessenger {
 
 	private final String cluster;
 
@@ -43,7 +43,7 @@ final class Messenger implements GossipMessenger {
 
 	private long droppedBefore;
 
-	Messenger(String cluster, MessageCodec codec, MessageObserver observer) {
+	public Messenger(String cluster, MessageCodec codec, MessageObserver observer) {
 		this.cluster = cluster;
 		this.codec = codec;
 		this.observer = observer;
@@ -133,7 +133,7 @@ final class Messenger implements GossipMessenger {
 	/**
 	 * Use the links of a new session, and give them the handlers.
 	 */
-	synchronized void attach(LinkLayer links) {
+	public synchronized void attach(LinkLayer links) {
 		this.droppedBefore = statistics().dropped();
 		this.last = links;
 		this.links = links;
@@ -143,14 +143,14 @@ final class Messenger implements GossipMessenger {
 	/**
 	 * Use the links of the session no more.
 	 */
-	synchronized void detach() {
+	public synchronized void detach() {
 		this.links = null;
 	}
 
 	/**
 	 * Have messages handled by the links to come.
 	 */
-	synchronized void startHandlers() {
+	public synchronized void startHandlers() {
 		this.handlers.replaceAll((process, handler) -> handler.next());
 	}
 
@@ -158,13 +158,13 @@ final class Messenger implements GossipMessenger {
 	 * Have no more messages handled until {@link #startHandlers()}.
 	 * @return what was at work until now
 	 */
-	synchronized List<RegisteredHandler> stopHandlers() {
+	public synchronized List<RegisteredHandler> stopHandlers() {
 		List<RegisteredHandler> stopped = List.copyOf(this.handlers.values());
 		stopped.forEach(RegisteredHandler::stop);
 		return stopped;
 	}
 
-	synchronized MessageStatistics statistics() {
+	public synchronized MessageStatistics statistics() {
 		LinkLayer last = this.last;
 		return new MessageStatistics(this.droppedBefore + ((last != null) ? last.droppedMessages() : 0));
 	}

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * among the metadata, under a key that metadata may not have. A BEAM process that calls
  * that name with {@code metadata} gets the same.
  */
-final class Metadata {
+public final class Metadata {
 
 	/**
 	 * The key of the application's name.
@@ -46,7 +46,7 @@ final class Metadata {
 	private Metadata() {
 	}
 
-	static Term message(NodeName node, Introduction introduction) {
+	public static Term message(NodeName node, Introduction introduction) {
 		Map<String, String> map = new LinkedHashMap<>(introduction.metadata());
 		String application = introduction.application();
 		if (application != null) {
@@ -55,7 +55,7 @@ final class Metadata {
 		return TupleTerm.of(TAG, AtomTerm.of(node.value()), Term.of(map));
 	}
 
-	static boolean isRequest(Term body) {
+	public static boolean isRequest(Term body) {
 		return TAG.equals(body);
 	}
 
@@ -63,7 +63,7 @@ final class Metadata {
 	 * Return what a message tells, or {@code null} if it is not of its sender or over the
 	 * limits.
 	 */
-	static @Nullable Introduction read(NodeName sender, Term body) {
+	public static @Nullable Introduction read(NodeName sender, Term body) {
 		if (!(body instanceof TupleTerm tuple) || tuple.size() != 3 || !TAG.equals(tuple.get(0))
 				|| !AtomTerm.of(sender.value()).equals(tuple.get(1)) || !(tuple.get(2) instanceof MapTerm map)
 				|| map.size() > MAX_ENTRIES + 1) {
@@ -86,7 +86,7 @@ final class Metadata {
 	 * Check metadata of this node.
 	 * @throws IllegalArgumentException if the others would refuse it
 	 */
-	static Map<String, String> checked(Map<String, String> metadata) {
+	public static Map<String, String> checked(Map<String, String> metadata) {
 		if (metadata.size() > MAX_ENTRIES) {
 			throw new IllegalArgumentException(
 					"There are " + metadata.size() + " entries of metadata: use " + MAX_ENTRIES + " at most");

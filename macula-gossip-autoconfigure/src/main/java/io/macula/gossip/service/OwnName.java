@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The name of this node: the one that was set, or one that holds the address at which the
  * others reach it. Not thread-safe, but for {@link #get()}.
  */
-final class OwnName {
+public final class OwnName {
 
 	private static final DefaultNodeNames defaultNames = new DefaultNodeNames();
 
@@ -43,14 +43,14 @@ final class OwnName {
 
 	private @Nullable Long missingSince;
 
-	OwnName(GossipSettings settings) {
+	public OwnName(GossipSettings settings) {
 		this.settings = settings;
 	}
 
 	/**
 	 * Return the name, or {@code null} before the first {@link #take}.
 	 */
-	@Nullable NodeName get() {
+	public @Nullable NodeName get() {
 		return this.name;
 	}
 

@@ -13,7 +13,7 @@ import io.macula.gossip.net.IpLiteral;
  * @param host a host name or an address
  * @param port the port that it listens on
  */
-record PeerAddress(String text, String host, int port) {
+public record PeerAddress(String text, String host, int port) {
 
 	private static final Pattern BRACKETS = Pattern.compile("\\[([^\\]]+)](?::(\\d{1,5}))?");
 
@@ -28,7 +28,7 @@ record PeerAddress(String text, String host, int port) {
 	 * @param defaultPort the port if there is none in the text
 	 * @throws GossipConfigurationException if the text is not one
 	 */
-	static PeerAddress parse(String text, int defaultPort) {
+	public static PeerAddress parse(String text, int defaultPort) {
 		if (isIpv6(text)) {
 			return new PeerAddress(text, text, defaultPort);
 		}

@@ -14,7 +14,7 @@ import io.macula.gossip.net.ThreadFaults;
  * @param executor runs the look-ups
  * @param resolved is told when a name that stood for nothing stands for something
  */
-record PeerLookUps(Resolver resolver, Executor executor, Runnable resolved) {
+public record PeerLookUps(Resolver resolver, Executor executor, Runnable resolved) {
 
 	/**
 	 * Run a look-up, unless the last one of its kind still runs.

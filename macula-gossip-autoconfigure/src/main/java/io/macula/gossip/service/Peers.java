@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * nodes that announce themselves to it in that way and may not hear its multicasts.
  * Nothing here blocks. Thread-safe.
  */
-final class Peers {
+public final class Peers {
 
 	private final List<SourcedPeers> sources;
 
@@ -49,7 +49,8 @@ final class Peers {
 	 * because they announce themselves
 	 * @param keepHeard how long they are remembered when they are silent
 	 */
-	Peers(List<GossipPeerSource> sources, int defaultPort, PeerLookUps lookUps, int maxNodes, Duration keepHeard) {
+	public Peers(List<GossipPeerSource> sources, int defaultPort, PeerLookUps lookUps, int maxNodes,
+			Duration keepHeard) {
 		this.sources = sources.stream()
 			.map((source) -> new SourcedPeers(source, defaultPort, maxNodes, lookUps))
 			.toList();
@@ -60,7 +61,7 @@ final class Peers {
 	/**
 	 * Ask the sources again.
 	 */
-	void refresh() {
+	public void refresh() {
 		this.sources.forEach(SourcedPeers::refresh);
 	}
 
@@ -69,7 +70,7 @@ final class Peers {
 	 * @param source where its announcement came from, and answers go to
 	 * @param now the time now
 	 */
-	synchronized void heard(InetSocketAddress source, long now) {
+	public synchronized void heard(InetSocketAddress source, long now) {
 		Heard before = this.heard.remove(source);
 		put(source, (before != null) ? before.again(now, true) : new Heard(now, true));
 	}
@@ -80,7 +81,7 @@ final class Peers {
 	 * @param source where its answer came from
 	 * @param now the time now
 	 */
-	synchronized void answered(InetSocketAddress source, long now) {
+	public synchronized void answered(InetSocketAddress source, long now) {
 		Heard before = this.heard.remove(source);
 		Heard heard = (before != null) ? before.again(now, false) : new Heard(now, false);
 		heard.hearsUsUntil = now + SURE_NANOS;
@@ -94,7 +95,7 @@ final class Peers {
 	 * is to it: each has answered the other, and no other node of the host has been
 	 * heard, which might have taken its place at the port.
 	 */
-	Collection<InetSocketAddress> targets() {
+	public Collection<InetSocketAddress> targets() {
 		Set<InetSocketAddress> targets = sourcedTargets();
 		Set<InetAddress> hosts = new HashSet<>();
 		targets.forEach((target) -> hosts.add(target.getAddress()));
@@ -130,7 +131,7 @@ final class Peers {
 	/**
 	 * Return where to send a farewell: to all who have announcements of this node.
 	 */
-	Collection<InetSocketAddress> farewellTargets(long now) {
+	public Collection<InetSocketAddress> farewellTargets(long now) {
 		Set<InetSocketAddress> targets = sourcedTargets();
 		synchronized (this) {
 			this.heard.forEach((source, state) -> {
@@ -152,7 +153,7 @@ final class Peers {
 	/**
 	 * An announcement was sent, or not.
 	 */
-	void sent(InetSocketAddress target, @Nullable String failure) {
+	public void sent(InetSocketAddress target, @Nullable String failure) {
 		if (failure == null) {
 			this.failures.remove(target);
 		}
@@ -161,7 +162,7 @@ final class Peers {
 		}
 	}
 
-	List<GossipPeer> list() {
+	public List<GossipPeer> list() {
 		return this.sources.stream().flatMap((source) -> source.list(this.failures).stream()).toList();
 	}
 

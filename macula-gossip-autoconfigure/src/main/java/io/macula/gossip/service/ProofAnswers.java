@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * and a proof says no more than that its node is there. Belongs to the thread that
  * receives.
  */
-final class ProofAnswers {
+public final class ProofAnswers {
 
 	private static final int PER_SECOND_AND_HOST = 256;
 
@@ -98,7 +98,7 @@ final class ProofAnswers {
 	 * @return what became of it, or {@code null} if it is neither question nor proof, or
 	 * one with a key in an open cluster
 	 */
-	@Nullable AnnouncementResult received(byte[] buffer, int length, InetSocketAddress source,
+	public @Nullable AnnouncementResult received(byte[] buffer, int length, InetSocketAddress source,
 			BiConsumer<NodeName, InetSocketAddress> alive) {
 		Decoded decoded = this.decoder.decode(buffer, length);
 		if (decoded instanceof Decoded.Ask ask) {
@@ -117,7 +117,7 @@ final class ProofAnswers {
 	/**
 	 * What waited was read: some whose proofs were not among it are asked again.
 	 */
-	void roundEnded() {
+	public void roundEnded() {
 		if (this.asks != null) {
 			this.asks.repeatSome();
 		}

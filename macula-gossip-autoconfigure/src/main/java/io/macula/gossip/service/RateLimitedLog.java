@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * thirty seconds of each kind. How many were left out is told with the next one of the
  * kind, or by itself if none comes. Thread-safe.
  */
-final class RateLimitedLog {
+public final class RateLimitedLog {
 
 	private static final long ANY_GAP_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -38,7 +38,7 @@ final class RateLimitedLog {
 
 	private volatile boolean waiting;
 
-	RateLimitedLog(Log logger, LongSupplier nanoTime) {
+	public RateLimitedLog(Log logger, LongSupplier nanoTime) {
 		this.logger = logger;
 		this.nanoTime = nanoTime;
 		this.nextAny = nanoTime.getAsLong();
@@ -48,7 +48,7 @@ final class RateLimitedLog {
 	 * Warn, unless there were warnings enough.
 	 * @return whether it was logged
 	 */
-	boolean warn(Kind kind, Supplier<String> message) {
+	public boolean warn(Kind kind, Supplier<String> message) {
 		String line = line(kind, message);
 		if (line != null) {
 			this.logger.warn(line);
@@ -60,7 +60,7 @@ final class RateLimitedLog {
 	 * Have a warning logged by the next {@link #logNoted()}, unless there were warnings
 	 * enough. For threads that must not wait for the log.
 	 */
-	synchronized void note(Kind kind, Supplier<String> message) {
+	public synchronized void note(Kind kind, Supplier<String> message) {
 		String line = line(kind, message);
 		if (line != null) {
 			this.noted.add(line);
@@ -71,7 +71,7 @@ final class RateLimitedLog {
 	/**
 	 * Have a failure of our own logged by the next {@link #logNoted()}.
 	 */
-	synchronized void note(String message, Throwable failure) {
+	public synchronized void note(String message, Throwable failure) {
 		if (this.failures.size() < MAX_FAILURES) {
 			this.failures.add(new Failure(message, failure));
 		}
@@ -82,7 +82,7 @@ final class RateLimitedLog {
 	 * Log what was noted, and how many warnings were left out of kinds of which none came
 	 * since. Call it every few seconds, where waiting for the log does no harm.
 	 */
-	void logNoted() {
+	public void logNoted() {
 		if (!this.waiting) {
 			return;
 		}
@@ -147,7 +147,7 @@ final class RateLimitedLog {
 	/**
 	 * What a warning is about.
 	 */
-	enum Kind {
+	public enum Kind {
 
 		MALFORMED, UNSIGNED, FORGED, STALE, FULL, CONFLICT, SEND, RECEIVE, REGISTRATION, NETWORK, SCHEDULER, LINK,
 		EVENTS, LISTENER, INTERVAL, MESSAGES, MESSAGES_DROPPED

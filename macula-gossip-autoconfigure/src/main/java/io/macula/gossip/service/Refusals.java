@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Tells the operator which datagrams are refused, and why: in the log, and for as long as
  * others do not displace them, on request. Thread-safe.
  */
-final class Refusals {
+public final class Refusals {
 
 	private static final int MAX_REMEMBERED = 64;
 
@@ -42,7 +42,7 @@ final class Refusals {
 
 	private final Map<Source, Count> counts = new LinkedHashMap<>(MAX_REMEMBERED, 0.75f, true);
 
-	Refusals(RateLimitedLog warnings, WallClock wallClock) {
+	public Refusals(RateLimitedLog warnings, WallClock wallClock) {
 		this.warnings = warnings;
 		this.wallClock = wallClock;
 	}
@@ -67,14 +67,14 @@ final class Refusals {
 	/**
 	 * Return what was refused, the last ones last.
 	 */
-	synchronized List<GossipRefusal> list() {
+	public synchronized List<GossipRefusal> list() {
 		List<GossipRefusal> refusals = new ArrayList<>();
 		this.counts.forEach((source, count) -> refusals.add(new GossipRefusal(source.reason(), source.address(),
 				count.number, this.wallClock.toInstant(count.lastAt), explanation(source.reason()))));
 		return refusals;
 	}
 
-	static AnnouncementResult result(Decoded.Refusal refusal) {
+	public static AnnouncementResult result(Decoded.Refusal refusal) {
 		return switch (refusal) {
 			case FOREIGN -> AnnouncementResult.FOREIGN;
 			case MALFORMED -> AnnouncementResult.MALFORMED;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * has one message at a time, also while those of former links wait, but for one that
  * takes longer than a minute.
  */
-final class RegisteredHandler implements MessageHandler {
+public final class RegisteredHandler implements MessageHandler {
 
 	private static final Log logger = LogFactory.getLog(GossipClusterService.class);
 
@@ -82,7 +82,7 @@ final class RegisteredHandler implements MessageHandler {
 	 * @param timeout the most that it may take
 	 * @return whether none is being handled any more
 	 */
-	static boolean awaitEnd(List<RegisteredHandler> handlers, Duration timeout) {
+	public static boolean awaitEnd(List<RegisteredHandler> handlers, Duration timeout) {
 		long begin = System.nanoTime();
 		boolean ended = true;
 		try {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * that serves EPMD on this host stops, another takes over within milliseconds: that is
  * not worth a word. Thread-safe.
  */
-final class Registration {
+public final class Registration {
 
 	private static final long PATIENCE_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -43,7 +43,7 @@ final class Registration {
 	 * @param nameRefused whether EPMD does not take the name
 	 * @param now the time now
 	 */
-	synchronized void missing(String reason, boolean nameRefused, long now) {
+	public synchronized void missing(String reason, boolean nameRefused, long now) {
 		if (nameRefused && !this.nameRefused) {
 			this.nameRefused = true;
 			this.takenUntil = now + (long) (ANNOUNCED_INTERVALS * this.interval.toNanos());
@@ -58,7 +58,7 @@ final class Registration {
 	 * It is registered.
 	 * @return whether somebody was told that it was not
 	 */
-	synchronized boolean there() {
+	public synchronized boolean there() {
 		boolean wasTold = this.told;
 		this.failure = null;
 		this.told = false;
@@ -79,7 +79,7 @@ final class Registration {
 	 * tell, since it knows names without their hosts, and keeps that of a process that
 	 * hangs; announcements do not either, since anybody can send them.
 	 */
-	synchronized boolean isNameTaken(long now) {
+	public synchronized boolean isNameTaken(long now) {
 		return this.nameRefused && now - this.takenUntil < 0;
 	}
 
@@ -97,7 +97,7 @@ final class Registration {
 	/**
 	 * Return what is wrong, once.
 	 */
-	synchronized @Nullable String untold(long now) {
+	public synchronized @Nullable String untold(long now) {
 		String problem = this.told ? null : problem(now);
 		this.told = this.told || problem != null;
 		return problem;

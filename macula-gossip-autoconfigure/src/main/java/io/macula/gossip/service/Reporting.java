@@ -17,14 +17,14 @@ import org.apache.commons.logging.Log;
  * @param events takes what listeners are to be told, in order
  * @param waitingEvents has delivered what of it waits, if nobody does so
  */
-record Reporting(AnnouncementCounters counters, ConnectTimes connectTimes, Log logger, RateLimitedLog warnings,
+public record Reporting(AnnouncementCounters counters, ConnectTimes connectTimes, Log logger, RateLimitedLog warnings,
 		Consumer<Function<GossipClusterService, GossipEvent>> events, Runnable waitingEvents) {
 
 	/**
 	 * Tell the listeners of something.
 	 * @param event makes the event of the service that it is to come from
 	 */
-	void publish(Function<GossipClusterService, GossipEvent> event) {
+	public void publish(Function<GossipClusterService, GossipEvent> event) {
 		this.events.accept(event);
 	}
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * outlasts what changes there, and a session lasts for as long as its name is right.
  * Thread-safe.
  */
-final class RunningService {
+public final class RunningService {
 
 	private static final int LOOK_UP_THREADS = 4;
 
@@ -77,7 +77,7 @@ final class RunningService {
 	 * @param metadata returns what this node tells of itself
 	 * @throws GossipConfigurationException if the sockets cannot be opened as configured
 	 */
-	RunningService(GossipSettings settings, OwnName name, Reporting reporting, Messenger messenger,
+	public RunningService(GossipSettings settings, OwnName name, Reporting reporting, Messenger messenger,
 			Supplier<Map<String, String>> metadata) {
 		this.settings = settings;
 		this.name = name;
@@ -108,7 +108,7 @@ final class RunningService {
 	 * Take part from now on.
 	 * @throws GossipConfigurationException if links cannot be accepted as configured
 	 */
-	synchronized void open() {
+	public synchronized void open() {
 		checkUnicast();
 		openSession();
 		logStart();
@@ -132,7 +132,7 @@ final class RunningService {
 				.formatted(this.settings.cluster(), failure));
 	}
 
-	synchronized void close() {
+	public synchronized void close() {
 		this.closed = true;
 		Teardown.run(this.follower::close, this::closeSession, this.reporting.warnings()::logNoted,
 				this.lookUps::shutdownNow, () -> QuietClose.close(this.channel));
@@ -142,15 +142,15 @@ final class RunningService {
 	 * Return the session of the name that this node has now, or {@code null} while none
 	 * can be opened.
 	 */
-	@Nullable GossipSession session() {
+	public @Nullable GossipSession session() {
 		return this.session;
 	}
 
-	List<GossipPeer> peers() {
+	public List<GossipPeer> peers() {
 		return this.peers.list();
 	}
 
-	List<String> problems() {
+	public List<String> problems() {
 		GossipSession current = this.session;
 		String failure = this.renameFailure;
 		if (current == null) {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns what a builder was told into values that can work, or says why they cannot.
  */
-final class SettingChecks {
+public final class SettingChecks {
 
 	/**
 	 * libcluster announces itself after a random time up to this (3.5, gossip.ex).
@@ -53,7 +53,7 @@ final class SettingChecks {
 	private SettingChecks() {
 	}
 
-	static void basics(String cluster, int port, int ttl, Duration interval, int maxNodes) {
+	public static void basics(String cluster, int port, int ttl, Duration interval, int maxNodes) {
 		require(!cluster.isBlank(), "cluster", "The name of the cluster is empty.", "Give it a name.");
 		require(port >= 1 && port <= 65535, "port", port + " is not a UDP port.",
 				"Use one from 1 to 65535, the same on every node.");
@@ -66,7 +66,7 @@ final class SettingChecks {
 				"Use one from 1 to 1000000.");
 	}
 
-	static InetSocketAddress group(String addr, int port, int ttl) {
+	public static InetSocketAddress group(String addr, int port, int ttl) {
 		require(ttl > 0 || !addr.equals(BROADCAST), "ttl",
 				"0 keeps announcements on this machine, which a broadcast cannot do.",
 				"Use 1, or a multicast group in macula.gossip.addr.");
@@ -82,7 +82,7 @@ final class SettingChecks {
 	/**
 	 * The scope of a group, as in {@code ff02::6d61:6375%eth0}, is an interface to use.
 	 */
-	static List<String> interfaces(String addr, List<String> interfaces) {
+	public static List<String> interfaces(String addr, List<String> interfaces) {
 		for (String pattern : interfaces) {
 			require(isInterface(pattern), "interfaces", "'" + pattern + "' is not a network interface.",
 					"Use names, addresses or networks, such as eth0, 192.168.1.17, 192.168.0.0/16, fd00::/8.");
@@ -115,7 +115,7 @@ final class SettingChecks {
 		return (network != null) ? network.address() : IpLiteral.parse(IpLiteral.withoutScope(pattern));
 	}
 
-	static List<GossipPeerSource> peerSources(List<String> peers, int port, List<GossipPeerSource> others) {
+	public static List<GossipPeerSource> peerSources(List<String> peers, int port, List<GossipPeerSource> others) {
 		peers.forEach((peer) -> PeerAddress.parse(peer, port));
 		List<GossipPeerSource> sources = new ArrayList<>(others);
 		if (!peers.isEmpty()) {
@@ -124,7 +124,7 @@ final class SettingChecks {
 		return List.copyOf(sources);
 	}
 
-	static @Nullable NodeName nodeName(@Nullable String nodeName) {
+	public static @Nullable NodeName nodeName(@Nullable String nodeName) {
 		if (nodeName == null) {
 			return null;
 		}
@@ -141,7 +141,7 @@ final class SettingChecks {
 	 * Return what announcements are signed and read with: nothing where there is no
 	 * secret to sign with, and they are read whether they are signed or not.
 	 */
-	static List<Secret> secrets(@Nullable String secret, List<String> acceptedSecrets) {
+	public static List<Secret> secrets(@Nullable String secret, List<String> acceptedSecrets) {
 		List<Secret> secrets = new ArrayList<>();
 		if (secret != null) {
 			secrets.add(secret("secret", secret));
@@ -154,7 +154,7 @@ final class SettingChecks {
 	 * A secret is accepted before there is one to sign with where it is being added to a
 	 * cluster that has a cookie.
 	 */
-	static void acceptedSecretsAlone(Protocol protocol, @Nullable CookieChoice cookies) {
+	public static void acceptedSecretsAlone(Protocol protocol, @Nullable CookieChoice cookies) {
 		require(protocol == Protocol.MACULA && cookies != null && !cookies.open(), "accepted-secrets",
 				"There are accepted secrets but none to sign with.",
 				"Set macula.gossip.secret as well. Without it they have a use only where there is a cookie, "
@@ -167,15 +167,15 @@ final class SettingChecks {
 		return Secret.of(text);
 	}
 
-	static AnnouncementFormat format(Protocol protocol, List<Secret> secrets, int cacheSize) {
+	public static AnnouncementFormat format(Protocol protocol, List<Secret> secrets, int cacheSize) {
 		return switch (protocol) {
 			case MACULA -> new MaculaFormat(secrets, cacheSize);
 			case LIBCLUSTER -> new LibclusterFormat(secrets, cacheSize);
 		};
 	}
 
-	static MembershipSettings membership(ConnectionMode mode, Duration interval, FailureDetectionSettings settings,
-			Protocol protocol, int maxNodes, boolean authenticated) {
+	public static MembershipSettings membership(ConnectionMode mode, Duration interval,
+			FailureDetectionSettings settings, Protocol protocol, int maxNodes, boolean authenticated) {
 		MembershipSettings checked = new MembershipSettings(mode, interval,
 				failureDetection(interval, protocol, settings), maxNodes);
 		// What is encrypted for libcluster can be changed by who does not know the key
@@ -216,7 +216,7 @@ final class SettingChecks {
 	 * Choose what to link with.
 	 * @return the choice, or {@code null} where nodes do not link
 	 */
-	static @Nullable CookieChoice cookies(ConnectionMode mode, LinkSettings links, @Nullable String secret,
+	public static @Nullable CookieChoice cookies(ConnectionMode mode, LinkSettings links, @Nullable String secret,
 			List<String> acceptedSecrets) {
 		if (mode != ConnectionMode.DISTRIBUTION) {
 			return null;
@@ -226,7 +226,7 @@ final class SettingChecks {
 				System::getenv, Path.of(System.getProperty("user.home")));
 	}
 
-	static void metadata(Map<String, String> metadata) {
+	public static void metadata(Map<String, String> metadata) {
 		try {
 			Metadata.checked(metadata);
 		}

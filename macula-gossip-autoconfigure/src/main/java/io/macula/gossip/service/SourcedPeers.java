@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The hosts that one source tells, which is asked again and again. Thread-safe.
  */
-final class SourcedPeers {
+public final class SourcedPeers {
 
 	private final GossipPeerSource source;
 
@@ -54,7 +54,7 @@ final class SourcedPeers {
 	/**
 	 * Return the name by which operators know a source. It is of another's making too.
 	 */
-	static String nameOf(GossipPeerSource source) {
+	public static String nameOf(GossipPeerSource source) {
 		try {
 			String name = source.getName();
 			if (name != null && !name.isBlank()) {

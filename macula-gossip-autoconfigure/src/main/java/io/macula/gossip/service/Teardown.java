@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes down what was built up: each step of it, whatever the others throw.
  */
-final class Teardown {
+public final class Teardown {
 
 	private Teardown() {
 	}
@@ -15,7 +15,7 @@ final class Teardown {
 	 * @throws RuntimeException or {@link Error}: the first that a step threw, with the
 	 * others suppressed
 	 */
-	static void run(Runnable... steps) {
+	public static void run(Runnable... steps) {
 		Throwable first = null;
 		for (Runnable step : steps) {
 			try {
@@ -37,7 +37,7 @@ final class Teardown {
 	 * Run all steps in order because something failed; that they fail as well is told
 	 * with it.
 	 */
-	static void after(Throwable failure, Runnable... steps) {
+	public static void after(Throwable failure, Runnable... steps) {
 		try {
 			run(steps);
 		}

@@ -15,7 +15,7 @@ import io.macula.gossip.membership.Member;
  * monotonic time gives the same instant, until the wall clock is set or the machine
  * slept. Thread-safe.
  */
-final class WallClock {
+public final class WallClock {
 
 	private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
@@ -27,7 +27,7 @@ final class WallClock {
 
 	private long anchorNanos;
 
-	WallClock(Clock clock, LongSupplier nanoTime) {
+	public WallClock(Clock clock, LongSupplier nanoTime) {
 		this.clock = clock;
 		this.nanoTime = nanoTime;
 		this.anchor = clock.instant();
@@ -48,7 +48,7 @@ final class WallClock {
 	/**
 	 * Return a member as people see it, its monotonic times turned into dates.
 	 */
-	GossipNode dated(Member member) {
+	public GossipNode dated(Member member) {
 		Long connectedAt = member.connectedAt();
 		Introduction introduction = member.introduction();
 		return new GossipNode(member.name(), member.state(), member.address(), toInstant(member.discoveredAt()),
@@ -56,7 +56,7 @@ final class WallClock {
 				member.downCause(), introduction.metadata(), introduction.application());
 	}
 
-	long millis() {
+	public long millis() {
 		return this.clock.millis();
 	}
 

@@ -15,7 +15,7 @@ import io.macula.gossip.etf.Term;
 /**
  * Keeps what a node tells its listener, as text.
  */
-final class LinkEvents implements DistributionListener {
+public final class LinkEvents implements DistributionListener {
 
 	private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 
@@ -88,7 +88,7 @@ final class LinkEvents implements DistributionListener {
 	 * Return the next event.
 	 * @return the event, or {@code nothing} if there is none within 15 s
 	 */
-	String next() throws InterruptedException {
+	public String next() throws InterruptedException {
 		return next(Duration.ofSeconds(15));
 	}
 
@@ -107,13 +107,13 @@ final class LinkEvents implements DistributionListener {
 	 * @param word the word
 	 * @return the events
 	 */
-	List<String> all(String word) {
+	public List<String> all(String word) {
 		synchronized (this.all) {
 			return this.all.stream().filter((event) -> event.startsWith(word)).toList();
 		}
 	}
 
-	boolean isEmpty() {
+	public boolean isEmpty() {
 		return this.events.isEmpty();
 	}
 

@@ -14,7 +14,7 @@ import io.macula.gossip.distribution.handshake.HandshakeNode;
 /**
  * A link on which nothing comes and nothing goes.
  */
-final class SilentLink {
+public final class SilentLink {
 
 	private SilentLink() {
 	}
@@ -26,7 +26,7 @@ final class SilentLink {
 	 * @param closed told then that it is, and why
 	 * @return the link
 	 */
-	static Link create(NodeName peer, Closeable closer, BiConsumer<Link, String> closed) {
+	public static Link create(NodeName peer, Closeable closer, BiConsumer<Link, String> closed) {
 		Connection connection = new Connection(InputStream.nullInputStream(), OutputStream.nullOutputStream(), 2,
 				InetAddress.getLoopbackAddress(), (millis) -> {
 				}, closer);

@@ -14,12 +14,12 @@ import io.macula.gossip.net.ListeningScope;
  * A node of this product on 127.0.0.1, with an EPMD port of the test's own that it serves
  * itself where nobody else does.
  */
-final class TestNode implements AutoCloseable {
+public final class TestNode implements AutoCloseable {
 
 	/**
 	 * The cookie of the BEAM nodes that tests start.
 	 */
-	static final Cookie COOKIE = Cookie.of("epmdtests");
+	public static final Cookie COOKIE = Cookie.of("epmdtests");
 
 	private final NodeName name;
 
@@ -46,7 +46,7 @@ final class TestNode implements AutoCloseable {
 		return node;
 	}
 
-	static TestNode create(int epmdPort, String name, Consumer<Options> change) {
+	public static TestNode create(int epmdPort, String name, Consumer<Options> change) {
 		Options options = new Options(epmdPort);
 		change.accept(options);
 		return new TestNode(options.settings(NodeName.of(name)));
@@ -56,7 +56,7 @@ final class TestNode implements AutoCloseable {
 		return this.name;
 	}
 
-	DistributionNode node() {
+	public DistributionNode node() {
 		return this.node;
 	}
 
@@ -93,7 +93,7 @@ final class TestNode implements AutoCloseable {
 	/**
 	 * What a test wants otherwise than it is by default.
 	 */
-	static final class Options {
+	public static final class Options {
 
 		private final LinkSettings links = new LinkSettings();
 
@@ -109,7 +109,7 @@ final class TestNode implements AutoCloseable {
 			this.links.setEpmdPort(epmdPort);
 		}
 
-		Options links(Consumer<LinkSettings> change) {
+		public Options links(Consumer<LinkSettings> change) {
 			change.accept(this.links);
 			return this;
 		}

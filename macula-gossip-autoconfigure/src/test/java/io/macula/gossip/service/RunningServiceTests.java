@@ -32,7 +32,7 @@ class RunningServiceTests {
 
 	private final GossipSettings settings = settings();
 
-	private final MulticastGossipClusterService service = new MulticastGossipClusterService(this.settings);
+	private final MulticastGossipClusterService service = TestSettings.service(this.settings);
 
 	@AfterEach
 	void close() {

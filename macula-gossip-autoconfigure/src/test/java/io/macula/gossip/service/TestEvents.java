@@ -16,7 +16,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Events of a cluster that is called {@code test}.
  */
-final class TestEvents {
+public final class TestEvents {
 
 	private static final GossipClusterService SOURCE = mock();
 
@@ -27,19 +27,19 @@ final class TestEvents {
 	private TestEvents() {
 	}
 
-	static GossipEvent up(String name) {
+	public static GossipEvent up(String name) {
 		return new NodeUpEvent(SOURCE, node(name));
 	}
 
-	static GossipEvent down(String name) {
+	public static GossipEvent down(String name) {
 		return new NodeDownEvent(SOURCE, node(name), NodeDownReason.LINK_CLOSED);
 	}
 
-	static GossipEvent discovered(String name) {
+	public static GossipEvent discovered(String name) {
 		return new NodeDiscoveredEvent(SOURCE, node(name));
 	}
 
-	static GossipEvent metadata(String name) {
+	public static GossipEvent metadata(String name) {
 		return new NodeMetadataEvent(SOURCE, node(name));
 	}
 

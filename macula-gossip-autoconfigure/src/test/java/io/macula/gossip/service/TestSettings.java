@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.macula.gossip.ConnectionMode;
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
@@ -25,23 +26,23 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 /**
  * Settings of nodes in heartbeat mode, for tests of what takes part in one.
  */
-final class TestSettings {
+public final class TestSettings {
 
-	static final int PORT = 45892;
+	public static final int PORT = 45892;
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
 	private TestSettings() {
 	}
 
-	static GossipSettings of(String group, @Nullable NodeName nodeName) {
+	public static GossipSettings of(String group, @Nullable NodeName nodeName) {
 		return of(group, nodeName, List.of());
 	}
 
 	/**
 	 * Return settings with a scheduler that runs nothing until it is initialized.
 	 */
-	static GossipSettings of(String group, @Nullable NodeName nodeName, List<GossipPeerSource> peers) {
+	public static GossipSettings of(String group, @Nullable NodeName nodeName, List<GossipPeerSource> peers) {
 		return of(group, nodeName, peers, Transport.sockets());
 	}
 
@@ -52,6 +53,10 @@ final class TestSettings {
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 10),
 				new LinkSettings(), null, transport, new MessageCodec(null), MessageObserver.NONE, Map::of,
 				new ThreadPoolTaskScheduler(), new DaemonThreads(Thread::new), Clock.systemUTC(), List.of());
+	}
+
+	public static GossipClusterService service(GossipSettings settings) {
+		return new MulticastGossipClusterService(settings);
 	}
 
 }
