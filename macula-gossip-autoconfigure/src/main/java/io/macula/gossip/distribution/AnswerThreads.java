@@ -5,7 +5,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import io.macula.gossip.net.ThreadFaults;
+import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.ThreadFaults;
 
 /**
  * Runs what depends on the answers to calls. It is the application's and may block, even

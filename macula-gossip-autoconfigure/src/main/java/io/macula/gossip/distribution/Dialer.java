@@ -11,6 +11,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.epmd.NodePorts;
 import io.macula.gossip.distribution.handshake.Deadline;
 import io.macula.gossip.distribution.handshake.HandshakeException;
@@ -18,7 +19,6 @@ import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
 import io.macula.gossip.distribution.handshake.HandshakeMessages;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.net.SourceTurns;
-import io.macula.gossip.net.ThreadFaults;
 import org.jspecify.annotations.Nullable;
 
 /**

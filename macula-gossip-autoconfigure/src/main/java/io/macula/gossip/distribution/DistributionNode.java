@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.LinkThreads;
 import io.macula.gossip.distribution.epmd.EpmdNode;
 import io.macula.gossip.distribution.epmd.EpmdRegistrar;
 import io.macula.gossip.distribution.handshake.Challenges;

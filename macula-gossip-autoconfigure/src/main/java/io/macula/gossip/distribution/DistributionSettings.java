@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.LinkThreads;
 import io.macula.gossip.distribution.epmd.EpmdSettings;
 import io.macula.gossip.distribution.handshake.DistributionFlags;
 import io.macula.gossip.distribution.handshake.HandshakeMessages;

@@ -12,10 +12,11 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.macula.gossip.MessageTooLargeException;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.etf.MalformedTermException;
-import io.macula.gossip.net.ThreadFaults;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -8,8 +8,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
+import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.net.QuietClose;
-import io.macula.gossip.net.ThreadFaults;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

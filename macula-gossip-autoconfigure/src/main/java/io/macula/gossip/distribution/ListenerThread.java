@@ -5,8 +5,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.epmd.EpmdListener;
-import io.macula.gossip.net.ThreadFaults;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -7,7 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.net.ThreadFaults;
+import io.macula.gossip.concurrent.ThreadFaults;
 import org.jspecify.annotations.Nullable;
 
 /**

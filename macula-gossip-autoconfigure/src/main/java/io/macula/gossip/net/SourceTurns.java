@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
+import io.macula.gossip.concurrent.ThreadFaults;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -19,9 +19,9 @@ import java.util.function.LongSupplier;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.net.SourceShares;
-import io.macula.gossip.net.ThreadFaults;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,9 +10,9 @@ import java.util.Map;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.GossipInterface;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.multicast.InterfaceBinding;
 import io.macula.gossip.multicast.Origin;
-import io.macula.gossip.net.ThreadFaults;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 import io.macula.gossip.EventStatistics;
 import io.macula.gossip.GossipEvent;
-import io.macula.gossip.net.ThreadFaults;
+import io.macula.gossip.concurrent.ThreadFaults;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

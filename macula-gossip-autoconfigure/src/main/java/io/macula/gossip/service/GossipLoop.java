@@ -6,13 +6,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.macula.gossip.announcement.Decoded;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.membership.AnnouncementSchedule;
 import io.macula.gossip.membership.Effect;
 import io.macula.gossip.membership.Hearing;
 import io.macula.gossip.membership.Membership;
 import io.macula.gossip.membership.MembershipView;
 import io.macula.gossip.membership.MonotonicTime;
-import io.macula.gossip.net.ThreadFaults;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 

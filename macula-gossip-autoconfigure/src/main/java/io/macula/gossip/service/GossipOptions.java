@@ -19,6 +19,7 @@ import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.announcement.Secret;
+import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.transport.Transport;

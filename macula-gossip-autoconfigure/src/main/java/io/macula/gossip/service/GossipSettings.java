@@ -14,6 +14,7 @@ import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.announcement.AnnouncementFormat;
+import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.membership.MembershipSettings;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;

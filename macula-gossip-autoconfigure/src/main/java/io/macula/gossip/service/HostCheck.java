@@ -6,10 +6,11 @@ import java.util.concurrent.ThreadPoolExecutor;
 
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.DaemonThreads;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.net.NamedHost;
 import io.macula.gossip.net.SourceTurns;
-import io.macula.gossip.net.ThreadFaults;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 

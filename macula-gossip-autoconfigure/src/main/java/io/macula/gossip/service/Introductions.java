@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.membership.Introduction;
-import io.macula.gossip.net.ThreadFaults;
 import org.jspecify.annotations.Nullable;
 
 /**

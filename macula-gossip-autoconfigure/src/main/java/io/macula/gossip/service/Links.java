@@ -13,6 +13,8 @@ import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.concurrent.Teardown;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.DistributionSettings;
@@ -21,7 +23,6 @@ import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.net.ListeningScope;
-import io.macula.gossip.net.ThreadFaults;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -20,6 +20,7 @@ import io.macula.gossip.GossipStatus.Lifecycle;
 import io.macula.gossip.LinkStatistics;
 import io.macula.gossip.MessageStatistics;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.Teardown;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

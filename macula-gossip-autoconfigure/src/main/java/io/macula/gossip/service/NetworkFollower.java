@@ -5,7 +5,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-import io.macula.gossip.net.ThreadFaults;
+import io.macula.gossip.concurrent.ThreadFaults;
 import org.apache.commons.logging.Log;
 
 /**

@@ -5,7 +5,7 @@ import java.net.UnknownHostException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.macula.gossip.net.ThreadFaults;
+import io.macula.gossip.concurrent.ThreadFaults;
 
 /**
  * Runs what may take long to find out who the peers are.

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.announcement.AnnouncementFormat;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.multicast.AnnouncementChannel;
-import io.macula.gossip.net.ThreadFaults;
 
 /**
  * Has what the channel receives handed over on a thread of its own, until it is closed.

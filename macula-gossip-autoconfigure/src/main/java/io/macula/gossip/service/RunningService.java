@@ -12,6 +12,7 @@ import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipPeer;
 import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.multicast.InterfaceBinding;
 import io.macula.gossip.multicast.NetworkState;

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.LinkThreads;
 import io.macula.gossip.net.QuietClose;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.VirtualThreads;

@@ -7,6 +7,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.LinkThreads;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.testing.Eventually;
 import org.jspecify.annotations.Nullable;

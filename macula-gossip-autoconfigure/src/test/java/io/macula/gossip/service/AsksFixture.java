@@ -20,6 +20,7 @@ import io.macula.gossip.announcement.AnnouncementFormat;
 import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.ProofFormat;
 import io.macula.gossip.announcement.Secret;
+import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.multicast.GroupChannel;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
 import io.macula.gossip.testing.Loopback;

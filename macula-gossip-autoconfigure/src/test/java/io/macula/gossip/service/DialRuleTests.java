@@ -12,6 +12,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.NodeLink;

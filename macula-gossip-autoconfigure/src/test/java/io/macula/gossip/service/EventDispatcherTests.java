@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 
 import io.macula.gossip.EventStatistics;
 import io.macula.gossip.GossipEvent;
+import io.macula.gossip.concurrent.DaemonThreads;
 import org.apache.commons.logging.Log;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.transport.Transport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.membership.Introduction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;

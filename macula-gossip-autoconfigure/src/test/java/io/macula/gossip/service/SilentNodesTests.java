@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.concurrent.DaemonThreads;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -13,6 +13,7 @@ import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.announcement.MaculaFormat;
+import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.membership.FailureDetection;
 import io.macula.gossip.membership.MembershipSettings;
 import io.macula.gossip.message.MessageCodec;

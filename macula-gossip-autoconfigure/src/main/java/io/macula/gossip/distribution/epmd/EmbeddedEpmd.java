@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.epmd.EpmdException.Reason;
 import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.net.QuietClose;
-import io.macula.gossip.net.ThreadFaults;
 
 /**
  * An EPMD in this process, for a host on which no real one runs (ERTS User's Guide,

@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.epmd.EpmdException.Reason;
 import io.macula.gossip.net.Backoff;
-import io.macula.gossip.net.ThreadFaults;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -14,9 +14,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.net.QuietClose;
-import io.macula.gossip.net.ThreadFaults;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.macula.gossip.net;
+package io.macula.gossip.concurrent;
 
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;

@@ -1,10 +1,9 @@
-package io.macula.gossip.distribution;
+package io.macula.gossip.concurrent;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import io.macula.gossip.net.ThreadFaults;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

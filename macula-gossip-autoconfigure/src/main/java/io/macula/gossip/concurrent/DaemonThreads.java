@@ -1,4 +1,4 @@
-package io.macula.gossip.service;
+package io.macula.gossip.concurrent;
 
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -6,8 +6,6 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-
-import io.macula.gossip.net.ThreadFaults;
 
 /**
  * Makes pools of daemon threads that end when there is nothing to do. What the threads

@@ -1,4 +1,4 @@
-package io.macula.gossip.net;
+package io.macula.gossip.concurrent;
 
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;

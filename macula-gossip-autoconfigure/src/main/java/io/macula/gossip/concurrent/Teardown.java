@@ -1,4 +1,4 @@
-package io.macula.gossip.service;
+package io.macula.gossip.concurrent;
 
 import org.jspecify.annotations.Nullable;
 
