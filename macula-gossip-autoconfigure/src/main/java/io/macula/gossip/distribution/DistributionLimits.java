@@ -1,5 +1,7 @@
 package io.macula.gossip.distribution;
 
+import io.macula.gossip.distribution.frame.OutgoingFrames;
+
 /**
  * What other nodes may cost this one. Immutable.
  *

@@ -7,6 +7,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.frame.GlobalNames;
+import io.macula.gossip.distribution.frame.ReservedNames;
+import io.macula.gossip.distribution.node.DistributionNode;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 

@@ -7,9 +7,9 @@ import java.util.List;
 
 import io.macula.gossip.announcement.AnnouncementFormat;
 import io.macula.gossip.distribution.DistributionListener;
-import io.macula.gossip.distribution.DistributionNode;
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.LinkLayer;
+import io.macula.gossip.distribution.node.DistributionNode;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.multicast.GroupChannel;
 import io.macula.gossip.net.NamedHost;

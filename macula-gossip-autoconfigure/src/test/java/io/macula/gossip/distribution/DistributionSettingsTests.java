@@ -8,6 +8,7 @@ import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.handshake.Cookie;
+import io.macula.gossip.distribution.node.TestNode;
 import io.macula.gossip.testing.Loopback;
 import org.junit.jupiter.api.Test;
 

@@ -1,0 +1,191 @@
+package io.macula.gossip.distribution.frame;
+
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.IntegerTerm;
+import io.macula.gossip.etf.MalformedTermException;
+import io.macula.gossip.etf.PidTerm;
+import io.macula.gossip.etf.ReferenceTerm;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TermDecoder;
+import io.macula.gossip.etf.TermEncoder;
+import io.macula.gossip.etf.TupleTerm;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one frame of a link holds: a control tuple and, with some, a message.
+ * <p>
+ * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected
+ * Nodes".
+ *
+ * @param operation the number that the tuple begins with, one of {@link Operation}
+ * @param control the tuple
+ * @param payload the message as it came, not read yet, or {@code null}
+ */
+public record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuffer payload) {
+
+	/**
+	 * The type of every message as long as no distribution header was agreed on.
+	 */
+	private static final int PASS_THROUGH = 112;
+
+	/**
+	 * The tag of a compressed term, which follows its version and precedes its size.
+	 */
+	private static final byte COMPRESSED = 80;
+
+	private static final int COMPRESSED_HEADER = 6;
+
+	private static final byte VERSION = (byte) 131;
+
+	/**
+	 * The version of the format and the tag of a tuple, whose size follows.
+	 */
+	private static final short SMALL_TUPLE = (short) (131 << 8 | 104);
+
+	private static final int TUPLE_HEADER = 3;
+
+	/**
+	 * Enough for who sent a message, whatever the names.
+	 */
+	private static final int BEGINNING_BYTES = 4096;
+
+	public static ControlMessage read(ByteBuffer bytes, TermDecoder decoder) throws IOException {
+		int type = bytes.get() & 0xFF;
+		if (type != PASS_THROUGH) {
+			throw new ProtocolException("its type is %d, not %d".formatted(type, PASS_THROUGH));
+		}
+		if (!(decoder.decode(bytes) instanceof TupleTerm control) || control.size() == 0
+				|| !(control.get(0) instanceof IntegerTerm operation) || !operation.isLong()) {
+			throw new ProtocolException("it does not begin with a control tuple");
+		}
+		return new ControlMessage((int) operation.longValue(), control, (bytes.hasRemaining()) ? bytes.slice() : null);
+	}
+
+	public static byte[] write(TupleTerm control, @Nullable Term payload) {
+		TermEncoder encoder = new TermEncoder((byte) PASS_THROUGH).write(control);
+		return ((payload != null) ? encoder.write(payload) : encoder).take();
+	}
+
+	/**
+	 * Return whom the message is for. No process here has an alias, and none can be made
+	 * to exit.
+	 * @return the identifier or the name of a process, or {@code null} where the message
+	 * is none for a process that can be here
+	 * @throws ProtocolException if the tuple does not tell
+	 */
+	public @Nullable Term target() throws ProtocolException {
+		return switch (this.operation) {
+			case Operation.SEND, Operation.SEND_TT, Operation.SEND_SENDER, Operation.SEND_SENDER_TT -> pid(2);
+			case Operation.REG_SEND, Operation.REG_SEND_TT -> atom(3);
+			case Operation.ALTACT_SIG_SEND -> {
+				long flags = number(1);
+				if ((flags & (SignalFlags.EXIT | SignalFlags.ALIAS)) != 0) {
+					yield null;
+				}
+				yield ((flags & SignalFlags.NAME) != 0) ? atom(3) : pid(3);
+			}
+			default -> null;
+		};
+	}
+
+	public Term get(int index) throws ProtocolException {
+		if (index >= this.control.size()) {
+			throw new ProtocolException("its control tuple with operation %d has %d elements".formatted(this.operation,
+					this.control.size()));
+		}
+		return this.control.get(index);
+	}
+
+	public PidTerm pid(int index) throws ProtocolException {
+		return element(index, PidTerm.class);
+	}
+
+	public AtomTerm atom(int index) throws ProtocolException {
+		return element(index, AtomTerm.class);
+	}
+
+	public ReferenceTerm reference(int index) throws ProtocolException {
+		return element(index, ReferenceTerm.class);
+	}
+
+	public long number(int index) throws ProtocolException {
+		IntegerTerm number = element(index, IntegerTerm.class);
+		if (!number.isLong()) {
+			throw new ProtocolException(
+					"element %d of its control tuple with operation %d is too large".formatted(index, this.operation));
+		}
+		return number.longValue();
+	}
+
+	/**
+	 * Read the message.
+	 * @param decoder reads it
+	 * @return the message
+	 * @throws IOException if there is none, or what is there is no term
+	 */
+	public Term message(TermDecoder decoder) throws IOException {
+		return decoder.decode(bytes().duplicate());
+	}
+
+	/**
+	 * Return how many bytes the message takes when it is read.
+	 * @return the number, of what it is inflated to where it is compressed
+	 * @throws ProtocolException if there is none
+	 */
+	public long messageBytes() throws ProtocolException {
+		ByteBuffer bytes = bytes();
+		boolean compressed = bytes.remaining() >= COMPRESSED_HEADER && bytes.get(1) == COMPRESSED;
+		return bytes.remaining() + ((compressed) ? Integer.toUnsignedLong(bytes.getInt(2)) : 0);
+	}
+
+	/**
+	 * Read how a message begins that cannot be read as a whole.
+	 * @param size how many elements it has as a tuple
+	 * @param count how many of them to read
+	 * @param decoder reads them
+	 * @return the first elements, or none if it is no such tuple
+	 * @throws ProtocolException if there is no message
+	 */
+	public List<Term> beginning(int size, int count, TermDecoder decoder) throws ProtocolException {
+		ByteBuffer bytes = ByteBuffer.allocate(Math.min(bytes().remaining(), BEGINNING_BYTES));
+		bytes.put(bytes().slice().limit(bytes.capacity())).flip();
+		if (bytes.remaining() < TUPLE_HEADER || bytes.getShort() != SMALL_TUPLE || bytes.get() != size) {
+			return List.of();
+		}
+		List<Term> elements = new ArrayList<>();
+		try {
+			while (elements.size() < count) {
+				// One that stands alone has the version of the format before it
+				int start = bytes.position() - 1;
+				elements.add(decoder.decode(bytes.put(start, VERSION).position(start)));
+			}
+			return elements;
+		}
+		catch (MalformedTermException ex) {
+			return List.of();
+		}
+	}
+
+	private ByteBuffer bytes() throws ProtocolException {
+		if (this.payload == null) {
+			throw new ProtocolException("operation %d lacks its message".formatted(this.operation));
+		}
+		return this.payload;
+	}
+
+	private <T extends Term> T element(int index, Class<T> type) throws ProtocolException {
+		Term element = get(index);
+		if (!type.isInstance(element)) {
+			throw new ProtocolException("element %d of its control tuple with operation %d is no %s".formatted(index,
+					this.operation, type.getSimpleName()));
+		}
+		return type.cast(element);
+	}
+
+}

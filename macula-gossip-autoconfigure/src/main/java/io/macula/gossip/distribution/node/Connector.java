@@ -1,0 +1,147 @@
+package io.macula.gossip.distribution.node;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+import javax.net.ssl.SSLException;
+
+import io.macula.gossip.distribution.DistributionSettings;
+import io.macula.gossip.distribution.handshake.Challenges;
+import io.macula.gossip.distribution.handshake.ConnectingHandshake;
+import io.macula.gossip.distribution.handshake.Cookie;
+import io.macula.gossip.distribution.handshake.Deadline;
+import io.macula.gossip.distribution.handshake.HandshakeException;
+import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
+import io.macula.gossip.distribution.handshake.HandshakeMessages.Challenge;
+import io.macula.gossip.distribution.handshake.HandshakeNode;
+import io.macula.gossip.distribution.handshake.HandshakeStatus;
+import io.macula.gossip.distribution.link.Connection;
+import io.macula.gossip.distribution.link.Dial;
+import io.macula.gossip.distribution.link.Link;
+import io.macula.gossip.distribution.link.LinkReceiver;
+import io.macula.gossip.distribution.link.LinkTable;
+import io.macula.gossip.net.SocketErrors;
+import io.macula.gossip.net.Sockets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects to one address of a node: with each cookie that it may be proven in turn, on a
+ * new connection each time, until one is right.
+ */
+final class Connector {
+
+	private final DistributionSettings settings;
+
+	private final LinkTable table;
+
+	private final LinkReceiver receiver;
+
+	private final ScheduledExecutorService timer;
+
+	private final Challenges challenges;
+
+	Connector(DistributionSettings settings, LinkTable table, LinkReceiver receiver, ScheduledExecutorService timer,
+			Challenges challenges) {
+		this.challenges = challenges;
+		this.settings = settings;
+		this.table = table;
+		this.receiver = receiver;
+		this.timer = timer;
+	}
+
+	void connect(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline)
+			throws IOException, InterruptedException {
+		String place = dial.peer() + " at " + address.getAddress().getHostAddress() + " port " + address.getPort()
+				+ ": ";
+		HandshakeException refusal = null;
+		for (Cookie cookie : dial.cookies(this.settings.cookies())) {
+			try {
+				attempt(dial, self, address, deadline, cookie);
+				return;
+			}
+			catch (HandshakeException ex) {
+				refusal = new HandshakeException(ex.getReason(), place + ex.words(), ex);
+				if (ex.getReason() != Reason.WRONG_COOKIE) {
+					throw refusal;
+				}
+				this.table.pause(dial);
+			}
+			catch (ConnectException ex) {
+				throw new IOException(place + "nothing listens there, though %s says so: is it just ending?"
+					.formatted((dial.isPortTold()) ? "it" : "EPMD"), ex);
+			}
+			catch (SocketException ex) {
+				throw new IOException(place + "it cannot be reached: " + SocketErrors.describe(ex), ex);
+			}
+			catch (SocketTimeoutException ex) {
+				throw new IOException(place + "no connection in time: is a firewall between?", ex);
+			}
+			catch (SSLException ex) {
+				throw new IOException(place + "no TLS session, check that both nodes use TLS and trust each other: "
+						+ ex.getMessage(), ex);
+			}
+		}
+		if (refusal != null) {
+			throw refusal;
+		}
+	}
+
+	private void attempt(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline, Cookie cookie)
+			throws IOException, InterruptedException {
+		Socket socket = Sockets.connect(address, deadline.remainingMillis(), dial::use);
+		@Nullable Closeable unused = socket;
+		try {
+			Connection connection = Connection.dialled(socket, this.settings.links().tls(), dial.peer().host());
+			String objection = this.table.objection(dial.peer());
+			if (objection != null) {
+				throw new HandshakeException(Reason.NOT_ALLOWED, objection);
+			}
+			if (this.table.begin(dial)) {
+				// What was lost of a handshake that is given up must not be sent again
+				unused = connection::abort;
+				HandshakeNode peer = handshake(dial, self, connection, cookie);
+				Link link = new Link(peer, cookie, connection, this.settings, this.receiver);
+				this.table.claim(link, dial);
+				unused = () -> link.close("it could not be started");
+				this.table.announce(link);
+				link.start(this.settings.threads());
+				unused = null;
+			}
+		}
+		finally {
+			if (unused != null) {
+				unused.close();
+			}
+		}
+	}
+
+	private HandshakeNode handshake(Dial dial, HandshakeNode self, Connection connection, Cookie cookie)
+			throws HandshakeException, InterruptedException {
+		Deadline deadline = Deadline.after(DistributionSettings.HANDSHAKE_TIMEOUT);
+		Future<?> timeout = this.timer.schedule(connection::abort, deadline.remainingNanos(), TimeUnit.NANOSECONDS);
+		try {
+			ConnectingHandshake handshake = new ConnectingHandshake(connection.handshakeChannel(deadline), self,
+					dial.peer(), this.challenges);
+			if (handshake.sendName() == HandshakeStatus.ALIVE) {
+				handshake.answerAlive(this.table.link(dial.peer()) == null);
+			}
+			Challenge challenge = handshake.readChallenge();
+			dial.check(challenge.node());
+			this.table.prove(dial, challenge.node());
+			handshake.prove(challenge, cookie);
+			return challenge.node();
+		}
+		finally {
+			timeout.cancel(false);
+		}
+	}
+
+}

@@ -1,0 +1,275 @@
+package io.macula.gossip.distribution.node;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.ThreadFaults;
+import io.macula.gossip.distribution.Destination;
+import io.macula.gossip.distribution.DistributionSettings;
+import io.macula.gossip.distribution.epmd.NodePorts;
+import io.macula.gossip.distribution.handshake.Deadline;
+import io.macula.gossip.distribution.handshake.HandshakeException;
+import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
+import io.macula.gossip.distribution.handshake.HandshakeMessages;
+import io.macula.gossip.distribution.handshake.HandshakeNode;
+import io.macula.gossip.distribution.link.Dial;
+import io.macula.gossip.distribution.link.LinkTable;
+import io.macula.gossip.net.SourceTurns;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects to other nodes on threads of its own, some at a time.
+ */
+final class Dialer {
+
+	private static final int KEEP_THREADS_SECONDS = 5;
+
+	private static final int MAX_ADDRESSES = 4;
+
+	/**
+	 * How many attempts may wait for each that is under way: more would wait for so long
+	 * that forged names could keep true ones from their turn.
+	 */
+	private static final int WAITING_PER_THREAD = 16;
+
+	/**
+	 * How long an attempt that gave way, or failed beside one of the other node, waits
+	 * for that to lead to a link.
+	 */
+	private static final long YIELD_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	/**
+	 * How long an attempt waits that the other node is to make first.
+	 */
+	private static final long HEAD_START_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	private final DistributionSettings settings;
+
+	private final LinkTable table;
+
+	private final HandshakeNode self;
+
+	private final ScheduledExecutorService timer;
+
+	private final Connector connector;
+
+	private final ThreadPoolExecutor executor;
+
+	private final SourceTurns turns;
+
+	private final NodePorts ports;
+
+	Dialer(DistributionSettings settings, HandshakeNode self, LinkTable table, Connector connector,
+			ScheduledExecutorService timer) {
+		this.settings = settings;
+		this.table = table;
+		this.self = self;
+		this.timer = timer;
+		this.connector = connector;
+		int size = settings.limits().connecting();
+		this.executor = new ThreadPoolExecutor(size, size, KEEP_THREADS_SECONDS, TimeUnit.SECONDS,
+				new LinkedBlockingQueue<>(),
+				(task) -> settings.threads().create("gossip-dial-" + settings.name(), task));
+		this.executor.allowCoreThreadTimeOut(true);
+		this.turns = new SourceTurns(this.executor, size, WAITING_PER_THREAD * size, System::nanoTime);
+		this.ports = new NodePorts(settings.epmd());
+	}
+
+	/**
+	 * Connect to a node, unless there is a link or an attempt already. Returns at once.
+	 * @param node the node
+	 * @param destination where to connect, or {@code null} for where its name says
+	 */
+	void connect(NodeName node, @Nullable Destination destination) {
+		Dial dial = new Dial(node, destination);
+		if (!this.table.offer(dial)) {
+			return;
+		}
+		if (node.equals(this.settings.name()) || !HandshakeMessages.canEncode(node)) {
+			this.table.fail(dial, (node.equals(this.settings.name())) ? "it is this node itself"
+					: "Erlang's distribution has names in ISO 8859-1 only");
+			return;
+		}
+		try {
+			if (this.turns.waiting() > 0 && connectsFirst(node, this.settings.name())) {
+				this.timer.schedule(() -> submitLate(dial), HEAD_START_NANOS, TimeUnit.NANOSECONDS);
+			}
+			else {
+				submit(dial);
+			}
+		}
+		catch (RuntimeException | Error ex) {
+			dial.end();
+			throw ex;
+		}
+	}
+
+	/**
+	 * Say which of two nodes connects first where there are more to be connected to than
+	 * can be at once: most likely many are new to each other, and all others would do the
+	 * same work for nothing. Each is the first for about half of them.
+	 */
+	static boolean connectsFirst(NodeName node, NodeName other) {
+		boolean greater = node.compareTo(other) > 0;
+		return greater == (((node.value().hashCode() ^ other.value().hashCode()) & 1) == 0);
+	}
+
+	private void submitLate(Dial dial) {
+		if (dial.isCancelled()) {
+			return;
+		}
+		try {
+			submit(dial);
+		}
+		catch (RuntimeException | Error ex) {
+			dial.end();
+			ThreadFaults.survived(ex);
+			this.table.fail(dial, ex.toString());
+		}
+	}
+
+	private void submit(Dial dial) {
+		SourceTurns.Turn turn = new SourceTurns.Turn() {
+
+			@Override
+			public boolean run() {
+				try {
+					return Dialer.this.run(dial);
+				}
+				finally {
+					// Whether there was memory to tell what came of it or not
+					if (!dial.hasYielded()) {
+						dial.end();
+					}
+				}
+			}
+
+			@Override
+			public void dropped(String reason) {
+				dial.end();
+				Dialer.this.table.fail(dial, "it was not connected to: " + reason);
+			}
+
+		};
+		Destination destination = dial.destination();
+		if (destination != null) {
+			this.turns.submit(destination.address(), destination.known(), turn);
+		}
+		else {
+			this.turns.submit(dial.peer().host(), false, turn);
+		}
+	}
+
+	void close() {
+		this.turns.close();
+		this.executor.shutdownNow();
+	}
+
+	/**
+	 * Make the attempt.
+	 * @return whether the other host answered, well before the time was over
+	 */
+	private boolean run(Dial dial) {
+		Deadline deadline = Deadline.after(this.settings.links().getConnectTimeout());
+		try {
+			dial.limit(this.timer.schedule(() -> tookTooLong(dial, deadline), deadline.limit().toNanos(),
+					TimeUnit.NANOSECONDS));
+			connect(dial, this.self, deadline);
+		}
+		catch (HandshakeException ex) {
+			if (ex.getReason() == Reason.SIMULTANEOUS) {
+				giveWay(dial, "it was connecting to us at the same time, and that came to nothing");
+			}
+			else if (this.table.isAccepting(dial.peer())) {
+				giveWay(dial, ex.words());
+			}
+			this.table.fail(dial, ex.words());
+		}
+		catch (UnknownHostException ex) {
+			this.table.fail(dial, "its host '%s' has no address here: correct the name or the name service"
+				.formatted(dial.peer().host()));
+		}
+		catch (IOException ex) {
+			this.table.fail(dial, String.valueOf(ex.getMessage()));
+		}
+		catch (RuntimeException | Error ex) {
+			ThreadFaults.survived(ex);
+			this.table.fail(dial, ex.toString());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			this.table.fail(dial, "this node is stopping");
+		}
+		return deadline.remainingNanos() > deadline.limit().toNanos() / 2;
+	}
+
+	private void tookTooLong(Dial dial, Deadline deadline) {
+		this.table.expire(dial, "no link within %d ms: its host, its EPMD or the node itself does not answer"
+			.formatted(deadline.limit().toMillis()));
+	}
+
+	private void giveWay(Dial dial, String reason) {
+		this.table.yield(dial);
+		try {
+			dial.limit(this.timer.schedule(() -> this.table.expire(dial, reason), YIELD_NANOS, TimeUnit.NANOSECONDS));
+		}
+		catch (RejectedExecutionException ex) {
+			// This node is stopping
+		}
+	}
+
+	private void connect(Dial dial, HandshakeNode self, Deadline deadline) throws IOException, InterruptedException {
+		@Nullable IOException failure = null;
+		InetAddress[] addresses = addresses(dial);
+		for (int i = 0; i < Math.min(addresses.length, MAX_ADDRESSES) && !dial.isCancelled(); i++) {
+			try {
+				InetSocketAddress address = new InetSocketAddress(addresses[i], port(dial, addresses[i]));
+				this.connector.connect(dial, self, address, deadline);
+				return;
+			}
+			catch (HandshakeException ex) {
+				throw ex;
+			}
+			catch (IOException ex) {
+				failure = (failure != null) ? failure : ex;
+			}
+		}
+		if (failure != null) {
+			throw failure;
+		}
+	}
+
+	/**
+	 * Return the addresses of a node's host. One of the link is the same on every link:
+	 * where the node was heard tells which is meant.
+	 */
+	private static InetAddress[] addresses(Dial dial) throws UnknownHostException {
+		Destination destination = dial.destination();
+		if (destination != null && destination.certain()) {
+			return new InetAddress[] { destination.address() };
+		}
+		InetAddress[] addresses = InetAddress.getAllByName(dial.peer().host());
+		if (destination != null && destination.address().isLinkLocalAddress()) {
+			InetAddress heardAt = destination.address();
+			for (int i = 0; i < addresses.length; i++) {
+				addresses[i] = addresses[i].equals(heardAt) ? heardAt : addresses[i];
+			}
+		}
+		return addresses;
+	}
+
+	private int port(Dial dial, InetAddress address) throws IOException {
+		Destination destination = dial.destination();
+		return (destination != null && destination.port() != 0) ? destination.port()
+				: this.ports.find(address, dial.peer().localPart(), dial.since(), dial::isCancelled);
+	}
+
+}

@@ -1,0 +1,337 @@
+package io.macula.gossip.distribution.process;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+
+import io.macula.gossip.distribution.DistributionLimits;
+import io.macula.gossip.distribution.LinkLayer;
+import io.macula.gossip.distribution.frame.ByteBudget;
+import io.macula.gossip.distribution.frame.ControlMessage;
+import io.macula.gossip.distribution.frame.Frames;
+import io.macula.gossip.distribution.frame.GenCall;
+import io.macula.gossip.distribution.frame.GlobalNames;
+import io.macula.gossip.distribution.frame.IncomingFrames;
+import io.macula.gossip.distribution.frame.Operation;
+import io.macula.gossip.distribution.link.Link;
+import io.macula.gossip.distribution.link.LinkMemory;
+import io.macula.gossip.distribution.link.LinkReceiver;
+import io.macula.gossip.distribution.link.LinkTable;
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.ListTerm;
+import io.macula.gossip.etf.MalformedTermException;
+import io.macula.gossip.etf.MapTerm;
+import io.macula.gossip.etf.PidTerm;
+import io.macula.gossip.etf.ReferenceTerm;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TermDecoder;
+import io.macula.gossip.etf.TermLimitException;
+import io.macula.gossip.etf.TermLimits;
+import io.macula.gossip.etf.TupleTerm;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+/**
+ * Does what other nodes may expect of a member, and refuses the rest in the terms of the
+ * protocol, at once. Nothing that arrives is executed. Works on the links' reader
+ * threads.
+ * <p>
+ * Source: ERTS User's Guide, "Distribution Protocol", sections "Protocol between
+ * Connected Nodes" and "Link Protocol".
+ */
+public final class ControlMessageHandler implements LinkReceiver {
+
+	private static final Log logger = LogFactory.getLog(ControlMessageHandler.class);
+
+	private static final AtomTerm NOPROC = AtomTerm.of("noproc");
+
+	private static final AtomTerm GLOBAL_NAME_SERVER = AtomTerm.of(GlobalNames.SERVER);
+
+	private static final AtomTerm IS_AUTH = AtomTerm.of("is_auth");
+
+	private static final AtomTerm YES = AtomTerm.of("yes");
+
+	/**
+	 * The reason of an end whose own reason cannot be read.
+	 */
+	private static final AtomTerm UNREADABLE_REASON = AtomTerm.of("unreadable_reason");
+
+	/**
+	 * Why a call ends for which there is no room.
+	 */
+	public static final AtomTerm SYSTEM_LIMIT = AtomTerm.of("system_limit");
+
+	/**
+	 * What OTP turns into <code>{badrpc, notsup}</code> and, for {@code spawn}, into a
+	 * process that ends at once with this reason.
+	 */
+	private static final String SPAWN_ERROR = "notsup";
+
+	/**
+	 * The most that a control tuple may have. What processes send one another is not in
+	 * it.
+	 */
+	private static final int CONTROL_BYTES = 64 * 1024;
+
+	/**
+	 * What a byte may take more when it is read, as it may be a value of its own.
+	 */
+	private static final long UNREAD_VALUE_BYTES = 32;
+
+	/**
+	 * What a value takes beside its bytes while it waits for its handler.
+	 */
+	private static final long VALUE_BYTES = 128;
+
+	private final LinkMemory memory;
+
+	private final LinkTable table;
+
+	private final TermDecoder controls;
+
+	private final TermDecoder messages;
+
+	private final RegisteredProcesses processes;
+
+	private final Calls calls;
+
+	private final Delivery delivery;
+
+	private final UnreadMessages unread;
+
+	public ControlMessageHandler(DistributionLimits limits, LinkTable table, RegisteredProcesses processes, Calls calls,
+			Delivery delivery, UnreadMessages unread) {
+		int maxBytes = limits.frameBytes();
+		this.memory = LinkMemory.of(limits);
+		this.table = table;
+		this.controls = decoder(Math.min(maxBytes, CONTROL_BYTES));
+		this.messages = decoder(maxBytes);
+		this.processes = processes;
+		this.calls = calls;
+		this.delivery = delivery;
+		this.unread = unread;
+	}
+
+	private static TermDecoder decoder(int maxBytes) {
+		return new TermDecoder(new TermLimits(TermLimits.DEFAULTS.depth(), TermLimits.DEFAULTS.elements(), maxBytes),
+				true);
+	}
+
+	@Override
+	public LinkMemory memory() {
+		return this.memory;
+	}
+
+	@Override
+	public void closed(Link link, String reason) {
+		this.table.remove(link, reason);
+		this.calls.closed(link, reason);
+	}
+
+	@Override
+	public void received(Link link, ByteBuffer frame, ByteBudget.Share share) throws IOException {
+		try {
+			receive(link, ControlMessage.read(frame, this.controls), share);
+		}
+		catch (TermLimitException ex) {
+			this.unread.add(link, String.valueOf(ex.getMessage()));
+		}
+	}
+
+	/**
+	 * Deal with a frame that was dropped before it was read as a whole. If it is a
+	 * message nobody gets it, and whoever called by it is told.
+	 * @param link the link that it came by
+	 * @param beginning how it begins
+	 * @param why why it was dropped, in words
+	 */
+	@Override
+	public void dropped(Link link, ByteBuffer beginning, String why) {
+		this.unread.add(link, why);
+		try {
+			ControlMessage message = ControlMessage.read(beginning, this.controls);
+			Term target = message.target();
+			if (target != null) {
+				tellCaller(link, target, message, SYSTEM_LIMIT, why);
+			}
+			else {
+				receiveSignal(link, message);
+			}
+		}
+		catch (IOException ex) {
+			logger.debug("What was dropped from %s does not tell who waits".formatted(link.name()), ex);
+		}
+	}
+
+	private void receive(Link link, ControlMessage message, ByteBudget.Share share) throws IOException {
+		Term target = message.target();
+		if (target != null) {
+			send(link, target, message, share);
+		}
+		else {
+			receiveSignal(link, message);
+		}
+	}
+
+	private void receiveSignal(Link link, ControlMessage message) throws IOException {
+		switch (message.operation()) {
+			case Operation.MONITOR_P -> monitor(link, message.pid(1), message.get(2), message.reference(3));
+			case Operation.DEMONITOR_P -> link.watches().demonitor(message.reference(3));
+			case Operation.MONITOR_P_EXIT -> this.calls.ended(link, message.reference(3), message.get(4));
+			case Operation.PAYLOAD_MONITOR_P_EXIT -> this.calls.ended(link, message.reference(3), reason(message));
+			case Operation.LINK -> link(link, message.pid(1), message.pid(2));
+			case Operation.UNLINK, Operation.EXIT, Operation.EXIT_TT, Operation.PAYLOAD_EXIT,
+					Operation.PAYLOAD_EXIT_TT ->
+				link.watches().unlink(message.pid(2), message.pid(1));
+			case Operation.UNLINK_ID -> {
+				link.watches().unlink(message.pid(3), message.pid(2));
+				link.sendControl(Frames.unlinkAck(message.get(1), message.pid(3), message.pid(2)));
+			}
+			case Operation.SPAWN_REQUEST, Operation.SPAWN_REQUEST_TT ->
+				link.sendControl(Frames.spawnRefused(message.get(1), message.pid(2), SPAWN_ERROR));
+			default -> {
+				if (logger.isDebugEnabled()) {
+					logger.debug("Ignored operation %d from %s".formatted(message.operation(), link.name()));
+				}
+			}
+		}
+	}
+
+	// What nobody here wants is not read: who called was told by the monitor of its call
+	private void send(Link link, Term target, ControlMessage control, ByteBudget.Share share) throws IOException {
+		boolean global = target.equals(GLOBAL_NAME_SERVER);
+		if (this.processes.process(target) == 0 && !global) {
+			return;
+		}
+		Mailbox mailbox = this.processes.mailbox(target);
+		long bytes = control.messageBytes();
+		// Each byte may be a value of its own
+		long most = (mailbox != null) ? bytes + UNREAD_VALUE_BYTES * Math.min(bytes, TermLimits.DEFAULTS.elements())
+				: bytes;
+		// Of introductions the newest of each link waits, and no more
+		boolean counted = mailbox != null && !mailbox.name().equals(LinkLayer.INTRODUCTIONS);
+		if ((counted || most > IncomingFrames.OWN_BYTES) && !share.raise(most)) {
+			drop(link, target, control, SYSTEM_LIMIT,
+					"no memory for messages is left for its %d bytes".formatted(bytes));
+			return;
+		}
+		Term message;
+		try {
+			message = control.message(this.messages);
+		}
+		catch (MalformedTermException ex) {
+			// Such as one with a kind of term that came after this version
+			drop(link, target, control, Delivery.REQUEST_UNREADABLE, String.valueOf(ex.getMessage()));
+			return;
+		}
+		if (counted) {
+			share.lower(bytes + VALUE_BYTES * values(message));
+		}
+		if (target.equals(this.calls.self())) {
+			this.calls.deliver(message);
+		}
+		else if (mailbox != null) {
+			this.delivery.deliver(link, mailbox, message, share);
+		}
+		else if (global) {
+			global(link, message);
+		}
+		else {
+			call(link, target, message);
+		}
+	}
+
+	private void drop(Link link, Term target, ControlMessage control, AtomTerm reason, String why) throws IOException {
+		this.unread.add(link, why);
+		tellCaller(link, target, control, reason, why);
+	}
+
+	/**
+	 * Tell whoever called by a message that was dropped, there or here.
+	 */
+	private void tellCaller(Link link, Term target, ControlMessage control, AtomTerm reason, String why)
+			throws IOException {
+		if (target.equals(this.calls.self())) {
+			this.calls.unreadable(control.beginning(2, 1, this.controls), why);
+			return;
+		}
+		List<Term> beginning = control.beginning(3, 2, this.controls);
+		GenCall call = beginning.isEmpty() ? null
+				: GenCall.read(TupleTerm.of(beginning.get(0), beginning.get(1), AtomTerm.UNDEFINED));
+		if (call != null) {
+			this.delivery.refuse(link, call, reason);
+		}
+	}
+
+	private static long values(Term term) {
+		long values = 1;
+		if (term instanceof MapTerm map) {
+			for (Map.Entry<Term, Term> entry : map.entries()) {
+				values += values(entry.getKey()) + values(entry.getValue());
+			}
+		}
+		else if (term instanceof TupleTerm || term instanceof ListTerm) {
+			List<Term> elements = (term instanceof TupleTerm tuple) ? tuple.elements() : ((ListTerm) term).elements();
+			for (Term element : elements) {
+				values += values(element);
+			}
+			Term tail = (term instanceof ListTerm list) ? list.tail() : null;
+			values += (tail != null) ? values(tail) : 0;
+		}
+		return values;
+	}
+
+	// That it ended matters more than why
+	private Term reason(ControlMessage message) throws IOException {
+		try {
+			return message.message(this.messages);
+		}
+		catch (MalformedTermException ex) {
+			return UNREADABLE_REASON;
+		}
+	}
+
+	private void global(Link link, Term message) {
+		Term answer = GlobalNames.answer(message, this.calls.self().node());
+		if (answer != null) {
+			link.sendControl(Frames.sendToName(this.calls.self(), GlobalNames.SERVER, answer));
+		}
+		else {
+			call(link, GLOBAL_NAME_SERVER, message);
+		}
+	}
+
+	private void call(Link link, Term target, Term message) {
+		GenCall call = GenCall.read(message);
+		if (call == null) {
+			return;
+		}
+		if (this.processes.process(target) == 0) {
+			this.delivery.refuse(link, call, NOPROC);
+		}
+		else if (call.request() instanceof TupleTerm request && request.size() == 2 && request.get(0).equals(IS_AUTH)) {
+			link.sendControl(call.answer(this.processes.netKernel(), YES, link.peer()));
+		}
+		else {
+			this.delivery.refuse(link, call, AtomTerm.of("notsup"));
+		}
+	}
+
+	private void monitor(Link link, PidTerm watcher, Term watched, ReferenceTerm reference) {
+		long process = this.processes.process(watched);
+		boolean watches = process != 0 && link.watches().monitor(reference, watched, watcher, process);
+		// It may have ended meanwhile, when nobody was told who was not known to watch it
+		if (!watches || (this.processes.process(watched) != process && link.watches().demonitor(reference) != null)) {
+			link.sendControl(Frames.monitorExit(watched, watcher, reference, NOPROC));
+		}
+	}
+
+	private void link(Link link, PidTerm theirs, PidTerm ours) {
+		boolean linked = this.processes.process(ours) != 0 && link.watches().link(ours, theirs);
+		if (!linked || (this.processes.process(ours) == 0 && link.watches().unlink(ours, theirs))) {
+			link.sendControl(Frames.exit(ours, theirs, NOPROC));
+		}
+	}
+
+}

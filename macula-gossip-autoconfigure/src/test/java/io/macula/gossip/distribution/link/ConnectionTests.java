@@ -1,0 +1,33 @@
+package io.macula.gossip.distribution.link;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link Connection}.
+ */
+class ConnectionTests {
+
+	@Test
+	@EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere only 127.0.0.1 is this machine's")
+	void aLoopbackAddressThatNoInterfaceHasIsNotLost() throws Exception {
+		// Where Debian has the machine's own name lead to
+		InetAddress alias = InetAddress.getByName("127.0.1.1");
+		try (ServerSocket server = new ServerSocket(0, 1, alias);
+				Socket client = new Socket(alias, server.getLocalPort());
+				Connection connection = Connection.accepted(server.accept(), null)) {
+			assertThat(connection.isCutOff()).isFalse();
+			connection.endOutput();
+			assertThat(connection.isClosed()).as("it is read from until the other side closes it").isFalse();
+			assertThat(client.getInputStream().read()).isEqualTo(-1);
+		}
+	}
+
+}

@@ -1,0 +1,161 @@
+package io.macula.gossip.distribution.node;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+import io.macula.gossip.distribution.DistributionLimits;
+import io.macula.gossip.testing.Eventually;
+import io.macula.gossip.testing.Loopback;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Connections of who never gets to the end of a handshake.
+ */
+@Tag("slow")
+class HandshakeFloodTests {
+
+	private static final String NAME = "x@127.0.0.1";
+
+	/**
+	 * With places for four handshakes.
+	 */
+	private static final DistributionLimits LIMITS = new DistributionLimits(1024 * 1024, 100, 1024 * 1024, 1024 * 1024,
+			8 * 1024 * 1024, 10, 4, 4, 10, 10);
+
+	private int epmdPort;
+
+	@BeforeEach
+	void choosePort() throws Exception {
+		this.epmdPort = Loopback.freePort();
+	}
+
+	@Test
+	void whenConnectionsFloodShouldServeNoMoreThanItsPlacesAndWhoComesAfterThem() throws Exception {
+		List<RawLink> flood = new ArrayList<>();
+		try (TestNode a = start((options) -> options.limits(LIMITS))) {
+			for (int i = 0; i < 30; i++) {
+				flood.add(RawLink.connect(a.node().port()));
+			}
+			try (TestNode b = TestNode.start(this.epmdPort, "b@127.0.0.1")) {
+				Eventually.holds("it is linked while all places are held", () -> {
+					b.connect("a@127.0.0.1");
+					return b.next().startsWith("up a@127.0.0.1");
+				});
+				assertThat(flood).filteredOn(RawLink::isOpen)
+					.as("of those that came before")
+					.hasSizeBetween(1, LIMITS.accepting());
+				assertThat(a.node().droppedHandshakes()).as("all but those, and b")
+					.isGreaterThanOrEqualTo(30 - LIMITS.accepting());
+			}
+		}
+		finally {
+			for (RawLink link : flood) {
+				link.close();
+			}
+		}
+	}
+
+	@Test
+	void whenConnectionsComeAndGoShouldStartNoThreadForEach() throws Exception {
+		List<Thread> threads = Collections.synchronizedList(new ArrayList<>());
+		try (TestNode a = start((options) -> options.limits(LIMITS).links((links) -> links.useThreads((task) -> {
+			Thread thread = new Thread(task);
+			threads.add(thread);
+			return thread;
+		})))) {
+			for (int i = 0; i < 100; i++) {
+				try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), a.node().port())) {
+					socket.shutdownOutput();
+					assertThat(socket.getInputStream().read()).as("the handshake is over").isEqualTo(-1);
+				}
+			}
+			assertThat(threads).filteredOn((thread) -> thread.getName().startsWith("gossip-handshake"))
+				.hasSizeBetween(1, 10);
+		}
+	}
+
+	/**
+	 * A connection that lost its place leaves no thread behind that still asks whether
+	 * the node of its name is alive.
+	 */
+	@Test
+	void whenManyClaimTheNameOfASilentNodeShouldHoldNoThreadForThoseItHasClosed() throws Exception {
+		List<Thread> threads = Collections.synchronizedList(new ArrayList<>());
+		List<RawLink> claims = new ArrayList<>();
+		try (TestNode a = start((options) -> options.limits(LIMITS).links((links) -> links.useThreads((task) -> {
+			Thread thread = new Thread(task);
+			threads.add(thread);
+			return thread;
+		}))); RawLink silent = open(a)) {
+			assertThat(a.next()).startsWith("up " + NAME);
+			for (int i = 0; i < 20; i++) {
+				Eventually.holds("another one has a place", () -> {
+					RawLink claim = RawLink.connect(a.node().port());
+					claims.add(claim);
+					return isTaken(claim);
+				});
+			}
+			assertThat(threads).filteredOn((thread) -> thread.getName().startsWith("gossip-handshake"))
+				.hasSizeBetween(1, 2 * LIMITS.accepting());
+		}
+		finally {
+			for (RawLink claim : claims) {
+				claim.close();
+			}
+		}
+	}
+
+	private static boolean isTaken(RawLink claim) throws IOException {
+		try {
+			claim.sendName(NAME, 78);
+			return claim.isOpen();
+		}
+		catch (SocketException ex) {
+			// It was closed before it had told its name
+			return false;
+		}
+	}
+
+	@Test
+	void whenThereIsNoThreadForAConnectionShouldGiveItsPlaceBack() throws Exception {
+		AtomicBoolean exhausted = new AtomicBoolean();
+		try (TestNode a = start((options) -> options.limits(LIMITS).links((links) -> links.useThreads((task) -> {
+			if (exhausted.get()) {
+				throw new OutOfMemoryError("unable to create native thread");
+			}
+			return new Thread(task);
+		})))) {
+			exhausted.set(true);
+			for (int i = 0; i < 5; i++) {
+				try (RawLink refused = RawLink.connect(a.node().port())) {
+					assertThat(refused.isEnded()).isTrue();
+				}
+			}
+			exhausted.set(false);
+			try (RawLink link = open(a)) {
+				assertThat(a.next()).startsWith("up " + NAME);
+			}
+			assertThat(a.node().droppedHandshakes()).as("as many places as ever").isZero();
+		}
+	}
+
+	private TestNode start(Consumer<TestNode.Options> change) throws Exception {
+		return TestNode.start(this.epmdPort, "a@127.0.0.1", change);
+	}
+
+	private static RawLink open(TestNode node) throws Exception {
+		return RawLink.open(node.node().port(), NAME, 77, node.name());
+	}
+
+}

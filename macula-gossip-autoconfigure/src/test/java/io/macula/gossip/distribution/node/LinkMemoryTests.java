@@ -1,0 +1,287 @@
+package io.macula.gossip.distribution.node;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.zip.DeflaterOutputStream;
+
+import io.macula.gossip.distribution.DistributionLimits;
+import io.macula.gossip.distribution.frame.ByteBudget;
+import io.macula.gossip.distribution.frame.Fragments;
+import io.macula.gossip.distribution.frame.Frames;
+import io.macula.gossip.distribution.frame.IncomingFrames;
+import io.macula.gossip.distribution.handshake.DistributionFlags;
+import io.macula.gossip.distribution.handshake.MemoryPeer;
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.BinaryTerm;
+import io.macula.gossip.etf.PidTerm;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.testing.Eventually;
+import io.macula.gossip.testing.Loopback;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * What comes in takes no more memory than all links together may, and gives it back.
+ */
+@Tag("once")
+@Timeout(60)
+@Tag("slow")
+class LinkMemoryTests {
+
+	private static final int FRAME = 1024 * 1024;
+
+	private static final long ALL = 10L * FRAME;
+
+	private static final DistributionLimits LIMITS = new DistributionLimits(FRAME, 100, FRAME, ALL, ALL, 100, 4, 64,
+			1000, 10);
+
+	private static final PidTerm SENDER = new PidTerm(AtomTerm.of("x@127.0.0.1"), 1, 0, 77);
+
+	private final BlockingQueue<Runnable> handlers = new LinkedBlockingQueue<>();
+
+	@Test
+	void whenManyLinksBringFramesThatNeverEndShouldBoundThemAllAndKeepTheLinks() throws Exception {
+		List<RawLink> links = new ArrayList<>();
+		byte[] frame = Frames.sendToName(SENDER, "nobody", BinaryTerm.of(new byte[FRAME - 100]));
+		try (TestNode a = start((options) -> options.limits(LIMITS))) {
+			for (int i = 0; i < 17; i++) {
+				RawLink link = RawLink.open(a.node().port(), "x" + i + "@127.0.0.1", 77, a.name());
+				links.add(link);
+				link.output().writeInt(frame.length);
+				link.output().write(frame, 0, frame.length - 1);
+			}
+			ByteBudget incoming = a.node().memory().incoming();
+			Eventually.holds("some had no room", () -> a.node().droppedMessages() > 0);
+			for (RawLink link : links) {
+				assertThat(incoming.held()).isLessThanOrEqualTo(ALL);
+				link.output().write(frame[frame.length - 1]);
+				awaitAnswer(link);
+			}
+			assertThat(incoming.held()).isZero();
+			assertThat(a.node().links()).hasSize(links.size());
+		}
+		finally {
+			for (RawLink link : links) {
+				link.close();
+			}
+		}
+	}
+
+	@Test
+	void whenLinksEndAmidFramesShouldGiveTheirMemoryBack() throws Exception {
+		try (TestNode a = start((options) -> options.limits(LIMITS))) {
+			ByteBudget incoming = a.node().memory().incoming();
+			for (int i = 0; i < 30; i++) {
+				try (RawLink link = RawLink.open(a.node().port(), "x@127.0.0.1", 77 + i, a.name())) {
+					assertThat(a.next()).startsWith("up");
+					link.output().writeInt(FRAME);
+					link.output().write(new byte[FRAME - 1]);
+					Eventually.holds("it is being read", () -> incoming.held() == FRAME);
+				}
+				assertThat(a.next()).startsWith("down");
+				Eventually.holds("all is given back", () -> incoming.held() == 0);
+			}
+			assertThat(a.node().droppedMessages()).isZero();
+		}
+	}
+
+	@Test
+	void whenMessagesWaitForTheirHandlerShouldCountThemUntilTheyAreHandled() throws Exception {
+		try (TestNode a = start((options) -> options.limits(LIMITS).handlers(this.handlers::add));
+				RawLink link = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name())) {
+			a.node().register("here", (message) -> null);
+			ByteBudget incoming = a.node().memory().incoming();
+			for (int i = 0; i < 30; i++) {
+				write(link, Frames.sendToName(SENDER, "here", BinaryTerm.of(new byte[FRAME / 2])));
+			}
+			awaitAnswer(link);
+			assertThat(incoming.held()).isBetween(1L, ALL);
+			assertThat(a.node().droppedMessages()).as("half of what there is room for, whatever they might have held")
+				.isBetween(1L, 20L);
+			this.handlers.take().run();
+			assertThat(incoming.held()).isZero();
+		}
+	}
+
+	@Test
+	void whenMessagesAreCompressedShouldCountWhatTheyInflateTo() throws Exception {
+		try (TestNode a = start((options) -> options.limits(LIMITS).handlers(this.handlers::add));
+				RawLink link = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name())) {
+			a.node().register("here", (message) -> null);
+			ByteBudget incoming = a.node().memory().incoming();
+			for (int i = 0; i < 30; i++) {
+				write(link, compressed("nobody"));
+			}
+			awaitAnswer(link);
+			assertThat(a.node().droppedMessages()).as("what nobody wants takes nothing").isZero();
+			for (int i = 0; i < 30; i++) {
+				write(link, compressed("here"));
+			}
+			awaitAnswer(link);
+			assertThat(incoming.held()).isBetween(FRAME / 2L, ALL);
+			assertThat(a.node().droppedMessages()).as("half of what there is room for, whatever they might have held")
+				.isBetween(1L, 20L);
+			this.handlers.take().run();
+			assertThat(incoming.held()).isZero();
+		}
+	}
+
+	@Test
+	void whenAFrameHoldsWhatOthersLackForLongerThanTheTickTimeShouldSkipIt() throws Exception {
+		DistributionLimits two = new DistributionLimits(FRAME, 100, FRAME, 2L * FRAME, ALL, 100, 4, 64, 1000, 10);
+		byte[] frame = Frames.sendToName(SENDER, "nobody", BinaryTerm.of(new byte[FRAME / 8 * 7]));
+		try (TestNode a = start(
+				(options) -> options.limits(two).links((links) -> links.setTickTime(Duration.ofSeconds(1))));
+				RawLink hoard = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name());
+				RawLink other = RawLink.open(a.node().port(), "y@127.0.0.1", 77, a.name())) {
+			hoard.output().writeInt(FRAME);
+			hoard.output().write(frame);
+			Eventually.holds("it is being read", () -> a.node().memory().incoming().held() == FRAME);
+			write(other, frame);
+			AtomicInteger more = new AtomicInteger(FRAME - frame.length);
+			Eventually.holds("both have lost their frames", () -> {
+				hoard.output().write(0);
+				more.decrementAndGet();
+				other.output().writeInt(0);
+				return a.node().droppedMessages() == 2;
+			});
+			write(other, frame);
+			awaitAnswer(other);
+			hoard.output().write(new byte[more.get()]);
+			awaitAnswer(hoard);
+			assertThat(a.node().droppedMessages()).isEqualTo(2);
+			assertThat(a.node().links()).hasSize(2);
+		}
+	}
+
+	@Test
+	void whenFragmentsHoldWhatOthersLackShouldSkipThemWhateverTricklesInBehindThem() throws Exception {
+		DistributionLimits few = new DistributionLimits(FRAME, 100, FRAME, FRAME / 2 * 3, ALL, 100, 4, 64, 1000, 10);
+		byte[] fragment = new byte[FRAME / 4];
+		byte[] frame = Frames.sendToName(SENDER, "nobody", BinaryTerm.of(new byte[FRAME / 8 * 7]));
+		try (TestNode a = start(
+				(options) -> options.limits(few).links((links) -> links.setTickTime(Duration.ofSeconds(1))));
+				RawLink hoard = RawLink.open(a.node().port(),
+						MemoryPeer.node("x@127.0.0.1", DistributionFlags.ours(true), 77), a.name());
+				RawLink other = RawLink.open(a.node().port(), "y@127.0.0.1", 77, a.name())) {
+			byte[] header = Fragments.header(1, 2, true);
+			hoard.output().writeInt(header.length + fragment.length);
+			hoard.output().write(header);
+			hoard.output().write(fragment);
+			hoard.output().writeInt(0);
+			assertThat(hoard.input().readInt()).isZero();
+			assertThat(a.node().memory().incoming().held()).isGreaterThanOrEqualTo(fragment.length);
+			hoard.output().writeInt(60_000);
+			Eventually.holds("it is lost", () -> {
+				hoard.output().write(0);
+				write(other, frame);
+				return a.node().memory().incoming().held() == 0;
+			});
+			assertThat(a.node().links()).hasSize(2);
+		}
+	}
+
+	@Test
+	void whenTheLinkEndsAmidAFrameShouldKeepNothingOfIt() throws Exception {
+		AtomicReference<WeakReference<byte[]>> array = new AtomicReference<>();
+		InputStream input = new InputStream() {
+
+			private int left = FRAME / 2;
+
+			@Override
+			public int read() {
+				return -1;
+			}
+
+			@Override
+			public int read(byte[] bytes, int offset, int length) {
+				array.set(new WeakReference<>(bytes));
+				int size = Math.min(length, this.left);
+				this.left -= size;
+				return (size > 0) ? size : -1;
+			}
+
+		};
+		byte[] length = ByteBuffer.allocate(Integer.BYTES).putInt(FRAME).array();
+		ByteBudget memory = new ByteBudget(ALL);
+		IncomingFrames frames = new IncomingFrames(new SequenceInputStream(new ByteArrayInputStream(length), input),
+				FRAME, Duration.ofMinutes(1), memory, (beginning, reason) -> {
+				}, true);
+		assertThatExceptionOfType(EOFException.class).isThrownBy(() -> frames.next(() -> {
+		}, (message, share) -> {
+		}));
+		assertThat(array.get().get()).hasSizeGreaterThan(IncomingFrames.OWN_BYTES);
+		frames.close();
+		assertThat(memory.held()).isZero();
+		Eventually.holds("who has the reader does not have the array", () -> {
+			System.gc();
+			return array.get().get() == null;
+		});
+		Reference.reachabilityFence(frames);
+	}
+
+	@Test
+	void whenMessageIsOverTheLimitShouldSkipItAndGoOn() throws Exception {
+		try (TestNode a = start((options) -> options.limits(LIMITS));
+				RawLink link = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name())) {
+			write(link, new byte[FRAME + 1]);
+			awaitAnswer(link);
+			assertThat(a.node().droppedMessages()).isOne();
+		}
+	}
+
+	/**
+	 * Await the answer to what is asked for last, when all before was read.
+	 */
+	private static void awaitAnswer(RawLink link) throws Exception {
+		write(link, Frames.send(SENDER, Term.of(1)));
+		link.output().writeInt(0);
+		assertThat(link.input().readInt()).isZero();
+	}
+
+	private static void write(RawLink link, byte[] frame) throws IOException {
+		link.output().writeInt(frame.length);
+		link.output().write(frame);
+	}
+
+	private static byte[] compressed(String name) throws IOException {
+		byte[] control = Frames.sendToName(SENDER, name, Term.of(1));
+		ByteArrayOutputStream frame = new ByteArrayOutputStream();
+		DataOutputStream output = new DataOutputStream(frame);
+		// The message, an integer, takes three bytes
+		output.write(control, 0, control.length - 3);
+		output.write(new byte[] { (byte) 131, 80 });
+		output.writeInt(FRAME / 2 + 5);
+		try (DataOutputStream deflated = new DataOutputStream(new DeflaterOutputStream(output))) {
+			deflated.write(109);
+			deflated.writeInt(FRAME / 2);
+			deflated.write(new byte[FRAME / 2]);
+		}
+		return frame.toByteArray();
+	}
+
+	private static TestNode start(Consumer<TestNode.Options> change) throws Exception {
+		return TestNode.start(Loopback.freePort(), "a@127.0.0.1", change);
+	}
+
+}

@@ -1,0 +1,103 @@
+package io.macula.gossip.distribution.node;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.Message;
+import io.macula.gossip.distribution.frame.ControlMessage;
+import io.macula.gossip.distribution.frame.Frames;
+import io.macula.gossip.distribution.frame.GenCall;
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.PidTerm;
+import io.macula.gossip.etf.ReferenceTerm;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TermDecoder;
+import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.testing.Loopback;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Calls that a process passes on to one on a third node, as those of Erlang may.
+ */
+@Timeout(60)
+class PassedOnCallTests {
+
+	private static final AtomTerm CALLER = AtomTerm.of("caller@127.0.0.1");
+
+	private static final PidTerm PID = new PidTerm(CALLER, 1, 0, 77);
+
+	private static final ReferenceTerm REFERENCE = new ReferenceTerm(CALLER, 77, List.of(1L, 2L, 3L));
+
+	private TestNode java;
+
+	private RawLink caller;
+
+	private RawLink between;
+
+	@BeforeEach
+	void start() throws Exception {
+		this.java = TestNode.start(Loopback.freePort(), "java@127.0.0.1");
+		this.java.node().register("echo", Message::body);
+		this.java.node().register("failing", (message) -> {
+			throw new IllegalStateException("for the test");
+		});
+		this.caller = open(CALLER.name());
+		this.between = open("between@127.0.0.1");
+	}
+
+	private RawLink open(String name) throws Exception {
+		RawLink link = RawLink.open(this.java.node().port(), name, 77, this.java.name());
+		assertThat(this.java.next()).startsWith("up " + name);
+		return link;
+	}
+
+	@AfterEach
+	void stop() throws Exception {
+		this.caller.close();
+		this.between.close();
+		this.java.close();
+	}
+
+	@Test
+	void whoCalledIsAnsweredAndNotWhoPassedItOn() throws Exception {
+		this.between.write(Frames.sendToName(PID, "echo", GenCall.message(PID, REFERENCE, Term.of(7))));
+		ControlMessage answer = this.caller.read();
+		assertThat(answer.pid(2)).isEqualTo(PID);
+		assertThat(answer.message(new TermDecoder())).isEqualTo(TupleTerm.of(REFERENCE, Term.of(7)));
+	}
+
+	/**
+	 * A node ends the link by which it is told of a process of another one.
+	 */
+	@Test
+	void whoPassedItOnIsToldOfNoFailureOfAProcessThatNobodyThereWatches() throws Exception {
+		this.between.write(Frames.sendToName(PID, "failing", GenCall.message(PID, REFERENCE, Term.of(7))));
+		PidTerm other = new PidTerm(AtomTerm.of("between@127.0.0.1"), 1, 0, 77);
+		ReferenceTerm reference = new ReferenceTerm(other.node(), 77, List.of(1L, 2L, 3L));
+		this.between.write(Frames.sendToName(other, "failing", GenCall.message(other, REFERENCE, Term.of(8))));
+		this.between.write(Frames.sendToName(other, "echo", GenCall.message(other, reference, Term.of(9))));
+		assertThat(this.between.read().message(new TermDecoder())).isEqualTo(TupleTerm.of(reference, Term.of(9)));
+	}
+
+	@Test
+	void theAnswerMayComeFromTheNodeThatItWasPassedOnTo() throws Exception {
+		CompletableFuture<Term> answer = this.java.node()
+			.call(NodeName.of(CALLER.name()), "server", Term.of(7), Duration.ofSeconds(30));
+		ControlMessage message = this.caller.read();
+		while (message.payload() == null) {
+			message = this.caller.read();
+		}
+		GenCall call = GenCall.read(message.message(new TermDecoder()));
+		this.between.write(Frames.send(call.from(), TupleTerm.of(call.tag(), Term.of(8))));
+		assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(8));
+	}
+
+}
