@@ -10,6 +10,8 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded.Announcement;
+import io.macula.gossip.service.config.CookieChoice;
+import io.macula.gossip.service.config.GossipSettings;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

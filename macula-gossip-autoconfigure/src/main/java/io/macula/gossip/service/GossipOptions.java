@@ -22,6 +22,9 @@ import io.macula.gossip.announcement.Secret;
 import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
+import io.macula.gossip.service.config.CookieChoice;
+import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.config.SettingChecks;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 

@@ -9,6 +9,11 @@ import java.util.List;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.membership.Membership;
+import io.macula.gossip.service.diagnostics.AnnouncementCounters;
+import io.macula.gossip.service.diagnostics.ConnectTimes;
+import io.macula.gossip.service.diagnostics.RateLimitedLog;
+import io.macula.gossip.service.diagnostics.Reporting;
+import io.macula.gossip.service.loop.GossipLoop;
 import io.macula.gossip.transport.Transport;
 import org.apache.commons.logging.Log;
 import org.junit.jupiter.api.Test;

@@ -25,6 +25,7 @@ import io.macula.gossip.distribution.node.DistributionNode;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.service.config.Metadata;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;

@@ -25,6 +25,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.multicast.AnnouncementChannel;
+import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.LoopbackAliases;
 import io.macula.gossip.testing.Relay;

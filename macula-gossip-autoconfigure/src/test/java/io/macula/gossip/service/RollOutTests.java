@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.LinkSettings;
+import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;

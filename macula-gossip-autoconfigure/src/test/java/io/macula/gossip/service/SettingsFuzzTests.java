@@ -17,6 +17,9 @@ import io.macula.gossip.membership.Membership;
 import io.macula.gossip.membership.MembershipSettings;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.net.IpNetwork;
+import io.macula.gossip.service.config.CookieChoice;
+import io.macula.gossip.service.config.SettingChecks;
+import io.macula.gossip.service.peers.PeerAddress;
 import io.macula.gossip.testing.ParserCost;
 import org.jspecify.annotations.Nullable;
 

@@ -23,6 +23,7 @@ import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.CallException;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Stopwatch;

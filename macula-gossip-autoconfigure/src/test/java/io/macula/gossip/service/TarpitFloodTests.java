@@ -1,6 +1,7 @@
 package io.macula.gossip.service;
 
 import io.macula.gossip.ConnectionMode;
+import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.testing.Flood;
 import io.macula.gossip.testing.LoopbackAliases;
 import io.macula.gossip.testing.Requires;

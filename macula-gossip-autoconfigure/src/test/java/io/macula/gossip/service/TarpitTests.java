@@ -17,6 +17,7 @@ import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.LoopbackAliases;
 import io.macula.gossip.testing.Requires;

@@ -19,6 +19,7 @@ import io.macula.gossip.membership.MembershipSettings;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.net.IpLiteral;
+import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 

@@ -1,0 +1,155 @@
+package io.macula.gossip.service.dispatch;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.macula.gossip.GossipEvent;
+import io.macula.gossip.NodeName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events that wait for delivery, in two lanes. What says that a node came up or is
+ * down goes first and is never dropped, but of nodes that came and went while many events
+ * waited: there may be any number of those. That one was discovered anybody can cause who
+ * sends datagrams, and metadata whoever is linked, as often as they like: those wait for
+ * the others, a node's newest metadata takes the place of what it told before, and
+ * discoveries beyond a number are dropped. The events of one node keep their order
+ * whatever lane they are in. Thread-safe.
+ */
+final class EventLanes {
+
+	private final int maxDiscovered;
+
+	private final int longBacklog;
+
+	private final Set<GossipEvent> first = new LinkedHashSet<>();
+
+	/**
+	 * What of {@link #first} tells that a node is up, and what goes with it.
+	 */
+	private final Map<NodeName, List<GossipEvent>> arrivals = new HashMap<>();
+
+	private final Map<NodeName, Deferred> deferred = new LinkedHashMap<>();
+
+	private int discovered;
+
+	private int metadata;
+
+	private long dropped;
+
+	/**
+	 * Create empty lanes.
+	 * @param maxDiscovered most discoveries that wait
+	 * @param longBacklog how many events wait before those are left out of who came and
+	 * went meanwhile
+	 */
+	EventLanes(int maxDiscovered, int longBacklog) {
+		this.maxDiscovered = maxDiscovered;
+		this.longBacklog = longBacklog;
+	}
+
+	/**
+	 * Add an event.
+	 * @return {@code false} if it is a discovery for which there was no room
+	 */
+	synchronized boolean add(GossipEvent event) {
+		NodeName node = event.getNode().name();
+		switch (event.getKind()) {
+			case DISCOVERED -> {
+				if (this.discovered >= this.maxDiscovered) {
+					this.dropped++;
+					return false;
+				}
+				Deferred waiting = this.deferred.computeIfAbsent(node, (name) -> new Deferred());
+				this.discovered += (waiting.discovery == null) ? 1 : 0;
+				waiting.discovery = event;
+			}
+			case METADATA -> {
+				Deferred waiting = this.deferred.computeIfAbsent(node, (name) -> new Deferred());
+				this.metadata += (waiting.metadata == null) ? 1 : 0;
+				waiting.metadata = event;
+			}
+			case UP -> {
+				List<GossipEvent> arrival = prefer(node);
+				arrival.add(event);
+				this.first.add(event);
+				this.arrivals.put(node, arrival);
+			}
+			case DOWN -> {
+				List<GossipEvent> arrival = this.arrivals.remove(node);
+				List<GossipEvent> since = prefer(node);
+				if (arrival != null && this.first.size() >= this.longBacklog) {
+					arrival.addAll(since);
+					this.dropped += arrival.stream().filter(this.first::remove).count() + 1;
+				}
+				else {
+					this.first.add(event);
+				}
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * Take the next event to be delivered.
+	 * @return the event, or {@code null} if there is none
+	 */
+	synchronized @Nullable GossipEvent poll() {
+		if (this.first.isEmpty() && !this.deferred.isEmpty()) {
+			prefer(this.deferred.keySet().iterator().next());
+		}
+		if (this.first.isEmpty()) {
+			return null;
+		}
+		GossipEvent next = this.first.iterator().next();
+		this.first.remove(next);
+		if (next.getKind() == GossipEvent.Kind.UP) {
+			this.arrivals.remove(next.getNode().name());
+		}
+		return next;
+	}
+
+	synchronized int size() {
+		return this.first.size() + this.discovered + this.metadata;
+	}
+
+	synchronized long dropped() {
+		return this.dropped;
+	}
+
+	/**
+	 * Have what waits of a node go first.
+	 * @return what does
+	 */
+	private List<GossipEvent> prefer(NodeName node) {
+		List<GossipEvent> preferred = new ArrayList<>();
+		Deferred waiting = this.deferred.remove(node);
+		if (waiting != null && waiting.discovery != null) {
+			this.discovered--;
+			preferred.add(waiting.discovery);
+		}
+		if (waiting != null && waiting.metadata != null) {
+			this.metadata--;
+			preferred.add(waiting.metadata);
+		}
+		this.first.addAll(preferred);
+		return preferred;
+	}
+
+	/**
+	 * What waits of one node.
+	 */
+	private static final class Deferred {
+
+		private @Nullable GossipEvent discovery;
+
+		private @Nullable GossipEvent metadata;
+
+	}
+
+}

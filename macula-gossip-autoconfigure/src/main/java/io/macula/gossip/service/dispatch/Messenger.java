@@ -1,0 +1,172 @@
+package io.macula.gossip.service.dispatch;
+
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.macula.gossip.CallException;
+import io.macula.gossip.GossipMessageHandler;
+import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.MessageStatistics;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.LinkLayer;
+import io.macula.gossip.distribution.Payload;
+import io.macula.gossip.message.MessageCodec;
+import io.macula.gossip.message.MessageObserver;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.ParameterizedTypeReference;
+
+/**
+ * Sends over the links of whatever session is running, and keeps the handlers from one to
+ * the next. Thread-safe.
+ */
+public final class Messenger implements GossipMessenger {
+
+	private final String cluster;
+
+	private final MessageCodec codec;
+
+	private final MessageObserver observer;
+
+	private final Map<String, RegisteredHandler> handlers = new HashMap<>();
+
+	private volatile @Nullable LinkLayer links;
+
+	/**
+	 * The last links there were, which may still drop what comes while they close.
+	 */
+	private @Nullable LinkLayer last;
+
+	private long droppedBefore;
+
+	public Messenger(String cluster, MessageCodec codec, MessageObserver observer) {
+		this.cluster = cluster;
+		this.codec = codec;
+		this.observer = observer;
+	}
+
+	@Override
+	public boolean send(NodeName node, String process, @Nullable Object message) {
+		LinkLayer links = this.links;
+		return links != null && links.send(node, process, payload(process, message));
+	}
+
+	@Override
+	public boolean send(NodeName node, String process, @Nullable Object message, Duration timeout)
+			throws InterruptedException {
+		LinkLayer links = this.links;
+		return links != null && links.send(node, process, payload(process, message), timeout);
+	}
+
+	/**
+	 * Make a message for whatever node it goes to. What a node tells of itself is asked
+	 * for in plain terms, by JVM and BEAM nodes alike.
+	 */
+	private Payload payload(String process, @Nullable Object message) {
+		boolean plain = LinkLayer.INTRODUCTIONS.equals(process);
+		return (typed) -> this.codec.write(message, typed && !plain);
+	}
+
+	@Override
+	@SuppressWarnings("unchecked")
+	public <T> CompletableFuture<@Nullable T> call(NodeName node, String process, @Nullable Object request,
+			ParameterizedTypeReference<T> type, Duration timeout) {
+		return this.observer.call(this.cluster, node, process,
+				() -> (CompletableFuture<@Nullable T>) callUnobserved(node, process, request, type.getType(), timeout));
+	}
+
+	private CompletableFuture<@Nullable Object> callUnobserved(NodeName node, String process, @Nullable Object request,
+			Type type, Duration timeout) {
+		LinkLayer links = this.links;
+		if (links == null) {
+			return CompletableFuture.failedFuture(failure(CallException.Reason.NOT_RUNNING, node, process,
+					"there are no links: the service is not running, or its connection mode is not distribution",
+					null));
+		}
+		return links.call(node, process, payload(process, request), timeout, (answer) -> {
+			try {
+				return this.codec.read(answer, type);
+			}
+			catch (RuntimeException | Error ex) {
+				throw failure(CallException.Reason.ANSWER_UNREADABLE, node, process,
+						"what it answered cannot be read here: " + ex.getMessage(), ex);
+			}
+		});
+	}
+
+	private static CallException failure(CallException.Reason reason, NodeName node, String process, String why,
+			@Nullable Throwable cause) {
+		return new CallException(reason, "Call to '%s' on %s has no answer: %s".formatted(process, node, why), cause);
+	}
+
+	@Override
+	public synchronized void register(String process, GossipMessageHandler handler) {
+		RegisteredHandler registered = new RegisteredHandler(this.cluster, process, handler, this.codec, this.observer);
+		if (LinkLayer.RESERVED.contains(process) || this.handlers.putIfAbsent(process, registered) != null) {
+			throw new IllegalArgumentException(
+					"The name '" + process + "' is taken: unregister it first or use another");
+		}
+		LinkLayer links = this.links;
+		if (links != null) {
+			links.register(process, registered);
+		}
+	}
+
+	@Override
+	public synchronized void unregister(String process) {
+		RegisteredHandler removed = this.handlers.remove(process);
+		if (removed == null) {
+			return;
+		}
+		LinkLayer links = this.links;
+		if (links != null) {
+			links.unregister(process);
+		}
+		// Not before callers were told that it is gone
+		removed.stop();
+	}
+
+	/**
+	 * Use the links of a new session, and give them the handlers.
+	 */
+	public synchronized void attach(LinkLayer links) {
+		this.droppedBefore = statistics().dropped();
+		this.last = links;
+		this.links = links;
+		this.handlers.forEach(links::register);
+	}
+
+	/**
+	 * Use the links of the session no more.
+	 */
+	public synchronized void detach() {
+		this.links = null;
+	}
+
+	/**
+	 * Have messages handled by the links to come.
+	 */
+	public synchronized void startHandlers() {
+		this.handlers.replaceAll((process, handler) -> handler.next());
+	}
+
+	/**
+	 * Have no more messages handled until {@link #startHandlers()}.
+	 * @return what was at work until now
+	 */
+	public synchronized List<RegisteredHandler> stopHandlers() {
+		List<RegisteredHandler> stopped = List.copyOf(this.handlers.values());
+		stopped.forEach(RegisteredHandler::stop);
+		return stopped;
+	}
+
+	public synchronized MessageStatistics statistics() {
+		LinkLayer last = this.last;
+		return new MessageStatistics(this.droppedBefore + ((last != null) ? last.droppedMessages() : 0));
+	}
+
+}

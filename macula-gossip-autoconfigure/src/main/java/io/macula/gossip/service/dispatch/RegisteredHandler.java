@@ -1,0 +1,133 @@
+package io.macula.gossip.service.dispatch;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessage;
+import io.macula.gossip.GossipMessageHandler;
+import io.macula.gossip.distribution.Message;
+import io.macula.gossip.distribution.MessageHandler;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.message.LaterAnswer;
+import io.macula.gossip.message.MessageCodec;
+import io.macula.gossip.message.MessageObserver;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A handler of the application, from its registration or a start until the next stop. It
+ * has one message at a time, also while those of former links wait, but for one that
+ * takes longer than a minute.
+ */
+public final class RegisteredHandler implements MessageHandler {
+
+	private static final Log logger = LogFactory.getLog(GossipClusterService.class);
+
+	/**
+	 * For how long the messages of new links wait for one of former ones.
+	 */
+	private static final long STUCK_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	private final String cluster;
+
+	private final String process;
+
+	private final GossipMessageHandler handler;
+
+	private final MessageCodec codec;
+
+	private final MessageObserver observer;
+
+	private final HandlerTurn turn;
+
+	private volatile boolean stopped;
+
+	RegisteredHandler(String cluster, String process, GossipMessageHandler handler, MessageCodec codec,
+			MessageObserver observer) {
+		this(cluster, process, handler, codec, observer, new HandlerTurn(STUCK_NANOS));
+	}
+
+	private RegisteredHandler(String cluster, String process, GossipMessageHandler handler, MessageCodec codec,
+			MessageObserver observer, HandlerTurn turn) {
+		this.turn = turn;
+		this.cluster = cluster;
+		this.process = process;
+		this.handler = handler;
+		this.codec = codec;
+		this.observer = observer;
+	}
+
+	/**
+	 * Handle nothing more, not what waits either.
+	 */
+	void stop() {
+		this.stopped = true;
+	}
+
+	/**
+	 * Return the handler for what comes after the next start. Its first message waits for
+	 * the last of this one.
+	 */
+	RegisteredHandler next() {
+		return new RegisteredHandler(this.cluster, this.process, this.handler, this.codec, this.observer, this.turn);
+	}
+
+	/**
+	 * Wait for the messages that are being handled, but for one that calls this.
+	 * @param handlers the handlers, which have been stopped
+	 * @param timeout the most that it may take
+	 * @return whether none is being handled any more
+	 */
+	public static boolean awaitEnd(List<RegisteredHandler> handlers, Duration timeout) {
+		long begin = System.nanoTime();
+		boolean ended = true;
+		try {
+			for (RegisteredHandler handler : handlers) {
+				ended &= handler.turn.awaitEnd(timeout.toNanos() - (System.nanoTime() - begin));
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			ended = false;
+		}
+		return ended;
+	}
+
+	@Override
+	public boolean isStopped() {
+		return this.stopped;
+	}
+
+	@Override
+	public void inTurn(Runnable messages) {
+		ReentrantLock taken = this.turn.take(() -> logger
+			.warn("The handler of '%s' has been at one message for a minute: others no longer wait for it"
+				.formatted(this.process)));
+		try {
+			messages.run();
+		}
+		finally {
+			this.turn.leave(taken);
+		}
+	}
+
+	@Override
+	public @Nullable Term handle(Message message) throws Exception {
+		GossipMessage taken = this.codec.received(message.node(), message.kind() == Message.Kind.CALL, message.body());
+		try {
+			return this.observer.handle(this.cluster, this.process, taken, () -> {
+				Object answer = LaterAnswer.await(this.handler.handle(taken));
+				// Nobody awaits one to a message, so it may be what cannot be sent
+				return this.codec.write((taken.call()) ? answer : null, message.typed());
+			});
+		}
+		finally {
+			this.turn.handled();
+		}
+	}
+
+}

@@ -1,0 +1,250 @@
+package io.macula.gossip.service.linking;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+import io.macula.gossip.ConnectRefusal;
+import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.concurrent.Teardown;
+import io.macula.gossip.concurrent.ThreadFaults;
+import io.macula.gossip.distribution.DistributionLimits;
+import io.macula.gossip.distribution.DistributionListener;
+import io.macula.gossip.distribution.DistributionSettings;
+import io.macula.gossip.distribution.LinkLayer;
+import io.macula.gossip.distribution.NodeLink;
+import io.macula.gossip.membership.Member;
+import io.macula.gossip.multicast.AnnouncementChannel;
+import io.macula.gossip.net.ListeningScope;
+import io.macula.gossip.service.config.CookieChoice;
+import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.config.Metadata;
+import io.macula.gossip.service.diagnostics.Registration;
+import io.macula.gossip.service.diagnostics.Reporting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The links of one session. Nothing here blocks but {@link #open()} and {@link #close()}.
+ * Thread-safe.
+ */
+public final class Links {
+
+	private final LinkLayer node;
+
+	private final AnnouncementChannel channel;
+
+	private final Introductions introductions;
+
+	/**
+	 * What nodes ask each other by datagram; {@code null} where links are no sockets.
+	 */
+	private final @Nullable ProofFormat questions;
+
+	private final @Nullable Asks asks;
+
+	private final @Nullable ProofAnswers proofs;
+
+	private final DialRule rule;
+
+	private final Registration registration;
+
+	private final LongSupplier time;
+
+	private final int configuredPort;
+
+	private final int groupPort;
+
+	private final ThreadPoolExecutor handlers;
+
+	/**
+	 * Create links; nothing happens yet.
+	 * @param settings the settings
+	 * @param cookies what to link with
+	 * @param self name of this node
+	 * @param channel carries what nodes ask each other before they connect
+	 * @param listener hears of the links, on one thread, one call at a time
+	 * @param metadata returns what this node tells of itself
+	 * @param registration knows whether the name is another node's
+	 * @param reporting takes what goes wrong with that
+	 * @throws GossipConfigurationException if this node cannot link under its name
+	 */
+	public Links(GossipSettings settings, CookieChoice cookies, NodeName self, AnnouncementChannel channel,
+			DistributionListener listener, Supplier<Map<String, String>> metadata, Registration registration,
+			Reporting reporting) {
+		this.registration = registration;
+		this.time = settings.transport()::nanoTime;
+		this.configuredPort = settings.links().getPort();
+		this.groupPort = settings.group().getPort();
+		this.channel = channel;
+		// Apart from the application's own pools. A handler may wait for what another one
+		// does, so each has its thread while it has messages; what waits is in mailboxes.
+		this.handlers = settings.threads().elastic("gossip-" + settings.cluster() + "-handler");
+		this.node = settings.transport()
+			.createLinks(new DistributionSettings(self, cookies.cookies(), settings.links(), limits(settings),
+					this.handlers, cookies.open(), scope(settings, channel)), listener);
+		ProofFormat format = settings.transport().needsProof() ? new ProofFormat(cookies.secrets()) : null;
+		this.questions = format;
+		this.asks = (format != null && !cookies.keys().isEmpty()) ? new Asks(format, channel, this.groupPort,
+				settings.threads().timer("gossip-" + settings.cluster() + "-ask"), reporting.warnings()) : null;
+		this.proofs = (format != null) ? new ProofAnswers(format, self, this::port, this.node, channel, this.asks,
+				settings.transport()::nanoTime) : null;
+		this.rule = new DialRule(settings, this.node, this.asks, cookies.keys());
+		this.introductions = new Introductions(
+				settings.threads().pool("gossip-" + settings.cluster() + "-metadata", 1, Integer.MAX_VALUE),
+				settings.applicationName(), metadata,
+				(node, introduction) -> this.node.tell(node, LinkLayer.INTRODUCTIONS,
+						Metadata.message(self, introduction)),
+				(failure) -> reporting.warnings()
+					.note("The metadata of this node could not be had: the others are told what it was before",
+							failure),
+				settings.transport()::watched);
+		this.node.register(LinkLayer.INTRODUCTIONS, (message) -> Metadata.isRequest(message.body())
+				? Metadata.message(self, this.introductions.ask()) : null);
+	}
+
+	public void open() {
+		this.introductions.prepare();
+		try {
+			this.node.start();
+		}
+		catch (IOException ex) {
+			throw new GossipConfigurationException("distribution.port",
+					"Links cannot be accepted on TCP port " + this.configuredPort + ": " + ex.getMessage() + ".",
+					"End the program that holds the port, or leave the property out to have one chosen.", ex);
+		}
+	}
+
+	/**
+	 * Return what answers who asks this node, or {@code null} where links are no sockets.
+	 */
+	public @Nullable ProofAnswers proofs() {
+		return this.proofs;
+	}
+
+	/**
+	 * Return the TCP port at which others are to link to this node, or 0 if they are not.
+	 */
+	public int port() {
+		return isNameTaken() ? 0 : this.node.port();
+	}
+
+	private boolean isNameTaken() {
+		return this.registration.isNameTaken(this.time.getAsLong());
+	}
+
+	/**
+	 * Connect to a node, if that is allowed: else nothing was tried.
+	 */
+	public void connect(Member member, int linkPort, BiConsumer<ConnectRefusal, String> refused) {
+		if (isNameTaken()) {
+			refused.accept(ConnectRefusal.NAME_TAKEN, "this node has the name of another one on its host");
+			return;
+		}
+		ThreadFaults.noting(() -> this.rule.connect(member, linkPort, refused)).run();
+	}
+
+	/**
+	 * A link stands, of which nobody was told yet: the other node is told of this one.
+	 */
+	public void linked(NodeLink link) {
+		this.rule.linked(link);
+		this.introductions.greet(link.node());
+	}
+
+	/**
+	 * A link has ended.
+	 */
+	public void unlinked(NodeName node) {
+		this.introductions.forget(node);
+	}
+
+	/**
+	 * A node is up.
+	 */
+	public void up(Member member) {
+		this.rule.up(member);
+	}
+
+	/**
+	 * Tell all nodes the metadata of this one.
+	 */
+	public void tellMetadata() {
+		this.introductions.tell(this.node.links().stream().map(NodeLink::node).toList());
+	}
+
+	/**
+	 * Ask a node for a sign of life, once, over its link or by datagram.
+	 */
+	public void probe(Member member, boolean byDatagram) {
+		if (byDatagram) {
+			ask(member);
+		}
+		else {
+			this.node.probe(member.name());
+		}
+	}
+
+	/**
+	 * Where it announces itself from, and at the cluster's port: a firewall may let pass
+	 * no more than that.
+	 */
+	private void ask(Member member) {
+		ProofFormat questions = this.questions;
+		if (questions != null) {
+			int key = ThreadLocalRandom.current().nextInt(questions.keys());
+			byte[] question = questions.ask(member.name(), ProofFormat.newNonce(), key);
+			send(member.source(), question);
+			send(new InetSocketAddress(member.address(), this.groupPort), question);
+		}
+	}
+
+	private void send(@Nullable InetSocketAddress to, byte[] question) {
+		try {
+			if (to != null) {
+				this.channel.send(to, question);
+			}
+		}
+		catch (IOException ex) {
+			// It is asked again
+		}
+	}
+
+	public void disconnect(NodeName name, String cause) {
+		this.node.disconnect(name, cause);
+	}
+
+	public LinkLayer node() {
+		return this.node;
+	}
+
+	public void close() {
+		Teardown.run(this.introductions::close, this.node::close, this.rule::close, () -> {
+			if (this.asks != null) {
+				this.asks.close();
+			}
+		}, this.handlers::shutdown);
+	}
+
+	private static ListeningScope scope(GossipSettings settings, AnnouncementChannel channel) {
+		return switch (settings.links().getListenOn()) {
+			case CHOSEN -> ListeningScope.of(channel::isChosen);
+			case ALL -> ListeningScope.everywhere();
+		};
+	}
+
+	private static DistributionLimits limits(GossipSettings settings) {
+		DistributionLimits defaults = DistributionLimits.defaults();
+		int message = (int) settings.links().getMaxMessageSize().toBytes();
+		return new DistributionLimits(message, defaults.queuedFrames(), Math.max(defaults.queuedBytes(), 2L * message),
+				defaults.incomingBytes(), defaults.outgoingBytes(), settings.membership().maxNodes(),
+				defaults.connecting(), defaults.accepting(), defaults.mailbox(), defaults.calls());
+	}
+
+}

@@ -1,0 +1,67 @@
+package io.macula.gossip.service.dispatch;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.macula.gossip.GossipEvent;
+import io.macula.gossip.service.TestEvents;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class EventLanesTests {
+
+	private final EventLanes lanes = new EventLanes(100, 10);
+
+	@Test
+	void whoComesAndGoesWhileManyWaitShouldTakeNoMemory() {
+		up("known@h");
+		assertThat(next()).isEqualTo("UP known@h");
+		for (int i = 0; i < 10; i++) {
+			up("waiting" + i + "@h");
+		}
+		for (int i = 0; i < 1000; i++) {
+			this.lanes.add(TestEvents.discovered("forged" + i + "@h"));
+			up("forged" + i + "@h");
+			this.lanes.add(TestEvents.metadata("forged" + i + "@h"));
+			down("forged" + i + "@h");
+		}
+		assertThat(this.lanes.size()).isEqualTo(10);
+		down("known@h");
+		down("waiting3@h");
+		assertThat(rest()).as("of whom somebody was told that he is up, he is told that he is down")
+			.hasSize(10)
+			.endsWith("UP waiting9@h", "DOWN known@h")
+			.doesNotContain("UP waiting3@h");
+	}
+
+	@Test
+	void whoComesAndGoesWhileFewWaitShouldBeTold() {
+		up("a@h");
+		down("a@h");
+		up("a@h");
+		assertThat(rest()).containsExactly("UP a@h", "DOWN a@h", "UP a@h");
+	}
+
+	private void up(String node) {
+		this.lanes.add(TestEvents.up(node));
+	}
+
+	private void down(String node) {
+		this.lanes.add(TestEvents.down(node));
+	}
+
+	private String next() {
+		GossipEvent event = this.lanes.poll();
+		return (event != null) ? event.getKind() + " " + event.getNode().name() : "nothing";
+	}
+
+	private List<String> rest() {
+		List<String> all = new ArrayList<>();
+		for (String next = next(); !next.equals("nothing"); next = next()) {
+			all.add(next);
+		}
+		return all;
+	}
+
+}

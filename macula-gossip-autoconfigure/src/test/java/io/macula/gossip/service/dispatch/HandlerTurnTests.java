@@ -1,0 +1,56 @@
+package io.macula.gossip.service.dispatch;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+
+import io.macula.gossip.testing.Eventually;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class HandlerTurnTests {
+
+	private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+	private final AtomicInteger stuck = new AtomicInteger();
+
+	@Test
+	void whoIsStuckIsWaitedForOnce() {
+		HandlerTurn turn = new HandlerTurn(SECOND / 10);
+		ReentrantLock former = turn.take(this.stuck::incrementAndGet);
+		for (int i = 0; i < 10; i++) {
+			CompletableFuture.runAsync(() -> turn.leave(turn.take(this.stuck::incrementAndGet))).join();
+		}
+		assertThat(this.stuck).hasValue(1);
+		turn.leave(former);
+	}
+
+	@Test
+	void whoGetsOnIsWaitedForHoweverLongItTakes() throws Exception {
+		HandlerTurn turn = new HandlerTurn(SECOND);
+		ReentrantLock former = turn.take(this.stuck::incrementAndGet);
+		CompletableFuture<ReentrantLock> next = CompletableFuture
+			.supplyAsync(() -> turn.take(this.stuck::incrementAndGet));
+		long begin = System.nanoTime();
+		Eventually.holds("time passes", () -> {
+			turn.handled();
+			return System.nanoTime() - begin > 3 * SECOND / 2;
+		});
+		assertThat(next).isNotDone();
+		turn.leave(former);
+		assertThat(next.join()).isSameAs(former);
+		assertThat(this.stuck).hasValue(0);
+	}
+
+	@Test
+	void anInterruptIsKeptForLater() {
+		HandlerTurn turn = new HandlerTurn(SECOND);
+		Thread.currentThread().interrupt();
+		turn.leave(turn.take(this.stuck::incrementAndGet));
+		assertThat(Thread.interrupted()).isTrue();
+		assertThat(this.stuck).hasValue(0);
+	}
+
+}

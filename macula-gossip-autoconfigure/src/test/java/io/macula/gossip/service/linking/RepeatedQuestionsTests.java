@@ -1,0 +1,192 @@
+package io.macula.gossip.service.linking;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+
+import io.macula.gossip.NodeName;
+import io.macula.gossip.announcement.Decoded;
+import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.multicast.AnnouncementChannel;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.ArgumentMatchers.argThat;
+import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoInteractions;
+
+/**
+ * Questions are repeated no faster than what arrives is read. The test is the timer, and
+ * the thread that receives.
+ */
+class RepeatedQuestionsTests {
+
+	private static final Duration EACH_TRY = Duration.ofMillis(200);
+
+	private static final Duration LIFETIME = Duration.ofMillis(3600);
+
+	private static final InetSocketAddress SOCKET = new InetSocketAddress("10.0.0.2", 40_000);
+
+	private static final InetAddress HOST = SOCKET.getAddress();
+
+	private final ProofFormat format = new ProofFormat(List.of(ProofFormat.key("", "cookie")));
+
+	private final AnnouncementChannel channel = mock(AnnouncementChannel.class);
+
+	private final ScheduledThreadPoolExecutor timer = mock(ScheduledThreadPoolExecutor.class);
+
+	private final Asks.Answer answer = mock(Asks.Answer.class);
+
+	private final List<Runnable> scheduled = new ArrayList<>();
+
+	private final List<Decoded.Ask> questions = new ArrayList<>();
+
+	private long now;
+
+	private boolean woken;
+
+	private final Asks asks = new Asks(this.format, this.channel, 9, this.timer, AsksFixture.WARNINGS, EACH_TRY,
+			() -> this.now);
+
+	@BeforeEach
+	void listen() throws Exception {
+		willAnswer((invocation) -> {
+			byte[] datagram = invocation.getArgument(1);
+			return this.questions.add((Decoded.Ask) this.format.newDecoder().decode(datagram, datagram.length));
+		}).given(this.channel).send(argThat((to) -> to.getPort() == SOCKET.getPort()), any());
+		willAnswer((invocation) -> this.woken = true).given(this.channel).wakeUp();
+		willAnswer((invocation) -> {
+			this.scheduled.add(invocation.getArgument(0));
+			return null;
+		}).given(this.timer).schedule(any(Runnable.class), anyLong(), any());
+	}
+
+	@Test
+	void whileNothingIsReadNobodyIsAskedAgainOrSilent() {
+		ask(39);
+		for (int i = 0; i < 5; i++) {
+			pass(EACH_TRY);
+		}
+		assertThat(this.questions).hasSize(39);
+		verifyNoInteractions(this.answer);
+	}
+
+	@Test
+	void oneIsAskedAgainAfterEachRoundAndNoRoundWaitsUntilAllAre() {
+		List<Decoded.Ask> first = ask(39);
+		pass(EACH_TRY);
+		assertThat(roundsWhileWoken()).isEqualTo(39);
+		assertThat(this.questions.subList(39, this.questions.size())).isEqualTo(first);
+	}
+
+	@Test
+	void whoseAnswerWaitedToBeReadIsNotAskedAgainAndTakesNoTurn() {
+		List<Decoded.Ask> first = ask(2);
+		pass(EACH_TRY);
+		assertThat(this.asks.settle(proof(first.get(0)))).isTrue();
+		this.asks.repeatSome();
+		assertThat(this.questions).containsExactly(first.get(0), first.get(1), first.get(1));
+	}
+
+	@Test
+	void whoHasAnsweredInTimeWakesNobody() {
+		this.asks.settle(proof(ask(1).get(0)));
+		pass(EACH_TRY);
+		assertThat(this.woken).isFalse();
+	}
+
+	@Test
+	void whoIsLinkedIsNotAskedAgainAndLeavesHisPlace() {
+		NodeName linked = ask(Asks.MAX_PER_HOST).get(0).node();
+		this.questions.clear();
+		pass(Duration.ofSeconds(1));
+		this.asks.cancel(linked);
+		roundsWhileWoken();
+		assertThat(this.questions).isNotEmpty().extracting(Decoded.Ask::node).doesNotContain(linked);
+		assertThat(this.asks.ask(linked, HOST, SOCKET, mock(Asks.Answer.class))).isTrue();
+		pass(LIFETIME);
+		roundsWhileWoken();
+		verify(this.answer, times(Asks.MAX_PER_HOST - 1)).silent();
+	}
+
+	@Test
+	void aHostWithManyNamesHoldsUpNoOther() {
+		ask(Asks.MAX_PER_HOST);
+		NodeName other = NodeName.of("other@10.0.0.3");
+		InetSocketAddress socket = new InetSocketAddress("10.0.0.3", SOCKET.getPort());
+		this.asks.ask(other, socket.getAddress(), socket, this.answer);
+		this.questions.clear();
+		pass(EACH_TRY);
+		this.asks.repeatSome();
+		assertThat(this.questions).extracting(Decoded.Ask::node).contains(other);
+		assertThat(roundsWhileWoken()).isLessThan(3 * DueQuestions.ONE_IN);
+	}
+
+	@Test
+	void whereRoundsAreTooSlowForAllSomeAreAskedInEveryWay() {
+		ask(39);
+		while (this.now < LIFETIME.toNanos()) {
+			pass(EACH_TRY);
+			this.asks.repeatSome();
+		}
+		verify(this.channel, times(6)).sendToGroup(any());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "-1, 1", "0, 0" })
+	void whoHoldsUpTheReceiverHasNoProofCountForLonger(int nanosBeyond, int told) {
+		Decoded.Proof proof = proof(ask(1).get(0));
+		pass(LIFETIME.plusNanos(nanosBeyond));
+		this.asks.answered(proof, HOST);
+		verify(this.answer, times(told)).proven(proof, HOST);
+	}
+
+	@Test
+	void whoseProofWouldNotCountAnyMoreIsSilentWithoutAnotherQuestion() {
+		ask(1);
+		pass(LIFETIME);
+		roundsWhileWoken();
+		assertThat(this.questions).hasSize(1);
+		verify(this.answer).silent();
+	}
+
+	private List<Decoded.Ask> ask(int nodes) {
+		for (int i = 0; i < nodes; i++) {
+			this.asks.ask(NodeName.of("n" + i + "@10.0.0.2"), HOST, SOCKET, this.answer);
+		}
+		return List.copyOf(this.questions);
+	}
+
+	private void pass(Duration time) {
+		this.now += time.toNanos();
+		List<Runnable> due = List.copyOf(this.scheduled);
+		this.scheduled.clear();
+		due.forEach(Runnable::run);
+	}
+
+	private int roundsWhileWoken() {
+		int rounds = 0;
+		while (this.woken) {
+			this.woken = false;
+			this.asks.repeatSome();
+			rounds++;
+		}
+		return rounds;
+	}
+
+	private static Decoded.Proof proof(Decoded.Ask ask) {
+		return new Decoded.Proof(ask.node(), ask.nonce(), 4711, 17, 0);
+	}
+
+}
