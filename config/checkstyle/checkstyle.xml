@@ -6,6 +6,11 @@
 		<property name="headerType" value="none"/>
 		<property name="excludes" value="com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocTypeCheck, com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocMethodCheck"/>
 	</module>
+	<!-- Internal lists of constants whose names need no comment -->
+	<module name="com.puppycrawl.tools.checkstyle.filters.SuppressionSingleFilter">
+		<property name="files" value="(Operation|RateLimitedLog)\.java"/>
+		<property name="checks" value="JavadocVariable"/>
+	</module>
 	<module name="com.puppycrawl.tools.checkstyle.TreeWalker">
 		<module name="io.spring.javaformat.checkstyle.check.SpringJUnit5Check"/>
 		<module name="com.puppycrawl.tools.checkstyle.checks.regexp.RegexpSinglelineJavaCheck">

@@ -7,14 +7,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a package whose types are public since Java or Spring asks for it, and not for
- * applications: they may change in any release. What an application may import stands in
- * {@code io.macula.gossip}, {@code io.macula.gossip.etf} and
- * {@code io.macula.gossip.service}.
+ * Marks a package or type that is public only because Java or Spring requires it. It may
+ * change in any release. Applications use {@code io.macula.gossip},
+ * {@code io.macula.gossip.etf} and {@code io.macula.gossip.service}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.PACKAGE)
+@Target({ ElementType.PACKAGE, ElementType.TYPE })
 public @interface Internal {
 
 }

@@ -1,6 +1,7 @@
 package io.macula.gossip;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -24,6 +25,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTests {
 
 	private static final String ROOT = "io.macula.gossip";
+
+	private static final List<String> TOP_TO_BOTTOM = List.of("autoconfigure", "autoconfigure.binding", "actuate",
+			"service", "service.runtime", "service.linking", "service.loop", "service.dispatch", "service.diagnostics",
+			"service.config", "service.peers", "transport", "multicast", "distribution.node", "distribution.process",
+			"distribution.link", "distribution", "distribution.frame", "distribution.epmd", "distribution.handshake",
+			"membership", "announcement", "message", "etf", "net", "concurrent");
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
@@ -76,9 +83,9 @@ class ArchitectureTests {
 			.that()
 			.resideInAPackage(ROOT + ".net..")
 			.should()
-			.onlyDependOnClassesThat(
-					JavaClass.Predicates.resideInAnyPackage("java..", "org.jspecify..", ROOT + ".net..")
-						.or(JavaClass.Predicates.type(Internal.class))));
+			.onlyDependOnClassesThat(JavaClass.Predicates
+				.resideInAnyPackage("java..", "org.jspecify..", ROOT + ".net..", ROOT + ".concurrent..")
+				.or(JavaClass.Predicates.type(Internal.class))));
 	}
 
 	@Test
@@ -146,6 +153,31 @@ class ArchitectureTests {
 	@Test
 	void packagesHaveNoCycles() {
 		check(SlicesRuleDefinition.slices().matching(ROOT + ".(**)").should().beFreeOfCycles());
+	}
+
+	@Test
+	void packagesDependOnlyOnThoseBelowThem() {
+		for (int i = 1; i < TOP_TO_BOTTOM.size(); i++) {
+			String[] above = TOP_TO_BOTTOM.subList(0, i)
+				.stream()
+				.map((name) -> ROOT + "." + name)
+				.toArray(String[]::new);
+			check(ArchRuleDefinition.noClasses()
+				.that()
+				.resideInAPackage(ROOT + "." + TOP_TO_BOTTOM.get(i))
+				.should()
+				.dependOnClassesThat()
+				.resideInAnyPackage(above));
+		}
+	}
+
+	@Test
+	void everyPackageHasItsPlaceInTheOrder() {
+		assertThat(CLASSES.stream()
+			.map(JavaClass::getPackageName)
+			.distinct()
+			.filter((name) -> !name.equals(ROOT))
+			.map((name) -> name.substring(ROOT.length() + 1))).containsExactlyInAnyOrderElementsOf(TOP_TO_BOTTOM);
 	}
 
 	@Test

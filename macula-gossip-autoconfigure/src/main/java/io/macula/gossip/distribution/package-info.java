@@ -1,6 +1,5 @@
 /**
- * Links to other nodes over Erlang's distribution protocol: EPMD, handshake, ticks and
- * control messages.
+ * The interface and settings of links over the Erlang distribution protocol.
  */
 @Internal
 @NullMarked

@@ -8,6 +8,7 @@ import java.util.Map;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.Internal;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded.Announcement;
 import io.macula.gossip.service.config.CookieChoice;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * wire. Two that share group, port and key would be one cluster, and the application
  * would link to itself.
  */
+@Internal
 public final class DistinctClusters {
 
 	private static final Log logger = LogFactory.getLog(DistinctClusters.class);

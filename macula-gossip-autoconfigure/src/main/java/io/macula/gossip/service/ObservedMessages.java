@@ -1,11 +1,13 @@
 package io.macula.gossip.service;
 
+import io.macula.gossip.Internal;
 import io.macula.gossip.message.MessageObserver;
 
 /**
  * Has the messages of a cluster observed. Not for applications, which have it from the
  * auto-configuration.
  */
+@Internal
 public final class ObservedMessages {
 
 	private ObservedMessages() {

@@ -1,6 +1,5 @@
 /**
- * The shell around the protocol: turns sockets and timers into inputs of the membership,
- * and its effects into announcements and events.
+ * The builder that applications use, and the service that it builds.
  */
 @NullMarked
 package io.macula.gossip.service;

@@ -209,7 +209,7 @@ public final class IncomingFrames implements AutoCloseable {
 	/**
 	 * Takes a message that is complete.
 	 */
-	interface Taker {
+	public interface Taker {
 
 		void take(ByteBuffer message, ByteBudget.Share share) throws IOException;
 

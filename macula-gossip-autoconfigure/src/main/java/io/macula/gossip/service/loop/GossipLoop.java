@@ -313,7 +313,7 @@ public final class GossipLoop {
 	/**
 	 * Something that happened.
 	 */
-	interface Input {
+	public interface Input {
 
 		void apply(Membership membership, long now);
 

@@ -43,7 +43,7 @@ public record PeerLookUps(Resolver resolver, Executor executor, Runnable resolve
 	/**
 	 * Looks up a host name or reads an address.
 	 */
-	interface Resolver {
+	public interface Resolver {
 
 		InetAddress[] resolve(String host) throws UnknownHostException;
 

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.actuate.GossipHealthIndicator;
 import io.macula.gossip.announcement.AnnouncementDecoder;
 import io.macula.gossip.announcement.AnnouncementFormat;
-import io.macula.gossip.service.MulticastGossipClusterService;
 import io.macula.gossip.service.TestSettings;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.testing.Loopback;
@@ -35,7 +35,7 @@ class RunningServiceTests {
 
 	private final GossipSettings settings = settings();
 
-	private final MulticastGossipClusterService service = TestSettings.service(this.settings);
+	private final GossipClusterService service = TestSettings.service(this.settings);
 
 	@AfterEach
 	void close() {
