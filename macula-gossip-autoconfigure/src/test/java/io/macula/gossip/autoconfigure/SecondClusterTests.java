@@ -2,8 +2,8 @@ package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.service.GossipClusterBuilder;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -29,8 +29,8 @@ class SecondClusterTests {
 	void twoApplicationsAreLinkedInBothClusters() {
 		this.contextRunner.run((first) -> this.contextRunner.run((second) -> {
 			for (String cluster : new String[] { "gossipClusterService", "audit" }) {
-				Eventually.holds("linked in " + cluster,
-						() -> sees(first, second, cluster) && sees(second, first, cluster));
+				Awaitility.await("linked in " + cluster)
+					.until(() -> sees(first, second, cluster) && sees(second, first, cluster));
 			}
 		}));
 	}

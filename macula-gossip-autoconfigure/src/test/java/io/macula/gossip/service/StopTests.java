@@ -24,7 +24,6 @@ import io.macula.gossip.CallException;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.service.config.CookieChoice;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Stopwatch;
 import io.macula.gossip.testing.WireScript;
@@ -70,7 +69,7 @@ class StopTests {
 			pair.call("later", null, Object.class).join();
 			Thread stop = new Thread(pair.b::stop);
 			stop.start();
-			Eventually.holds("it waits for the handler", () -> stop.getState() == Thread.State.TIMED_WAITING);
+			Awaitility.await("it waits for the handler").until(() -> stop.getState() == Thread.State.TIMED_WAITING);
 			go.countDown();
 			assertThat(first.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
 			assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> second.get(10, TimeUnit.SECONDS))
@@ -80,7 +79,7 @@ class StopTests {
 				.withMessageEndingWith("it ended: shutdown");
 			stop.join();
 			pair.b.start();
-			Eventually.holds("it is linked again", () -> pair.a.getConnected().contains(LinkedPair.B));
+			Awaitility.await("it is linked again").until(() -> pair.a.getConnected().contains(LinkedPair.B));
 			assertThat(pair.call("server", 3, byte[].class).get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
 		}
 	}
@@ -110,16 +109,17 @@ class StopTests {
 			try {
 				for (int round = 0; round < 5; round++) {
 					CompletableFuture<byte[]> call = pair.call("server", round, byte[].class);
-					Eventually.holds("it is called", () -> begun.tryAcquire() || call.isDone());
+					Awaitility.await("it is called").until(() -> begun.tryAcquire() || call.isDone());
 					Thread stop = new Thread(pair.b::stop);
 					stop.start();
-					Eventually.holds("it waits for the handler", () -> stop.getState() == Thread.State.TIMED_WAITING);
+					Awaitility.await("it waits for the handler")
+						.until(() -> stop.getState() == Thread.State.TIMED_WAITING);
 					go.release();
 					assertThat(call.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
 					stop.join();
-					Eventually.holds("it is missed", () -> !pair.a.getConnected().contains(LinkedPair.B));
+					Awaitility.await("it is missed").until(() -> !pair.a.getConnected().contains(LinkedPair.B));
 					pair.b.start();
-					Eventually.holds("it is linked again", () -> pair.a.getConnected().contains(LinkedPair.B));
+					Awaitility.await("it is linked again").until(() -> pair.a.getConnected().contains(LinkedPair.B));
 				}
 			}
 			finally {

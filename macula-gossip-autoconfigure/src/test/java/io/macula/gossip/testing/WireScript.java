@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
+import org.awaitility.Awaitility;
+
 /**
  * What somebody can do who knows the protocols and has no key: a script on 127.0.0.1 that
  * knows EPMD and the handshake of Erlang's distribution by their bytes, and no class of
@@ -99,7 +101,7 @@ public final class WireScript implements AutoCloseable {
 	 */
 	public int portOf(String name) throws IOException {
 		try {
-			Eventually.holds("EPMD knows " + name, () -> isRegistered(name));
+			Awaitility.await("EPMD knows " + name).until(() -> isRegistered(name));
 		}
 		catch (Exception ex) {
 			throw new IOException(ex);

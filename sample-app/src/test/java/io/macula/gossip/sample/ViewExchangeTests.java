@@ -7,8 +7,8 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.sample.ClusterViews.Disagreement;
 import io.macula.gossip.testing.BeamNode;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.RequiresBeam;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,7 +97,7 @@ class ViewExchangeTests {
 	}
 
 	private static void awaitLinks(ConfigurableApplicationContext node, int number) throws Exception {
-		Eventually.holds(number + " links", () -> LinkedNodes.service(node).getConnected().size() == number);
+		Awaitility.await(number + " links").until(() -> LinkedNodes.service(node).getConnected().size() == number);
 	}
 
 }

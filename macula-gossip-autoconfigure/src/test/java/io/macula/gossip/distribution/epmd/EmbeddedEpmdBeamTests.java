@@ -8,9 +8,9 @@ import java.util.List;
 import io.macula.gossip.testing.Beam;
 import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.ChildProcess;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.RequiresBeam;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,7 @@ class EmbeddedEpmdBeamTests {
 			assertThat(b.eval("lists:sort([N || {N, _} <- element(2, erl_epmd:names({127,0,0,1}))])"))
 				.isEqualTo("[\"a\",\"b\"]");
 		}
-		Eventually.holds("their names are free", () -> EpmdNames.at(this.epmd.getPort()).isEmpty());
+		Awaitility.await("their names are free").until(() -> EpmdNames.at(this.epmd.getPort()).isEmpty());
 	}
 
 	@Test
@@ -72,7 +72,7 @@ class EmbeddedEpmdBeamTests {
 		try (BeamNode a = beam("-name", "a@127.0.0.1", "-start_epmd", "false")) {
 			first = a.eval("erlang:system_info(creation)");
 		}
-		Eventually.holds("the name is free", () -> EpmdNames.at(this.epmd.getPort()).isEmpty());
+		Awaitility.await("the name is free").until(() -> EpmdNames.at(this.epmd.getPort()).isEmpty());
 		try (BeamNode a = beam("-name", "a@127.0.0.1", "-start_epmd", "false")) {
 			assertThat(Long.parseLong(a.eval("erlang:system_info(creation)"))).isEqualTo(Long.parseLong(first) + 1);
 		}

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 
 import io.macula.gossip.distribution.epmd.EpmdException.Reason;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.LoopbackAliases;
 import io.macula.gossip.testing.Requires;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class EmbeddedEpmdTests {
 			assertThat(this.client.lookUp("b")).isEmpty();
 			assertThat(EpmdNames.at(this.epmd.getPort())).hasToString("{a=4321}");
 		}
-		Eventually.holds("the name is free", () -> this.client.lookUp("a").isEmpty());
+		Awaitility.await("the name is free").until(() -> this.client.lookUp("a").isEmpty());
 		assertThat(EpmdNames.at(this.epmd.getPort())).isEmpty();
 	}
 

@@ -10,8 +10,8 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +57,7 @@ class EpmdRegistrarTests {
 		assertThat(registrar.isEmbedded()).isFalse();
 		assertThat(EpmdNames.at(this.settings.port())).containsOnlyKeys("a");
 		registrar.close();
-		Eventually.holds("'a' is unregistered", () -> EpmdNames.at(this.settings.port()).isEmpty());
+		Awaitility.await("'a' is unregistered").until(() -> EpmdNames.at(this.settings.port()).isEmpty());
 		assertThat(this.listener.isEmpty()).isTrue();
 	}
 
@@ -105,7 +105,7 @@ class EpmdRegistrarTests {
 		assertThat(pauses.subList(7, 12)).doesNotHaveDuplicates();
 		assertThat(this.listener.isEmpty()).as("said once").isTrue();
 		holder.close();
-		Eventually.holds("'a' is free", () -> EpmdNames.at(this.settings.port()).isEmpty());
+		Awaitility.await("'a' is free").until(() -> EpmdNames.at(this.settings.port()).isEmpty());
 		this.clock.step();
 		assertThat(this.listener.next()).startsWith("registered ");
 	}
@@ -156,11 +156,12 @@ class EpmdRegistrarTests {
 		for (int i = 0; i < 20; i++) {
 			registrars.add(startInRealTime("n" + i));
 		}
-		Eventually.holds("all are registered", () -> EpmdNames.at(this.settings.port()).size() == 20);
+		Awaitility.await("all are registered").until(() -> EpmdNames.at(this.settings.port()).size() == 20);
 		first.close();
 		long start = System.nanoTime();
-		Eventually.holds("all are registered anew", () -> registrars.stream().anyMatch(EpmdRegistrar::isEmbedded)
-				&& EpmdNames.at(this.settings.port()).size() == 20);
+		Awaitility.await("all are registered anew")
+			.until(() -> registrars.stream().anyMatch(EpmdRegistrar::isEmbedded)
+					&& EpmdNames.at(this.settings.port()).size() == 20);
 		assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(2));
 		assertThat(registrars.stream().filter(EpmdRegistrar::isEmbedded)).hasSize(1);
 	}

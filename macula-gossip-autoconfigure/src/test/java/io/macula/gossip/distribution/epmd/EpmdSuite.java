@@ -9,9 +9,9 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Ipv6;
 import io.macula.gossip.testing.Requires;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,10 +55,10 @@ abstract class EpmdSuite {
 		RawConnection second = register("foozap");
 		assertThat(register("foobar", "").read(2)).isEqualTo(REFUSED);
 		((firstLeavesFirst) ? first : second).close();
-		Eventually.holds("one is left",
-				() -> EpmdNames.at(port())
-					.keySet()
-					.equals(Collections.singleton((firstLeavesFirst) ? "foozap" : "foobar")));
+		Awaitility.await("one is left")
+			.until(() -> EpmdNames.at(port())
+				.keySet()
+				.equals(Collections.singleton((firstLeavesFirst) ? "foozap" : "foobar")));
 	}
 
 	/**
@@ -72,7 +72,7 @@ abstract class EpmdSuite {
 			assertThat(EpmdNames.at(port())).containsOnlyKeys("foobar6");
 			assertThat(EpmdNames.at("::1", port())).containsOnlyKeys("foobar6");
 		}
-		Eventually.holds("it has left", () -> EpmdNames.at(port()).isEmpty());
+		Awaitility.await("it has left").until(() -> EpmdNames.at(port()).isEmpty());
 	}
 
 	/**
@@ -113,7 +113,7 @@ abstract class EpmdSuite {
 			for (RawConnection node : nodes) {
 				node.close();
 			}
-			Eventually.holds("all have left", () -> EpmdNames.at(port()).isEmpty());
+			Awaitility.await("all have left").until(() -> EpmdNames.at(port()).isEmpty());
 		}
 	}
 
@@ -209,7 +209,7 @@ abstract class EpmdSuite {
 					.write(HexFormat.of().parseHex("0011" + "78126748000005000500047465737400" + "00"));
 			}
 		}
-		Eventually.holds("nobody is stuck", () -> EpmdNames.at(port()).isEmpty());
+		Awaitility.await("nobody is stuck").until(() -> EpmdNames.at(port()).isEmpty());
 	}
 
 	private RawConnection register(String name) throws Exception {

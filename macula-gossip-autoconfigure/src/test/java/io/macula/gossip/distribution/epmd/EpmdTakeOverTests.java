@@ -8,9 +8,9 @@ import java.util.Random;
 import io.macula.gossip.testing.Beam;
 import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.ChildProcess;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.RequiresBeam;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,7 @@ class EpmdTakeOverTests {
 			try (BeamNode newcomer = BeamNode.start(this.settings.port(), "-name", "newcomer@127.0.0.1", "-start_epmd",
 					"false")) {
 				assertThat(newcomer.eval("erl_epmd:port_please(\"second\", {127,0,0,1})")).isEqualTo("{port,1,6}");
-				Eventually.holds("the BEAM node registered anew", () -> this.client.lookUp("beam").isPresent());
+				Awaitility.await("the BEAM node registered anew").until(() -> this.client.lookUp("beam").isPresent());
 				assertThat(newcomer.eval("net_adm:ping('beam@127.0.0.1')")).isEqualTo("pong");
 				assertThat(beam.eval("erlang:system_info(creation)")).isEqualTo(creation);
 			}

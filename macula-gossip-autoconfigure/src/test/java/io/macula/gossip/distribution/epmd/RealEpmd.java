@@ -4,7 +4,7 @@ import java.io.IOException;
 
 import io.macula.gossip.testing.Beam;
 import io.macula.gossip.testing.ChildProcess;
-import io.macula.gossip.testing.Eventually;
+import org.awaitility.Awaitility;
 
 /**
  * The epmd of Erlang/OTP.
@@ -22,7 +22,7 @@ final class RealEpmd extends ChildProcess {
 	 */
 	static RealEpmd start(int port) throws Exception {
 		RealEpmd epmd = new RealEpmd(port);
-		Eventually.holds("epmd answers", () -> {
+		Awaitility.await("epmd answers").until(() -> {
 			try {
 				return EpmdNames.at(port).isEmpty();
 			}

@@ -6,9 +6,9 @@ import io.macula.gossip.distribution.epmd.EpmdException.Reason;
 import io.macula.gossip.testing.Beam;
 import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.ChildProcess;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.RequiresBeam;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,7 +45,7 @@ class RealEpmdTests {
 				.isEqualTo("{\"jvm\",4321}");
 			assertThat(beam.eval("erl_epmd:port_please(\"jvm\", {127,0,0,1})")).isEqualTo("{port,4321,6}");
 			registration.close();
-			Eventually.holds("'jvm' is gone", () -> this.client.lookUp("jvm").isEmpty());
+			Awaitility.await("'jvm' is gone").until(() -> this.client.lookUp("jvm").isEmpty());
 			epmd.kill();
 		}
 	}
@@ -64,7 +64,7 @@ class RealEpmdTests {
 				.isThrownBy(() -> this.client.register(new EpmdNode("beam", 4321, false)))
 				.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.REFUSED));
 			beam.kill();
-			Eventually.holds("'beam' is free", () -> this.client.lookUp("beam").isEmpty());
+			Awaitility.await("'beam' is free").until(() -> this.client.lookUp("beam").isEmpty());
 			this.client.register(new EpmdNode("beam", 4321, true)).close();
 			epmd.kill();
 		}

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-import io.macula.gossip.testing.Eventually;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -74,13 +74,13 @@ class WatchedOutputTests {
 			}
 		});
 		writer.start();
-		Eventually.holds("it waits", () -> begun.get() == 1);
+		Awaitility.await("it waits").until(() -> begun.get() == 1);
 		assertThat(output.stalls()).as("it began since the last look").isZero();
 		assertThat(output.stalls()).isOne();
 		assertThat(output.stalls()).isEqualTo(2);
 		assertThat(this.moved).hasValue(0);
 		room.release();
-		Eventually.holds("the second piece waits", () -> begun.get() == 2);
+		Awaitility.await("the second piece waits").until(() -> begun.get() == 2);
 		assertThat(output.stalls()).isZero();
 		room.release();
 		writer.join();

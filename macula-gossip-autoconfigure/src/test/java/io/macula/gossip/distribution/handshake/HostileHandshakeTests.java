@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Seed;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
@@ -163,7 +163,7 @@ class HostileHandshakeTests {
 		MemoryPeer peer = new MemoryPeer(2, Duration.ofMillis(50));
 		CompletableFuture<?> handshake = accept(peer);
 		peer.writeRaw("0300");
-		Eventually.holds("the handshake is over", () -> {
+		Awaitility.await("the handshake is over").until(() -> {
 			try {
 				peer.writeRaw("4e");
 			}

@@ -26,10 +26,10 @@ import io.macula.gossip.etf.ReferenceTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TermDecoder;
 import io.macula.gossip.testing.BeamNode;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.RequiresBeam;
 import io.macula.gossip.testing.Seed;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -202,9 +202,9 @@ class BeamMessageTests {
 		for (int i = 0; i < count; i++) {
 			assertThat(this.java.node().send(BEAM, "counter", message, TIMEOUT)).isTrue();
 		}
-		Eventually.holds("all arrived, and all calls were answered",
-				() -> this.beam.eval("begin counter ! {count, self()}, receive {count, N} -> N end end")
-					.equals(String.valueOf(count + 500)));
+		Awaitility.await("all arrived, and all calls were answered")
+			.until(() -> this.beam.eval("begin counter ! {count, self()}, receive {count, N} -> N end end")
+				.equals(String.valueOf(count + 500)));
 		assertThat(this.java.events().isEmpty()).isTrue();
 	}
 
@@ -214,10 +214,10 @@ class BeamMessageTests {
 		assertThat(call(Term.of(7)).get()).hasToString("{7,true}");
 		// Who waits has the answer before the other node is told that nobody watches.
 		// Its own code server may watch it while it loads a module for it
-		Eventually.holds("nobody watches the process from here",
-				() -> this.beam
-					.eval("[P || P <- element(2, process_info(whereis(server), monitored_by)), node(P) =/= node()]")
-					.equals("[]"));
+		Awaitility.await("nobody watches the process from here")
+			.until(() -> this.beam
+				.eval("[P || P <- element(2, process_info(whereis(server), monitored_by)), node(P) =/= node()]")
+				.equals("[]"));
 	}
 
 	@Test

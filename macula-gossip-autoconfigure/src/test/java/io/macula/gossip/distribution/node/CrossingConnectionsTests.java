@@ -7,11 +7,11 @@ import java.util.concurrent.TimeUnit;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.testing.BeamNode;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Relay;
 import io.macula.gossip.testing.RequiresBeam;
 import io.macula.gossip.testing.WireScript;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,7 +78,7 @@ class CrossingConnectionsTests {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
 			long answered = System.nanoTime();
-			Eventually.holds("it would have gone on", () -> System.nanoTime() - answered > WAITED_NANOS);
+			Awaitility.await("it would have gone on").until(() -> System.nanoTime() - answered > WAITED_NANOS);
 			this.fromLesser.back().open();
 			assertThatBothAreUpOnce(lesser);
 			fromGreater.there().awaitEnd();
@@ -143,7 +143,7 @@ class CrossingConnectionsTests {
 		this.greater.node().connect(LESSER, Destination.at(InetAddress.getLoopbackAddress(), way.port(), 0));
 		way.there().awaitBytes();
 		long named = System.nanoTime();
-		Eventually.holds("it has waited long for an answer", () -> System.nanoTime() - named > STUCK_NANOS);
+		Awaitility.await("it has waited long for an answer").until(() -> System.nanoTime() - named > STUCK_NANOS);
 	}
 
 	private void assertThatBothAreUpOnce(TestNode lesser) throws Exception {

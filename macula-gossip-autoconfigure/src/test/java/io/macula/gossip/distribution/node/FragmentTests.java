@@ -22,10 +22,10 @@ import io.macula.gossip.distribution.handshake.MemoryPeer;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Seed;
 import io.macula.gossip.testing.WireScript;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,7 +84,7 @@ class FragmentTests {
 			assertThat(this.messages.poll(30, TimeUnit.SECONDS)).isEqualTo(AtomTerm.of("last"));
 			assertThat(c.events().isEmpty()).isTrue();
 			assertThat(d.node().memory().outgoing().held()).isZero();
-			Eventually.holds("all is given back", () -> d.node().memory().incoming().held() == 0);
+			Awaitility.await("all is given back").until(() -> d.node().memory().incoming().held() == 0);
 		}
 	}
 
@@ -130,7 +130,7 @@ class FragmentTests {
 		assertThat(size()).isEqualTo(200_000);
 		assertThat(size()).isEqualTo(300_000);
 		assertThat(size()).as("its number may be used again").isEqualTo(300_000);
-		Eventually.holds("all is given back", () -> this.node.node().memory().incoming().held() == 0);
+		Awaitility.await("all is given back").until(() -> this.node.node().memory().incoming().held() == 0);
 	}
 
 	@Test
@@ -149,7 +149,7 @@ class FragmentTests {
 		write(link, message("here", 1, 3));
 		assertThat(size()).isEqualTo(1);
 		assertThat(this.node.node().droppedMessages()).isEqualTo(2);
-		Eventually.holds("nothing is held", () -> this.node.node().memory().incoming().held() == 0);
+		Awaitility.await("nothing is held").until(() -> this.node.node().memory().incoming().held() == 0);
 		assertThat(this.node.events().isEmpty()).isTrue();
 	}
 
@@ -197,10 +197,10 @@ class FragmentTests {
 			}
 			assertThat(this.node.node().memory().incoming().held()).isLessThanOrEqualTo(8 * MEGABYTE);
 		}
-		Eventually.holds("some had no room", () -> this.node.node().droppedMessages() > 0);
+		Awaitility.await("some had no room").until(() -> this.node.node().droppedMessages() > 0);
 		assertThat(this.node.node().links()).hasSize(6);
 		this.script.close();
-		Eventually.holds("all is given back", () -> this.node.node().memory().incoming().held() == 0);
+		Awaitility.await("all is given back").until(() -> this.node.node().memory().incoming().held() == 0);
 	}
 
 	@Test
@@ -330,10 +330,10 @@ class FragmentTests {
 		byte[] piece = new byte[Fragments.BYTES];
 		int fits = 2 * MEGABYTE / Fragments.BYTES + 1;
 		write(link, first(1, fits), piece, 0, piece.length);
-		Eventually.holds("it is begun", () -> this.node.node().memory().incoming().held() > 0);
+		Awaitility.await("it is begun").until(() -> this.node.node().memory().incoming().held() > 0);
 		write(link, first(2, fits + 1), piece, 0, piece.length);
 		write(link, first(3, Long.MAX_VALUE), piece, 0, piece.length);
-		Eventually.holds("both are dropped", () -> this.node.node().droppedMessages() == 2);
+		Awaitility.await("both are dropped").until(() -> this.node.node().droppedMessages() == 2);
 		assertThat(this.node.node().memory().incoming().held()).as("the first alone").isLessThan(5 * piece.length);
 		write(link, next(2, fits), piece, 0, piece.length);
 		write(link, message("here", 1, 3));

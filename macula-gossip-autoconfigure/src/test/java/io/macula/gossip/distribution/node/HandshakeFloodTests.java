@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.macula.gossip.distribution.DistributionLimits;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ class HandshakeFloodTests {
 				flood.add(RawLink.connect(a.node().port()));
 			}
 			try (TestNode b = TestNode.start(this.epmdPort, "b@127.0.0.1")) {
-				Eventually.holds("it is linked while all places are held", () -> {
+				Awaitility.await("it is linked while all places are held").until(() -> {
 					b.connect("a@127.0.0.1");
 					return b.next().startsWith("up a@127.0.0.1");
 				});
@@ -100,7 +100,7 @@ class HandshakeFloodTests {
 		}))); RawLink silent = open(a)) {
 			assertThat(a.next()).startsWith("up " + NAME);
 			for (int i = 0; i < 20; i++) {
-				Eventually.holds("another one has a place", () -> {
+				Awaitility.await("another one has a place").until(() -> {
 					RawLink claim = RawLink.connect(a.node().port());
 					claims.add(claim);
 					return isTaken(claim);

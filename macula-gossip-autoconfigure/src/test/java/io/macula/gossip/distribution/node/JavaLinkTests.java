@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -232,12 +232,13 @@ class JavaLinkTests {
 				RawLink waiting = RawLink.connect(a.node().port())) {
 			a.connect("threads-b@127.0.0.1");
 			assertThat(b.next()).startsWith("up ");
-			Eventually.holds("the link's threads have started", () -> threads()
-				.containsAll(List.of("gossip-link-threads-a@127.0.0.1", "gossip-link-threads-b@127.0.0.1")));
+			Awaitility.await("the link's threads have started")
+				.until(() -> threads()
+					.containsAll(List.of("gossip-link-threads-a@127.0.0.1", "gossip-link-threads-b@127.0.0.1")));
 			a.close();
 			b.close();
 			assertThat(waiting.isEnded()).isTrue();
-			Eventually.holds("no thread is left", () -> threads().isEmpty());
+			Awaitility.await("no thread is left").until(() -> threads().isEmpty());
 		}
 	}
 

@@ -24,8 +24,8 @@ import io.macula.gossip.etf.BinaryTerm;
 import io.macula.gossip.etf.PidTerm;
 import io.macula.gossip.etf.ReferenceTerm;
 import io.macula.gossip.etf.TermDecoder;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -75,7 +75,7 @@ class LinkLaneTests {
 			while (a.node().send(NodeName.of(NAME), "anyone", message)) {
 				link.output().writeInt(0);
 			}
-			Eventually.holds("it is closed", () -> {
+			Awaitility.await("it is closed").until(() -> {
 				try {
 					link.output().writeInt(0);
 				}

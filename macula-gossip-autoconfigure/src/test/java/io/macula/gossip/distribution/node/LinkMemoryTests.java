@@ -31,8 +31,8 @@ import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
 import io.macula.gossip.etf.PidTerm;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,7 +71,7 @@ class LinkMemoryTests {
 				link.output().write(frame, 0, frame.length - 1);
 			}
 			ByteBudget incoming = a.node().memory().incoming();
-			Eventually.holds("some had no room", () -> a.node().droppedMessages() > 0);
+			Awaitility.await("some had no room").until(() -> a.node().droppedMessages() > 0);
 			for (RawLink link : links) {
 				assertThat(incoming.held()).isLessThanOrEqualTo(ALL);
 				link.output().write(frame[frame.length - 1]);
@@ -96,10 +96,10 @@ class LinkMemoryTests {
 					assertThat(a.next()).startsWith("up");
 					link.output().writeInt(FRAME);
 					link.output().write(new byte[FRAME - 1]);
-					Eventually.holds("it is being read", () -> incoming.held() == FRAME);
+					Awaitility.await("it is being read").until(() -> incoming.held() == FRAME);
 				}
 				assertThat(a.next()).startsWith("down");
-				Eventually.holds("all is given back", () -> incoming.held() == 0);
+				Awaitility.await("all is given back").until(() -> incoming.held() == 0);
 			}
 			assertThat(a.node().droppedMessages()).isZero();
 		}
@@ -156,10 +156,10 @@ class LinkMemoryTests {
 				RawLink other = RawLink.open(a.node().port(), "y@127.0.0.1", 77, a.name())) {
 			hoard.output().writeInt(FRAME);
 			hoard.output().write(frame);
-			Eventually.holds("it is being read", () -> a.node().memory().incoming().held() == FRAME);
+			Awaitility.await("it is being read").until(() -> a.node().memory().incoming().held() == FRAME);
 			write(other, frame);
 			AtomicInteger more = new AtomicInteger(FRAME - frame.length);
-			Eventually.holds("both have lost their frames", () -> {
+			Awaitility.await("both have lost their frames").until(() -> {
 				hoard.output().write(0);
 				more.decrementAndGet();
 				other.output().writeInt(0);
@@ -192,7 +192,7 @@ class LinkMemoryTests {
 			assertThat(hoard.input().readInt()).isZero();
 			assertThat(a.node().memory().incoming().held()).isGreaterThanOrEqualTo(fragment.length);
 			hoard.output().writeInt(60_000);
-			Eventually.holds("it is lost", () -> {
+			Awaitility.await("it is lost").until(() -> {
 				hoard.output().write(0);
 				write(other, frame);
 				return a.node().memory().incoming().held() == 0;
@@ -233,7 +233,7 @@ class LinkMemoryTests {
 		assertThat(array.get().get()).hasSizeGreaterThan(IncomingFrames.OWN_BYTES);
 		frames.close();
 		assertThat(memory.held()).isZero();
-		Eventually.holds("who has the reader does not have the array", () -> {
+		Awaitility.await("who has the reader does not have the array").until(() -> {
 			System.gc();
 			return array.get().get() == null;
 		});

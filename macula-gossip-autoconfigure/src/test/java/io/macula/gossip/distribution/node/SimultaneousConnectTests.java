@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.testing.BeamNode;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.RequiresBeam;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,7 +80,7 @@ class SimultaneousConnectTests {
 					.forEach((other) -> node.node().connect(other.name(), null));
 			}
 			for (TestNode node : nodes) {
-				Eventually.holds("all are up", () -> node.events().all("up").size() >= 9);
+				Awaitility.await("all are up").until(() -> node.events().all("up").size() >= 9);
 			}
 			for (TestNode node : nodes) {
 				assertThat(node.events().all("up")).hasSize(9).doesNotHaveDuplicates();

@@ -27,8 +27,8 @@ import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TermDecoder;
 import io.macula.gossip.etf.TermEncoder;
 import io.macula.gossip.etf.TupleTerm;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,7 +74,7 @@ class UnreadMessageTests {
 	@Test
 	void theyAreCountedAndTheLinkStands() throws Exception {
 		this.link.write(ofUnknownKind(Term.of(7)));
-		Eventually.holds("it is counted", () -> this.java.node().droppedMessages() == 1);
+		Awaitility.await("it is counted").until(() -> this.java.node().droppedMessages() == 1);
 		assertThat(this.java.node().links()).hasSize(1);
 	}
 

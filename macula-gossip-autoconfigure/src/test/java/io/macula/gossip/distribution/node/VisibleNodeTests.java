@@ -2,9 +2,9 @@ package io.macula.gossip.distribution.node;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.testing.BeamNode;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.RequiresBeam;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,8 +83,8 @@ class VisibleNodeTests {
 			assertThat(d.eval("net_adm:ping('b@127.0.0.1')")).isEqualTo("pong");
 			assertThat(within(d, "global:sync()")).isEqualTo("ok");
 			assertThat(within(d, "node(global:whereis_name(one))")).isEqualTo("'b@127.0.0.1'");
-			Eventually.holds("d is linked to all",
-					() -> d.eval("lists:sort(nodes())").equals("['b@127.0.0.1','c@127.0.0.1','java@127.0.0.1']"));
+			Awaitility.await("d is linked to all")
+				.until(() -> d.eval("lists:sort(nodes())").equals("['b@127.0.0.1','c@127.0.0.1','java@127.0.0.1']"));
 		}
 	}
 
@@ -93,7 +93,7 @@ class VisibleNodeTests {
 		assertThat(within(this.b, "global:sync()")).isEqualTo("ok");
 		this.java.node().disconnect(B, "for the test");
 		assertThat(this.java.next()).isEqualTo("down b@127.0.0.1: for the test");
-		Eventually.holds("b has seen it", () -> this.b.eval("nodes()").equals("['c@127.0.0.1']"));
+		Awaitility.await("b has seen it").until(() -> this.b.eval("nodes()").equals("['c@127.0.0.1']"));
 		assertThat(within(this.b, "global:sync()")).isEqualTo("ok");
 		assertThat(within(this.c, "global:sync()")).isEqualTo("ok");
 		assertThat(this.c.eval("lists:sort(nodes())")).isEqualTo("['b@127.0.0.1','java@127.0.0.1']");
@@ -105,8 +105,8 @@ class VisibleNodeTests {
 		this.b.eval("pg:start(scope)");
 		this.c.eval("pg:start(scope)");
 		assertThat(within(this.b, "pg:join(scope, group, whereis(init))")).isEqualTo("ok");
-		Eventually.holds("c sees the member",
-				() -> this.c.eval("[node(P) || P <- pg:get_members(scope, group)]").equals("['b@127.0.0.1']"));
+		Awaitility.await("c sees the member")
+			.until(() -> this.c.eval("[node(P) || P <- pg:get_members(scope, group)]").equals("['b@127.0.0.1']"));
 	}
 
 	@Test

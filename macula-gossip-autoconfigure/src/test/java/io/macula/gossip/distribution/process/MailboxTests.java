@@ -13,7 +13,7 @@ import io.macula.gossip.distribution.MessageHandler;
 import io.macula.gossip.distribution.link.ListenerThread;
 import io.macula.gossip.distribution.node.LinkEvents;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.testing.Eventually;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -147,7 +147,7 @@ class MailboxTests {
 			senders.add(new Thread(() -> post(mailbox, 1000)));
 		}
 		senders.forEach(Thread::start);
-		Eventually.holds("all have sent", () -> senders.stream().noneMatch(Thread::isAlive));
+		Awaitility.await("all have sent").until(() -> senders.stream().noneMatch(Thread::isAlive));
 		assertThat(this.drops.total()).isEqualTo(4000 - CAPACITY);
 	}
 

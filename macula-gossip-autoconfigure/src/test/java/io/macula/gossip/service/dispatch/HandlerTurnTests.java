@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
-import io.macula.gossip.testing.Eventually;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,7 +34,7 @@ class HandlerTurnTests {
 		CompletableFuture<ReentrantLock> next = CompletableFuture
 			.supplyAsync(() -> turn.take(this.stuck::incrementAndGet));
 		long begin = System.nanoTime();
-		Eventually.holds("time passes", () -> {
+		Awaitility.await("time passes").until(() -> {
 			turn.handled();
 			return System.nanoTime() - begin > 3 * SECOND / 2;
 		});

@@ -20,7 +20,7 @@ import io.macula.gossip.distribution.ResponseReader;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
-import io.macula.gossip.testing.Eventually;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -139,7 +139,7 @@ class MessengerTests {
 		first.start();
 		this.begun.await();
 		second.start();
-		Eventually.holds("it waits its turn", () -> second.getState() == Thread.State.TIMED_WAITING);
+		Awaitility.await("it waits its turn").until(() -> second.getState() == Thread.State.TIMED_WAITING);
 		this.released.countDown();
 		first.join();
 		second.join();

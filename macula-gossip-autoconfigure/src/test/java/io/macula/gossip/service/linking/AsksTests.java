@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
-import io.macula.gossip.testing.Eventually;
 import io.macula.gossip.testing.Loopback;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,12 +82,12 @@ class AsksTests extends AsksFixture {
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 		Set<Integer> each = IntStream.range(0, keys).boxed().collect(Collectors.toSet());
 		for (Arrival way : EnumSet.of(Arrival.DIRECT, Arrival.UNICAST, Arrival.GROUP)) {
-			Eventually.holds("each key was used in the way " + way,
-					() -> this.questions.stream()
-						.filter((question) -> question.arrival() == way)
-						.map((question) -> ((Decoded.Ask) question.decoded()).key())
-						.collect(Collectors.toSet())
-						.equals(each));
+			Awaitility.await("each key was used in the way " + way)
+				.until(() -> this.questions.stream()
+					.filter((question) -> question.arrival() == way)
+					.map((question) -> ((Decoded.Ask) question.decoded()).key())
+					.collect(Collectors.toSet())
+					.equals(each));
 		}
 		asks.close();
 	}
@@ -102,10 +102,10 @@ class AsksTests extends AsksFixture {
 		for (int i = 0; i < QuestionSender.WIDER_PER_SECOND_AND_HOST + 1; i++) {
 			assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 		}
-		Eventually.holds("as many as may be are asked at the group",
-				() -> this.questions.stream()
-					.filter((question) -> question.arrival() == Arrival.GROUP)
-					.count() == QuestionSender.WIDER_PER_SECOND_AND_HOST);
+		Awaitility.await("as many as may be are asked at the group")
+			.until(() -> this.questions.stream()
+				.filter((question) -> question.arrival() == Arrival.GROUP)
+				.count() == QuestionSender.WIDER_PER_SECOND_AND_HOST);
 		asks.close();
 	}
 
@@ -116,7 +116,7 @@ class AsksTests extends AsksFixture {
 		for (int i = 0; i < 2 * QuestionSender.DIRECT_PER_SECOND_AND_HOST; i++) {
 			asks.ask(NodeName.of("forged" + i + "@127.0.0.1"), LOOPBACK, announcing, settling(asks));
 		}
-		Eventually.holds("some wait for the group", () -> count(Arrival.GROUP) > 0);
+		Awaitility.await("some wait for the group").until(() -> count(Arrival.GROUP) > 0);
 		assertThat(count(Arrival.DIRECT)).isLessThanOrEqualTo(QuestionSender.DIRECT_PER_SECOND_AND_HOST);
 		asks.close();
 	}

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.multicast.AnnouncementChannel;
-import io.macula.gossip.testing.Eventually;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,7 +55,7 @@ class ReceivingThreadTests {
 		});
 		willAnswer((invocation) -> this.rounds.incrementAndGet()).given(this.receiver).listening();
 		this.thread.start();
-		Eventually.holds("it listens again", () -> this.rounds.get() > 1);
+		Awaitility.await("it listens again").until(() -> this.rounds.get() > 1);
 		verify(this.receiver).receiveFailed(exception);
 		verify(this.receiver).receiveFailed(error);
 	}
@@ -71,7 +71,7 @@ class ReceivingThreadTests {
 			return null;
 		});
 		this.thread.start();
-		Eventually.holds("it listens again", () -> this.rounds.get() > 1);
+		Awaitility.await("it listens again").until(() -> this.rounds.get() > 1);
 	}
 
 	@Test
@@ -87,7 +87,7 @@ class ReceivingThreadTests {
 			return null;
 		});
 		this.thread.start();
-		Eventually.holds("it waits again", () -> this.rounds.get() > 2);
+		Awaitility.await("it waits again").until(() -> this.rounds.get() > 2);
 	}
 
 	@Test
@@ -99,7 +99,7 @@ class ReceivingThreadTests {
 		});
 		willAnswer((invocation) -> this.rounds.incrementAndGet()).given(this.receiver).listening();
 		this.thread.start();
-		Eventually.holds("it listens", () -> this.rounds.get() > 1);
+		Awaitility.await("it listens").until(() -> this.rounds.get() > 1);
 		verify(this.receiver).receiveFailed(failure);
 	}
 
