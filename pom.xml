@@ -59,6 +59,7 @@
 		<excluded.groups>jazzer,slow</excluded.groups>
 		<slow-tests.phase>none</slow-tests.phase>
 		<skipITs>true</skipITs>
+		<checkstyle.skip>true</checkstyle.skip>
 		<jacoco.skip>true</jacoco.skip>
 		<maven.javadoc.skip>true</maven.javadoc.skip>
 		<!-- what tests log is in target/surefire-reports -->
@@ -347,7 +348,7 @@
 	</build>
 
 	<profiles>
-		<!-- every test, with coverage and Javadoc -->
+		<!-- every test, with Checkstyle, coverage and Javadoc -->
 		<profile>
 			<id>full</id>
 			<modules>
@@ -357,6 +358,7 @@
 				<excluded.groups>jazzer</excluded.groups>
 				<slow-tests.phase>test</slow-tests.phase>
 				<skipITs>false</skipITs>
+				<checkstyle.skip>false</checkstyle.skip>
 				<jacoco.skip>false</jacoco.skip>
 				<maven.javadoc.skip>false</maven.javadoc.skip>
 			</properties>
