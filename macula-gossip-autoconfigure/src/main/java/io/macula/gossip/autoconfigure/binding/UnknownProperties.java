@@ -55,7 +55,8 @@ final class UnknownProperties {
 			if (property.getWriteMethod() != null) {
 				this.known.put(name, valueType == List.class || valueType == Map.class);
 			}
-			else if (valueType != Class.class) {
+			else if (valueType.getName().startsWith("io.macula.")
+					&& property.getReadMethod().getName().startsWith("get")) {
 				addKnown(name + ".", valueType);
 			}
 		}
