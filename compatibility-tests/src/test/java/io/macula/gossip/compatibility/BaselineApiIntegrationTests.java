@@ -16,6 +16,8 @@ import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.model.JApiClass;
+import japicmp.model.JApiCompatibilityChangeType;
+import japicmp.model.JApiSemanticVersionLevel;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +58,9 @@ class BaselineApiIntegrationTests {
 		// Internal classes extend types of Spring Boot 4, which are not on this class
 		// path
 		options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
+		// Every implementation of the older interface has the method already
+		options.addOverrideCompatibilityChange(new JarArchiveComparatorOptions.OverrideCompatibilityChange(
+				JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT, true, true, JApiSemanticVersionLevel.MINOR));
 		return new JarArchiveComparator(options).compare(archives(older), archives(newer))
 			.stream()
 			.filter((type) -> API.matcher(type.getFullyQualifiedName()).matches())
