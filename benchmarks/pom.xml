@@ -30,37 +30,10 @@
 
 	<build>
 		<plugins>
-			<!-- What the tables of the papers need of the tests is compiled here once more, as the sample does with what tests share -->
-			<plugin>
-				<groupId>org.codehaus.mojo</groupId>
-				<artifactId>build-helper-maven-plugin</artifactId>
-				<version>${build-helper.version}</version>
-				<executions>
-					<execution>
-						<goals>
-							<goal>add-source</goal>
-						</goals>
-						<configuration>
-							<sources>
-								<source>../macula-gossip-autoconfigure/src/test/java</source>
-							</sources>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-compiler-plugin</artifactId>
 				<configuration>
-					<includes>
-						<include>io/macula/gossip/benchmarks/**</include>
-						<include>io/macula/gossip/simulation/**</include>
-						<include>io/macula/gossip/testing/ChildProcess.java</include>
-					</includes>
-					<excludes>
-						<exclude>io/macula/gossip/simulation/*Tests.java</exclude>
-						<exclude>io/macula/gossip/simulation/Chaos.java</exclude>
-					</excludes>
 					<annotationProcessorPaths>
 						<path>
 							<groupId>org.openjdk.jmh</groupId>
@@ -68,16 +41,6 @@
 							<version>${jmh.version}</version>
 						</path>
 					</annotationProcessorPaths>
-				</configuration>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-checkstyle-plugin</artifactId>
-				<configuration>
-					<!-- the tests were looked at where they are -->
-					<sourceDirectories>
-						<sourceDirectory>src/main/java</sourceDirectory>
-					</sourceDirectories>
 				</configuration>
 			</plugin>
 			<plugin>
