@@ -17,6 +17,7 @@
 	<!-- One module for each class path: what systems bring along does not go together -->
 	<modules>
 		<module>../../macula-gossip-autoconfigure</module>
+		<module>../../macula-gossip-boot3</module>
 		<module>../../macula-gossip-spring-boot-starter</module>
 		<module>driver</module>
 		<module>bare</module>
@@ -34,7 +35,7 @@
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
-		<spring-cloud.version>2025.1.4</spring-cloud.version>
+		<spring-cloud.version>2026.0.0</spring-cloud.version>
 	</properties>
 
 	<dependencyManagement>
