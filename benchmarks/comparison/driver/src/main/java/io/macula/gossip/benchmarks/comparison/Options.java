@@ -38,8 +38,8 @@ record Options(Map<String, String> values) {
 			  --start-up N        starts of an application with and without the starter; 0
 			  --steps N           joins of two applications, and how each ends, by what they send; 0, takes tcpdump
 			  --former JAR        measure a former version as well, with this jar of macula-gossip-autoconfigure
-			  --original DIR      measure the original as well, of this checkout of macula
-			  --libcluster DIR    measure libcluster as well, of this checkout
+			  --original DIR      also measure macula, from this directory of compiled modules (ebin)
+			  --libcluster DIR    also measure libcluster, from this directory of compiled modules (ebin)
 			  --consul FILE       measure agents of Consul as well, which this program is
 			  --keep FILE         append to this file, and print the table of all that is in it
 			  --short             one join and one kill of each: does this command work?""";

@@ -32,6 +32,16 @@ class OptionsTests {
 	}
 
 	@Test
+	void whenDirectoryHasNoCompiledModulesShouldNameTheMissingFile(@TempDir Path directory) {
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> Systems.all(Options.parse("--original", directory.toString()), directory))
+			.withMessageContainingAll("--original", directory.toString(), "macula_cluster_gossip.beam");
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> Systems.all(Options.parse("--libcluster", directory.toString()), directory))
+			.withMessageContainingAll("--libcluster", "Elixir.Cluster.Supervisor.beam");
+	}
+
+	@Test
 	void whatIsGivenAfterShortHolds() {
 		Options options = Options.parse("--short", "--bound", "5");
 		assertThat(options.number("--rounds")).isOne();
