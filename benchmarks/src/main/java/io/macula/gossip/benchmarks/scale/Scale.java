@@ -10,10 +10,6 @@ import java.util.List;
  */
 public final class Scale {
 
-	private static final String REHEARSED = "rehearsed";
-
-	private static final Duration REHEARSAL = Duration.ofSeconds(15);
-
 	private static final List<String> ALL = List.of("mesh", "cold", "growth", "heartbeat", "memory", "messages");
 
 	private static final String USAGE = "[--short] [--nodes <n>,...] " + String.join("|", ALL) + "...";
@@ -67,8 +63,8 @@ public final class Scale {
 		Duration time = Duration.ofSeconds(quick ? 1 : 20);
 		switch (what) {
 			case "mesh" -> mesh(nodes, time);
-			case "cold" -> cold(nodes, quick ? List.of("secret", BareLinks.OPTION)
-					: List.of("open", REHEARSED, "secret", BareLinks.OPTION));
+			case "cold" ->
+				cold(nodes, quick ? List.of("secret", BareLinks.OPTION) : List.of("open", "secret", BareLinks.OPTION));
 			case "growth" -> growth(nodes, time);
 			case "heartbeat" -> Heartbeats.measure(quick);
 			case "memory" -> Memory.measure(quick);
@@ -114,22 +110,14 @@ public final class Scale {
 		});
 	}
 
-	/**
-	 * Those that are {@value #REHEARSED} have had time since their services were built,
-	 * as those of an application have while it starts.
-	 */
 	private static void cold(int[] sizes, List<String> options) throws Exception {
 		Tables table = new Tables("cold JVMs at once", "", "full mesh after s", "CPU s of each", "links",
 				"TCP connects", "datagrams sent", "lost at full sockets", "false Downs");
 		for (int nodes : sizes) {
 			for (String option : options) {
 				table.attempt(nodes, () -> {
-					boolean rehearsed = option.equals(REHEARSED);
-					try (Mesh mesh = new Mesh(rehearsed ? "open" : option)) {
+					try (Mesh mesh = new Mesh(option)) {
 						List<Child> launched = mesh.launch(nodes, 1);
-						if (rehearsed) {
-							mesh.pass(REHEARSAL);
-						}
 						double cpu = mesh.cpuSeconds();
 						Traffic before = Traffic.untilNow();
 						double formed = mesh.start(launched);

@@ -58,10 +58,6 @@ public final class Comparison {
 				System.out.println();
 				System.out.println(new StartUp(options.number("--start-up"), directory).measure());
 			}
-			if (options.number("--steps") > 0) {
-				System.out.println();
-				System.out.println(Steps.measure(options.number("--steps"), ports));
-			}
 			return samples.failures().isEmpty() ? 0 : 1;
 		}
 		finally {

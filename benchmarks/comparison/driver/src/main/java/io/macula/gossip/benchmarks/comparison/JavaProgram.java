@@ -1,9 +1,6 @@
 package io.macula.gossip.benchmarks.comparison;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -45,38 +42,6 @@ record JavaProgram(Supplier<ClassPath> classPath, String mainClass, List<String>
 				String.valueOf(basePort)));
 		command.addAll(this.options);
 		return command;
-	}
-
-	/**
-	 * Return the same with an archive of the classes that a node loads which joins one
-	 * other and leaves; it is made when the first node is started.
-	 */
-	ComparedSystem.Launcher archived(Path archive) {
-		return (index, basePort) -> {
-			if (!Files.exists(archive)) {
-				record(archive, basePort);
-			}
-			return withJvmOptions("-XX:SharedArchiveFile=" + archive).command(index, basePort);
-		};
-	}
-
-	private void record(Path archive, int basePort) {
-		ComparedSystem.Launcher recorded = (index,
-				port) -> ((index == 1) ? this : withJvmOptions("-XX:ArchiveClassesAtExit=" + archive)).command(index,
-						port);
-		Duration bound = Duration.ofSeconds(30);
-		try (Cluster cluster = new Cluster(new ComparedSystem("archive", "archive", recorded), basePort + 50, bound)) {
-			cluster.startTogether(1);
-			NodeProcess node = cluster.join().node();
-			cluster.leave(node, bound);
-			node.finish();
-			if (!Files.exists(archive)) {
-				throw new IOException("No archive was written");
-			}
-		}
-		catch (Exception ex) {
-			throw new IllegalStateException("The class data archive was not made: " + ex.getMessage(), ex);
-		}
 	}
 
 }

@@ -18,9 +18,9 @@ record Options(Map<String, String> values) {
 	private static final Map<String, String> DEFAULTS = Map.ofEntries(Map.entry("--only", ""),
 			Map.entry("--nodes", "5"), Map.entry("--rounds", "10"), Map.entry("--bound", "120"),
 			Map.entry("--freezes", "3"), Map.entry("--missed-bound", "120"), Map.entry("--settle", "60"),
-			Map.entry("--steady", "60"), Map.entry("--start-up", "0"), Map.entry("--steps", "0"),
-			Map.entry("--former", ""), Map.entry("--original", ""), Map.entry("--libcluster", ""),
-			Map.entry("--consul", ""), Map.entry("--keep", ""));
+			Map.entry("--steady", "60"), Map.entry("--start-up", "0"), Map.entry("--former", ""),
+			Map.entry("--original", ""), Map.entry("--libcluster", ""), Map.entry("--consul", ""),
+			Map.entry("--keep", ""));
 
 	private static final Map<String, String> SHORT = Map.of("--short", "", "--nodes", "1", "--rounds", "1", "--bound",
 			"60", "--missed-bound", "3", "--freezes", "0", "--steady", "0");
@@ -36,7 +36,6 @@ record Options(Map<String, String> values) {
 			  --settle TIME       from the start to the measurement of the steady state; 60
 			  --steady TIME       how long the steady state is measured, 0 not at all; 60
 			  --start-up N        starts of an application with and without the starter; 0
-			  --steps N           joins of two applications, and how each ends, by what they send; 0, takes tcpdump
 			  --former JAR        measure a former version as well, with this jar of macula-gossip-autoconfigure
 			  --original DIR      also measure macula, from this directory of compiled modules (ebin)
 			  --libcluster DIR    also measure libcluster, from this directory of compiled modules (ebin)

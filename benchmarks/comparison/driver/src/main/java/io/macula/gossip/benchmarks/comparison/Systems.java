@@ -29,7 +29,7 @@ final class Systems {
 	 * @param directory for what must be made before
 	 */
 	static List<ComparedSystem> all(Options options, Path directory) {
-		List<ComparedSystem> systems = new ArrayList<>(ours(directory));
+		List<ComparedSystem> systems = new ArrayList<>(ours());
 		systems.add(java("jgroups", "JGroups", "jgroups.JGroupsNode"));
 		systems.add(java("hazelcast", "Hazelcast", "hazelcast.HazelcastNode"));
 		systems.add(java("scalecube", "ScaleCube Cluster", "scalecube.ScaleCubeNode"));
@@ -57,18 +57,15 @@ final class Systems {
 			.toList();
 	}
 
-	private static List<ComparedSystem> ours(Path directory) {
+	private static List<ComparedSystem> ours() {
 		JavaProgram bare = JavaProgram.of("bare", "bare.BareNode");
 		JavaProgram boot = JavaProgram.of("boot", "boot.BootNode");
 		JavaProgram secret = JavaProgram.of("bare", "bare.BareNode", "secret");
 		JavaProgram heartbeat = JavaProgram.of("bare", "bare.BareNode", "heartbeat");
 		return List.of(new ComparedSystem(ComparedSystem.BASELINE, "ours", bare),
-				new ComparedSystem("ours-archive", "ours, class data archive",
-						bare.archived(directory.resolve("bare.jsa"))),
 				new ComparedSystem("ours-secret", "ours, with a secret", secret),
 				new ComparedSystem("ours-heartbeat", "ours, heartbeat mode", heartbeat),
-				new ComparedSystem("ours-boot", "ours, in Spring Boot", boot), new ComparedSystem("ours-boot-archive",
-						"ours, in Spring Boot, class data archive", boot.archived(directory.resolve("boot.jsa"))));
+				new ComparedSystem("ours-boot", "ours, in Spring Boot", boot));
 	}
 
 	/**
