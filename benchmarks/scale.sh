@@ -6,7 +6,8 @@
 # many nodes the first three have, a row each; --short only shows that it works.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-mvn -B -ntp -q package -pl benchmarks -am -DskipTests -Dmaven.javadoc.skip -Dmaven.source.skip \
+rm -rf benchmarks/scale/target/lib
+mvn -B -ntp -q package -f benchmarks/comparison -pl :scale -am -DskipTests -Dmaven.source.skip \
 	-Dcheckstyle.skip -Dspring-javaformat.validate.skip
 user=()
 if [ "$(id -u)" != 0 ]; then
@@ -14,4 +15,4 @@ if [ "$(id -u)" != 0 ]; then
 fi
 exec unshare --net --fork --kill-child "${user[@]}" -- sh -c \
 	'ip link set lo up multicast on && ip route add 224.0.0.0/4 dev lo && exec "$@"' sh \
-	java -cp benchmarks/target/benchmarks.jar io.macula.gossip.benchmarks.scale.Scale "$@"
+	java -cp 'benchmarks/scale/target/*:benchmarks/scale/target/lib/*' io.macula.gossip.benchmarks.scale.Scale "$@"

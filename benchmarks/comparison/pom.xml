@@ -30,6 +30,7 @@
 		<module>jmdns</module>
 		<module>eureka-client</module>
 		<module>eureka-server</module>
+		<module>../scale</module>
 	</modules>
 
 	<properties>

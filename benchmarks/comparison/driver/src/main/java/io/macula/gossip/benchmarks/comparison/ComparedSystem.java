@@ -14,9 +14,6 @@ import java.util.List;
  */
 record ComparedSystem(String key, String title, Launcher launcher, Beside beside, Starter starter) {
 
-	/** The system that the others are compared with. */
-	static final String BASELINE = "ours";
-
 	ComparedSystem(String key, String title, Launcher launcher) {
 		this(key, title, launcher, (basePort) -> List.of());
 	}

@@ -49,15 +49,11 @@ public final class Comparison {
 			System.out.println(Systems.versions());
 			System.out.println("Load of the machine before and after: %s, %s".formatted(load, Machine.load()));
 			System.out.println("From a node's reading of the clock to the driver's of its line: "
-					+ Table.cell(Measure.KILL, NodeProcess.delays()));
-			System.out.println();
-			System.out.println(new Table(samples).write(Systems.withIdle(systems)));
-			System.out.println();
-			System.out.println(Systems.jars());
-			if (options.number("--start-up") > 0) {
-				System.out.println();
-				System.out.println(new StartUp(options.number("--start-up"), directory).measure());
-			}
+					+ Measure.KILL.summary(NodeProcess.delays()));
+			Report report = new Report(samples, System.out);
+			report.printSystems(Systems.withIdle(systems));
+			Systems.printJars();
+			StartUp.measure(options.number("--start-up"));
 			return samples.failures().isEmpty() ? 0 : 1;
 		}
 		finally {

@@ -43,7 +43,7 @@ final class ConsulAgent extends NodeProcess {
 	}
 
 	@Override
-	void command(String command) throws IOException {
+	public void command(String command) throws IOException {
 		tell(command);
 		if (command.equals("start")) {
 			super.command(command);

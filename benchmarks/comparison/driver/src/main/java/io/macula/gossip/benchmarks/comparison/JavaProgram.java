@@ -33,6 +33,11 @@ record JavaProgram(Supplier<ClassPath> classPath, String mainClass, List<String>
 		return new JavaProgram(() -> this.classPath.get().with(jar), this.mainClass, this.jvmOptions, this.options);
 	}
 
+	JavaProgram withoutStarter() {
+		return new JavaProgram(() -> this.classPath.get().without((jar) -> jar.startsWith("macula-gossip")),
+				this.mainClass, this.jvmOptions, this.options);
+	}
+
 	@Override
 	public List<String> command(int index, int basePort) {
 		List<String> command = new ArrayList<>();

@@ -38,11 +38,30 @@ enum Measure {
 	}
 
 	/**
+	 * Return the median and the range of some values.
+	 * @param sorted the values, in ascending order
+	 * @return the text; empty without values
+	 */
+	String summary(double... sorted) {
+		if (sorted.length == 0) {
+			return "";
+		}
+		double median = Samples.median(sorted);
+		if (sorted.length == 1 || Double.isInfinite(median)) {
+			return text(median);
+		}
+		return "%s (%s to %s)".formatted(text(median), text(sorted[0]), text(sorted[sorted.length - 1]));
+	}
+
+	/**
 	 * Write a value of this measure, with its unit if that is one of time.
 	 * @param value seconds, CPU seconds or megabytes
 	 * @return the text
 	 */
-	String text(double value) {
+	private String text(double value) {
+		if (Double.isInfinite(value)) {
+			return "not seen";
+		}
 		if (this == CPU) {
 			return String.format(Locale.ROOT, "%.2f", value);
 		}

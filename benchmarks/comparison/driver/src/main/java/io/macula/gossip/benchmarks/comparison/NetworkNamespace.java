@@ -3,7 +3,6 @@ package io.macula.gossip.benchmarks.comparison;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -38,11 +37,7 @@ final class NetworkNamespace {
 					+ "(util-linux) and ip (iproute2), and root or the right to make user namespaces: " + refusal);
 			return 2;
 		}
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-						System.getProperty("java.class.path"), mainClass.getName()));
-		command.addAll(List.of(args));
-		Process process = within(command).inheritIO().start();
+		Process process = within(NodeProcess.javaCommand(mainClass, args)).inheritIO().start();
 		Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
 		return process.waitFor();
 	}

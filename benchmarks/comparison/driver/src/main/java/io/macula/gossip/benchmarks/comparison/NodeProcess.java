@@ -3,11 +3,11 @@ package io.macula.gossip.benchmarks.comparison;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -15,18 +15,22 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
- * The process of a node, as the driver sees it. All times are nanoseconds of the clock
- * that the machine's processes share.
+ * A child process that reads commands from standard input and reports events in the
+ * format of {@link NodeProgram#say}. Times are nanoseconds of the monotonic clock, which
+ * all processes of a Linux machine share.
  */
-class NodeProcess implements AutoCloseable {
+public class NodeProcess implements AutoCloseable {
 
 	/** The unit of times in {@code /proc}, the same on every Linux of today. */
 	private static final double TICKS_PER_SECOND = 100;
 
 	/** How long lines take to the driver: most of what a time may be wrong by. */
 	private static final Queue<Long> delays = new ConcurrentLinkedQueue<>();
+
+	private static volatile Duration defaultTimeout = Duration.ofMinutes(2);
 
 	private final String name;
 
@@ -36,6 +40,9 @@ class NodeProcess implements AutoCloseable {
 
 	/** When what is true now came about: of up and down of one node the later one. */
 	private final Map<String, Long> times = new HashMap<>();
+
+	/** The rest of the latest event, by its first word. */
+	private final Map<String, String> replies = new HashMap<>();
 
 	private final Deque<String> last = new ArrayDeque<>();
 
@@ -56,6 +63,38 @@ class NodeProcess implements AutoCloseable {
 		reader.start();
 	}
 
+	/**
+	 * Start a process.
+	 * @param name its name in error messages
+	 * @param command its command line
+	 * @return the process
+	 */
+	public static NodeProcess start(String name, List<String> command) {
+		return new NodeProcess(name, command);
+	}
+
+	/**
+	 * Start a JVM with the class path of this one.
+	 * @param mainClass its main class
+	 * @param arguments its arguments
+	 * @return the process
+	 */
+	public static NodeProcess java(Class<?> mainClass, Object... arguments) {
+		return start(mainClass.getSimpleName(), javaCommand(mainClass, arguments));
+	}
+
+	static List<String> javaCommand(Class<?> mainClass, Object[] arguments) {
+		return Stream
+			.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin", "java"), "-cp",
+					System.getProperty("java.class.path"), mainClass.getName()), Arrays.stream(arguments))
+			.map(String::valueOf)
+			.toList();
+	}
+
+	public static void setDefaultTimeout(Duration timeout) {
+		defaultTimeout = timeout;
+	}
+
 	String name() {
 		return this.name;
 	}
@@ -65,10 +104,11 @@ class NodeProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Have the node start or stop.
-	 * @param command {@code start} or {@code stop}
+	 * Send a line to standard input.
+	 * @param command the line
+	 * @throws IOException if the process has ended
 	 */
-	void command(String command) throws IOException {
+	public void command(String command) throws IOException {
 		this.process.getOutputStream().write((command + "\n").getBytes());
 		this.process.getOutputStream().flush();
 	}
@@ -81,17 +121,22 @@ class NodeProcess implements AutoCloseable {
 	 * @throws IllegalStateException if the process ends before
 	 */
 	synchronized long await(String what, long deadline) throws InterruptedException {
-		while (!this.times.containsKey(what)) {
+		return await(this.times, what, deadline) ? this.times.get(what) : Long.MAX_VALUE;
+	}
+
+	private synchronized boolean await(Map<String, ?> received, String what, long deadline)
+			throws InterruptedException {
+		while (!received.containsKey(what)) {
 			long left = deadline - System.nanoTime();
 			if (left <= 0) {
-				return Long.MAX_VALUE;
+				return false;
 			}
 			if (this.ended) {
 				throw new IllegalStateException("%s ended before '%s': %s".formatted(this.name, what, this.last));
 			}
 			TimeUnit.NANOSECONDS.timedWait(this, left);
 		}
-		return this.times.get(what);
+		return true;
 	}
 
 	synchronized boolean has(String what) {
@@ -99,15 +144,47 @@ class NodeProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until something is true that must come.
+	 * Wait for an event, for at most the default timeout.
+	 * @param what the event
+	 * @return the time of the event
+	 * @throws InterruptedException if the thread is interrupted
 	 */
-	long require(String what, Duration limit) throws InterruptedException {
-		long time = await(what, System.nanoTime() + limit.toNanos());
-		if (time == Long.MAX_VALUE) {
+	public long require(String what) throws InterruptedException {
+		return require(what, defaultTimeout);
+	}
+
+	long require(String what, Duration timeout) throws InterruptedException {
+		return require(this.times, what, timeout);
+	}
+
+	private synchronized <T> T require(Map<String, T> received, String what, Duration timeout)
+			throws InterruptedException {
+		if (!await(received, what, System.nanoTime() + timeout.toNanos())) {
 			throw new IllegalStateException(
-					"%s did not say '%s' in %d s: %s".formatted(this.name, what, limit.toSeconds(), this.last));
+					"%s did not report '%s' in %d s: %s".formatted(this.name, what, timeout.toSeconds(), this.last));
 		}
-		return time;
+		return received.get(what);
+	}
+
+	/**
+	 * Send a command, and wait for an event that begins with the same word.
+	 * @param command the command
+	 * @return the rest of the event
+	 * @throws IOException if the process has ended
+	 * @throws InterruptedException if the thread is interrupted
+	 */
+	public synchronized String ask(String command) throws IOException, InterruptedException {
+		String word = command.split(" ")[0];
+		this.replies.remove(word);
+		command(command);
+		return require(this.replies, word, defaultTimeout);
+	}
+
+	/**
+	 * Discard the events received so far.
+	 */
+	public synchronized void forget() {
+		this.times.clear();
 	}
 
 	/**
@@ -124,9 +201,9 @@ class NodeProcess implements AutoCloseable {
 		return now;
 	}
 
-	long kill() {
+	public long kill() {
 		long now = System.nanoTime();
-		this.process.destroyForcibly();
+		close();
 		return now;
 	}
 
@@ -140,15 +217,20 @@ class NodeProcess implements AutoCloseable {
 
 	/**
 	 * Return whether the process lives for some time.
+	 * @param time how long to wait
+	 * @return whether it is still running
+	 * @throws InterruptedException if the thread is interrupted
 	 */
-	boolean lives(Duration time) throws InterruptedException {
+	public boolean lives(Duration time) throws InterruptedException {
 		return !this.process.waitFor(time.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	/**
 	 * Return the processor time that it has used, in seconds, to a hundredth.
+	 * @return the time
+	 * @throws IOException if the process has ended
 	 */
-	double cpuSeconds() throws IOException {
+	public double cpuSeconds() throws IOException {
 		return cpuSeconds(Files.readString(proc("stat")));
 	}
 
@@ -158,44 +240,25 @@ class NodeProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Return what became of the time of the threads that are named as the program is: of
-	 * a JVM the one that runs {@code main}, and one that waits for its end.
-	 */
-	Turns turns() throws IOException {
-		Turns turns = new Turns(0, 0);
-		String program = Files.readString(proc("comm"));
-		try (DirectoryStream<Path> threads = Files.newDirectoryStream(proc("task"))) {
-			for (Path thread : threads) {
-				turns = turns.plus(turns(thread, program));
-			}
-		}
-		if (turns.computed() == 0) {
-			throw new IOException("The kernel does not tell what threads of %s do".formatted(this.name));
-		}
-		return turns;
-	}
-
-	private static Turns turns(Path thread, String name) {
-		try {
-			return Files.readString(thread.resolve("comm")).equals(name)
-					? Turns.of(Files.readString(thread.resolve("schedstat"))) : new Turns(0, 0);
-		}
-		catch (IOException ex) {
-			// It has ended
-			return new Turns(0, 0);
-		}
-	}
-
-	/**
 	 * Return the resident memory, in megabytes of 1024 * 1024 bytes.
+	 * @return the memory
+	 * @throws IOException if the process has ended
 	 */
-	double residentMegabytes() throws IOException {
+	public double residentMegabytes() throws IOException {
 		return residentMegabytes(Files.readAllLines(proc("status")));
 	}
 
 	static double residentMegabytes(List<String> status) {
-		String line = status.stream().filter((each) -> each.startsWith("VmRSS:")).findFirst().orElseThrow();
-		return Long.parseLong(line.replaceAll("\\D", "")) / 1024.0;
+		return field(status, "VmRSS:") / 1024.0;
+	}
+
+	public long threads() throws IOException {
+		return field(Files.readAllLines(proc("status")), "Threads:");
+	}
+
+	private static long field(List<String> status, String name) {
+		String line = status.stream().filter((each) -> each.startsWith(name)).findFirst().orElseThrow();
+		return Long.parseLong(line.replaceAll("\\D", ""));
 	}
 
 	/**
@@ -244,6 +307,8 @@ class NodeProcess implements AutoCloseable {
 	final synchronized void happened(String what, long time) {
 		this.times.remove(opposite(what));
 		this.times.put(what, time);
+		String[] words = what.split(" ", 2);
+		this.replies.put(words[0], (words.length > 1) ? words[1] : "");
 		notifyAll();
 	}
 
@@ -260,28 +325,6 @@ class NodeProcess implements AutoCloseable {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
-	}
-
-	/**
-	 * What becomes of the time of a thread that has something to do, in seconds.
-	 *
-	 * @param computed for how long it was on a core
-	 * @param waited for how long it waited for one
-	 */
-	record Turns(double computed, double waited) {
-
-		/**
-		 * Read them from what the kernel tells in {@code schedstat}.
-		 */
-		static Turns of(String schedstat) {
-			String[] fields = schedstat.split(" ");
-			return new Turns(Long.parseLong(fields[0]) / 1e9, Long.parseLong(fields[1]) / 1e9);
-		}
-
-		Turns plus(Turns other) {
-			return new Turns(this.computed + other.computed, this.waited + other.waited);
-		}
-
 	}
 
 }

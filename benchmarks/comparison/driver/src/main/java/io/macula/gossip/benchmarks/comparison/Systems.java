@@ -62,7 +62,7 @@ final class Systems {
 		JavaProgram boot = JavaProgram.of("boot", "boot.BootNode");
 		JavaProgram secret = JavaProgram.of("bare", "bare.BareNode", "secret");
 		JavaProgram heartbeat = JavaProgram.of("bare", "bare.BareNode", "heartbeat");
-		return List.of(new ComparedSystem(ComparedSystem.BASELINE, "ours", bare),
+		return List.of(new ComparedSystem("ours", "ours", bare),
 				new ComparedSystem("ours-secret", "ours, with a secret", secret),
 				new ComparedSystem("ours-heartbeat", "ours, heartbeat mode", heartbeat),
 				new ComparedSystem("ours-boot", "ours, in Spring Boot", boot));
@@ -104,18 +104,17 @@ final class Systems {
 	}
 
 	/**
-	 * Return a table of what each brings into an application of Spring Boot that has
-	 * Spring MVC, in jars and megabytes.
+	 * Print what each brings into an application of Spring Boot that has Spring MVC, in
+	 * jars and megabytes.
 	 */
-	static String jars() {
+	static void printJars() {
 		ClassPath web = ClassPath.of("boot-web");
 		ClassPath application = web.without((jar) -> jar.startsWith("macula-gossip"));
-		StringBuilder table = new StringBuilder("| system | jars | MB |\n| --- | --- | --- |");
+		Table table = new Table("system", "jars", "MB");
 		MODULES.forEach((title, module) -> {
 			ClassPath brought = ClassPath.of(module).beyond(application);
-			table.append("\n| %s | %d | %.1f |".formatted(title, brought.jars().size(), brought.megabytes()));
+			table.row(title, brought.jars().size(), brought.megabytes());
 		});
-		return table.toString();
 	}
 
 	/**

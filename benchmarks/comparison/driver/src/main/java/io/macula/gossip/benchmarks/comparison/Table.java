@@ -1,72 +1,59 @@
 package io.macula.gossip.benchmarks.comparison;
 
-import java.util.ArrayList;
+import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The table, in Markdown: a row for each system, a column for each measure; of each the
- * median, the least and the greatest, and how many times ours that is.
+ * A Markdown table. Each row is printed when it is added, so a long run shows progress.
  */
-final class Table {
+public final class Table {
 
-	private final Samples samples;
+	private final PrintStream out;
 
-	Table(Samples samples) {
-		this.samples = samples;
+	private final List<String> titles;
+
+	private boolean headerPrinted;
+
+	/**
+	 * Create a table on standard output.
+	 * @param titles the column titles
+	 */
+	public Table(String... titles) {
+		this(System.out, List.of(titles));
 	}
 
-	String write(List<ComparedSystem> systems) {
-		List<Measure> measures = Arrays.stream(Measure.values())
-			.filter((measure) -> systems.stream()
-				.anyMatch((system) -> this.samples.values(system.key(), measure).length > 0))
-			.toList();
-		List<String> lines = new ArrayList<>();
-		lines.add(row("system", measures.stream().map(Measure::title).toList()));
-		lines.add(row("---", measures.stream().map((measure) -> "---").toList()));
-		for (ComparedSystem system : systems) {
-			String failure = this.samples.failures().get(system.key());
-			if (failure == null && measures.stream().allMatch((measure) -> cell(system, measure).isEmpty())) {
-				continue;
-			}
-			lines.add((failure != null)
-					? row(system.title(), List.of("FAILED: " + failure.replace('|', '/').replace('\n', ' ')))
-					: row(system.title(), measures.stream().map((measure) -> cell(system, measure)).toList()));
+	Table(PrintStream out, List<String> titles) {
+		this.out = out;
+		this.titles = titles;
+	}
+
+	/**
+	 * Print a row.
+	 * @param cells the cells; a {@link Double} is rounded to about three digits
+	 */
+	public void row(Object... cells) {
+		if (!this.headerPrinted) {
+			this.out.println();
+			print(this.titles.stream());
+			print(this.titles.stream().map((title) -> "---"));
+			this.headerPrinted = true;
 		}
-		return String.join("\n", lines);
+		print(Arrays.stream(cells)
+			.map((cell) -> (cell instanceof Double value) ? number(value) : String.valueOf(cell)));
 	}
 
-	private String cell(ComparedSystem system, Measure measure) {
-		double[] values = this.samples.values(system.key(), measure);
-		OptionalDouble ratio = system.key().equals(ComparedSystem.BASELINE) ? OptionalDouble.empty()
-				: this.samples.ratio(system.key(), ComparedSystem.BASELINE, measure);
-		return cell(measure, values) + (ratio.isPresent() ? " ×" + factor(ratio.getAsDouble()) : "");
+	private void print(Stream<String> cells) {
+		this.out.println(cells.map((cell) -> cell.replace('|', '/').replace('\n', ' '))
+			.collect(Collectors.joining(" | ", "| ", " |")));
 	}
 
-	static String cell(Measure measure, double... sorted) {
-		if (sorted.length == 0) {
-			return "";
-		}
-		double median = Samples.median(sorted);
-		if (Double.isInfinite(median)) {
-			return "not seen";
-		}
-		if (sorted.length == 1) {
-			return measure.text(median);
-		}
-		double greatest = sorted[sorted.length - 1];
-		return "%s (%s to %s)".formatted(measure.text(median), measure.text(sorted[0]),
-				Double.isInfinite(greatest) ? "not seen" : measure.text(greatest));
-	}
-
-	private static String factor(double ratio) {
-		return String.format(Locale.ROOT, (ratio < 0.1) ? "%.2f" : (ratio < 10) ? "%.1f" : "%.0f", ratio);
-	}
-
-	private static String row(String first, List<String> cells) {
-		return "| " + first + " | " + String.join(" | ", cells) + " |";
+	private static String number(double value) {
+		boolean whole = value >= 100 || (value >= 10 && value == Math.rint(value));
+		return String.format(Locale.ROOT, whole ? "%,.0f" : (value >= 10) ? "%.1f" : "%.2f", value);
 	}
 
 }

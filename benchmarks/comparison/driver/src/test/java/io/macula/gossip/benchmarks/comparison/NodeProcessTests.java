@@ -54,9 +54,11 @@ class NodeProcessTests {
 	}
 
 	@Test
-	void readsWhatBecameOfTheTimeOfAThread() {
-		assertThat(NodeProcess.Turns.of("1500000000 250000000 42\n").plus(new NodeProcess.Turns(1, 0)))
-			.isEqualTo(new NodeProcess.Turns(2.5, 0.25));
+	void whenAskedShouldReturnTheLatestReply() throws Exception {
+		try (NodeProcess echo = NodeProcess.start("echo", List.of("sed", "-u", "s/^/@1 /"))) {
+			assertThat(echo.ask("count 1 2")).isEqualTo("1 2");
+			assertThat(echo.ask("count 3")).isEqualTo("3");
+		}
 	}
 
 }

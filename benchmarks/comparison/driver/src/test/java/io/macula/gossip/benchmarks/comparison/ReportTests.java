@@ -1,12 +1,14 @@
 package io.macula.gossip.benchmarks.comparison;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class TableTests {
+class ReportTests {
 
 	private static final ComparedSystem OURS = new ComparedSystem("ours", "Ours", (index, port) -> List.of());
 
@@ -14,17 +16,22 @@ class TableTests {
 
 	private final Samples samples = new Samples("today");
 
+	private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+	private final Report report = new Report(this.samples, new PrintStream(this.output));
+
 	@Test
-	void aRowHasMedianLeastGreatestAndRatio() {
+	void aRowHasMedianLeastAndGreatest() {
 		this.samples.add("ours", Measure.KILL, 0.005);
 		for (double value : new double[] { 0.02, 0.01, 12 }) {
 			this.samples.add("other", Measure.KILL, value);
 		}
-		assertThat(new Table(this.samples).write(List.of(OURS, OTHER))).isEqualTo("""
+		this.report.printSystems(List.of(OURS, OTHER));
+		assertThat(this.output.toString().strip()).isEqualTo("""
 				| system | kill |
 				| --- | --- |
 				| Ours | 5.0 ms |
-				| Other | 20 ms (10 ms to 12.0 s) ×4.0 |""");
+				| Other | 20 ms (10 ms to 12.0 s) |""");
 	}
 
 	@Test
@@ -32,14 +39,14 @@ class TableTests {
 		this.samples.attempt("other", () -> {
 			throw new IllegalStateException("a|b\nc");
 		});
-		assertThat(new Table(this.samples).write(List.of(OTHER))).endsWith("| Other | FAILED: a/b c |");
+		this.report.printSystems(List.of(OTHER));
+		assertThat(this.output.toString().strip()).endsWith("| Other | FAILED: a/b c |");
 	}
 
 	@Test
 	void whatMostRoundsDidNotSeeWasNotSeen() {
-		assertThat(Table.cell(Measure.FREEZE, Double.POSITIVE_INFINITY)).isEqualTo("not seen");
-		assertThat(Table.cell(Measure.FREEZE, 1, 2, Double.POSITIVE_INFINITY))
-			.isEqualTo("2000 ms (1000 ms to not seen)");
+		assertThat(Measure.FREEZE.summary(Double.POSITIVE_INFINITY)).isEqualTo("not seen");
+		assertThat(Measure.FREEZE.summary(1, 2, Double.POSITIVE_INFINITY)).isEqualTo("2000 ms (1000 ms to not seen)");
 	}
 
 }

@@ -5,6 +5,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
+import io.macula.gossip.benchmarks.comparison.NodeProcess;
+import io.macula.gossip.benchmarks.comparison.Table;
+
 /**
  * The command: what is to be measured, in a network of its own.
  */
@@ -50,13 +53,12 @@ public final class Scale {
 		}
 		if (quick) {
 			nodes = new int[] { 3 };
-			Child.limit(Duration.ofSeconds(20));
+			NodeProcess.setDefaultTimeout(Duration.ofSeconds(20));
 		}
 		for (String what : wanted.isEmpty() ? ALL : wanted) {
-			System.out.println();
 			run(what, quick, nodes);
 		}
-		System.exit(Tables.complete() ? 0 : 1);
+		System.exit(Attempts.complete() ? 0 : 1);
 	}
 
 	private static void run(String what, boolean quick, int[] nodes) throws Exception {
@@ -78,7 +80,7 @@ public final class Scale {
 	 * in one with virtual threads as well where there are such.
 	 */
 	private static void mesh(int[] sizes, Duration time) throws Exception {
-		Tables table = new Tables("nodes", "processes", "threads of links", "full mesh after s", "of a core, a node, %",
+		Table table = new Table("nodes", "processes", "threads of links", "full mesh after s", "of a core, a node, %",
 				"resident MB a node", "threads a node", "one more, killed: missed by all, ms",
 				"ten in place of ten killed: linked after s");
 		for (int nodes : sizes) {
@@ -92,14 +94,14 @@ public final class Scale {
 		}
 	}
 
-	private static void meshRow(Tables table, int nodes, int each, String option, Duration time) throws Exception {
-		table.attempt(nodes, () -> {
+	private static void meshRow(Table table, int nodes, int each, String option, Duration time) throws Exception {
+		Attempts.row(table, nodes, () -> {
 			try (Mesh mesh = new Mesh(option)) {
 				double formed = mesh.start(mesh.launch(nodes, each));
 				Mesh.Steady steady = mesh.steady(time);
 				mesh.start(mesh.launch(1, 1));
 				double missed = mesh.killLast(1);
-				Object back = table.cell(() -> {
+				Object back = Attempts.cell(() -> {
 					mesh.start(mesh.launch(NODES_A_PROCESS, NODES_A_PROCESS));
 					mesh.killLast(NODES_A_PROCESS);
 					return mesh.start(mesh.launch(NODES_A_PROCESS, NODES_A_PROCESS));
@@ -111,13 +113,13 @@ public final class Scale {
 	}
 
 	private static void cold(int[] sizes, List<String> options) throws Exception {
-		Tables table = new Tables("cold JVMs at once", "", "full mesh after s", "CPU s of each", "links",
-				"TCP connects", "datagrams sent", "lost at full sockets", "false Downs");
+		Table table = new Table("cold JVMs at once", "", "full mesh after s", "CPU s of each", "links", "TCP connects",
+				"datagrams sent", "lost at full sockets", "false Downs");
 		for (int nodes : sizes) {
 			for (String option : options) {
-				table.attempt(nodes, () -> {
+				Attempts.row(table, nodes, () -> {
 					try (Mesh mesh = new Mesh(option)) {
-						List<Child> launched = mesh.launch(nodes, 1);
+						List<NodeProcess> launched = mesh.launch(nodes, 1);
 						double cpu = mesh.cpuSeconds();
 						Traffic before = Traffic.untilNow();
 						double formed = mesh.start(launched);
@@ -133,12 +135,12 @@ public final class Scale {
 	}
 
 	private static void growth(int[] sizes, Duration time) throws Exception {
-		Tables table = new Tables("nodes, a JVM each", "links", "full mesh after s, cold", "CPU s of each until then",
+		Table table = new Table("nodes, a JVM each", "links", "full mesh after s, cold", "CPU s of each until then",
 				"of a core, a node, %", "resident MB a node", "threads a node", "SIGKILL missed by all, ms");
 		for (int nodes : sizes) {
-			table.attempt(nodes, () -> {
+			Attempts.row(table, nodes, () -> {
 				try (Mesh mesh = new Mesh("open")) {
-					List<Child> launched = mesh.launch(nodes, 1);
+					List<NodeProcess> launched = mesh.launch(nodes, 1);
 					double cpu = mesh.cpuSeconds();
 					double after = mesh.start(launched);
 					double used = mesh.cpuSeconds() - cpu;

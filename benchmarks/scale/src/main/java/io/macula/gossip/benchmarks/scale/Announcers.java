@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.announcement.Secret;
+import io.macula.gossip.benchmarks.comparison.NodeProgram;
 
 /**
  * Announces many names, each once an interval and spread over it, from an address of the
@@ -55,7 +56,7 @@ public final class Announcers {
 		Thread end = new Thread(Announcers::endWithInput);
 		end.setDaemon(true);
 		end.start();
-		Child.say("ready");
+		NodeProgram.say("ready");
 		long begin = System.nanoTime();
 		for (long turn = 0;; turn++) {
 			for (int i = 0; i < count; i++) {

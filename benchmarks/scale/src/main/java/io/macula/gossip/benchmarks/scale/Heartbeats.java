@@ -3,6 +3,9 @@ package io.macula.gossip.benchmarks.scale;
 import java.time.Duration;
 import java.util.List;
 
+import io.macula.gossip.benchmarks.comparison.NodeProcess;
+import io.macula.gossip.benchmarks.comparison.Table;
+
 /**
  * What a node in heartbeat mode takes to hear many, and when it misses some of them.
  */
@@ -18,29 +21,29 @@ final class Heartbeats {
 	}
 
 	static void measure(boolean quick) throws Exception {
-		Tables table = new Tables("names announced", "", "all up after s", "of a core, %", "µs for each announcement",
+		Table table = new Table("names announced", "", "all up after s", "of a core, %", "µs for each announcement",
 				"accepted a second", "heap MB", "resident MB", "killed, a hundred or half: missed after s",
 				"false Downs");
 		Duration time = Duration.ofSeconds(quick ? 2 : 20);
 		Duration warmUp = Duration.ofSeconds(quick ? 1 : 90);
 		for (int names : quick ? new int[] { 200 } : new int[] { 100, 1000, 10_000 }) {
 			for (String secret : (names == 10_000) ? List.of("", "scale") : List.of("")) {
-				table.attempt(names, () -> measure(table, names, secret, warmUp, time));
+				Attempts.row(table, names, () -> measure(table, names, secret, warmUp, time));
 			}
 		}
 	}
 
-	private static void measure(Tables table, int names, String secret, Duration warmUp, Duration time)
+	private static void measure(Table table, int names, String secret, Duration warmUp, Duration time)
 			throws Exception {
 		lastPort++;
 		int killed = Math.min(KILLED, names / 2);
-		try (Child hearer = Child.java(Hearer.class, lastPort, MAX_NODES, secret)) {
-			hearer.await("ready");
+		try (NodeProcess hearer = NodeProcess.java(Hearer.class, lastPort, MAX_NODES, secret)) {
+			hearer.require("ready");
 			hearer.command("await " + names);
-			try (Child most = Child.java(Announcers.class, lastPort, 0, names - killed, secret);
-					Child few = Child.java(Announcers.class, lastPort, names - killed, killed, secret)) {
-				long begin = Math.max(most.await("ready"), few.await("ready"));
-				double up = (hearer.await("up " + names) - begin) / 1e9;
+			try (NodeProcess most = NodeProcess.java(Announcers.class, lastPort, 0, names - killed, secret);
+					NodeProcess few = NodeProcess.java(Announcers.class, lastPort, names - killed, killed, secret)) {
+				long begin = Math.max(most.require("ready"), few.require("ready"));
+				double up = (hearer.require("up " + names) - begin) / 1e9;
 				hearer.lives(warmUp);
 				long before = accepted(hearer);
 				double cpu = hearer.cpuSeconds();
@@ -52,18 +55,18 @@ final class Heartbeats {
 				double resident = hearer.residentMegabytes();
 				hearer.command("await " + (names - killed));
 				long killedAt = few.kill();
-				double missed = (hearer.await("up " + (names - killed)) - killedAt) / 1e9;
+				double missed = (hearer.require("up " + (names - killed)) - killedAt) / 1e9;
 				table.row(names, secret.isEmpty() ? "open" : "secret", up, 100 * used / seconds, 1e6 * used / accepted,
 						accepted / seconds, heap, resident, missed, downs(hearer) - killed);
 			}
 		}
 	}
 
-	private static long accepted(Child hearer) throws Exception {
+	private static long accepted(NodeProcess hearer) throws Exception {
 		return Long.parseLong(hearer.ask("counts").split(" ")[1]);
 	}
 
-	private static long downs(Child hearer) throws Exception {
+	private static long downs(NodeProcess hearer) throws Exception {
 		return Long.parseLong(hearer.ask("counts").split(" ")[0]);
 	}
 

@@ -20,6 +20,7 @@ import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.benchmarks.comparison.NodeProgram;
 import io.macula.gossip.service.GossipClusterBuilder;
 
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -108,7 +109,7 @@ public final class TalkingNode implements GossipListener {
 	 */
 	public static void main(String[] args) throws Exception {
 		TalkingNode node = new TalkingNode(args[0], Integer.parseInt(args[1]), Integer.parseInt(args[2]));
-		Child.say("ready");
+		NodeProgram.say("ready");
 		BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
 		for (String line = input.readLine(); line != null; line = input.readLine()) {
 			String[] words = line.split(" ");
@@ -125,7 +126,7 @@ public final class TalkingNode implements GossipListener {
 				tasks.add(() -> call ? node.call(to, data, begin, begin + length)
 						: node.send(to, each, data, begin, begin + length));
 			}
-			Child.say(words[0] + " " + run(tasks, length));
+			NodeProgram.say(words[0] + " " + run(tasks, length));
 		}
 		System.exit(0);
 	}
@@ -202,7 +203,7 @@ public final class TalkingNode implements GossipListener {
 
 	@Override
 	public void onNodeUp(NodeUpEvent event) {
-		Child.say("up ".concat(event.getNode().name().toString()));
+		NodeProgram.say("up ".concat(event.getNode().name().toString()));
 	}
 
 	private record Done(long count, List<Long> times) {

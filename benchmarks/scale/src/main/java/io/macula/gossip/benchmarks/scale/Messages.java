@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import io.macula.gossip.benchmarks.comparison.NodeProcess;
+import io.macula.gossip.benchmarks.comparison.Table;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,12 +41,12 @@ final class Messages {
 	}
 
 	static void measure(boolean quick) throws Exception {
-		Tables table = new Tables("from", "to", "bytes", "senders", "messages a second", "MB/s", "a call: median µs",
+		Table table = new Table("from", "to", "bytes", "senders", "messages a second", "MB/s", "a call: median µs",
 				"99 % within µs");
 		Path folder = Files.createTempDirectory("scale");
 		List<Pair> pairs = new ArrayList<>();
 		try {
-			table.attempt("pairs", () -> {
+			Attempts.row(table, "pairs", () -> {
 				pairs.add(Pair.of(folder, false, false));
 				if (compile(folder)) {
 					pairs.add(Pair.of(folder, false, true));
@@ -63,7 +65,7 @@ final class Messages {
 			else {
 				for (Pair pair : pairs) {
 					// Compilers have their time
-					table.attempt(pair.name(), () -> {
+					Attempts.row(table, pair.name(), () -> {
 						for (int size : SIZES.values()) {
 							numbers(pair.from(), "send", SECOND + " " + size + " 8 3000 500");
 							numbers(pair.from(), "call", SECOND + " " + size + " 8 1000 500");
@@ -83,18 +85,18 @@ final class Messages {
 	 * Pair after pair for each size, so that what else the machine does falls on all of
 	 * them.
 	 */
-	private static void rows(Tables table, List<Pair> pairs, List<String> sizes, List<Integer> numbers, String times)
+	private static void rows(Table table, List<Pair> pairs, List<String> sizes, List<Integer> numbers, String times)
 			throws Exception {
 		for (String size : sizes) {
 			for (int senders : numbers) {
 				for (Pair pair : pairs) {
-					table.attempt(pair.name(), () -> row(table, pair, size, senders, times));
+					Attempts.row(table, pair.name(), () -> row(table, pair, size, senders, times));
 				}
 			}
 		}
 	}
 
-	private static void row(Tables table, Pair pair, String title, int senders, String times) throws Exception {
+	private static void row(Table table, Pair pair, String title, int senders, String times) throws Exception {
 		int size = SIZES.get(title);
 		String what = SECOND + " " + size + " " + senders + " " + times;
 		double[] sent = numbers(pair.from(), "send", what);
@@ -103,8 +105,8 @@ final class Messages {
 				called[1] / 1000, called[2] / 1000);
 	}
 
-	private static double[] numbers(Child from, String what, String how) throws Exception {
-		String answer = from.answer(what, what + " " + how);
+	private static double[] numbers(NodeProcess from, String what, String how) throws Exception {
+		String answer = from.ask(what + " " + how);
 		if (!answer.matches("\\d+ \\d+ \\d+")) {
 			throw new IllegalStateException(what + " " + how + ": " + answer);
 		}
@@ -155,25 +157,26 @@ final class Messages {
 	 *
 	 * @param epmd where they find each other, if one is a BEAM node
 	 */
-	private record Pair(@Nullable Child epmd, Child from, Child to, boolean fromBeam, boolean toBeam) {
+	private record Pair(@Nullable NodeProcess epmd, NodeProcess from, NodeProcess to, boolean fromBeam,
+			boolean toBeam) {
 
 		private static int lastPort = 9_100;
 
 		static Pair of(Path folder, boolean fromBeam, boolean toBeam) throws Exception {
 			lastPort += 2;
-			List<Child> started = new ArrayList<>();
+			List<NodeProcess> started = new ArrayList<>();
 			try {
-				Child epmd = null;
+				NodeProcess epmd = null;
 				if (fromBeam || toBeam) {
 					// It reads no input whose end it would see: it ends with the thread
 					// that starts it
-					epmd = new Child(List.of("setpriv", "--pdeathsig", "KILL", "epmd", "-port",
+					epmd = NodeProcess.start("epmd", List.of("setpriv", "--pdeathsig", "KILL", "epmd", "-port",
 							String.valueOf(lastPort), "-address", "127.0.0.1"));
 					started.add(epmd);
 					epmd.lives(Duration.ofMillis(500));
 				}
-				Child to = node(started, folder, toBeam, SECOND);
-				Child from = node(started, folder, fromBeam, FIRST);
+				NodeProcess to = node(started, folder, toBeam, SECOND);
+				NodeProcess from = node(started, folder, fromBeam, FIRST);
 				if (fromBeam) {
 					connect(from, SECOND);
 				}
@@ -181,33 +184,35 @@ final class Messages {
 					connect(to, FIRST);
 				}
 				if (!fromBeam) {
-					from.await("up " + SECOND);
+					from.require("up " + SECOND);
 				}
 				if (!toBeam) {
-					to.await("up " + FIRST);
+					to.require("up " + FIRST);
 				}
 				return new Pair(epmd, from, to, fromBeam, toBeam);
 			}
 			catch (Exception ex) {
-				started.forEach(Child::close);
+				started.forEach(NodeProcess::close);
 				throw ex;
 			}
 		}
 
-		private static Child node(List<Child> started, Path folder, boolean beam, String name) throws Exception {
-			Child node = beam
-					? new Child(List.of("env", "ERL_EPMD_PORT=" + lastPort, "erl", "-noshell", "-name", name,
-							"-setcookie", "scale", "-start_epmd", "false", "-kernel", "inet_dist_use_interface",
-							"{127,0,0,1}", "-pa", folder.toString(), "-eval", "talking_node:run()."))
-					: Child.java(TalkingNode.class, name, lastPort + 1, lastPort);
+		private static NodeProcess node(List<NodeProcess> started, Path folder, boolean beam, String name)
+				throws Exception {
+			NodeProcess node = beam
+					? NodeProcess.start(name,
+							List.of("env", "ERL_EPMD_PORT=" + lastPort, "erl", "-noshell", "-name", name, "-setcookie",
+									"scale", "-start_epmd", "false", "-kernel", "inet_dist_use_interface",
+									"{127,0,0,1}", "-pa", folder.toString(), "-eval", "talking_node:run()."))
+					: NodeProcess.java(TalkingNode.class, name, lastPort + 1, lastPort);
 			started.add(node);
-			node.await("ready");
+			node.require("ready");
 			return node;
 		}
 
-		private static void connect(Child node, String to) throws Exception {
+		private static void connect(NodeProcess node, String to) throws Exception {
 			long deadline = System.nanoTime() + LIMIT.toNanos();
-			while (!node.answer("connect", "connect " + to).equals("true")) {
+			while (!node.ask("connect " + to).equals("true")) {
 				if (System.nanoTime() - deadline > 0 || !node.lives(Duration.ofMillis(100))) {
 					throw new IllegalStateException("No link to " + to);
 				}

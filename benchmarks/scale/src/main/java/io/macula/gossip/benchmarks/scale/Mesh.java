@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.macula.gossip.benchmarks.comparison.NodeProcess;
+
 /**
  * A full mesh of nodes in several processes: how long it takes, what it costs to stand,
  * who is missed when a process is killed, and how as many come back.
@@ -17,7 +19,7 @@ final class Mesh implements AutoCloseable {
 
 	private final String option;
 
-	private final List<Child> processes = new ArrayList<>();
+	private final List<NodeProcess> processes = new ArrayList<>();
 
 	private int nodes;
 
@@ -36,16 +38,16 @@ final class Mesh implements AutoCloseable {
 	 * @param perProcess how many nodes a process has
 	 * @return the processes
 	 */
-	List<Child> launch(int count, int perProcess) throws Exception {
+	List<NodeProcess> launch(int count, int perProcess) throws Exception {
 		Class<?> program = this.option.equals(BareLinks.OPTION) ? BareLinks.class : ManyNodes.class;
-		List<Child> launched = new ArrayList<>();
+		List<NodeProcess> launched = new ArrayList<>();
 		for (int i = 0; i < count; i += perProcess) {
-			launched.add(Child.java(program, this.port, this.nodes + 1 + i, perProcess, this.option));
+			launched.add(NodeProcess.java(program, this.port, this.nodes + 1 + i, perProcess, this.option));
 		}
 		this.nodes += count;
 		this.processes.addAll(launched);
-		for (Child process : launched) {
-			process.await("ready");
+		for (NodeProcess process : launched) {
+			process.require("ready");
 		}
 		return launched;
 	}
@@ -54,14 +56,14 @@ final class Mesh implements AutoCloseable {
 	 * Start nodes at once, and wait until everyone sees everyone.
 	 * @return for how many seconds after the last start
 	 */
-	double start(List<Child> launched) throws Exception {
-		this.processes.forEach(Child::forget);
-		for (Child process : launched) {
+	double start(List<NodeProcess> launched) throws Exception {
+		this.processes.forEach(NodeProcess::forget);
+		for (NodeProcess process : launched) {
 			process.command("start");
 		}
 		long started = 0;
-		for (Child process : launched) {
-			started = Math.max(started, process.await("start"));
+		for (NodeProcess process : launched) {
+			started = Math.max(started, process.require("start"));
 		}
 		return (awaitAll(this.nodes - 1) - started) / 1e9;
 	}
@@ -72,8 +74,8 @@ final class Mesh implements AutoCloseable {
 	 * @return after how many seconds all others have missed all of them
 	 */
 	double killLast(int perProcess) throws Exception {
-		this.processes.forEach(Child::forget);
-		Child last = this.processes.remove(this.processes.size() - 1);
+		this.processes.forEach(NodeProcess::forget);
+		NodeProcess last = this.processes.remove(this.processes.size() - 1);
 		this.nodes -= perProcess;
 		long killed = last.kill();
 		return (awaitAll(this.nodes - 1) - killed) / 1e9;
@@ -81,8 +83,8 @@ final class Mesh implements AutoCloseable {
 
 	private long awaitAll(int others) throws InterruptedException {
 		long last = 0;
-		for (Child process : this.processes) {
-			last = Math.max(last, process.await("all " + others));
+		for (NodeProcess process : this.processes) {
+			last = Math.max(last, process.require("all " + others));
 		}
 		return last;
 	}
@@ -92,7 +94,7 @@ final class Mesh implements AutoCloseable {
 	 */
 	long downs() throws Exception {
 		long downs = 0;
-		for (Child process : this.processes) {
+		for (NodeProcess process : this.processes) {
 			downs += Long.parseLong(process.ask("downs"));
 		}
 		return downs;
@@ -100,7 +102,7 @@ final class Mesh implements AutoCloseable {
 
 	double cpuSeconds() throws IOException {
 		double sum = 0;
-		for (Child process : this.processes) {
+		for (NodeProcess process : this.processes) {
 			sum += process.cpuSeconds();
 		}
 		return sum;
@@ -116,7 +118,7 @@ final class Mesh implements AutoCloseable {
 		double used = cpuSeconds() - cpu;
 		double resident = 0;
 		double threads = 0;
-		for (Child process : this.processes) {
+		for (NodeProcess process : this.processes) {
 			resident += process.residentMegabytes();
 			threads += process.threads();
 		}
@@ -135,7 +137,7 @@ final class Mesh implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.processes.forEach(Child::close);
+		this.processes.forEach(NodeProcess::close);
 	}
 
 	/**

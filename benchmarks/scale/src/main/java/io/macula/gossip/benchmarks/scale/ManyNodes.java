@@ -10,6 +10,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.benchmarks.comparison.NodeProgram;
 import io.macula.gossip.service.GossipClusterBuilder;
 
 import org.springframework.core.task.VirtualThreadTaskExecutor;
@@ -46,12 +47,12 @@ public final class ManyNodes {
 		for (int i = first; i < first + count; i++) {
 			nodes.add(new Node(i, port, args[3]));
 		}
-		Child.say("ready");
+		NodeProgram.say("ready");
 		BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
 		for (String command = input.readLine(); command != null; command = input.readLine()) {
 			switch (command) {
 				case "start" -> startAll();
-				case "downs" -> Child.say("downs ".concat(downs.toString()));
+				case "downs" -> NodeProgram.say("downs ".concat(downs.toString()));
 				default -> throw new IllegalArgumentException(command);
 			}
 		}
@@ -62,7 +63,7 @@ public final class ManyNodes {
 	 * All at once, as processes of their own would.
 	 */
 	private static void startAll() {
-		Child.say("start");
+		NodeProgram.say("start");
 		for (int i = 1; i < nodes.size(); i++) {
 			new Thread(nodes.get(i).service::start).start();
 		}
@@ -76,7 +77,7 @@ public final class ManyNodes {
 				return;
 			}
 		}
-		Child.say("all ".concat(Integer.toString(node.up)));
+		NodeProgram.say("all ".concat(Integer.toString(node.up)));
 	}
 
 	private static final class Node implements GossipListener {

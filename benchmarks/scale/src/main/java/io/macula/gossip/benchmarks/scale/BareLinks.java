@@ -17,6 +17,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
+import io.macula.gossip.benchmarks.comparison.NodeProgram;
+
 /**
  * What the connections of a mesh take alone, in place of {@link ManyNodes}: one for each
  * two processes, over which both prove a key, and a thread that reads it. Nobody is
@@ -46,11 +48,11 @@ public final class BareLinks {
 	public static void main(String[] args) throws Exception {
 		int port = Integer.parseInt(args[0]);
 		int index = Integer.parseInt(args[1]);
-		Child.say("ready");
+		NodeProgram.say("ready");
 		BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
 		for (String command = input.readLine(); command != null; command = input.readLine()) {
 			if (command.equals("start")) {
-				Child.say("start");
+				NodeProgram.say("start");
 				start(port, index);
 			}
 		}
@@ -105,7 +107,7 @@ public final class BareLinks {
 			if (!MessageDigest.isEqual(digest(challenge), input.readNBytes(DIGEST_BYTES))) {
 				throw new IllegalStateException("Another key");
 			}
-			Child.say("all ".concat(Integer.toString(linked.incrementAndGet())));
+			NodeProgram.say("all ".concat(Integer.toString(linked.incrementAndGet())));
 			input.read();
 		}
 		catch (IOException ex) {

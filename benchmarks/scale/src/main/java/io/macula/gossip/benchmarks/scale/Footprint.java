@@ -12,6 +12,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.benchmarks.comparison.NodeProgram;
 import io.macula.gossip.service.GossipClusterBuilder;
 
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -35,7 +36,7 @@ public final class Footprint implements GossipListener {
 	public static void main(String[] args) throws Exception {
 		ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
 		scheduler.initialize();
-		scheduler.schedule(() -> Child.say("ready"), scheduler.getClock().instant());
+		scheduler.schedule(() -> NodeProgram.say("ready"), scheduler.getClock().instant());
 		BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
 		for (String line = input.readLine(); line != null; line = input.readLine()) {
 			if (line.equals("start")) {
@@ -47,10 +48,10 @@ public final class Footprint implements GossipListener {
 					.listener(new Footprint())
 					.build();
 				service.start();
-				Child.say("started");
+				NodeProgram.say("started");
 			}
 			else {
-				Child.say("take " + take());
+				NodeProgram.say("take " + take());
 			}
 		}
 		System.exit(0);
@@ -82,12 +83,12 @@ public final class Footprint implements GossipListener {
 
 	@Override
 	public void onNodeUp(NodeUpEvent event) {
-		Child.say("up ".concat(Integer.toString(this.up.incrementAndGet())));
+		NodeProgram.say("up ".concat(Integer.toString(this.up.incrementAndGet())));
 	}
 
 	@Override
 	public void onNodeDown(NodeDownEvent event) {
-		Child.say("up ".concat(Integer.toString(this.up.decrementAndGet())));
+		NodeProgram.say("up ".concat(Integer.toString(this.up.decrementAndGet())));
 	}
 
 }

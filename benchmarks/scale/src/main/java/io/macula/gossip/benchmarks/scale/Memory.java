@@ -2,6 +2,9 @@ package io.macula.gossip.benchmarks.scale;
 
 import java.time.Duration;
 
+import io.macula.gossip.benchmarks.comparison.NodeProcess;
+import io.macula.gossip.benchmarks.comparison.Table;
+
 /**
  * What a node adds to a process: before it starts, alone, and with one link and more.
  */
@@ -17,29 +20,30 @@ final class Memory {
 	}
 
 	static void measure(boolean quick) throws Exception {
-		Tables table = new Tables("", "heap after GC, KB", "direct buffers, KB", "metaspace, KB", "classes", "threads",
+		Table table = new Table("", "heap after GC, KB", "direct buffers, KB", "metaspace, KB", "classes", "threads",
 				"resident MB");
 		for (int links : quick ? new int[] { 0, 2 } : new int[] { 0, 1, 5, 50 }) {
-			table.attempt(title(links), () -> measure(table, links, quick));
+			Attempts.row(table, title(links), () -> measure(table, links, quick));
 		}
 	}
 
-	private static void measure(Tables table, int links, boolean quick) throws Exception {
+	private static void measure(Table table, int links, boolean quick) throws Exception {
 		lastPort++;
-		try (Child measured = Child.java(Footprint.class, lastPort)) {
-			measured.await("ready");
+		try (NodeProcess measured = NodeProcess.java(Footprint.class, lastPort)) {
+			measured.require("ready");
 			double[] before = take(measured);
 			if (links == 0) {
 				row(table, "before: a JVM and its scheduler", before, new double[before.length]);
 			}
 			measured.command("start");
-			measured.await("started");
-			try (Child others = (links > 0) ? Child.java(ManyNodes.class, lastPort, 1, links, "open") : null) {
+			measured.require("started");
+			try (NodeProcess others = (links > 0) ? NodeProcess.java(ManyNodes.class, lastPort, 1, links, "open")
+					: null) {
 				if (others != null) {
-					others.await("ready");
+					others.require("ready");
 					others.command("start");
-					measured.await("up " + links);
-					others.await("all " + links);
+					measured.require("up " + links);
+					others.require("all " + links);
 				}
 				// Threads that came to dial and to tell end after ten seconds
 				measured.lives(Duration.ofSeconds(quick ? 1 : 15));
@@ -52,12 +56,12 @@ final class Memory {
 		return "a node adds with " + links + ((links == 1) ? " link" : " links");
 	}
 
-	private static void row(Tables table, String what, double[] now, double[] before) {
+	private static void row(Table table, String what, double[] now, double[] before) {
 		table.row(what, (now[0] - before[0]) / KILO, (now[1] - before[1]) / KILO, (now[2] - before[2]) / KILO,
 				now[3] - before[3], now[4] - before[4], (now[5] - before[5]) / MEGA);
 	}
 
-	private static double[] take(Child measured) throws Exception {
+	private static double[] take(NodeProcess measured) throws Exception {
 		String[] words = measured.ask("take").split(" ");
 		double[] all = new double[words.length + 1];
 		for (int i = 0; i < words.length; i++) {

@@ -12,6 +12,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.benchmarks.comparison.NodeProgram;
 import io.macula.gossip.service.GossipClusterBuilder;
 
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -51,7 +52,7 @@ public final class Hearer implements GossipListener {
 		}
 		GossipClusterService service = builder.build();
 		service.start();
-		Child.say("ready");
+		NodeProgram.say("ready");
 		BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
 		for (String line = input.readLine(); line != null; line = input.readLine()) {
 			switch (line.split(" ")[0]) {
@@ -59,11 +60,11 @@ public final class Hearer implements GossipListener {
 					hearer.awaited = Integer.parseInt(line.split(" ")[1]);
 					hearer.changed(hearer.up.get());
 				}
-				case "counts" -> Child.say("counts " + hearer.downs.get() + " "
+				case "counts" -> NodeProgram.say("counts " + hearer.downs.get() + " "
 						+ service.getAnnouncementCount(AnnouncementResult.ACCEPTED));
 				case "collect" -> {
 					System.gc();
-					Child.say("collect " + ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+					NodeProgram.say("collect " + ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
 				}
 				default -> throw new IllegalArgumentException(line);
 			}
@@ -73,7 +74,7 @@ public final class Hearer implements GossipListener {
 
 	private void changed(int now) {
 		if (now == this.awaited) {
-			Child.say("up ".concat(Integer.toString(now)));
+			NodeProgram.say("up ".concat(Integer.toString(now)));
 		}
 	}
 
