@@ -24,6 +24,7 @@
 		<module>boot</module>
 		<module>boot-web</module>
 		<module>jgroups</module>
+		<module>jgroups-boot</module>
 		<module>hazelcast</module>
 		<module>scalecube</module>
 		<module>pekko</module>

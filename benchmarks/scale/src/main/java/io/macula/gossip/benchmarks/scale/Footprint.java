@@ -62,10 +62,7 @@ public final class Footprint implements GossipListener {
 	 * threads.
 	 */
 	private static String take() {
-		for (int i = 0; i < 3; i++) {
-			System.gc();
-		}
-		long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+		long heap = NodeProgram.usedHeap();
 		long direct = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)
 			.stream()
 			.mapToLong(BufferPoolMXBean::getMemoryUsed)

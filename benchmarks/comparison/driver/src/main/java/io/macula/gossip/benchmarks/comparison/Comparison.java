@@ -44,6 +44,7 @@ public final class Comparison {
 			List<ComparedSystem> systems = Systems.all(options, directory);
 			Ports ports = new Ports();
 			new Rounds(options, samples, ports).measure(systems);
+			new Heap(options, samples, ports).measure(systems);
 			new SideBySide(options, samples).measure(systems, ports);
 			System.out.println(now + ", " + Machine.describe());
 			System.out.println(Systems.versions());
@@ -53,6 +54,7 @@ public final class Comparison {
 			Report report = new Report(samples, System.out);
 			report.printSystems(Systems.withIdle(systems));
 			Systems.printJars();
+			report.printBesideJGroups();
 			StartUp.measure(options.number("--start-up"));
 			return samples.failures().isEmpty() ? 0 : 1;
 		}

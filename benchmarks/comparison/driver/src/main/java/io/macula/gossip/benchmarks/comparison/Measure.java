@@ -15,13 +15,15 @@ enum Measure {
 
 	JOIN_CALL("its start call"),
 
-	JOIN_PROCESS("from its process's start"),
+	JOIN_PROCESS("process start to full view"),
 
-	LEAVE("leave"),
+	LEAVE("orderly stop"),
 
-	KILL("kill"),
+	KILL("crash"),
 
 	FREEZE("freeze"),
+
+	HEAP("added heap MB"),
 
 	CPU("CPU s a minute"),
 
@@ -62,7 +64,7 @@ enum Measure {
 		if (Double.isInfinite(value)) {
 			return "not seen";
 		}
-		if (this == CPU) {
+		if (this == CPU || this == HEAP) {
 			return String.format(Locale.ROOT, "%.2f", value);
 		}
 		if (this == RESIDENT) {

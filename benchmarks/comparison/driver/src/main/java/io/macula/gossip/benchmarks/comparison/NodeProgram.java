@@ -1,15 +1,18 @@
 package io.macula.gossip.benchmarks.comparison;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What the main class of every node does: prints lines of {@code @}, the time and what
- * happens, and obeys {@code start} and {@code stop} on standard input, until that ends.
- * The time is {@link System#nanoTime()}, on Linux the monotonic clock that all processes
- * of a machine share. It loads few classes, so that the system finds a cold JVM.
+ * happens, and obeys {@code start}, {@code stop} and {@code heap} on standard input,
+ * until that ends. The time is {@link System#nanoTime()}, on Linux the monotonic clock
+ * that all processes of a machine share. It loads few classes, so that the system finds a
+ * cold JVM.
  */
 public final class NodeProgram {
 
@@ -28,6 +31,10 @@ public final class NodeProgram {
 		TimedNode node = system.create(Place.of(args));
 		say("ready");
 		for (String command = read(); !command.isEmpty(); command = read()) {
+			if (command.equals("heap")) {
+				say("heap " + usedHeap());
+				continue;
+			}
 			say(command);
 			if (command.equals("start")) {
 				node.start();
@@ -39,6 +46,18 @@ public final class NodeProgram {
 			}
 		}
 		System.exit(0);
+	}
+
+	/**
+	 * Return the heap in use after garbage collection.
+	 * @return the size in bytes
+	 */
+	public static long usedHeap() {
+		MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+		for (int i = 0; i < 3; i++) {
+			memory.gc();
+		}
+		return memory.getHeapMemoryUsage().getUsed();
 	}
 
 	/**
@@ -90,7 +109,7 @@ public final class NodeProgram {
 	 * @return the command; empty when standard input has ended
 	 * @throws IOException if standard input fails
 	 */
-	public static String read() throws IOException {
+	private static String read() throws IOException {
 		byte[] line = new byte[100];
 		int length = Math.max(0, System.in.read(line));
 		return new String(line, 0, length).trim();

@@ -18,12 +18,12 @@ record Options(Map<String, String> values) {
 	private static final Map<String, String> DEFAULTS = Map.ofEntries(Map.entry("--only", ""),
 			Map.entry("--nodes", "5"), Map.entry("--rounds", "10"), Map.entry("--bound", "120"),
 			Map.entry("--freezes", "3"), Map.entry("--missed-bound", "120"), Map.entry("--settle", "60"),
-			Map.entry("--steady", "60"), Map.entry("--start-up", "0"), Map.entry("--former", ""),
-			Map.entry("--original", ""), Map.entry("--libcluster", ""), Map.entry("--consul", ""),
-			Map.entry("--keep", ""));
+			Map.entry("--steady", "60"), Map.entry("--start-up", "15"), Map.entry("--links", "10"),
+			Map.entry("--former", ""), Map.entry("--original", ""), Map.entry("--libcluster", ""),
+			Map.entry("--consul", ""), Map.entry("--keep", ""));
 
 	private static final Map<String, String> SHORT = Map.of("--short", "", "--nodes", "1", "--rounds", "1", "--bound",
-			"60", "--missed-bound", "3", "--freezes", "0", "--steady", "0");
+			"60", "--missed-bound", "3", "--freezes", "0", "--steady", "0", "--start-up", "1", "--links", "1");
 
 	static final String USAGE = """
 			Options, and what holds without them; times are in seconds:
@@ -35,7 +35,8 @@ record Options(Map<String, String> values) {
 			  --missed-bound TIME how long to wait until one is missed who is gone; 120
 			  --settle TIME       from the start to the measurement of the steady state; 60
 			  --steady TIME       how long the steady state is measured, 0 not at all; 60
-			  --start-up N        starts of an application with and without the starter; 0
+			  --start-up N        starts of a web application with and without the starter; 15
+			  --links N           peers of a node whose added heap is measured, 0 to skip; 10
 			  --former JAR        measure a former version as well, with this jar of macula-gossip-autoconfigure
 			  --original DIR      also measure macula, from this directory of compiled modules (ebin)
 			  --libcluster DIR    also measure libcluster, from this directory of compiled modules (ebin)

@@ -3,6 +3,8 @@ package io.macula.gossip.benchmarks.comparison;
 import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,30 @@ final class Report {
 				table.row(Stream.concat(Stream.of(system.title()), cells.stream()).toArray());
 			}
 		}
+	}
+
+	/**
+	 * Print this library beside JGroups, for each kind of process in which both ran.
+	 */
+	void printBesideJGroups() {
+		Table table = new Table(this.out, List.of("process", "measure", "ours", "JGroups", "ours / JGroups"));
+		printPair(table, "plain JVM", "ours", "jgroups");
+		printPair(table, "Spring Boot", "ours-boot", "jgroups-boot");
+	}
+
+	private void printPair(Table table, String process, String ours, String jgroups) {
+		for (Measure measure : List.of(Measure.JOIN_PROCESS, Measure.KILL, Measure.LEAVE, Measure.FREEZE,
+				Measure.HEAP)) {
+			if (!cell(ours, measure).isEmpty() && !cell(jgroups, measure).isEmpty()) {
+				OptionalDouble ratio = this.samples.ratio(ours, jgroups, measure);
+				table.row(process, measure.title(), cell(ours, measure), cell(jgroups, measure),
+						(ratio.isPresent() && ratio.getAsDouble() > 0) ? ratio(ratio.getAsDouble()) : "");
+			}
+		}
+	}
+
+	private static String ratio(double ratio) {
+		return (ratio < 0.1) ? "1/" + Math.round(1 / ratio) : String.format(Locale.ROOT, "%.2f", ratio);
 	}
 
 	private String cell(String system, Measure measure) {

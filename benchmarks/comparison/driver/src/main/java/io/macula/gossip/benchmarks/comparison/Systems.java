@@ -31,6 +31,7 @@ final class Systems {
 	static List<ComparedSystem> all(Options options, Path directory) {
 		List<ComparedSystem> systems = new ArrayList<>(ours());
 		systems.add(java("jgroups", "JGroups", "jgroups.JGroupsNode"));
+		systems.add(java("jgroups-boot", "JGroups, in Spring Boot", "jgroups.boot.JGroupsBootNode"));
 		systems.add(java("hazelcast", "Hazelcast", "hazelcast.HazelcastNode"));
 		systems.add(java("scalecube", "ScaleCube Cluster", "scalecube.ScaleCubeNode"));
 		systems.add(java("pekko", "Pekko Cluster", "pekko.PekkoNode"));

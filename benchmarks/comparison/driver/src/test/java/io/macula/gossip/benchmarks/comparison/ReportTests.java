@@ -28,10 +28,22 @@ class ReportTests {
 		}
 		this.report.printSystems(List.of(OURS, OTHER));
 		assertThat(this.output.toString().strip()).isEqualTo("""
-				| system | kill |
+				| system | crash |
 				| --- | --- |
 				| Ours | 5.0 ms |
 				| Other | 20 ms (10 ms to 12.0 s) |""");
+	}
+
+	@Test
+	void whenBothRanShouldCompareWithJGroupsInTheSameKindOfProcess() {
+		this.samples.add("ours", Measure.KILL, 0.01);
+		this.samples.add("jgroups", Measure.KILL, 0.8);
+		this.samples.add("ours-boot", Measure.JOIN_PROCESS, 3);
+		this.samples.add("jgroups-boot", Measure.JOIN_PROCESS, 2);
+		this.report.printBesideJGroups();
+		assertThat(this.output.toString().strip()).endsWith("""
+				| plain JVM | crash | 10 ms | 800 ms | 1/80 |
+				| Spring Boot | process start to full view | 3000 ms | 2000 ms | 1.50 |""");
 	}
 
 	@Test

@@ -1,27 +1,48 @@
 package io.macula.gossip.benchmarks.comparison.boot;
 
 import io.macula.gossip.benchmarks.comparison.NodeProgram;
+import io.macula.gossip.benchmarks.comparison.Place;
+import io.macula.gossip.benchmarks.comparison.TimedNode;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * An application that knows nothing of a cluster, with the starter on its class path or
- * without.
+ * An application without cluster code. It runs with or without the starter.
  */
-@EnableAutoConfiguration
-public class Application {
+public final class Application implements TimedNode {
+
+	private ConfigurableApplicationContext application;
+
+	private Application() {
+	}
 
 	/**
-	 * Start it, tell when it has started, and run until standard input ends.
-	 * @param args none
+	 * Run the application.
+	 * @param args see {@link Place}
 	 * @throws Exception if standard input fails
 	 */
 	public static void main(String[] args) throws Exception {
-		SpringApplication.run(Application.class);
-		NodeProgram.say("started");
-		System.in.read();
-		System.exit(0);
+		NodeProgram.run(args, (place) -> new Application());
+	}
+
+	@Override
+	public void start() {
+		this.application = SpringApplication.run(Beans.class);
+	}
+
+	@Override
+	public void stop() {
+		this.application.close();
+	}
+
+	/**
+	 * The configuration of the application.
+	 */
+	@EnableAutoConfiguration
+	static class Beans {
+
 	}
 
 }

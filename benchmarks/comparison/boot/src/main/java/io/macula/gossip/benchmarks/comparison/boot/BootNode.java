@@ -4,79 +4,65 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.benchmarks.comparison.NodeProgram;
 import io.macula.gossip.benchmarks.comparison.Place;
+import io.macula.gossip.benchmarks.comparison.TimedNode;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.SmartLifecycle;
-import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 
 /**
- * A node of this system as applications have it: by the starter, set to the loopback
- * interface and to ports of its cluster's own. Its start call is that of the service
- * within the application's start, which begins when the driver says so.
+ * A Spring Boot application with the starter, bound to the loopback interface. The start
+ * and stop calls are those of the whole application.
  */
-@EnableAutoConfiguration
-public class BootNode implements SmartLifecycle {
+public final class BootNode implements TimedNode {
+
+	private final Place place;
+
+	private ConfigurableApplicationContext application;
+
+	private BootNode(Place place) {
+		this.place = place;
+	}
 
 	/**
-	 * Run the node.
+	 * Run the application.
 	 * @param args see {@link Place}
 	 * @throws Exception if standard input fails
 	 */
 	public static void main(String[] args) throws Exception {
-		Place place = Place.of(args);
-		NodeProgram.say("ready");
-		NodeProgram.read();
-		ConfigurableApplicationContext application = SpringApplication.run(BootNode.class,
-				"--macula.gossip.node-name=" + place.name() + "@127.0.0.1", "--macula.gossip.interfaces=127.0.0.1",
-				"--macula.gossip.port=" + place.basePort(),
-				"--macula.gossip.distribution.epmd-port=" + place.basePort());
-		if (!NodeProgram.read().isEmpty()) {
-			NodeProgram.say("stop");
-			application.close();
-			NodeProgram.read();
-		}
-		System.exit(0);
-	}
-
-	/**
-	 * Return the phase before that of the service.
-	 */
-	@Override
-	public int getPhase() {
-		return SmartLifecycle.DEFAULT_PHASE - 1;
+		NodeProgram.run(args, BootNode::new);
 	}
 
 	@Override
 	public void start() {
-		NodeProgram.say("start");
+		this.application = SpringApplication.run(Beans.class,
+				"--macula.gossip.node-name=" + this.place.name() + "@127.0.0.1", "--macula.gossip.interfaces=127.0.0.1",
+				"--macula.gossip.port=" + this.place.basePort(),
+				"--macula.gossip.distribution.epmd-port=" + this.place.basePort());
 	}
 
 	@Override
 	public void stop() {
-		// The driver measures from where the application is closed
+		this.application.close();
 	}
 
-	@Override
-	public boolean isRunning() {
-		return false;
-	}
+	/**
+	 * The configuration of the application.
+	 */
+	@EnableAutoConfiguration
+	static class Beans {
 
-	@EventListener(ContextRefreshedEvent.class)
-	void started() {
-		NodeProgram.say("started");
-	}
+		@EventListener
+		void up(NodeUpEvent event) {
+			NodeProgram.up(event.getNode().name().toString().split("@")[0]);
+		}
 
-	@EventListener
-	void up(NodeUpEvent event) {
-		NodeProgram.up(event.getNode().name().toString().split("@")[0]);
-	}
+		@EventListener
+		void down(NodeDownEvent event) {
+			NodeProgram.down(event.getNode().name().toString().split("@")[0]);
+		}
 
-	@EventListener
-	void down(NodeDownEvent event) {
-		NodeProgram.down(event.getNode().name().toString().split("@")[0]);
 	}
 
 }

@@ -17,7 +17,9 @@ public final class JGroupsNode implements TimedNode, Receiver {
 
 	private final JChannel channel;
 
-	private JGroupsNode(Place place) throws Exception {
+	public JGroupsNode(Place place) throws Exception {
+		// Clusters that run at the same time must not merge
+		System.setProperty("jgroups.udp.mcast_port", String.valueOf(place.basePort()));
 		this.name = place.name();
 		this.channel = new JChannel().name(this.name).setReceiver(this);
 	}
@@ -28,9 +30,16 @@ public final class JGroupsNode implements TimedNode, Receiver {
 	 * @throws Exception if standard input fails
 	 */
 	public static void main(String[] args) throws Exception {
+		useLoopback();
+		NodeProgram.run(args, JGroupsNode::new);
+	}
+
+	/**
+	 * Bind to the IPv4 loopback interface. Call this before any network class is loaded.
+	 */
+	public static void useLoopback() {
 		System.setProperty("jgroups.bind_addr", "127.0.0.1");
 		System.setProperty("java.net.preferIPv4Stack", "true");
-		NodeProgram.run(args, JGroupsNode::new);
 	}
 
 	@Override

@@ -1,0 +1,4 @@
+/**
+ * JGroups in a Spring Boot application.
+ */
+package io.macula.gossip.benchmarks.comparison.jgroups.boot;
