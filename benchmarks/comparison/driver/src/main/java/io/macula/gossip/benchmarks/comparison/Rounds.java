@@ -36,7 +36,7 @@ final class Rounds {
 		Duration missed = this.options.seconds("--missed-bound");
 		try (Cluster cluster = new Cluster(system, this.ports.next(), this.options.seconds("--bound"))) {
 			double together = cluster.startTogether(this.options.number("--nodes"));
-			if (!this.options.isShort()) {
+			if (this.options.number("--nodes") > 1) {
 				add(system, Measure.COLD_START, together);
 			}
 			NodeProcess node = join(system, cluster);
