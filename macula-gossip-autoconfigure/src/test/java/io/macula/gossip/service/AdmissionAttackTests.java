@@ -22,7 +22,6 @@ import java.util.function.UnaryOperator;
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.ConnectTo;
-import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
@@ -64,9 +63,7 @@ class AdmissionAttackTests {
 
 	private final TestCluster.Recorder recorder = new TestCluster.Recorder();
 
-	private final int epmdPort = Loopback.freePort();
-
-	private final WireScript script = new WireScript(this.epmdPort);
+	private final WireScript script = new WireScript(this.cluster.epmdPort());
 
 	@AfterEach
 	void close() throws Exception {
@@ -301,11 +298,8 @@ class AdmissionAttackTests {
 	}
 
 	private GossipClusterService node(String name, UnaryOperator<GossipClusterBuilder> settings) {
-		return this.cluster.node(name,
-				(builder) -> settings.apply(builder.connectionMode(ConnectionMode.DISTRIBUTION).links((links) -> {
-					links.setCookie("a-long-cookie-that-nobody-can-guess");
-					links.setEpmdPort(this.epmdPort);
-				})));
+		return this.cluster.linkedNode(name, (builder) -> settings
+			.apply(builder.links((links) -> links.setCookie("a-long-cookie-that-nobody-can-guess"))));
 	}
 
 	private void awaitRefusal(GossipClusterService service, NodeName node) throws Exception {

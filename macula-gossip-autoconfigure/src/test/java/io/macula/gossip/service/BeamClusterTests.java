@@ -22,7 +22,6 @@ import io.macula.gossip.Protocol;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.message.JsonConverter;
 import io.macula.gossip.testing.ChildProcess;
-import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.RequiresBeam;
 import io.macula.gossip.testing.Unix;
@@ -57,8 +56,6 @@ class BeamClusterTests {
 	private final TestCluster cluster = new TestCluster();
 
 	private final TestCluster.Recorder recorder = new TestCluster.Recorder();
-
-	private final int epmdPort = Loopback.freePort();
 
 	@AfterEach
 	void close() {
@@ -188,7 +185,7 @@ class BeamClusterTests {
 				(builder) -> links(builder, "cookie").interval(Duration.ofMillis(1500)).listener(this.recorder));
 		start(jvm);
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM, settings("macula", ""));
-				JvmPeer other = JvmPeer.onLoopback("other@127.0.0.1", this.cluster.port(), this.epmdPort)) {
+				JvmPeer other = JvmPeer.onLoopback("other@127.0.0.1", this.cluster.port(), this.cluster.epmdPort())) {
 			List<NodeName> both = List.of(NodeName.of(BEAM), NodeName.of("other@127.0.0.1"));
 			await().until(() -> jvm.getConnected().containsAll(both));
 			AtomicBoolean loaded = new AtomicBoolean(true);
@@ -291,15 +288,14 @@ class BeamClusterTests {
 	}
 
 	private GossipClusterBuilder links(GossipClusterBuilder builder, String cookie) {
-		return builder.connectionMode(ConnectionMode.DISTRIBUTION).interval(Duration.ofMillis(500)).links((links) -> {
-			links.setCookie(cookie);
-			links.setEpmdPort(this.epmdPort);
-		});
+		return builder.connectionMode(ConnectionMode.DISTRIBUTION)
+			.interval(Duration.ofMillis(500))
+			.links((links) -> links.setCookie(cookie));
 	}
 
 	private BeamPeer.Settings settings(String format, String secret) {
 		String group = Protocol.valueOf(format.toUpperCase(Locale.ROOT)).defaultAddr();
-		return new BeamPeer.Settings(format, group, this.cluster.port(), secret, "cookie", this.epmdPort);
+		return new BeamPeer.Settings(format, group, this.cluster.port(), secret, "cookie", this.cluster.epmdPort());
 	}
 
 	private static ConditionFactory await() {

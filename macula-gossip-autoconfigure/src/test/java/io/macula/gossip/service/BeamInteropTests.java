@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
@@ -60,8 +59,6 @@ class BeamInteropTests {
 
 	private final LinkCutter links = new LinkCutter();
 
-	private final int epmdPort = Loopback.freePort();
-
 	@AfterEach
 	void close() {
 		this.cluster.close();
@@ -83,7 +80,7 @@ class BeamInteropTests {
 	@ParameterizedTest(name = "{0}, secret \"{1}\", hidden {2}")
 	@MethodSource("clusters")
 	void bothSidesSeeEachOtherComeAndGo(Protocol protocol, String secret, boolean hidden) throws Exception {
-		GossipClusterService jvm = jvm(protocol, secret, hidden, this.epmdPort);
+		GossipClusterService jvm = jvm(protocol, secret, hidden, this.cluster.epmdPort());
 		jvm.start();
 		BeamPeer.Settings settings = settings(protocol, secret);
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings)) {
@@ -121,7 +118,7 @@ class BeamInteropTests {
 		other.start();
 		within(30).until(() -> jvm.getStatus().problems().isEmpty() && other.getStatus().problems().isEmpty());
 		try (WireScript jvms = new WireScript(epmdOfJvm);
-				WireScript beams = new WireScript(this.epmdPort);
+				WireScript beams = new WireScript(this.cluster.epmdPort());
 				Relay toJvm = Relay.open(jvms.portOf(JVM.localPart()))) {
 			beams.register(JVM.localPart(), toJvm.port());
 			try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings(protocol, "hush"))) {
@@ -147,7 +144,7 @@ class BeamInteropTests {
 	@CsvSource({ "MACULA, true", "MACULA, false", "LIBCLUSTER, true", "LIBCLUSTER, false" })
 	void aNodeThatIsLinkedAgainBeforeItAnnouncesItselfIsUpForBothSides(Protocol protocol, boolean hidden)
 			throws Exception {
-		GossipClusterService jvm = jvm(protocol, "hush", hidden, this.epmdPort);
+		GossipClusterService jvm = jvm(protocol, "hush", hidden, this.cluster.epmdPort());
 		jvm.start();
 		BeamPeer.Settings settings = settings(protocol, "hush");
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings)) {
@@ -269,13 +266,14 @@ class BeamInteropTests {
 	 */
 	private GossipClusterService other(Protocol protocol) {
 		return this.cluster.node("other@127.0.0.1",
-				(builder) -> links(builder, true, this.epmdPort).protocol(protocol).secret("another cluster"));
+				(builder) -> links(builder, true, this.cluster.epmdPort()).protocol(protocol)
+					.secret("another cluster"));
 	}
 
 	private JvmPeer process(Protocol protocol, String secret, boolean hidden) {
 		return new JvmPeer(List.of(),
 				Stream
-					.of("name=" + JVM, "port=" + this.cluster.port(), "epmd=" + this.epmdPort, "ttl=0",
+					.of("name=" + JVM, "port=" + this.cluster.port(), "epmd=" + this.cluster.epmdPort(), "ttl=0",
 							"interfaces=" + String.join(",", Loopback.INTERFACES), "protocol=" + protocol,
 							"hidden=" + hidden, secret.isEmpty() ? "" : "secret=" + secret)
 					.filter((setting) -> !setting.isEmpty())
@@ -291,8 +289,7 @@ class BeamInteropTests {
 	}
 
 	private GossipClusterBuilder links(GossipClusterBuilder builder, boolean hidden, int epmdPort) {
-		return builder.connectionMode(ConnectionMode.DISTRIBUTION).interval(INTERVAL).links((links) -> {
-			links.setCookie("cookie");
+		return TestCluster.linked(builder).interval(INTERVAL).links((links) -> {
 			links.setEpmdPort(epmdPort);
 			links.setHidden(hidden);
 		});
@@ -300,7 +297,7 @@ class BeamInteropTests {
 
 	private BeamPeer.Settings settings(Protocol protocol, String secret) {
 		return new BeamPeer.Settings(protocol.name().toLowerCase(Locale.ROOT), protocol.defaultAddr(),
-				this.cluster.port(), secret, "cookie", this.epmdPort);
+				this.cluster.port(), secret, "cookie", this.cluster.epmdPort());
 	}
 
 	private static ConditionFactory again() {

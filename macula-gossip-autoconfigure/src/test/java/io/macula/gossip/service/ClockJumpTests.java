@@ -11,7 +11,6 @@ import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
-import io.macula.gossip.testing.Loopback;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.data.TemporalUnitOffset;
 import org.awaitility.Awaitility;
@@ -45,8 +44,6 @@ class ClockJumpTests {
 	private final TestCluster.Recorder seen = new TestCluster.Recorder();
 
 	private final TestCluster.Recorder seenByOther = new TestCluster.Recorder();
-
-	private final int epmdPort = Loopback.freePort();
 
 	@AfterEach
 	void close() {
@@ -94,10 +91,7 @@ class ClockJumpTests {
 	}
 
 	private GossipClusterBuilder links(GossipClusterBuilder builder, ConnectionMode mode) {
-		return builder.connectionMode(mode).links((links) -> {
-			links.setCookie("cookie");
-			links.setEpmdPort(this.epmdPort);
-		});
+		return TestCluster.linked(builder).connectionMode(mode);
 	}
 
 	private static TemporalUnitOffset within(long seconds) {

@@ -12,7 +12,6 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.actuate.GossipHealthIndicator;
-import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Stopwatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -124,13 +123,12 @@ class FaultySchedulerTests {
 	@EnumSource(ConnectionMode.class)
 	void whileTheApplicationBlocksTheOnlyThreadOfTheSchedulerHealthIsDownAndNobodyIs(ConnectionMode mode)
 			throws Exception {
-		int epmdPort = Loopback.freePort();
 		TestCluster.Recorder seen = new TestCluster.Recorder();
 		TestCluster.Recorder seenByOther = new TestCluster.Recorder();
 		GossipClusterService node = this.cluster.node("a@127.0.0.1", this.scheduler,
-				(builder) -> linked(builder, mode, epmdPort).listener(seen));
+				(builder) -> linked(builder, mode).listener(seen));
 		GossipClusterService other = this.cluster.node("b@127.0.0.1",
-				(builder) -> linked(builder, mode, epmdPort).listener(seenByOther));
+				(builder) -> linked(builder, mode).listener(seenByOther));
 		node.start();
 		other.start();
 		Awaitility.await()
@@ -164,11 +162,8 @@ class FaultySchedulerTests {
 		assertThat(seenByOther.events).containsExactly("NodeDiscoveredEvent a@127.0.0.1", "NodeUpEvent a@127.0.0.1");
 	}
 
-	private static GossipClusterBuilder linked(GossipClusterBuilder builder, ConnectionMode mode, int epmdPort) {
-		return builder.interval(INTERVAL).connectionMode(mode).links((links) -> {
-			links.setCookie("cookie");
-			links.setEpmdPort(epmdPort);
-		});
+	private static GossipClusterBuilder linked(GossipClusterBuilder builder, ConnectionMode mode) {
+		return TestCluster.linked(builder).interval(INTERVAL).connectionMode(mode);
 	}
 
 	private static void awaitUninterruptibly(CountDownLatch done) {

@@ -29,28 +29,28 @@ class FloodTests {
 
 	static final String COOKIE = "a-long-cookie-that-nobody-can-guess";
 
-	private static FloodedCluster cluster;
+	private static FloodScenario scenario;
 
 	@BeforeAll
 	static void start() throws Exception {
-		cluster = new FloodedCluster(ConnectionMode.DISTRIBUTION,
+		scenario = new FloodScenario(ConnectionMode.DISTRIBUTION,
 				(builder) -> builder.secret(SECRET).links((links) -> links.setCookie(COOKIE)));
 	}
 
 	@AfterAll
 	static void close() {
 		try {
-			cluster.gaveAllBack();
+			scenario.gaveAllBack();
 		}
 		finally {
-			cluster.close();
+			scenario.close();
 		}
 	}
 
 	@ParameterizedTest
 	@EnumSource(names = "TARPIT", mode = EnumSource.Mode.EXCLUDE)
 	void aFloodChangesNothing(Flood.Kind kind) throws Exception {
-		cluster.survives(kind);
+		scenario.survives(kind);
 	}
 
 }

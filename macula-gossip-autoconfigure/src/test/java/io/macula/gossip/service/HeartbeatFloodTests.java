@@ -46,11 +46,11 @@ class HeartbeatFloodTests {
 
 	private static void survive(UnaryOperator<GossipClusterBuilder> settings, Flood.Kind first, Flood.Kind... more)
 			throws Exception {
-		try (FloodedCluster cluster = new FloodedCluster(ConnectionMode.HEARTBEAT, settings)) {
+		try (FloodScenario scenario = new FloodScenario(ConnectionMode.HEARTBEAT, settings)) {
 			for (Flood.Kind kind : EnumSet.of(first, more)) {
-				cluster.survives(kind);
+				scenario.survives(kind);
 			}
-			cluster.gaveAllBack();
+			scenario.gaveAllBack();
 		}
 	}
 

@@ -9,11 +9,9 @@ import java.util.Set;
 import java.util.concurrent.ScheduledFuture;
 
 import io.macula.gossip.AnnouncementResult;
-import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipListener;
-import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -40,8 +38,6 @@ class InterruptTests {
 
 	private final TestCluster.Recorder recorder = new TestCluster.Recorder();
 
-	private final int epmdPort = Loopback.freePort();
-
 	@AfterEach
 	void close() {
 		this.cluster.close();
@@ -52,7 +48,7 @@ class InterruptTests {
 	void nothingIsLostByAnInterrupt() {
 		this.interrupted.initialize();
 		GossipClusterService node = this.cluster.node("a@127.0.0.1", this.interrupted,
-				(builder) -> links(builder).listener(new Interrupting()).listener(this.recorder));
+				(builder) -> TestCluster.linked(builder).listener(new Interrupting()).listener(this.recorder));
 		node.getMessenger().register("echo", (message) -> {
 			synchronized (this.handled) {
 				this.handled.add(String.valueOf(message.body()));
@@ -60,7 +56,7 @@ class InterruptTests {
 			Thread.currentThread().interrupt();
 			return message.body();
 		});
-		GossipClusterService other = this.cluster.node("b@127.0.0.1", this::links);
+		GossipClusterService other = this.cluster.node("b@127.0.0.1", TestCluster::linked);
 		other.start();
 		interruptedly(node::start);
 		await().until(() -> node.getConnected().equals(Set.of(other.getNodeName()))
@@ -94,13 +90,6 @@ class InterruptTests {
 					.containsExactly("NodeDiscoveredEvent b@127.0.0.1", "NodeUpEvent b@127.0.0.1",
 							"NodeDownEvent b@127.0.0.1 LINK_CLOSED", "NodeUpEvent b@127.0.0.1",
 							"NodeDownEvent b@127.0.0.1 STOPPED"));
-	}
-
-	private GossipClusterBuilder links(GossipClusterBuilder builder) {
-		return builder.connectionMode(ConnectionMode.DISTRIBUTION).links((links) -> {
-			links.setCookie("cookie");
-			links.setEpmdPort(this.epmdPort);
-		});
 	}
 
 	/**

@@ -9,24 +9,17 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.GossipNode;
-import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.distribution.Cookies;
-import io.macula.gossip.distribution.DistributionLimits;
-import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.LinkLayer;
-import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.distribution.node.DistributionNode;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.membership.Introduction;
 import io.macula.gossip.service.config.Metadata;
-import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -47,8 +40,6 @@ class IntroducedNodeTests {
 	private static final NodeName B = NodeName.of("b@127.0.0.1");
 
 	private final TestCluster cluster = new TestCluster();
-
-	private final int epmdPort = Loopback.freePort();
 
 	private final Events seenByA = new Events();
 
@@ -146,10 +137,7 @@ class IntroducedNodeTests {
 	void aNodeThatTellsNothingThatCanBeReadIsUpAndToldOfOnceItDoes() throws Exception {
 		GossipClusterService a = node("a@127.0.0.1", null, Map::of, this.seenByA);
 		a.start();
-		LinkSettings links = new LinkSettings();
-		links.setEpmdPort(this.epmdPort);
-		try (DistributionNode b = new DistributionNode(new DistributionSettings(B, new Cookies(Cookie.of("cookie")),
-				links, DistributionLimits.defaults(), Runnable::run), new IndifferentListener())) {
+		try (DistributionNode b = this.cluster.distributionNode(B)) {
 			b.start();
 			await().until(() -> {
 				b.connect(A, null);
@@ -195,15 +183,8 @@ class IntroducedNodeTests {
 
 	private GossipClusterService node(String name, String application, Supplier<Map<String, String>> metadata,
 			GossipListener listener) {
-		return this.cluster.node(name,
-				(builder) -> builder.connectionMode(ConnectionMode.DISTRIBUTION)
-					.applicationName(application)
-					.metadata(metadata)
-					.listener(listener)
-					.links((links) -> {
-						links.setCookie("cookie");
-						links.setEpmdPort(this.epmdPort);
-					}));
+		return this.cluster.linkedNode(name,
+				(builder) -> builder.applicationName(application).metadata(metadata).listener(listener));
 	}
 
 	private static ConditionFactory await() {

@@ -16,13 +16,8 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipNode;
-import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
-import io.macula.gossip.distribution.Cookies;
-import io.macula.gossip.distribution.DistributionLimits;
-import io.macula.gossip.distribution.DistributionSettings;
-import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.distribution.node.DistributionNode;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.WireScript;
@@ -56,9 +51,8 @@ class LinkedClusterTests {
 
 	private final TestCluster.Recorder recorder = new TestCluster.Recorder();
 
-	private final int epmdPort = Loopback.freePort();
-
-	private final GossipClusterService a = node("a@127.0.0.1", (builder) -> builder.listener(this.recorder));
+	private final GossipClusterService a = this.cluster.linkedNode("a@127.0.0.1",
+			(builder) -> builder.listener(this.recorder));
 
 	@AfterEach
 	void close() {
@@ -67,7 +61,7 @@ class LinkedClusterTests {
 
 	@Test
 	void nodesLinkAndAreUpOnce() {
-		GossipClusterService b = node("b@127.0.0.1");
+		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		this.a.start();
 		b.start();
 		await().until(() -> this.a.getConnected().contains(B) && b.getConnected().size() == 1);
@@ -85,7 +79,7 @@ class LinkedClusterTests {
 
 	@Test
 	void messagesGoFromNodeToNodeAndHandlersOutliveARestart() throws Exception {
-		GossipClusterService b = node("b@127.0.0.1");
+		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		b.getMessenger().register("double", (message) -> 2 * (Integer) message.body());
 		this.a.start();
 		b.start();
@@ -104,7 +98,7 @@ class LinkedClusterTests {
 	@Test
 	void connectionsThatAreDroppedAmidTheirHandshakeAreCountedOverARestart() throws Exception {
 		this.a.start();
-		try (WireScript script = new WireScript(this.epmdPort)) {
+		try (WireScript script = new WireScript(this.cluster.epmdPort())) {
 			connectManyTimes(script);
 			await().until(() -> droppedHandshakes() > 0);
 			this.a.stop();
@@ -131,7 +125,7 @@ class LinkedClusterTests {
 
 	@Test
 	void handlersMayWaitForEachOther() throws Exception {
-		GossipClusterService b = node("b@127.0.0.1");
+		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		CountDownLatch allAreCalled = new CountDownLatch(20);
 		for (int i = 0; i < 20; i++) {
 			b.getMessenger().register("h" + i, (message) -> {
@@ -151,7 +145,7 @@ class LinkedClusterTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void messagesThatFindNoRoomAreCountedAndToldInTheLog(CapturedOutput output) {
-		GossipClusterService b = node("b@127.0.0.1");
+		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		CountDownLatch begun = new CountDownLatch(1);
 		CountDownLatch end = new CountDownLatch(1);
 		b.getMessenger().register("slow", (message) -> {
@@ -180,8 +174,9 @@ class LinkedClusterTests {
 
 	@Test
 	void manyNodesMakeAFullMeshWithOneUpEach() {
-		List<GossipClusterService> nodes = List.of(this.a, node("b@127.0.0.1"), node("c@127.0.0.1"),
-				node("d@127.0.0.1"), node("e@127.0.0.1"));
+		List<GossipClusterService> nodes = List.of(this.a, this.cluster.linkedNode("b@127.0.0.1"),
+				this.cluster.linkedNode("c@127.0.0.1"), this.cluster.linkedNode("d@127.0.0.1"),
+				this.cluster.linkedNode("e@127.0.0.1"));
 		nodes.forEach(GossipClusterService::start);
 		await().until(() -> nodes.stream().allMatch((node) -> node.getConnected().size() == 4));
 		await().until(() -> this.recorder.events.size() == 8);
@@ -190,7 +185,7 @@ class LinkedClusterTests {
 
 	@Test
 	void stopReportsLinkedNodesAsDown() {
-		GossipClusterService b = node("b@127.0.0.1");
+		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		this.a.start();
 		b.start();
 		await().until(() -> this.a.getConnected().contains(B));
@@ -201,10 +196,8 @@ class LinkedClusterTests {
 
 	@Test
 	void aNodeWithAnotherCookieIsNeverUpAndTheErrorSaysSo() {
-		GossipClusterService b = node("b@127.0.0.1", (builder) -> builder.links((links) -> {
-			links.setCookie("another");
-			links.setEpmdPort(this.epmdPort);
-		}));
+		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1",
+				(builder) -> builder.links((links) -> links.setCookie("another")));
 		this.a.start();
 		b.start();
 		await().until(() -> lastError(this.a, B).contains("cookie"));
@@ -214,10 +207,9 @@ class LinkedClusterTests {
 
 	@Test
 	void aCookieIsChangedNodeByNode() {
-		GossipClusterService b = node("b@127.0.0.1", (builder) -> builder.links((links) -> {
+		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1", (builder) -> builder.links((links) -> {
 			links.setCookie("new");
 			links.setAcceptedCookies(List.of("cookie"));
-			links.setEpmdPort(this.epmdPort);
 		}));
 		this.a.start();
 		b.start();
@@ -232,8 +224,8 @@ class LinkedClusterTests {
 			links.setEmbeddedEpmd(false);
 			links.setCookie(cookie);
 		});
-		GossipClusterService first = node("first@127.0.0.1", alone);
-		GossipClusterService second = node("second@127.0.0.1", alone);
+		GossipClusterService first = this.cluster.linkedNode("first@127.0.0.1", alone);
+		GossipClusterService second = this.cluster.linkedNode("second@127.0.0.1", alone);
 		first.start();
 		second.start();
 		await().until(() -> first.getConnected().size() == 1 && second.getConnected().size() == 1);
@@ -253,21 +245,15 @@ class LinkedClusterTests {
 	}
 
 	private GossipClusterService rotating(String name, String secret, List<String> accepted) {
-		return node(name, (builder) -> builder.secret(secret).acceptedSecrets(accepted).links((links) -> {
-			links.setCookie(null);
-			links.setEpmdPort(this.epmdPort);
-		}));
+		return this.cluster.linkedNode(name,
+				(builder) -> builder.secret(secret).acceptedSecrets(accepted).links((links) -> links.setCookie(null)));
 	}
 
 	@Test
 	void whileALinkAnswersProbesSilenceTakesNobodyDown() throws Exception {
 		this.a.start();
 		await().until(() -> this.a.getAnnouncementCount(AnnouncementResult.SENT) > 0);
-		LinkSettings links = new LinkSettings();
-		links.setEpmdPort(this.epmdPort);
-		DistributionSettings settings = new DistributionSettings(B, new Cookies(Cookie.of("cookie")), links,
-				DistributionLimits.defaults(), Runnable::run);
-		try (DistributionNode silent = new DistributionNode(settings, new IndifferentListener())) {
+		try (DistributionNode silent = this.cluster.distributionNode(B)) {
 			silent.start();
 			silent.connect(NodeName.of("a@127.0.0.1"), null);
 			await().until(() -> this.a.getConnected().contains(B));
@@ -306,11 +292,8 @@ class LinkedClusterTests {
 	@Test
 	void aPortThatIsTakenIsReportedAndNothingIsLeftBehind() throws Exception {
 		try (ServerSocket taken = new ServerSocket(Loopback.freePort())) {
-			GossipClusterService b = node("b@127.0.0.1", (builder) -> builder.links((links) -> {
-				links.setPort(taken.getLocalPort());
-				links.setCookie("cookie");
-				links.setEpmdPort(this.epmdPort);
-			}));
+			GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1",
+					(builder) -> builder.links((links) -> links.setPort(taken.getLocalPort())));
 			assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(b::start)
 				.withMessageStartingWith(
 						"distribution.port: Links cannot be accepted on TCP port " + taken.getLocalPort());
@@ -329,18 +312,6 @@ class LinkedClusterTests {
 		try (DatagramChannel sender = Loopback.openSender()) {
 			Loopback.send(sender, this.cluster.port(), ("MACULA_GOSSIP:" + name).getBytes(StandardCharsets.UTF_8));
 		}
-	}
-
-	private GossipClusterService node(String name) {
-		return node(name, (builder) -> builder);
-	}
-
-	private GossipClusterService node(String name, UnaryOperator<GossipClusterBuilder> settings) {
-		return this.cluster.node(name,
-				(builder) -> settings.apply(builder.connectionMode(ConnectionMode.DISTRIBUTION).links((links) -> {
-					links.setCookie("cookie");
-					links.setEpmdPort(this.epmdPort);
-				})));
 	}
 
 	private static ConditionFactory await() {

@@ -1,9 +1,12 @@
 package io.macula.gossip.service;
 
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.MessageTooLargeException;
+import io.macula.gossip.NodeName;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,20 +28,26 @@ class MessageSizeTests {
 	 */
 	private static final int ADDRESS = 1024;
 
+	private static final NodeName B = NodeName.of("b@127.0.0.1");
+
 	@ParameterizedTest
 	@ValueSource(ints = { 64 * 1024, 20 * 1024 * 1024 })
 	void whatIsLargerIsRefusedBySizeAndLimitAndWhatIsNotArrives(int limit) {
-		try (LinkedPair pair = new LinkedPair(
-				(builder) -> builder.links((links) -> links.setMaxMessageSize(DataSize.ofBytes(limit))))) {
-			pair.answer("length", (message) -> message.body(byte[].class).length);
-			GossipMessenger messenger = pair.a.getMessenger();
+		try (TestCluster cluster = new TestCluster()) {
+			UnaryOperator<GossipClusterBuilder> limited = (builder) -> builder
+				.links((links) -> links.setMaxMessageSize(DataSize.ofBytes(limit)));
+			GossipClusterService a = cluster.linkedNode("a@127.0.0.1", limited);
+			GossipClusterService b = cluster.linkedNode(B.value(), limited);
+			cluster.startAndAwaitFullMesh();
+			b.getMessenger().register("length", (message) -> message.body(byte[].class).length);
+			GossipMessenger messenger = a.getMessenger();
 			byte[] larger = new byte[limit];
-			assertRefused(limit, () -> messenger.send(LinkedPair.B, "length", larger));
-			assertRefused(limit, () -> messenger.send(LinkedPair.B, "length", larger, Duration.ofSeconds(10)));
-			assertRefused(limit, () -> messenger.call(LinkedPair.B, "length", larger, Integer.class));
-			assertThat(pair.call("length", new byte[limit - ADDRESS], Integer.class).join()).as("by the same link")
-				.isEqualTo(limit - ADDRESS);
-			assertThat(pair.b.getMessageStatistics().dropped()).isZero();
+			assertRefused(limit, () -> messenger.send(B, "length", larger));
+			assertRefused(limit, () -> messenger.send(B, "length", larger, Duration.ofSeconds(10)));
+			assertRefused(limit, () -> messenger.call(B, "length", larger, Integer.class));
+			assertThat(messenger.call(B, "length", new byte[limit - ADDRESS], Integer.class, Duration.ofSeconds(10))
+				.join()).as("by the same link").isEqualTo(limit - ADDRESS);
+			assertThat(b.getMessageStatistics().dropped()).isZero();
 		}
 	}
 

@@ -1,8 +1,11 @@
 package io.macula.gossip.service;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessage;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.message.SentValues;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -20,18 +23,24 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class MessageTypePropertyTests {
 
-	private static LinkedPair pair;
+	private static final NodeName B = NodeName.of("b@127.0.0.1");
+
+	private static TestCluster cluster;
+
+	private static GossipClusterService a;
 
 	@BeforeContainer
 	static void link() {
-		pair = new LinkedPair((builder) -> {
-		});
-		pair.answer("echo", GossipMessage::body);
+		cluster = new TestCluster();
+		a = cluster.linkedNode("a@127.0.0.1");
+		GossipClusterService b = cluster.linkedNode(B.value());
+		cluster.startAndAwaitFullMesh();
+		b.getMessenger().register("echo", GossipMessage::body);
 	}
 
 	@AfterContainer
 	static void close() {
-		pair.close();
+		cluster.close();
 	}
 
 	@Property(tries = 500)
@@ -59,7 +68,7 @@ class MessageTypePropertyTests {
 	}
 
 	private static Object echo(Object value) throws Exception {
-		return pair.call("echo", value, Object.class).get(10, TimeUnit.SECONDS);
+		return a.getMessenger().call(B, "echo", value, Object.class, Duration.ofSeconds(10)).get(10, TimeUnit.SECONDS);
 	}
 
 }

@@ -7,11 +7,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 import io.macula.gossip.AnnouncementResult;
-import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.actuate.GossipHealthIndicator;
-import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Stopwatch;
 import io.macula.gossip.testing.WireScript;
 import org.awaitility.Awaitility;
@@ -40,8 +38,6 @@ class NameTests {
 	private final TestCluster cluster = new TestCluster();
 
 	private final TestCluster.Recorder witnessed = new TestCluster.Recorder();
-
-	private final int epmdPort = Loopback.freePort();
 
 	@AfterEach
 	void close() {
@@ -89,7 +85,7 @@ class NameTests {
 		GossipClusterService first = patient(NAME.value(), cookie);
 		GossipClusterService second = patient(NAME.value(), cookie);
 		first.start();
-		try (WireScript epmd = new WireScript(this.epmdPort)) {
+		try (WireScript epmd = new WireScript(this.cluster.epmdPort())) {
 			await().until(() -> epmd.isRegistered(NAME.localPart()));
 		}
 		second.start();
@@ -116,11 +112,8 @@ class NameTests {
 	}
 
 	private GossipClusterService node(String name, @Nullable String cookie, UnaryOperator<GossipClusterBuilder> more) {
-		return this.cluster.node(name,
-				(builder) -> more.apply(builder).connectionMode(ConnectionMode.DISTRIBUTION).links((links) -> {
-					links.setCookie(cookie);
-					links.setEpmdPort(this.epmdPort);
-				}));
+		return this.cluster.linkedNode(name,
+				(builder) -> more.apply(builder).links((links) -> links.setCookie(cookie)));
 	}
 
 	private static ConditionFactory await() {

@@ -2,10 +2,8 @@ package io.macula.gossip.service;
 
 import java.time.Duration;
 
-import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
@@ -47,18 +45,10 @@ class PausedReceiverTests {
 
 	private final TestCluster.Recorder recorder = new TestCluster.Recorder();
 
-	private final int epmdPort = Loopback.freePort();
+	private final JvmPeer receiver = JvmPeer.onLoopback(RECEIVER.value(), this.cluster.port(), this.cluster.epmdPort());
 
-	private final JvmPeer receiver = JvmPeer.onLoopback(RECEIVER.value(), this.cluster.port(), this.epmdPort);
-
-	private final GossipClusterService sender = this.cluster.node(SENDER.value(),
-			(builder) -> builder.connectionMode(ConnectionMode.DISTRIBUTION)
-				.interval(Duration.ofMillis(1500))
-				.listener(this.recorder)
-				.links((links) -> {
-					links.setCookie("cookie");
-					links.setEpmdPort(this.epmdPort);
-				}));
+	private final GossipClusterService sender = this.cluster.linkedNode(SENDER.value(),
+			(builder) -> builder.interval(Duration.ofMillis(1500)).listener(this.recorder));
 
 	@BeforeEach
 	void link() {

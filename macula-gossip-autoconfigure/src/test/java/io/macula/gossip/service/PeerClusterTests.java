@@ -77,11 +77,11 @@ class PeerClusterTests {
 
 	@Test
 	void nodesLinkToPeers() {
-		int epmd = Loopback.freePort();
 		GossipClusterService told = this.cluster.node("told@127.0.0.1",
-				(builder) -> linked(builder, epmd).port(this.otherPort)
+				(builder) -> TestCluster.linked(builder)
+					.port(this.otherPort)
 					.peers(List.of("localhost:" + this.cluster.port())));
-		GossipClusterService other = this.cluster.node("other@127.0.0.1", (builder) -> linked(builder, epmd));
+		GossipClusterService other = this.cluster.node("other@127.0.0.1", TestCluster::linked);
 		other.start();
 		told.start();
 		await(() -> isUp(told, other) && isUp(other, told));
@@ -138,13 +138,6 @@ class PeerClusterTests {
 				(builder) -> builder.connectionMode(mode)
 					.port(this.otherPort)
 					.peers(List.of("127.0.0.1:" + this.cluster.port())));
-	}
-
-	private static GossipClusterBuilder linked(GossipClusterBuilder builder, int epmdPort) {
-		return builder.connectionMode(ConnectionMode.DISTRIBUTION).links((links) -> {
-			links.setCookie("cookie");
-			links.setEpmdPort(epmdPort);
-		});
 	}
 
 	private static boolean isUp(GossipClusterService at, GossipClusterService node) {

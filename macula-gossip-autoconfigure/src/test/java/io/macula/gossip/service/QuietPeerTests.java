@@ -10,7 +10,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.testing.BeamNode;
@@ -51,9 +50,7 @@ class QuietPeerTests {
 
 	private final TestCluster.Recorder recorder = new TestCluster.Recorder();
 
-	private final int epmdPort = Loopback.freePort();
-
-	private final WireScript script = new WireScript(this.epmdPort);
+	private final WireScript script = new WireScript(this.cluster.epmdPort());
 
 	private final CountDownLatch quiet = new CountDownLatch(1);
 
@@ -65,14 +62,11 @@ class QuietPeerTests {
 
 	@BeforeEach
 	void start() {
-		this.node = this.cluster.node("node@127.0.0.1",
-				(builder) -> builder.connectionMode(ConnectionMode.DISTRIBUTION)
-					.listener(this.recorder)
-					.links((links) -> {
-						links.setCookie(COOKIE);
-						links.setEpmdPort(this.epmdPort);
-						links.setTickTime(TICK_TIME);
-					}));
+		this.node = this.cluster.linkedNode("node@127.0.0.1",
+				(builder) -> builder.listener(this.recorder).links((links) -> {
+					links.setCookie(COOKIE);
+					links.setTickTime(TICK_TIME);
+				}));
 		this.node.start();
 		Awaitility.await().until(() -> this.node.getStatus().problems().isEmpty());
 	}
@@ -114,7 +108,8 @@ class QuietPeerTests {
 	@Test
 	@RequiresBeam
 	void anErlangNodeWithoutGossipIsAskedNothingAndUpUntilItEnds() throws Exception {
-		try (BeamNode beam = BeamNode.start(this.epmdPort, "-name", QUIET.value(), "-kernel", "net_ticktime", "4")) {
+		try (BeamNode beam = BeamNode.start(this.cluster.epmdPort(), "-name", QUIET.value(), "-kernel", "net_ticktime",
+				"4")) {
 			assertThat(beam.eval("net_adm:ping('node@127.0.0.1')")).isEqualTo("pong");
 			await().until(() -> this.node.getConnected().contains(QUIET));
 			assertThat(beam.eval("register(macula_gossip_nobody, self())")).isEqualTo("true");

@@ -10,7 +10,6 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.service.config.CookieChoice;
-import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,8 +33,6 @@ class RollOutTests {
 			+ "whoever reaches the port of a node can link to it. ";
 
 	private final TestCluster cluster = new TestCluster();
-
-	private final int epmdPort = Loopback.freePort();
 
 	private final List<GossipClusterService> nodes = new ArrayList<>();
 
@@ -97,8 +94,7 @@ class RollOutTests {
 
 	private GossipClusterService node(String name, UnaryOperator<GossipClusterBuilder> settings) {
 		return this.cluster.node(name + "@127.0.0.1",
-				(builder) -> settings.apply(builder.connectionMode(ConnectionMode.DISTRIBUTION)
-					.links((links) -> links.setEpmdPort(this.epmdPort))));
+				(builder) -> settings.apply(builder.connectionMode(ConnectionMode.DISTRIBUTION)));
 	}
 
 }

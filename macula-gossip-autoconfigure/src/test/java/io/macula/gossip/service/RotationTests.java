@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.LongAdder;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -47,8 +46,6 @@ class RotationTests {
 	private static final Keys NEW_AND_OLD = new Keys("new", List.of("old"));
 
 	private static final Keys NEW = new Keys("new", List.of());
-
-	private final int epmdPort = Loopback.freePort();
 
 	private final TestCluster cluster = new TestCluster();
 
@@ -118,7 +115,6 @@ class RotationTests {
 					.links((links) -> {
 						links.setCookie("cookie-" + keys.first);
 						links.setAcceptedCookies(keys.accepted.stream().map((key) -> "cookie-" + key).toList());
-						links.setEpmdPort(this.epmdPort);
 					}));
 		service.getMessenger().register("load", (message) -> {
 			this.handled.increment();

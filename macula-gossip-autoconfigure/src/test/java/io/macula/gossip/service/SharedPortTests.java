@@ -9,7 +9,6 @@ import java.util.function.UnaryOperator;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
-import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,10 +49,8 @@ class SharedPortTests {
 
 	@Test
 	void whenUnicastPortIsTakenShouldLinkByMulticastAndLogWhatIsLost(CapturedOutput output) {
-		int epmdPort = Loopback.freePort();
 		UnaryOperator<GossipClusterBuilder> linked = (builder) -> builder.connectionMode(ConnectionMode.DISTRIBUTION)
-			.secret("a long random text")
-			.links((links) -> links.setEpmdPort(epmdPort));
+			.secret("a long random text");
 		GossipClusterService a = this.cluster.node("a@127.0.0.1", linked);
 		GossipClusterService b = this.cluster.node("b@127.0.0.1", linked);
 		a.start();

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeName;
@@ -58,15 +57,13 @@ class SlowWireTests {
 
 	@Test
 	void whatFillsASlowWireTakesNobodyDownThoughNoAnnouncementComes() throws Exception {
-		int epmdOfA = Loopback.freePort();
-		int epmdOfB = Loopback.freePort();
 		try (TestCluster here = new TestCluster();
 				TestCluster there = new TestCluster();
-				WireScript known = new WireScript(epmdOfA);
-				WireScript real = new WireScript(epmdOfB);
+				WireScript known = new WireScript(here.epmdPort());
+				WireScript real = new WireScript(there.epmdPort());
 				ServerSocket wire = new ServerSocket()) {
-			GossipClusterService a = node(here, A, epmdOfA, this.atA);
-			GossipClusterService b = node(there, B, epmdOfB, this.atB);
+			GossipClusterService a = node(here, A, this.atA);
+			GossipClusterService b = node(there, B, this.atB);
 			a.start();
 			b.start();
 			wire.setReceiveBufferSize(64 * 1024);
@@ -98,15 +95,11 @@ class SlowWireTests {
 		}
 	}
 
-	private GossipClusterService node(TestCluster cluster, NodeName name, int epmdPort, GossipListener listener) {
-		GossipClusterService node = cluster.node(name.value(),
-				(builder) -> builder.connectionMode(ConnectionMode.DISTRIBUTION)
-					.interval(INTERVAL)
+	private GossipClusterService node(TestCluster cluster, NodeName name, GossipListener listener) {
+		GossipClusterService node = cluster.linkedNode(name.value(),
+				(builder) -> builder.interval(INTERVAL)
 					.listener(listener)
-					.links((links) -> {
-						links.setCookie(CookieChoice.OPEN_CLUSTER);
-						links.setEpmdPort(epmdPort);
-					}));
+					.links((links) -> links.setCookie(CookieChoice.OPEN_CLUSTER)));
 		node.getMessenger().register("sink", (message) -> {
 			this.received.addAndGet(((byte[]) message.body()).length);
 			return null;

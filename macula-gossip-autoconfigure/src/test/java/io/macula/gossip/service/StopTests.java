@@ -21,13 +21,14 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.CallException;
-import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Stopwatch;
 import io.macula.gossip.testing.WireScript;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,86 +48,92 @@ class StopTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(1);
 
-	private final int epmdPort = Loopback.freePort();
+	private static final NodeName B = NodeName.of("b@127.0.0.1");
+
+	private final TestCluster cluster = new TestCluster();
 
 	private final TestCluster.Recorder recorder = new TestCluster.Recorder();
 
+	private GossipClusterService a;
+
+	private GossipClusterService b;
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
 	@Test
 	void whatIsBeingHandledIsAnsweredAndWhatWaitsIsToldToGoElsewhere() throws Exception {
-		try (LinkedPair pair = new LinkedPair((settings) -> {
-		})) {
-			CountDownLatch begun = new CountDownLatch(1);
-			CountDownLatch go = new CountDownLatch(1);
-			pair.answer("server", (message) -> {
-				begun.countDown();
-				go.await();
-				return new byte[1 << 20];
-			});
-			CompletableFuture<byte[]> first = pair.call("server", 1, byte[].class);
-			CompletableFuture<byte[]> second = pair.call("server", 2, byte[].class);
-			begun.await();
-			pair.answer("later", (message) -> null);
-			pair.call("later", null, Object.class).join();
-			Thread stop = new Thread(pair.b::stop);
-			stop.start();
-			Awaitility.await("it waits for the handler").until(() -> stop.getState() == Thread.State.TIMED_WAITING);
-			go.countDown();
-			assertThat(first.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
-			assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> second.get(10, TimeUnit.SECONDS))
-				.havingCause()
-				.isInstanceOfSatisfying(CallException.class,
-						(ex) -> assertThat(ex.getReason()).isEqualTo(CallException.Reason.PROCESS_ENDED))
-				.withMessageEndingWith("it ended: shutdown");
-			stop.join();
-			pair.b.start();
-			Awaitility.await("it is linked again").until(() -> pair.a.getConnected().contains(LinkedPair.B));
-			assertThat(pair.call("server", 3, byte[].class).get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
-		}
+		startLinkedNodes();
+		CountDownLatch begun = new CountDownLatch(1);
+		CountDownLatch go = new CountDownLatch(1);
+		this.b.getMessenger().register("server", (message) -> {
+			begun.countDown();
+			go.await();
+			return new byte[1 << 20];
+		});
+		CompletableFuture<byte[]> first = call("server", 1, byte[].class);
+		CompletableFuture<byte[]> second = call("server", 2, byte[].class);
+		begun.await();
+		this.b.getMessenger().register("later", (message) -> null);
+		call("later", null, Object.class).join();
+		Thread stop = new Thread(this.b::stop);
+		stop.start();
+		Awaitility.await("it waits for the handler").until(() -> stop.getState() == Thread.State.TIMED_WAITING);
+		go.countDown();
+		assertThat(first.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
+		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> second.get(10, TimeUnit.SECONDS))
+			.havingCause()
+			.isInstanceOfSatisfying(CallException.class,
+					(ex) -> assertThat(ex.getReason()).isEqualTo(CallException.Reason.PROCESS_ENDED))
+			.withMessageEndingWith("it ended: shutdown");
+		stop.join();
+		this.b.start();
+		Awaitility.await("it is linked again").until(() -> this.a.getConnected().contains(B));
+		assertThat(call("server", 3, byte[].class).get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
 	}
 
 	@Test
 	void whatIsBeingHandledIsAnsweredThoughItsNodeIsSentMessagesAllTheTime() throws Exception {
-		try (LinkedPair pair = new LinkedPair((settings) -> {
-		})) {
-			Semaphore begun = new Semaphore(0);
-			Semaphore go = new Semaphore(0);
-			pair.answer("sink", (message) -> null);
-			pair.answer("server", (message) -> {
-				begun.release();
-				go.acquire();
-				return new byte[1 << 20];
-			});
-			AtomicBoolean over = new AtomicBoolean();
-			Thread sender = new Thread(() -> {
-				byte[] message = new byte[1 << 16];
-				while (!over.get()) {
-					if (!pair.a.getMessenger().send(LinkedPair.B, "sink", message)) {
-						LockSupport.parkNanos(1_000_000);
-					}
-				}
-			});
-			sender.start();
-			try {
-				for (int round = 0; round < 5; round++) {
-					CompletableFuture<byte[]> call = pair.call("server", round, byte[].class);
-					Awaitility.await("it is called").until(() -> begun.tryAcquire() || call.isDone());
-					Thread stop = new Thread(pair.b::stop);
-					stop.start();
-					Awaitility.await("it waits for the handler")
-						.until(() -> stop.getState() == Thread.State.TIMED_WAITING);
-					go.release();
-					assertThat(call.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
-					stop.join();
-					Awaitility.await("it is missed").until(() -> !pair.a.getConnected().contains(LinkedPair.B));
-					pair.b.start();
-					Awaitility.await("it is linked again").until(() -> pair.a.getConnected().contains(LinkedPair.B));
+		startLinkedNodes();
+		Semaphore begun = new Semaphore(0);
+		Semaphore go = new Semaphore(0);
+		this.b.getMessenger().register("sink", (message) -> null);
+		this.b.getMessenger().register("server", (message) -> {
+			begun.release();
+			go.acquire();
+			return new byte[1 << 20];
+		});
+		AtomicBoolean over = new AtomicBoolean();
+		Thread sender = new Thread(() -> {
+			byte[] message = new byte[1 << 16];
+			while (!over.get()) {
+				if (!this.a.getMessenger().send(B, "sink", message)) {
+					LockSupport.parkNanos(1_000_000);
 				}
 			}
-			finally {
-				over.set(true);
+		});
+		sender.start();
+		try {
+			for (int round = 0; round < 5; round++) {
+				CompletableFuture<byte[]> call = call("server", round, byte[].class);
+				Awaitility.await("it is called").until(() -> begun.tryAcquire() || call.isDone());
+				Thread stop = new Thread(this.b::stop);
+				stop.start();
+				Awaitility.await("it waits for the handler").until(() -> stop.getState() == Thread.State.TIMED_WAITING);
 				go.release();
-				sender.join();
+				assertThat(call.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
+				stop.join();
+				Awaitility.await("it is missed").until(() -> !this.a.getConnected().contains(B));
+				this.b.start();
+				Awaitility.await("it is linked again").until(() -> this.a.getConnected().contains(B));
 			}
+		}
+		finally {
+			over.set(true);
+			go.release();
+			sender.join();
 		}
 	}
 
@@ -138,19 +145,18 @@ class StopTests {
 	@Tag("slow")
 	void stopDuringConnectsTakesNoLongerThanASecondAndLeavesNothingBehind() throws Exception {
 		List<Socket> backlog = new ArrayList<>();
-		try (TestCluster cluster = new TestCluster();
-				WireScript script = new WireScript(this.epmdPort);
+		try (WireScript script = new WireScript(this.cluster.epmdPort());
 				DatagramChannel sender = Loopback.openSender();
 				ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
 				ServerSocket full = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-			GossipClusterService node = node(cluster, "stopping");
+			GossipClusterService node = node("stopping");
 			node.start();
 			Awaitility.await().until(() -> node.getAnnouncementCount(AnnouncementResult.SENT) > 0);
 			fill(full, backlog);
 			script.register("silent", silent.getLocalPort());
 			script.register("full", full.getLocalPort());
 			for (String name : List.of("silent", "full")) {
-				Loopback.send(sender, cluster.port(),
+				Loopback.send(sender, this.cluster.port(),
 						("MACULA_GOSSIP:" + name + "@127.0.0.1").getBytes(StandardCharsets.UTF_8));
 			}
 			Socket dialled = silent.accept();
@@ -181,9 +187,9 @@ class StopTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void whoServesEpmdStopsAndNoOtherSaysThatItCannotBeConnectedTo(CapturedOutput output) throws Exception {
-		try (TestCluster cluster = new TestCluster(); WireScript script = new WireScript(this.epmdPort)) {
-			GossipClusterService serving = node(cluster, "serving");
-			GossipClusterService other = node(cluster, "other");
+		try (WireScript script = new WireScript(this.cluster.epmdPort())) {
+			GossipClusterService serving = node("serving");
+			GossipClusterService other = node("other");
 			serving.start();
 			Awaitility.await().until(() -> script.isRegistered("serving"));
 			other.start();
@@ -196,15 +202,22 @@ class StopTests {
 		}
 	}
 
-	private GossipClusterService node(TestCluster cluster, String name) {
-		return cluster.node(name + "@127.0.0.1",
-				(builder) -> builder.connectionMode(ConnectionMode.DISTRIBUTION)
-					.listener(this.recorder)
-					.links((links) -> {
-						links.setCookie(CookieChoice.OPEN_CLUSTER);
-						links.setEpmdPort(this.epmdPort);
-						links.setConnectTimeout(Duration.ofMinutes(1));
-					}));
+	private void startLinkedNodes() {
+		this.a = this.cluster.linkedNode("a@127.0.0.1");
+		this.b = this.cluster.linkedNode(B.value());
+		this.cluster.startAndAwaitFullMesh();
+	}
+
+	private <T> CompletableFuture<T> call(String process, Object request, Class<T> type) {
+		return this.a.getMessenger().call(B, process, request, type, Duration.ofSeconds(10));
+	}
+
+	private GossipClusterService node(String name) {
+		return this.cluster.linkedNode(name + "@127.0.0.1",
+				(builder) -> builder.listener(this.recorder).links((links) -> {
+					links.setCookie(CookieChoice.OPEN_CLUSTER);
+					links.setConnectTimeout(Duration.ofMinutes(1));
+				}));
 	}
 
 	/**

@@ -27,11 +27,11 @@ class TarpitFloodTests {
 
 	@Test
 	void aThousandNamesThatLeadToATarpitChangeNothing() throws Exception {
-		try (FloodedCluster cluster = new FloodedCluster(ConnectionMode.DISTRIBUTION,
+		try (FloodScenario scenario = new FloodScenario(ConnectionMode.DISTRIBUTION,
 				(builder) -> builder.links((links) -> links.setCookie(CookieChoice.OPEN_CLUSTER)))) {
-			assertThat(cluster.survives(Flood.Kind.TARPIT)).as("what the tarpit did")
+			assertThat(scenario.survives(Flood.Kind.TARPIT)).as("what the tarpit did")
 				.matches("sent \\d{3,} for 1000 of 1000 names, which caught [1-9]\\d+ connections");
-			cluster.gaveAllBack();
+			scenario.gaveAllBack();
 		}
 	}
 

@@ -14,7 +14,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.AnnouncementResult;
-import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.service.config.CookieChoice;
@@ -44,8 +43,6 @@ class TarpitTests {
 
 	private static final NodeName B = NodeName.of("b@127.0.0.1");
 
-	private final int epmdPort = Loopback.freePort();
-
 	private final List<Socket> caught = Collections.synchronizedList(new ArrayList<>());
 
 	private final CountDownLatch over = new CountDownLatch(1);
@@ -53,7 +50,7 @@ class TarpitTests {
 	@Test
 	void itKeepsNoTwoNodesApartBeforeTheyWereLinkedOrAfter() throws Exception {
 		try (TestCluster cluster = new TestCluster();
-				WireScript script = new WireScript(this.epmdPort);
+				WireScript script = new WireScript(cluster.epmdPort());
 				ServerSocket tarpit = new ServerSocket(0, NAMES, InetAddress.getByName("127.0.0.2"))) {
 			GossipClusterService a = node(cluster, A);
 			a.start();
@@ -100,12 +97,10 @@ class TarpitTests {
 	}
 
 	private GossipClusterService node(TestCluster cluster, NodeName name) {
-		return cluster.node(name.value(),
-				(builder) -> builder.connectionMode(ConnectionMode.DISTRIBUTION).links((links) -> {
-					links.setCookie(CookieChoice.OPEN_CLUSTER);
-					links.setEpmdPort(this.epmdPort);
-					links.setConnectTimeout(Duration.ofMinutes(1));
-				}));
+		return cluster.linkedNode(name.value(), (builder) -> builder.links((links) -> {
+			links.setCookie(CookieChoice.OPEN_CLUSTER);
+			links.setConnectTimeout(Duration.ofMinutes(1));
+		}));
 	}
 
 	private void accept(ServerSocket tarpit) {

@@ -2,31 +2,47 @@ package io.macula.gossip.service;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipListener;
+import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.Cookies;
+import io.macula.gossip.distribution.DistributionLimits;
+import io.macula.gossip.distribution.DistributionSettings;
+import io.macula.gossip.distribution.handshake.Cookie;
+import io.macula.gossip.distribution.node.DistributionNode;
 import io.macula.gossip.testing.Loopback;
+import org.awaitility.Awaitility;
 
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
- * Nodes of one cluster in this process, on the loopback interface and a port of their
- * own.
+ * Nodes of one cluster in this process, on the loopback interface. Each cluster has its
+ * own gossip port and EPMD port.
  */
 final class TestCluster implements AutoCloseable {
 
 	static final Duration INTERVAL = Duration.ofMillis(100);
 
+	static final String COOKIE = "cookie";
+
 	private final ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
 
 	private final int port = Loopback.freePort();
+
+	private final int epmdPort = Loopback.freePort();
 
 	private final List<GossipClusterService> services = new ArrayList<>();
 
@@ -37,6 +53,10 @@ final class TestCluster implements AutoCloseable {
 
 	int port() {
 		return this.port;
+	}
+
+	int epmdPort() {
+		return this.epmdPort;
 	}
 
 	GossipClusterService node(String name) {
@@ -53,10 +73,64 @@ final class TestCluster implements AutoCloseable {
 			.ttl(0)
 			.connectionMode(ConnectionMode.HEARTBEAT)
 			.interval(INTERVAL)
-			.interfaces(Loopback.INTERFACES);
+			.interfaces(Loopback.INTERFACES)
+			.links((links) -> links.setEpmdPort(this.epmdPort));
 		GossipClusterService service = settings.apply(builder).build();
 		this.services.add(service);
 		return service;
+	}
+
+	GossipClusterService linkedNode(String name) {
+		return linkedNode(name, UnaryOperator.identity());
+	}
+
+	/**
+	 * Create a node that uses distribution links. The settings can override the cookie.
+	 */
+	GossipClusterService linkedNode(String name, UnaryOperator<GossipClusterBuilder> settings) {
+		return node(name, (builder) -> settings.apply(linked(builder)));
+	}
+
+	/**
+	 * Enable distribution links with {@link #COOKIE}.
+	 */
+	static GossipClusterBuilder linked(GossipClusterBuilder builder) {
+		return builder.connectionMode(ConnectionMode.DISTRIBUTION).links((links) -> links.setCookie(COOKIE));
+	}
+
+	/**
+	 * Create a distribution node that can link to this cluster but does not gossip. The
+	 * caller starts and closes it.
+	 */
+	DistributionNode distributionNode(NodeName name) {
+		LinkSettings links = new LinkSettings();
+		links.setEpmdPort(this.epmdPort);
+		return new DistributionNode(new DistributionSettings(name, new Cookies(Cookie.of(COOKIE)), links,
+				DistributionLimits.defaults(), Runnable::run), new IndifferentListener());
+	}
+
+	/**
+	 * Start all nodes created so far, and wait up to ten seconds for a full mesh.
+	 */
+	void startAndAwaitFullMesh() {
+		this.services.forEach(GossipClusterService::start);
+		Awaitility.await("full mesh")
+			.pollInterval(Duration.ofMillis(10))
+			.until(() -> isFullMesh(this.services, (name) -> false));
+	}
+
+	/**
+	 * Return whether each node is connected to exactly the other nodes.
+	 * @param ignored matches additional names that a node may be connected to
+	 */
+	static boolean isFullMesh(List<GossipClusterService> nodes, Predicate<NodeName> ignored) {
+		Set<NodeName> names = nodes.stream().map(GossipClusterService::getNodeName).collect(Collectors.toSet());
+		return nodes.stream().allMatch((node) -> {
+			Set<NodeName> seen = new HashSet<>(node.getConnected());
+			seen.add(node.getNodeName());
+			seen.removeIf(ignored);
+			return seen.equals(names);
+		});
 	}
 
 	@Override

@@ -4,8 +4,6 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -16,10 +14,8 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDiscoveredEvent;
-import io.macula.gossip.NodeName;
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Flood;
-import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.WireScript;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -27,10 +23,11 @@ import org.awaitility.core.ConditionFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Five nodes in this process at their default settings, beside a process that floods them
- * with whatever one core can send.
+ * Floods five nodes of a {@link TestCluster} from another process, and checks their
+ * membership and resource use. The nodes have default settings. The flood is as fast as
+ * one core can send.
  */
-final class FloodedCluster implements AutoCloseable {
+final class FloodScenario implements AutoCloseable {
 
 	/**
 	 * How long each kind of flood lasts.
@@ -108,8 +105,6 @@ final class FloodedCluster implements AutoCloseable {
 
 	private final LoggedLines log = new LoggedLines();
 
-	private final int epmdPort = Loopback.freePort();
-
 	private final List<GossipClusterService> nodes = new ArrayList<>();
 
 	private final ConnectionMode mode;
@@ -132,7 +127,7 @@ final class FloodedCluster implements AutoCloseable {
 	 * @param mode how they go about it
 	 * @param settings what is not as by default
 	 */
-	FloodedCluster(ConnectionMode mode, UnaryOperator<GossipClusterBuilder> settings) throws Exception {
+	FloodScenario(ConnectionMode mode, UnaryOperator<GossipClusterBuilder> settings) throws Exception {
 		this.mode = mode;
 		this.settings = settings;
 		for (String name : List.of("a", "b", "c", "d", "e")) {
@@ -147,7 +142,7 @@ final class FloodedCluster implements AutoCloseable {
 		String names = this.nodes.stream().map((node) -> node.getNodeName().value()).collect(Collectors.joining(","));
 		this.flood = new ChildProcess(
 				ChildProcess.java("-XX:+UseSerialGC", "-Xmx64m", Flood.class.getName(), "" + this.cluster.port(),
-						"" + this.epmdPort, FloodTests.SECRET, FloodTests.COOKIE, names, linkPorts()));
+						"" + this.cluster.epmdPort(), FloodTests.SECRET, FloodTests.COOKIE, names, linkPorts()));
 		this.before = Use.afterCollection();
 	}
 
@@ -156,7 +151,7 @@ final class FloodedCluster implements AutoCloseable {
 			return "0";
 		}
 		List<String> ports = new ArrayList<>();
-		try (WireScript script = new WireScript(this.epmdPort)) {
+		try (WireScript script = new WireScript(this.cluster.epmdPort())) {
 			for (GossipClusterService node : this.nodes) {
 				ports.add(String.valueOf(script.portOf(node.getNodeName().localPart())));
 			}
@@ -270,23 +265,14 @@ final class FloodedCluster implements AutoCloseable {
 	}
 
 	private boolean isWhole(List<GossipClusterService> nodes) {
-		Set<NodeName> names = nodes.stream().map(GossipClusterService::getNodeName).collect(Collectors.toSet());
-		return nodes.stream().allMatch((node) -> {
-			Set<NodeName> seen = new TreeSet<>(node.getConnected());
-			seen.add(node.getNodeName());
-			if (this.mode == ConnectionMode.HEARTBEAT) {
-				// Who is heard is up
-				seen.removeIf((name) -> name.value().startsWith(Flood.STRANGER));
-			}
-			return seen.equals(names);
-		});
+		// In heartbeat mode, every name that the flood announces counts as connected
+		return TestCluster.isFullMesh(nodes,
+				(name) -> this.mode == ConnectionMode.HEARTBEAT && name.value().startsWith(Flood.STRANGER));
 	}
 
 	private GossipClusterService node(String name, UnaryOperator<GossipClusterBuilder> listening) {
-		return this.cluster.node(name,
-				(builder) -> this.settings.apply(listening.apply(builder.connectionMode(this.mode)
-					.interval(Duration.ofMillis(1500))
-					.links((links) -> links.setEpmdPort(this.epmdPort)))));
+		return this.cluster.node(name, (builder) -> this.settings
+			.apply(listening.apply(builder.connectionMode(this.mode).interval(Duration.ofMillis(1500)))));
 	}
 
 	private static ConditionFactory await(Duration limit) {
