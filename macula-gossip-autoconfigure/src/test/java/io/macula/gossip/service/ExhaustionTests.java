@@ -34,34 +34,28 @@ class ExhaustionTests {
 
 	private static final Duration RECOVERED_WITHIN = Duration.ofSeconds(5);
 
-	private final int linkPort = Loopback.freePort();
-
-	private final int heartbeatPort = Loopback.freePort();
-
-	private final int epmdPort = Loopback.freePort();
-
-	private final List<JvmPeer> peers = new ArrayList<>();
+	private final HostCluster hosts = new HostCluster();
 
 	@AfterEach
 	void close() {
-		this.peers.forEach(JvmPeer::close);
+		this.hosts.close();
 	}
 
 	@Test
 	void nobodyIsDownForWantOfDescriptorsOrWithAHeapThatIsNearlyFull() throws Exception {
-		JvmPeer observer = start("observer", List.of());
+		JvmPeer observer = this.hosts.startOnLoopback("observer");
 		await().until(observer::isReady);
-		JvmPeer descriptors = start("descriptors", List.of("bash", "-c", "ulimit -n 512; exec \"$@\"", "bash"));
-		JvmPeer heap = start("heap", List.of());
-		links().awaitUpOnce();
-		heartbeat().awaitUpOnce();
-		this.peers.forEach(JvmPeer::forget);
+		JvmPeer descriptors = this.hosts.startOnLoopback("descriptors",
+				List.of("bash", "-c", "ulimit -n 512; exec \"$@\"", "bash"));
+		JvmPeer heap = this.hosts.startOnLoopback("heap");
+		this.hosts.awaitUpOnce();
+		this.hosts.forget();
 
 		int linksOfDescriptors = linkPort("descriptors");
 		long logged = descriptors.log().size();
 		descriptors.command("descriptors 3000");
 		heap.command("heap 3000");
-		JvmPeer newcomer = start("newcomer", List.of());
+		JvmPeer newcomer = this.hosts.startOnLoopback("newcomer");
 		// Somebody has to connect for it to be seen that nobody can
 		await().until(() -> {
 			connect(linksOfDescriptors);
@@ -75,7 +69,7 @@ class ExhaustionTests {
 		await().until(() -> !heap.told("returned").isEmpty());
 		long returned = descriptors.told("returned").get(0).at();
 		List<JvmPeer> others = List.of(observer, descriptors, heap);
-		for (HostCluster cluster : List.of(links(), heartbeat())) {
+		for (ClusterView cluster : List.of(this.hosts.links(), this.hosts.heartbeat())) {
 			cluster.assertSeen(returned, RECOVERED_WITHIN, others, cluster.names(List.of(newcomer)), "up");
 			cluster.assertSeen(returned, RECOVERED_WITHIN, List.of(newcomer), cluster.names(others), "up");
 			cluster.assertNothingSeen(others, cluster.names(others));
@@ -112,7 +106,7 @@ class ExhaustionTests {
 	}
 
 	private void awaitLinked(int port) {
-		for (JvmPeer peer : this.peers) {
+		for (JvmPeer peer : this.hosts.peers()) {
 			await().untilAsserted(() -> assertThat(peer.status("of-" + port)).as("%s", peer)
 				.contains("health UP")
 				.filteredOn((line) -> line.matches("member .* CONNECTED"))
@@ -121,7 +115,7 @@ class ExhaustionTests {
 	}
 
 	private int linkPort(String node) throws Exception {
-		try (WireScript script = new WireScript(this.epmdPort)) {
+		try (WireScript script = new WireScript(this.hosts.epmdPort())) {
 			return script.portOf(node);
 		}
 	}
@@ -131,7 +125,7 @@ class ExhaustionTests {
 	}
 
 	private void assertHealthy() {
-		for (JvmPeer peer : this.peers) {
+		for (JvmPeer peer : this.hosts.peers()) {
 			await().untilAsserted(() -> {
 				assertThat(peer.status("links")).as("%s", peer).contains("health UP");
 				assertThat(peer.status("heartbeat")).as("%s", peer).contains("health UP");
@@ -139,34 +133,14 @@ class ExhaustionTests {
 		}
 	}
 
-	private HostCluster links() {
-		return new HostCluster("links", this.peers);
-	}
-
-	private HostCluster heartbeat() {
-		return new HostCluster("heartbeat", this.peers);
-	}
-
-	private JvmPeer start(String name, List<String> prefix) {
-		String loopback = "interfaces=" + String.join(",", Loopback.INTERFACES);
-		String node = "name=" + name + "@127.0.0.1";
-		JvmPeer peer = new JvmPeer(prefix, "cluster=links", node, "port=" + this.linkPort, "epmd=" + this.epmdPort,
-				"ttl=0", loopback, "--", "cluster=heartbeat", node, "port=" + this.heartbeatPort, "ttl=0", loopback,
-				"mode=HEARTBEAT");
-		this.peers.add(peer);
-		return peer;
-	}
-
 	private JvmPeer startInAll(String name, List<Integer> ports) {
 		List<String> settings = new ArrayList<>();
 		for (int port : ports) {
 			settings.addAll(List.of("--", "cluster=of-" + port, "name=" + name + port + "@127.0.0.1", "port=" + port,
-					"epmd=" + this.epmdPort, "ttl=0", "interval=300",
+					"epmd=" + this.hosts.epmdPort(), "ttl=0", "interval=300",
 					"interfaces=" + String.join(",", Loopback.INTERFACES)));
 		}
-		JvmPeer peer = new JvmPeer(List.of(), settings.subList(1, settings.size()).toArray(String[]::new));
-		this.peers.add(peer);
-		return peer;
+		return this.hosts.add(new JvmPeer(List.of(), settings.subList(1, settings.size()).toArray(String[]::new)));
 	}
 
 	private static ConditionFactory await() {

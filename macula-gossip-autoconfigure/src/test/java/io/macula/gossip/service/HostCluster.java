@@ -3,23 +3,16 @@ package io.macula.gossip.service;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
-import org.assertj.core.api.Assertions;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionTimeoutException;
+import io.macula.gossip.testing.Loopback;
 
 /**
- * The nodes of one cluster on several hosts, and what they see of each other, and when.
+ * Nodes in separate processes, on the hosts of a {@link HostLan} or on the loopback
+ * interface. Each process runs two nodes at the default interval: one in the cluster
+ * {@code links} and one in the cluster {@code heartbeat}.
  */
-final class HostCluster {
-
-	private static final Log logger = LogFactory.getLog(HostCluster.class);
+final class HostCluster implements AutoCloseable {
 
 	/**
 	 * Up to ten nodes share two cores with the test: what is due may be this late.
@@ -51,20 +44,13 @@ final class HostCluster {
 	 */
 	static final Duration UP_WITHIN = INTERVAL.multipliedBy(2).plus(SLACK);
 
-	/**
-	 * For the start of five JVMs at once, and for what takes longer than it may: the
-	 * bounds are asserted of what the nodes told, and not of when the test read it.
-	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(25);
+	private final int linkPort = Loopback.freePort();
 
-	private final String name;
+	private final int heartbeatPort = Loopback.freePort();
 
-	private final List<JvmPeer> peers;
+	private final int epmdPort = Loopback.freePort();
 
-	HostCluster(String name, List<JvmPeer> peers) {
-		this.name = name;
-		this.peers = List.copyOf(peers);
-	}
+	private final List<JvmPeer> peers = new ArrayList<>();
 
 	/**
 	 * Return the time now, on the clock of {@link JvmPeer.Told}.
@@ -73,161 +59,94 @@ final class HostCluster {
 		return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
 	}
 
+	/**
+	 * Start a process with default node names on a host. The process is not part of a
+	 * cluster's views until it is {@link #add added}.
+	 */
+	static JvmPeer startOnHost(HostLan lan, int host) {
+		// Port 15893 is outside the ephemeral range, so no sender socket can take it
+		return lan.start(host, "cluster=links", "app=app", "--", "cluster=heartbeat", "app=app", "port=15893",
+				"mode=HEARTBEAT");
+	}
+
+	JvmPeer startOnLoopback(String name) {
+		return startOnLoopback(name, List.of());
+	}
+
+	/**
+	 * Start a process on the loopback interface and add it to this cluster.
+	 * @param name the node name without the host
+	 * @param prefix the command that launches the JVM, or an empty list
+	 * @param linkSettings additional {@link PeerProgram} settings for the linked node
+	 */
+	JvmPeer startOnLoopback(String name, List<String> prefix, String... linkSettings) {
+		List<String> common = List.of("name=" + name + "@127.0.0.1", "ttl=0",
+				"interfaces=" + String.join(",", Loopback.INTERFACES));
+		List<String> settings = new ArrayList<>(
+				List.of("cluster=links", "port=" + this.linkPort, "epmd=" + this.epmdPort));
+		settings.addAll(common);
+		settings.addAll(List.of(linkSettings));
+		settings.addAll(List.of("--", "cluster=heartbeat", "port=" + this.heartbeatPort, "mode=HEARTBEAT"));
+		settings.addAll(common);
+		return add(new JvmPeer(prefix, settings.toArray(String[]::new)));
+	}
+
+	/**
+	 * Add a process, which is then closed with this cluster.
+	 */
+	JvmPeer add(JvmPeer peer) {
+		this.peers.add(peer);
+		return peer;
+	}
+
+	/**
+	 * Remove a process that has ended.
+	 */
+	void remove(JvmPeer peer) {
+		this.peers.remove(peer);
+	}
+
+	/**
+	 * Return the EPMD port of the processes on the loopback interface.
+	 */
+	int epmdPort() {
+		return this.epmdPort;
+	}
+
 	List<JvmPeer> peers() {
-		return this.peers;
+		return List.copyOf(this.peers);
 	}
 
 	/**
-	 * Return the names of those that are up by what a node told.
+	 * Return a view of the linked nodes of the current processes.
 	 */
-	Set<String> up(JvmPeer observer) {
-		return observer.up(this.name);
-	}
-
-	List<String> names(List<JvmPeer> peers) {
-		return peers.stream().map((peer) -> peer.name(this.name)).toList();
+	ClusterView links() {
+		return new ClusterView("links", this.peers);
 	}
 
 	/**
-	 * Say whether each node has seen just the others up.
+	 * Return a view of the heartbeat nodes of the current processes.
 	 */
-	boolean isWhole() {
-		List<String> names = names(this.peers);
-		if (names.contains("")) {
-			return false;
-		}
-		for (JvmPeer observer : this.peers) {
-			Set<String> others = new TreeSet<>(names);
-			others.remove(observer.name(this.name));
-			if (!others.equals(observer.up(this.name))) {
-				return false;
-			}
-		}
-		return true;
+	ClusterView heartbeat() {
+		return new ClusterView("heartbeat", this.peers);
 	}
 
-	void awaitWhole() {
-		await("whole", this::isWhole);
-	}
-
-	/**
-	 * Wait until each node has seen each other one up, once and never down.
-	 */
 	void awaitUpOnce() {
-		awaitWhole();
-		for (Observation seen : observations(this.peers, names(this.peers))) {
-			Assertions.assertThat(seen.told)
-				.as("%s, what %s saw of %s", this.name, seen.observer, seen.subject)
-				.extracting(JvmPeer.Told::what)
-				.containsExactly("up");
-		}
+		links().awaitUpOnce();
+		heartbeat().awaitUpOnce();
 	}
 
-	/**
-	 * Wait until each observer has seen just this of each of the subjects but itself, and
-	 * assert that the last of it came in time.
-	 */
-	void assertSeen(long since, Duration within, List<JvmPeer> observers, List<String> subjects, String... expected) {
-		await("saw " + List.of(expected), () -> observations(observers, subjects).stream()
-			.allMatch((seen) -> seen.told.size() >= expected.length));
-		long first = Long.MAX_VALUE;
-		long last = Long.MIN_VALUE;
-		for (Observation seen : observations(observers, subjects)) {
-			Assertions.assertThat(seen.told)
-				.as("%s, what %s saw of %s", this.name, seen.observer, seen.subject)
-				.extracting(JvmPeer.Told::what)
-				.containsExactly(expected);
-			long at = seen.told.get(expected.length - 1).at() - since;
-			first = Math.min(first, at);
-			last = Math.max(last, at);
-		}
-		logger.info("%s: %s after %d to %d ms".formatted(this.name, List.of(expected), first, last));
-		Assertions.assertThat(Duration.ofMillis(last))
-			.as("%s: %s", this.name, List.of(expected))
-			.isLessThanOrEqualTo(within);
+	boolean isWhole() {
+		return links().isWhole() && heartbeat().isWhole();
 	}
 
-	/**
-	 * Assert that the observers have seen nothing of the subjects.
-	 */
-	void assertNothingSeen(List<JvmPeer> observers, List<String> subjects) {
-		for (Observation seen : observations(observers, subjects)) {
-			Assertions.assertThat(seen.told)
-				.as("%s, what %s saw of %s", this.name, seen.observer, seen.subject)
-				.isEmpty();
-		}
+	void forget() {
+		this.peers.forEach(JvmPeer::forget);
 	}
 
-	/**
-	 * Assert that nobody sees anything for a while.
-	 */
-	static void assertNothingSeenFor(Duration time, HostCluster... clusters) {
-		Awaitility.await().during(time).atMost(time.plusSeconds(1)).pollInterval(Duration.ofMillis(50)).until(() -> {
-			for (HostCluster cluster : clusters) {
-				for (JvmPeer peer : cluster.peers) {
-					Assertions.assertThat(peer.allSeen(cluster.name))
-						.as("%s, what %s saw", cluster.name, peer.name(cluster.name))
-						.isEmpty();
-				}
-			}
-			return true;
-		});
-	}
-
-	/**
-	 * Assert that nobody sees more than it has for a while.
-	 */
-	void assertNothingMoreSeenFor(Duration time) {
-		List<List<JvmPeer.Told>> before = this.peers.stream().map((peer) -> peer.allSeen(this.name)).toList();
-		Awaitility.await()
-			.during(time)
-			.atMost(time.plusSeconds(1))
-			.pollInterval(Duration.ofMillis(50))
-			.untilAsserted(
-					() -> Assertions.assertThat(this.peers.stream().map((peer) -> peer.allSeen(this.name)).toList())
-						.isEqualTo(before));
-	}
-
-	/**
-	 * Return what each observer has seen of each of the subjects but itself.
-	 */
-	List<Observation> observations(List<JvmPeer> observers, List<String> subjects) {
-		List<Observation> all = new ArrayList<>();
-		for (JvmPeer observer : observers) {
-			String self = observer.name(this.name);
-			for (String subject : subjects) {
-				if (!subject.equals(self)) {
-					all.add(new Observation(self, subject, observer.seen(this.name, subject)));
-				}
-			}
-		}
-		return all;
-	}
-
-	private void await(String what, Callable<Boolean> condition) {
-		try {
-			Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(() -> {
-				this.peers.forEach((peer) -> Assertions.assertThat(peer.isAlive()).as("%s lives", peer).isTrue());
-				return condition.call();
-			});
-		}
-		catch (ConditionTimeoutException ex) {
-			StringBuilder all = new StringBuilder();
-			for (JvmPeer peer : this.peers) {
-				all.append("\n")
-					.append(peer.name(this.name))
-					.append(peer.allSeen(this.name))
-					.append(peer.status(this.name));
-			}
-			throw new AssertionError("%s: not %s after %s: %s".formatted(this.name, what, PATIENCE, all), ex);
-		}
-	}
-
-	/**
-	 * What one node saw of another.
-	 */
-	record Observation(String observer, String subject, List<JvmPeer.Told> told) {
-
+	@Override
+	public void close() {
+		this.peers.forEach(JvmPeer::close);
 	}
 
 }

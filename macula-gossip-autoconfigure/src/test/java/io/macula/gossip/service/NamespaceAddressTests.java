@@ -65,7 +65,7 @@ class NamespaceAddressTests {
 
 	private static void awaitUpByIpv6(List<JvmPeer> hosts, List<Settings> clusters) {
 		for (Settings settings : clusters) {
-			HostCluster cluster = awaitUpOnce(settings, hosts);
+			ClusterView cluster = awaitUpOnce(settings, hosts);
 			assertThat(cluster.names(hosts)).extracting((name) -> name.replaceFirst(".*@", ""))
 				.containsExactly("fd77:0:0:0:0:0:0:1", "fd77:0:0:0:0:0:0:2", "fd77:0:0:0:0:0:0:3");
 		}
@@ -103,7 +103,7 @@ class NamespaceAddressTests {
 
 			// The others know only the one that was told of them, until multicast works
 			for (Settings settings : List.of(mixedLinks, mixedHeartbeat)) {
-				HostCluster mixed = new HostCluster(settings.cluster(), hosts);
+				ClusterView mixed = new ClusterView(settings.cluster(), hosts);
 				await().until(() -> mixed.up(hosts.get(3)).size() == 3
 						&& hosts.subList(0, 3).stream().allMatch((host) -> mixed.up(host).size() == 1));
 			}
@@ -125,13 +125,13 @@ class NamespaceAddressTests {
 				Settings.of("keyed", "port=15902", "secret=s3cret"));
 		try (HostLan lan = new HostLan(2)) {
 			List<JvmPeer> hosts = startAll(lan, 2, clusters);
-			HostCluster[] linked = clusters.stream()
+			ClusterView[] linked = clusters.stream()
 				.map((each) -> awaitUpOnce(each, hosts))
-				.toArray(HostCluster[]::new);
+				.toArray(ClusterView[]::new);
 			hosts.forEach(JvmPeer::forget);
 			lan.run("no-tcp");
 			lan.run("no-multicast", "all");
-			HostCluster.assertNothingSeenFor(LONGER_THAN_ANY_LIMIT, linked);
+			ClusterView.assertNothingSeenFor(LONGER_THAN_ANY_LIMIT, linked);
 		}
 	}
 
@@ -140,13 +140,13 @@ class NamespaceAddressTests {
 		Settings links = Settings.of("links", "port=15901");
 		try (HostLan lan = new HostLan(2)) {
 			List<JvmPeer> hosts = startAll(lan, 2, List.of(links));
-			HostCluster cluster = awaitUpOnce(links, hosts);
+			ClusterView cluster = awaitUpOnce(links, hosts);
 			hosts.forEach(JvmPeer::forget);
 			lan.run("filter-multicast", 1);
 			await().untilAsserted(() -> assertThat(hosts.get(0).status("links")).contains("health DOWN")
 				.anyMatch(
 						(line) -> line.startsWith("problem This node's own announcements on 'eth0' do not come back")));
-			HostCluster.assertNothingSeenFor(LONGER_THAN_ANY_LIMIT, cluster);
+			ClusterView.assertNothingSeenFor(LONGER_THAN_ANY_LIMIT, cluster);
 			assertThat(hosts.get(1).status("links")).contains("health UP");
 			lan.run("heal");
 			await().untilAsserted(() -> assertThat(hosts.get(0).status("links")).contains("health UP"));
@@ -162,7 +162,7 @@ class NamespaceAddressTests {
 			lan.run("plug", 3, 2);
 			lan.run("unplug", 3, 1);
 			List<JvmPeer> hosts = startAll(lan, 3, List.of(wide));
-			HostCluster cluster = new HostCluster(wide.cluster(), hosts);
+			ClusterView cluster = new ClusterView(wide.cluster(), hosts);
 			JvmPeer both = hosts.get(0);
 			List<JvmPeer> ends = hosts.subList(1, 3);
 			await().until(
@@ -237,8 +237,8 @@ class NamespaceAddressTests {
 		return hosts;
 	}
 
-	private static HostCluster awaitUpOnce(Settings settings, List<JvmPeer> hosts) {
-		HostCluster cluster = new HostCluster(settings.cluster, hosts);
+	private static ClusterView awaitUpOnce(Settings settings, List<JvmPeer> hosts) {
+		ClusterView cluster = new ClusterView(settings.cluster, hosts);
 		cluster.awaitUpOnce();
 		return cluster;
 	}

@@ -19,9 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Timeout(120)
 class NamespaceClusterTests extends NamespaceFixture {
 
-	@Override
-	HostNodes create() {
-		return new HostNodes(5, 5);
+	NamespaceClusterTests() {
+		super(5, 5);
 	}
 
 	@Test
@@ -38,7 +37,7 @@ class NamespaceClusterTests extends NamespaceFixture {
 		this.lan.run("heal");
 		acrossSeen(healed, HostCluster.UP_WITHIN, this.links, left, right, "down UNRESPONSIVE", "up");
 		acrossSeen(healed, HostCluster.UP_WITHIN, this.heartbeat, left, right, "down SILENT", "up");
-		for (HostCluster cluster : List.of(this.links, this.heartbeat)) {
+		for (ClusterView cluster : List.of(this.links, this.heartbeat)) {
 			cluster.assertNothingSeen(left, cluster.names(left));
 			cluster.assertNothingSeen(right, cluster.names(right));
 		}
@@ -47,9 +46,9 @@ class NamespaceClusterTests extends NamespaceFixture {
 	@Test
 	void aPartitionOfTwoSecondsTakesNobodyDown() {
 		this.lan.run("partition", "1 2", "3 4 5");
-		HostCluster.assertNothingSeenFor(Duration.ofMillis(2000), this.links, this.heartbeat);
+		ClusterView.assertNothingSeenFor(Duration.ofMillis(2000), this.links, this.heartbeat);
 		this.lan.run("heal");
-		HostCluster.assertNothingSeenFor(Duration.ofMillis(2500), this.links, this.heartbeat);
+		ClusterView.assertNothingSeenFor(Duration.ofMillis(2500), this.links, this.heartbeat);
 	}
 
 	@Test
@@ -76,7 +75,7 @@ class NamespaceClusterTests extends NamespaceFixture {
 		this.heartbeat.assertSeen(healed, HostCluster.UP_WITHIN, deaf, this.heartbeat.names(unheard), "down SILENT",
 				"up");
 		this.heartbeat.assertNothingSeen(unheard, this.heartbeat.names(deaf));
-		for (HostCluster cluster : List.of(this.links, this.heartbeat)) {
+		for (ClusterView cluster : List.of(this.links, this.heartbeat)) {
 			cluster.assertNothingSeen(others, cluster.names(this.hosts));
 			cluster.assertNothingSeen(this.hosts, cluster.names(others));
 		}
@@ -85,13 +84,13 @@ class NamespaceClusterTests extends NamespaceFixture {
 	@Test
 	void theLossOfOnePacketInSevenTakesNobodyDownThatLinks() {
 		this.lan.run("loss", 7);
-		HostCluster.assertNothingSeenFor(Duration.ofSeconds(30), this.links);
+		ClusterView.assertNothingSeenFor(Duration.ofSeconds(30), this.links);
 		long healed = HostCluster.now();
 		this.lan.run("heal");
 		// By heartbeats three announcements lost in a row take a node down.
 		Awaitility.await().until(() -> HostCluster.now() > healed + HostCluster.UP_WITHIN.toMillis());
 		assertThat(this.heartbeat.isWhole()).isTrue();
-		for (HostCluster.Observation seen : this.heartbeat.observations(this.hosts, this.heartbeat.names(this.hosts))) {
+		for (ClusterView.Observation seen : this.heartbeat.observations(this.hosts, this.heartbeat.names(this.hosts))) {
 			for (int i = 0; i < seen.told().size(); i++) {
 				assertThat(seen.told().get(i).what()).as("%s", seen).isEqualTo((i % 2 == 0) ? "down SILENT" : "up");
 				assertThat(seen.told().get(i).at()).as("%s", seen)
@@ -105,10 +104,10 @@ class NamespaceClusterTests extends NamespaceFixture {
 	 * What was late or lost in another test gives the nodes of this one more time.
 	 */
 	private void forgetGaps() {
-		HostCluster.assertNothingSeenFor(HostCluster.GAPS_FORGOTTEN_WITHIN, this.links, this.heartbeat);
+		ClusterView.assertNothingSeenFor(HostCluster.GAPS_FORGOTTEN_WITHIN, this.links, this.heartbeat);
 	}
 
-	private static void acrossSeen(long since, Duration within, HostCluster cluster, List<JvmPeer> left,
+	private static void acrossSeen(long since, Duration within, ClusterView cluster, List<JvmPeer> left,
 			List<JvmPeer> right, String... expected) {
 		cluster.assertSeen(since, within, left, cluster.names(right), expected);
 		cluster.assertSeen(since, within, right, cluster.names(left), expected);

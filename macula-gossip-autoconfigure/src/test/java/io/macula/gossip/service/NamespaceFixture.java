@@ -31,46 +31,68 @@ abstract class NamespaceFixture {
 
 	};
 
-	static HostNodes nodes;
+	private static HostLan sharedLan;
+
+	private static HostCluster sharedCluster;
+
+	private final int hostCount;
+
+	private final int runningCount;
 
 	HostLan lan;
 
 	List<JvmPeer> hosts;
 
-	HostCluster links;
+	ClusterView links;
 
-	HostCluster heartbeat;
+	ClusterView heartbeat;
 
 	/**
-	 * Make the hosts, and start their nodes.
+	 * Set the size of the LAN.
+	 * @param hostCount the number of hosts
+	 * @param runningCount the number of hosts that run nodes when a test begins
 	 */
-	abstract HostNodes create();
+	NamespaceFixture(int hostCount, int runningCount) {
+		this.hostCount = hostCount;
+		this.runningCount = runningCount;
+	}
 
 	@AfterAll
 	static void closeAll() {
-		if (nodes != null) {
-			nodes.close();
-			nodes = null;
+		if (sharedLan != null) {
+			// Closing the LAN also ends its processes
+			sharedLan.close();
+			sharedLan = null;
 		}
 	}
 
 	@BeforeEach
 	void makeWhole() {
-		if (nodes == null || !nodes.isWhole()) {
+		if (sharedLan == null || !sharedCluster.isWhole()) {
 			closeAll();
-			nodes = create();
+			startAll();
 		}
-		this.lan = nodes.lan();
-		this.hosts = nodes.peers();
-		this.links = nodes.links();
-		this.heartbeat = nodes.heartbeat();
+		this.lan = sharedLan;
+		this.hosts = sharedCluster.peers();
+		this.links = sharedCluster.links();
+		this.heartbeat = sharedCluster.heartbeat();
+	}
+
+	private void startAll() {
+		sharedCluster = new HostCluster();
+		sharedLan = new HostLan(this.hostCount);
+		for (int host = 1; host <= this.runningCount; host++) {
+			sharedCluster.add(HostCluster.startOnHost(sharedLan, host));
+		}
+		sharedCluster.awaitUpOnce();
+		sharedCluster.forget();
 	}
 
 	@AfterEach
 	void heal() {
-		if (nodes != null) {
-			nodes.lan().run("heal");
-			nodes.forget();
+		if (sharedLan != null) {
+			sharedLan.run("heal");
+			sharedCluster.forget();
 		}
 	}
 

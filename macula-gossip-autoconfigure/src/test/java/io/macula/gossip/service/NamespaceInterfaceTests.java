@@ -26,9 +26,8 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	private static final Duration LINKED_AFTER_FAILURES_WITHIN = HostCluster.UP_WITHIN
 		.plus(Duration.ofMillis(1500).multipliedBy(2));
 
-	@Override
-	HostNodes create() {
-		return new HostNodes(6, 4);
+	NamespaceInterfaceTests() {
+		super(6, 4);
 	}
 
 	@Test
@@ -67,12 +66,12 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	void oneMoreAddressChangesNothing() {
 		try (JvmPeer one = this.lan.start(1, "cluster=named", "name=one@10.77.0.1", "port=15894");
 				JvmPeer two = this.lan.start(2, "cluster=named", "name=two@10.77.0.2", "port=15894")) {
-			HostCluster named = new HostCluster("named", List.of(one, two));
+			ClusterView named = new ClusterView("named", List.of(one, two));
 			named.awaitUpOnce();
 			named.peers().forEach(JvmPeer::forget);
 			List<String> names = this.links.names(this.hosts);
 			this.lan.run("add-address", 2, "10.77.0.202");
-			HostCluster.assertNothingSeenFor(Duration.ofSeconds(4), this.links, this.heartbeat, named);
+			ClusterView.assertNothingSeenFor(Duration.ofSeconds(4), this.links, this.heartbeat, named);
 			assertThat(this.links.names(this.hosts)).isEqualTo(names);
 		}
 	}
@@ -81,10 +80,10 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	void anInterfaceThatIsDownForTwoSecondsOrMadeAnewTakesNobodyDown() {
 		this.lan.run("link-down", 3);
 		this.lan.run("replug", 4);
-		HostCluster.assertNothingSeenFor(Duration.ofSeconds(2), this.links, this.heartbeat);
+		ClusterView.assertNothingSeenFor(Duration.ofSeconds(2), this.links, this.heartbeat);
 		this.lan.run("link-up", 3);
 		// Longer than silence lasts until it is judged
-		HostCluster.assertNothingSeenFor(HostCluster.UNRESPONSIVE_WITHIN, this.links, this.heartbeat);
+		ClusterView.assertNothingSeenFor(HostCluster.UNRESPONSIVE_WITHIN, this.links, this.heartbeat);
 	}
 
 	@Test
@@ -128,7 +127,8 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 		this.lan.run("unplug", 5);
 		this.lan.run("unplug", 6);
 		this.lan.run("link-down", 6, "lo");
-		try (JvmPeer onLoopback = nodes.start(5); JvmPeer onNothing = nodes.start(6)) {
+		try (JvmPeer onLoopback = HostCluster.startOnHost(this.lan, 5);
+				JvmPeer onNothing = HostCluster.startOnHost(this.lan, 6)) {
 			List<JvmPeer> late = List.of(onLoopback, onNothing);
 			Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> late.stream().allMatch(JvmPeer::isReady));
 			assertThat(onLoopback.status("links")).contains("health UP")
@@ -140,7 +140,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 			this.lan.run("plug", 5);
 			this.lan.run("plug", 6);
 			this.lan.run("link-up", 6, "lo");
-			HostCluster grown = new HostCluster("links",
+			ClusterView grown = new ClusterView("links",
 					List.of(this.hosts.get(0), this.hosts.get(1), onLoopback, onNothing));
 			Awaitility.await()
 				.atMost(HostCluster.UP_WITHIN)
@@ -160,9 +160,9 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	@Test
 	void aNodeThatStartsWithoutARouteIsHeardAndLinksWhenThereIsOne() throws Exception {
 		this.lan.run("exec", 5, "ip", "route", "flush", "dev", "eth0");
-		try (JvmPeer late = nodes.start(5)) {
-			HostCluster linked = new HostCluster("links", List.of(this.hosts.get(0), this.hosts.get(1), late));
-			HostCluster beating = new HostCluster("heartbeat", linked.peers());
+		try (JvmPeer late = HostCluster.startOnHost(this.lan, 5)) {
+			ClusterView linked = new ClusterView("links", List.of(this.hosts.get(0), this.hosts.get(1), late));
+			ClusterView beating = new ClusterView("heartbeat", linked.peers());
 			Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !beating.names(List.of(late)).contains(""));
 			beating.assertSeen(HostCluster.now(), HostCluster.UP_WITHIN, this.hosts, beating.names(List.of(late)),
 					"up");

@@ -20,9 +20,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Timeout(60)
 class NamespaceNameTests extends NamespaceFixture {
 
-	@Override
-	HostNodes create() {
-		return new HostNodes(3, 2);
+	NamespaceNameTests() {
+		super(3, 2);
 	}
 
 	@Test
@@ -33,7 +32,7 @@ class NamespaceNameTests extends NamespaceFixture {
 				"name=" + owner.name("heartbeat"), "port=15893", "mode=HEARTBEAT")) {
 			Awaitility.await().atMost(Duration.ofSeconds(20)).until(twin::isReady);
 			// Longer than silence lasts until it is judged
-			HostCluster.assertNothingSeenFor(HostCluster.UNRESPONSIVE_WITHIN, this.links, this.heartbeat);
+			ClusterView.assertNothingSeenFor(HostCluster.UNRESPONSIVE_WITHIN, this.links, this.heartbeat);
 			assertThat(owner.count("links", AnnouncementResult.CONFLICT)).isPositive();
 			assertThat(owner.count("heartbeat", AnnouncementResult.CONFLICT)).isPositive();
 			assertThat(twin.count("links", AnnouncementResult.CONFLICT)).isPositive();
@@ -47,7 +46,7 @@ class NamespaceNameTests extends NamespaceFixture {
 				.matches("member .* DISCOVERED .* does not allow the node .*: .*another live node has it"));
 			twin.stop();
 			// Its farewell does not come from where the name is
-			HostCluster.assertNothingSeenFor(Duration.ofSeconds(2), this.links, this.heartbeat);
+			ClusterView.assertNothingSeenFor(Duration.ofSeconds(2), this.links, this.heartbeat);
 		}
 		assertThat(List.of(owner, witness)).allMatch(JvmPeer::isAlive);
 	}

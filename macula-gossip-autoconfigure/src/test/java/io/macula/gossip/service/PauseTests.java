@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
@@ -78,13 +77,7 @@ class PauseTests {
 	 */
 	private static final class Lan implements AutoCloseable {
 
-		private final int linkPort = Loopback.freePort();
-
-		private final int heartbeatPort = Loopback.freePort();
-
-		private final int epmdPort = Loopback.freePort();
-
-		private final int load;
+		private final HostCluster hosts = new HostCluster();
 
 		private final JvmPeer observer;
 
@@ -92,37 +85,30 @@ class PauseTests {
 
 		private final JvmPeer longPaused;
 
-		private final HostCluster links;
+		private final ClusterView links;
 
-		private final HostCluster heartbeat;
+		private final ClusterView heartbeat;
 
 		Lan(int load) {
-			this.load = load;
-			this.observer = start("observer");
-			this.paused = start("paused");
-			this.longPaused = start("long");
-			List<JvmPeer> all = List.of(this.observer, this.paused, this.longPaused);
-			this.links = new HostCluster("links", all);
-			this.heartbeat = new HostCluster("heartbeat", all);
+			this.observer = start("observer", load);
+			this.paused = start("paused", load);
+			this.longPaused = start("long", load);
+			this.links = this.hosts.links();
+			this.heartbeat = this.hosts.heartbeat();
 		}
 
-		private JvmPeer start(String name) {
-			String loopback = "interfaces=" + String.join(",", Loopback.INTERFACES);
-			String node = "name=" + name + "@127.0.0.1";
-			return new JvmPeer(List.of(), "cluster=links", node, "port=" + this.linkPort, "epmd=" + this.epmdPort,
-					"ttl=0", loopback, "load=" + this.load, "--", "cluster=heartbeat", node,
-					"port=" + this.heartbeatPort, "ttl=0", loopback, "mode=HEARTBEAT");
+		private JvmPeer start(String name, int load) {
+			return this.hosts.startOnLoopback(name, List.of(), "load=" + load);
 		}
 
 		void awaitWhole() {
-			this.links.awaitUpOnce();
-			this.heartbeat.awaitUpOnce();
-			this.links.peers().forEach(JvmPeer::forget);
+			this.hosts.awaitUpOnce();
+			this.hosts.forget();
 		}
 
 		void assertShortPausesUnseen() {
 			List<JvmPeer> both = List.of(this.observer, this.paused);
-			for (HostCluster cluster : Set.of(this.links, this.heartbeat)) {
+			for (ClusterView cluster : Set.of(this.links, this.heartbeat)) {
 				cluster.assertNothingSeen(both, cluster.names(both));
 			}
 		}
@@ -142,7 +128,7 @@ class PauseTests {
 			this.heartbeat.assertNothingSeen(subjects, this.heartbeat.names(observers));
 		}
 
-		private void assertDownInTime(HostCluster cluster, long begun, Duration within) {
+		private void assertDownInTime(ClusterView cluster, long begun, Duration within) {
 			cluster.observations(List.of(this.observer), cluster.names(List.of(this.longPaused)))
 				.forEach((seen) -> assertThat(Duration.ofMillis(seen.told().get(0).at() - begun))
 					.isLessThanOrEqualTo(within));
@@ -150,10 +136,8 @@ class PauseTests {
 
 		@Override
 		public void close() {
-			this.links.peers().forEach((peer) -> {
-				peer.signal("CONT");
-				peer.close();
-			});
+			this.hosts.peers().forEach((peer) -> peer.signal("CONT"));
+			this.hosts.close();
 		}
 
 	}
