@@ -35,15 +35,22 @@ final class JvmPeer implements AutoCloseable {
 	 * @param settings settings of {@link PeerProgram}
 	 */
 	JvmPeer(List<String> prefix, String... settings) {
-		List<String> command = new ArrayList<>(prefix);
-		command.addAll(ChildProcess.java("-XX:+UseSerialGC", "-Xmx64m", "-Xshare:auto", PeerProgram.class.getName()));
-		command.addAll(Arrays.asList(settings));
 		this.configuredName = Arrays.stream(settings)
 			.filter((setting) -> setting.startsWith("name="))
 			.map((setting) -> setting.substring("name=".length()))
 			.findFirst()
 			.orElse("");
-		this.process = new ChildProcess(new ProcessBuilder(command), this::read);
+		this.process = new ChildProcess(processBuilder(prefix, List.of(settings)), this::read);
+	}
+
+	/**
+	 * Return a builder for a process that runs {@link PeerProgram}.
+	 */
+	static ProcessBuilder processBuilder(List<String> prefix, List<String> settings) {
+		List<String> command = new ArrayList<>(prefix);
+		command.addAll(ChildProcess.java("-XX:+UseSerialGC", "-Xmx64m", "-Xshare:auto", PeerProgram.class.getName()));
+		command.addAll(settings);
+		return new ProcessBuilder(command);
 	}
 
 	/**

@@ -66,10 +66,9 @@ final class SoakHost implements AutoCloseable {
 	 * Start the process anew, under the same names.
 	 */
 	void start() {
-		List<String> command = new ArrayList<>(this.lan.command(this.number));
-		command.addAll(ChildProcess.java("-XX:+UseSerialGC", "-Xmx64m", "-Xshare:auto", PeerProgram.class.getName()));
+		List<String> settings = new ArrayList<>();
 		for (String name : this.names) {
-			command.addAll(List.of("cluster=" + name, "name=" + name, "--"));
+			settings.addAll(List.of("cluster=" + name, "name=" + name, "--"));
 		}
 		int started;
 		synchronized (this) {
@@ -78,7 +77,8 @@ final class SoakHost implements AutoCloseable {
 			this.ready = 0;
 			this.up.clear();
 		}
-		this.process = new ChildProcess(new ProcessBuilder(command), (line) -> read(started, line));
+		this.process = new ChildProcess(JvmPeer.processBuilder(this.lan.command(this.number), settings),
+				(line) -> read(started, line));
 	}
 
 	boolean isRunning() {

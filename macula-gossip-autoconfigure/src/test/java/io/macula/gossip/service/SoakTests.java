@@ -80,20 +80,20 @@ class SoakTests {
 
 	private final Random random = new Random(Seed.of(getClass()));
 
-	private SoakCluster cluster;
+	private SoakScenario scenario;
 
 	private boolean lostPackets;
 
 	@AfterEach
 	void close() {
-		if (this.cluster != null) {
-			this.cluster.close();
+		if (this.scenario != null) {
+			this.scenario.close();
 		}
 	}
 
 	@Test
 	void whateverHappensEachNodeKnowsTheTruthWithinTheBound() throws Exception {
-		this.cluster = new SoakCluster(HOSTS, NODES_EACH);
+		this.scenario = new SoakScenario(HOSTS, NODES_EACH);
 		// What is made once is made before anything is counted
 		kill(true);
 		SoakHost.Use before = use();
@@ -110,18 +110,18 @@ class SoakTests {
 			}
 			Change change = changes.remove(0);
 			System.out.printf("%d s: %s%s%n", HostCluster.now() / 1000 - began, change,
-					this.cluster.isLossy() ? " while one packet in ten is lost" : "");
+					this.scenario.isLossy() ? " while one packet in ten is lost" : "");
 			make(change);
 			steps++;
 		}
-		this.cluster.lose(false);
+		this.scenario.lose(false);
 		SoakHost.Use after = useOnceItIsQuiet(before);
 		expect("the end", (observer, subject) -> false);
 		System.out.printf(
 				"%d changes in %s: %d NodeDowns, %d of them false; %d late where packets were lost, of %d that may be; %d late as a process was held up; before: %s, after: %s%n",
-				steps, LENGTH, this.cluster.downs(), this.cluster.falseDowns(), this.cluster.lateInLoss(),
-				this.cluster.mostLateInLoss(), this.cluster.lateSinceHeldUp(), before, after);
-		this.cluster.times().forEach(SoakTests::print);
+				steps, LENGTH, this.scenario.downs(), this.scenario.falseDowns(), this.scenario.lateInLoss(),
+				this.scenario.mostLateInLoss(), this.scenario.lateSinceHeldUp(), before, after);
+		this.scenario.times().forEach(SoakTests::print);
 		if (heaps.size() >= MANY_LOOKS) {
 			long earlier = median(heaps.subList(0, heaps.size() / 2));
 			long later = median(heaps.subList((heaps.size() + 1) / 2, heaps.size()));
@@ -130,8 +130,8 @@ class SoakTests {
 			assertThat(later - earlier).as("bytes of heap in the second half beyond the first")
 				.isLessThan(MOST_HEAP_DRIFT);
 		}
-		assertThat(this.cluster.falseDowns()).isZero();
-		assertThat(this.cluster.lateInLoss()).isLessThanOrEqualTo(this.cluster.mostLateInLoss());
+		assertThat(this.scenario.falseDowns()).isZero();
+		assertThat(this.scenario.lateInLoss()).isLessThanOrEqualTo(this.scenario.mostLateInLoss());
 		assertThat(after.heap() - before.heap()).as("bytes of heap").isLessThan(MOST_HEAP_MORE);
 		assertThat(after.threads()).as("threads").isLessThanOrEqualTo(before.threads() + MOST_THREADS_MORE);
 		assertThat(after.descriptors()).as("descriptors").isLessThanOrEqualTo(before.descriptors() + 8);
@@ -150,7 +150,7 @@ class SoakTests {
 			case BEGIN_TO_LOSE_OR_LOSE_NO_MORE -> {
 				boolean first = !this.lostPackets;
 				this.lostPackets = true;
-				this.cluster.lose(this.random.nextInt(3) == 0 || first);
+				this.scenario.lose(this.random.nextInt(3) == 0 || first);
 				if (first) {
 					// So that the shortest soak has a change meanwhile
 					kill(true);
@@ -163,9 +163,9 @@ class SoakTests {
 		SoakHost victim = someone();
 		long killed = HostCluster.now();
 		victim.kill();
-		this.cluster.away(victim);
+		this.scenario.away(victim);
 		if (!startAtOnce) {
-			this.cluster.settle("a process was killed", killed, KILLED);
+			this.scenario.settle("a process was killed", killed, KILLED);
 		}
 		start(victim, startAtOnce ? "a process was killed and started at once" : "a process started");
 		expect("kill", about(victim));
@@ -175,25 +175,25 @@ class SoakTests {
 		SoakHost victim = someone();
 		long left = HostCluster.now();
 		victim.stop();
-		this.cluster.away(victim);
-		this.cluster.settle("a process ended", left, KILLED);
+		this.scenario.away(victim);
+		this.scenario.settle("a process ended", left, KILLED);
 		start(victim, "a process started");
 		expect("leave", about(victim));
 	}
 
 	private void start(SoakHost host, String change) {
 		host.start();
-		SoakCluster.await("the process has started", () -> host.readyAt() != 0);
-		this.cluster.here(host);
-		this.cluster.settle(change, host.readyAt(), STARTED);
+		SoakScenario.await("the process has started", () -> host.readyAt() != 0);
+		this.scenario.here(host);
+		this.scenario.settle(change, host.readyAt(), STARTED);
 	}
 
 	private void restart() {
 		SoakHost victim = someone();
 		long began = HostCluster.now();
 		victim.restart();
-		SoakCluster.await("its nodes stop", () -> victim.seen().stream().anyMatch(SoakHost.Seen::isDown));
-		this.cluster.settle("the nodes of a process stopped and started", began, STARTED.multipliedBy(NODES_EACH));
+		SoakScenario.await("its nodes stop", () -> victim.seen().stream().anyMatch(SoakHost.Seen::isDown));
+		this.scenario.settle("the nodes of a process stopped and started", began, STARTED.multipliedBy(NODES_EACH));
 		expect("restart", about(victim));
 	}
 
@@ -203,9 +203,9 @@ class SoakTests {
 		victim.signal("STOP");
 		try {
 			if (takesDown) {
-				this.cluster.away(victim);
-				this.cluster.settle("a process stands still", began, UNRESPONSIVE);
-				this.cluster.here(victim);
+				this.scenario.away(victim);
+				this.scenario.settle("a process stands still", began, UNRESPONSIVE);
+				this.scenario.here(victim);
 			}
 			pass(began, millis);
 		}
@@ -214,7 +214,7 @@ class SoakTests {
 		}
 		long resumed = HostCluster.now();
 		if (takesDown) {
-			this.cluster.settle("a process goes on after 8 to 12 s", resumed, RESUMED);
+			this.scenario.settle("a process goes on after 8 to 12 s", resumed, RESUMED);
 			expect("long pause", about(victim));
 		}
 		else {
@@ -229,12 +229,12 @@ class SoakTests {
 	}
 
 	private void partition() {
-		List<Integer> numbers = new ArrayList<>(this.cluster.hosts().stream().map(SoakHost::number).toList());
+		List<Integer> numbers = new ArrayList<>(this.scenario.hosts().stream().map(SoakHost::number).toList());
 		Collections.shuffle(numbers, this.random);
 		int border = between(1, HOSTS);
 		List<Integer> left = numbers.subList(0, border);
 		List<Integer> right = numbers.subList(border, HOSTS);
-		this.cluster.partition(left, right);
+		this.scenario.partition(left, right);
 		healAfterAll("a partition", (one, other) -> left.contains(one) != left.contains(other));
 	}
 
@@ -244,25 +244,25 @@ class SoakTests {
 	 * and learns of it after the tick time.
 	 */
 	private void oneWayLoss() {
-		this.cluster.lose(false);
+		this.scenario.lose(false);
 		int from = someone().number();
 		int to = 1 + (from + between(0, HOSTS - 1)) % HOSTS;
-		this.cluster.dropFrom(from, to);
+		this.scenario.dropFrom(from, to);
 		healAfterAll("one-way loss", (one, other) -> (one == from && other == to) || (one == to && other == from));
 	}
 
 	private void healAfterAll(String fault, BiPredicate<Integer, Integer> affected) {
 		long began = HostCluster.now();
-		this.cluster.settle(fault, began, UNRESPONSIVE);
+		this.scenario.settle(fault, began, UNRESPONSIVE);
 		pass(began, between(5000, 8000));
 		long healed = HostCluster.now();
-		this.cluster.heal();
-		this.cluster.settle(fault + " healed", healed, HEALED);
+		this.scenario.heal();
+		this.scenario.settle(fault + " healed", healed, HEALED);
 		expect(fault, affected);
 	}
 
 	private void expect(String change, BiPredicate<Integer, Integer> mayGoDown) {
-		List<SoakHost.Seen> wrong = this.cluster.count(mayGoDown);
+		List<SoakHost.Seen> wrong = this.scenario.count(mayGoDown);
 		if (!wrong.isEmpty()) {
 			System.out.println("False NodeDowns at " + change + ": " + wrong);
 		}
@@ -276,7 +276,7 @@ class SoakTests {
 	 * Any host but the first, whose process is the one that has to live through it all.
 	 */
 	private SoakHost someone() {
-		return this.cluster.hosts().get(between(1, HOSTS));
+		return this.scenario.hosts().get(between(1, HOSTS));
 	}
 
 	private int between(int least, int less) {
@@ -291,9 +291,9 @@ class SoakTests {
 	}
 
 	private SoakHost.Use use() {
-		SoakHost first = this.cluster.hosts().get(0);
+		SoakHost first = this.scenario.hosts().get(0);
 		first.askForUse();
-		SoakCluster.await("what it uses", () -> first.use() != null);
+		SoakScenario.await("what it uses", () -> first.use() != null);
 		return first.use();
 	}
 

@@ -17,10 +17,10 @@ import org.awaitility.core.ConditionTimeoutException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Hosts with several nodes each, that are linked at their default settings, and what the
- * truth about them is: who is there and can be reached by whom.
+ * Injects network faults into a {@link HostLan} of {@link SoakHost soak hosts}, and
+ * checks that each node reports the expected membership in time.
  */
-final class SoakCluster implements AutoCloseable {
+final class SoakScenario implements AutoCloseable {
 
 	/**
 	 * Beside the bound, as the machine has two cores for all of the nodes.
@@ -63,7 +63,7 @@ final class SoakCluster implements AutoCloseable {
 
 	private int falseDowns;
 
-	SoakCluster(int count, int nodesEach) {
+	SoakScenario(int count, int nodesEach) {
 		this.lan = new HostLan(count);
 		try {
 			for (int number = 1; number <= count; number++) {
