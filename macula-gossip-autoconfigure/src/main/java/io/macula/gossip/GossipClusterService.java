@@ -1,5 +1,7 @@
 package io.macula.gossip;
 
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,12 +93,96 @@ public interface GossipClusterService extends SmartLifecycle {
 	Optional<GossipNode> getNode(NodeName name);
 
 	/**
-	 * Replace what this node tells of itself, and tell it to the nodes that are linked.
+	 * Replace this node's own metadata and publish it to connected nodes. Its readiness
+	 * and the default entries, such as {@code http.port}, stay.
 	 * @param metadata at most 64 entries of at most 1024 characters, 48 KB in all, none
 	 * of them {@code spring.application.name}, which is told in any case
 	 * @throws IllegalArgumentException if there are more or longer ones
 	 */
 	void updateMetadata(Map<String, String> metadata);
+
+	/**
+	 * Return the metadata that this node publishes, including the default entries.
+	 * @return an immutable copy
+	 */
+	default Map<String, String> getMetadata() {
+		return Map.of();
+	}
+
+	/**
+	 * Set one entry of this node's metadata and publish the change.
+	 * @param key the key
+	 * @param value the value
+	 * @throws IllegalArgumentException if the result exceeds the limits of
+	 * {@link #updateMetadata}; nothing changes then
+	 */
+	default void putMetadata(String key, String value) {
+		Map<String, String> metadata = new HashMap<>(getMetadata());
+		metadata.put(key, value);
+		updateMetadata(metadata);
+	}
+
+	/**
+	 * Remove one entry of this node's metadata, even a default one, and publish the
+	 * change.
+	 * @param key the key, which need not be present
+	 */
+	default void removeMetadata(String key) {
+		Map<String, String> metadata = new HashMap<>(getMetadata());
+		metadata.remove(key);
+		updateMetadata(metadata);
+	}
+
+	/**
+	 * Call the builder's metadata suppliers again and publish the result.
+	 */
+	default void refreshMetadata() {
+	}
+
+	/**
+	 * Say whether this node is running and reports that it accepts traffic.
+	 * @return whether it is ready
+	 */
+	default boolean isReady() {
+		return isRunning();
+	}
+
+	/**
+	 * Set whether this node accepts traffic, and publish the change without waiting. The
+	 * auto-configuration calls this for each change of Spring Boot's
+	 * {@code ReadinessState}, so a Spring Boot application publishes an
+	 * {@code AvailabilityChangeEvent} instead.
+	 * @param ready whether it accepts traffic
+	 */
+	default void setReady(boolean ready) {
+	}
+
+	/**
+	 * Report that this node is not ready, and wait until each connected node has
+	 * acknowledged that or has disconnected. Nodes that do not exchange readiness are not
+	 * waited for. The auto-configuration calls this at shutdown.
+	 * @param timeout how long to wait at most
+	 * @return {@code false} if the time ran out or the thread was interrupted
+	 */
+	default boolean drain(Duration timeout) {
+		setReady(false);
+		return true;
+	}
+
+	/**
+	 * Return this node and the connected nodes that integrations may act on. With a
+	 * secret or cookie those are all of them. In an open cluster they are only the nodes
+	 * on this machine, unless {@code macula.gossip.trust-open-cluster} is set.
+	 * <p>
+	 * The same list is returned, without a lock, until a node comes up, goes down or
+	 * changes its metadata or readiness. It reflects a change before any listener is
+	 * called. Each node is as it was at its last change, with the address of its link.
+	 * @return an immutable list in the order of the names; empty if the service is not
+	 * running
+	 */
+	default List<GossipNode> getTrustedNodes() {
+		return List.of();
+	}
 
 	/**
 	 * Return what sends messages over the links.

@@ -67,4 +67,12 @@ public interface GossipListener {
 	default void onNodeMetadata(NodeMetadataEvent event) {
 	}
 
+	/**
+	 * A connected node started or stopped accepting traffic. This event does not pass
+	 * through {@link #onEvent}.
+	 * @param event the event
+	 */
+	default void onNodeReadiness(NodeReadinessEvent event) {
+	}
+
 }

@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param metadata what it told of itself over its link; empty if it told nothing
  * @param application name of the application that it runs in, which is its
  * {@code spring.application.name}; {@code null} if it told none, as BEAM nodes
+ * @param ready whether it is connected and its application accepts traffic
  */
 public record GossipNode(NodeName name, NodeState state, InetAddress address, Instant discoveredAt,
 		@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError, Map<String, String> metadata,
-		@Nullable String application) {
+		@Nullable String application, boolean ready) {
 
 	/**
 	 * Create a node. Tests better use {@link #builder(NodeName)}, which stays as it is
@@ -30,6 +31,25 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 	 */
 	public GossipNode {
 		metadata = Map.copyOf(metadata);
+		ready = ready && state != NodeState.DISCOVERED;
+	}
+
+	/**
+	 * Create a node that is ready if it is connected.
+	 * @param name name of the node
+	 * @param state whether it is up
+	 * @param address source of its last announcement
+	 * @param discoveredAt when it was discovered
+	 * @param connectedAt when it last came up
+	 * @param lastHeardAt when its last announcement arrived
+	 * @param lastError why it is not up
+	 * @param metadata its metadata
+	 * @param application name of its application
+	 */
+	public GossipNode(NodeName name, NodeState state, InetAddress address, Instant discoveredAt,
+			@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
+			Map<String, String> metadata, @Nullable String application) {
+		this(name, state, address, discoveredAt, connectedAt, lastHeardAt, lastError, metadata, application, true);
 	}
 
 	/**
@@ -70,6 +90,15 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 	}
 
 	/**
+	 * Say whether the node is connected and its application accepts traffic. A connected
+	 * node that reports no readiness, such as a BEAM node, is ready.
+	 * @return whether it is ready
+	 */
+	public boolean isReady() {
+		return this.ready;
+	}
+
+	/**
 	 * Builds a node. Not thread-safe.
 	 */
 	public static final class Builder {
@@ -91,6 +120,8 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 		private Map<String, String> metadata = Map.of();
 
 		private @Nullable String application;
+
+		private boolean ready = true;
 
 		private Builder(NodeName name) {
 			this.name = name;
@@ -178,13 +209,23 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 		}
 
 		/**
+		 * Set whether its application accepts traffic.
+		 * @param ready {@code true} by default; ignored for a node that is not up
+		 * @return this builder
+		 */
+		public Builder ready(boolean ready) {
+			this.ready = ready;
+			return this;
+		}
+
+		/**
 		 * Build the node.
 		 * @return the node
 		 */
 		public GossipNode build() {
 			return new GossipNode(this.name, this.state, this.address, this.discoveredAt,
 					(this.state != NodeState.DISCOVERED) ? this.connectedAt : null, this.lastHeardAt, this.lastError,
-					this.metadata, this.application);
+					this.metadata, this.application, this.ready);
 		}
 
 	}

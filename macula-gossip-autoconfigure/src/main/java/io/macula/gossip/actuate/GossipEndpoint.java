@@ -142,11 +142,12 @@ public class GossipEndpoint {
 	 * @param refused datagrams that were refused, by host and reason, the last ones last
 	 * @param problems what keeps this node from hearing or being heard
 	 * @param members the other nodes
+	 * @param ready whether this node reports that it accepts traffic
 	 */
 	public record ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 			boolean running, String lifecycle, boolean authenticated, boolean open,
 			List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
-			List<String> problems, List<MemberDescriptor> members) implements OperationResponseBody {
+			List<String> problems, List<MemberDescriptor> members, boolean ready) implements OperationResponseBody {
 
 		static ClusterDescriptor of(GossipClusterService service) {
 			GossipStatus status = service.getStatus();
@@ -157,7 +158,7 @@ public class GossipEndpoint {
 					status.interfaces().stream().map(InterfaceDescriptor::of).toList(),
 					status.peers().stream().map(PeerDescriptor::of).toList(),
 					status.refusals().stream().map(RefusalDescriptor::of).toList(), status.problems(),
-					service.getNodes().stream().map(MemberDescriptor::of).toList());
+					service.getNodes().stream().map(MemberDescriptor::of).toList(), service.isReady());
 		}
 
 	}
@@ -247,15 +248,16 @@ public class GossipEndpoint {
 	 * @param metadata what it told of itself over its link
 	 * @param application name of the application that it runs in; {@code null} if it told
 	 * none
+	 * @param ready whether it is connected and its application accepts traffic
 	 */
 	public record MemberDescriptor(String name, String state, String address, Instant discoveredAt,
 			@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
-			Map<String, String> metadata, @Nullable String application) {
+			Map<String, String> metadata, @Nullable String application, boolean ready) {
 
 		static MemberDescriptor of(GossipNode node) {
 			return new MemberDescriptor(node.name().value(), lowerCase(node.state()), node.address().getHostAddress(),
 					node.discoveredAt(), node.connectedAt(), node.lastHeardAt(), node.lastError(), node.metadata(),
-					node.application());
+					node.application(), node.isReady());
 		}
 
 	}

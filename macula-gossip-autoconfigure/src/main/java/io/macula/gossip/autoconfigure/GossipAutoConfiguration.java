@@ -1,8 +1,5 @@
 package io.macula.gossip.autoconfigure;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.GossipMessageConverter;
@@ -49,11 +46,6 @@ public final class GossipAutoConfiguration {
 	private static final String THREAD_NAME_PREFIX = "gossip-";
 
 	/**
-	 * How many entries of metadata a node may tell.
-	 */
-	private static final int MOST_METADATA = 64;
-
-	/**
 	 * An application's tests rarely have its production variables, and they join no real
 	 * cluster.
 	 */
@@ -73,12 +65,14 @@ public final class GossipAutoConfiguration {
 	@Bean
 	@Scope("prototype")
 	@ConditionalOnMissingBean
-	GossipClusterBuilder gossipClusterBuilder(GossipProperties properties, Environment environment,
+	GossipClusterBuilder gossipClusterBuilder(GossipProperties properties, ApplicationContext context,
+			ConfiguredMetadata metadata, ReadinessListener readiness,
 			@Qualifier("gossipTaskScheduler") ObjectProvider<TaskScheduler> taskScheduler,
 			ObjectProvider<LoopScheduler> loopScheduler, ContextTree contextTree, ObjectProvider<SslBundles> sslBundles,
 			ObjectProvider<GossipPeerSource> peerSources, ObjectProvider<GossipMessageConverter> messageConverter,
 			ObjectProvider<MessageObserver> messageObserver,
 			ObjectProvider<GossipClusterBuilderCustomizer> customizers) {
+		Environment environment = context.getEnvironment();
 		GossipClusterBuilder builder = new GossipClusterBuilder(
 				taskScheduler.getIfAvailable(() -> loopScheduler.getObject().taskScheduler()))
 			.applicationName(applicationName(environment))
@@ -98,7 +92,10 @@ public final class GossipAutoConfiguration {
 			.connectionMode(properties.getConnectionMode())
 			.protocol(properties.getProtocol())
 			.links(properties.getDistribution())
-			.metadata(() -> metadata(properties, environment))
+			.metadata(metadata::values)
+			.defaultMetadata(new WebServerMetadata(context, properties.getDiscovery()))
+			.ready(readiness.isReady())
+			.trustOpenCluster(properties.isTrustOpenCluster())
 			.messageConverter(messageConverter.getIfUnique())
 			.publishTo(contextTree::publish)
 			.listeners(contextTree::listeners);
@@ -159,23 +156,19 @@ public final class GossipAutoConfiguration {
 		return new KeepAliveAdvice(services);
 	}
 
+	@Bean
+	ReadinessListener gossipReadinessListener(ApplicationContext context, GossipProperties properties) {
+		return new ReadinessListener(context, properties.getDrain());
+	}
+
+	@Bean
+	ConfiguredMetadata gossipConfiguredMetadata(ApplicationContext context, GossipProperties properties) {
+		return new ConfiguredMetadata(context, properties.getMetadata());
+	}
+
 	private static @Nullable String applicationName(Environment environment) {
 		String name = environment.getProperty("spring.application.name");
 		return StringUtils.hasText(name) ? name : null;
-	}
-
-	/**
-	 * The web server's port is known by the time that links are up: the service starts
-	 * after it.
-	 */
-	private static Map<String, String> metadata(GossipProperties properties, Environment environment) {
-		Map<String, String> metadata = new LinkedHashMap<>();
-		String port = environment.getProperty("local.server.port");
-		if (port != null && properties.getMetadata().size() < MOST_METADATA) {
-			metadata.put("http.port", port);
-		}
-		metadata.putAll(properties.getMetadata());
-		return metadata;
 	}
 
 }

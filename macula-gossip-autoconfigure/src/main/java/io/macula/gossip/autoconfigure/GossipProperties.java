@@ -108,6 +108,13 @@ public class GossipProperties {
 	 */
 	private Map<String, String> metadata = new LinkedHashMap<>();
 
+	/**
+	 * Whether service discovery lists nodes on other machines although the cluster has no
+	 * secret or cookie. Any host on the network can then receive this application's
+	 * requests.
+	 */
+	private boolean trustOpenCluster;
+
 	@NestedConfigurationProperty
 	private final DistributionProperties distribution = new DistributionProperties();
 
@@ -115,6 +122,10 @@ public class GossipProperties {
 	private final FailureDetectionSettings failureDetection = new FailureDetectionSettings();
 
 	private final Health health = new Health();
+
+	private final Discovery discovery = new Discovery();
+
+	private final Drain drain = new Drain();
 
 	public boolean isEnabled() {
 		return this.enabled;
@@ -246,6 +257,120 @@ public class GossipProperties {
 
 	public Health getHealth() {
 		return this.health;
+	}
+
+	public boolean isTrustOpenCluster() {
+		return this.trustOpenCluster;
+	}
+
+	public void setTrustOpenCluster(boolean trustOpenCluster) {
+		this.trustOpenCluster = trustOpenCluster;
+	}
+
+	public Discovery getDiscovery() {
+		return this.discovery;
+	}
+
+	public Drain getDrain() {
+		return this.drain;
+	}
+
+	/**
+	 * Service discovery.
+	 */
+	public static class Discovery {
+
+		/**
+		 * Whether to provide Spring Cloud discovery clients that list the cluster's
+		 * instances.
+		 */
+		private boolean enabled = true;
+
+		/**
+		 * Order of the discovery clients. Eureka's and Consul's have 0, and the lowest
+		 * that knows a service is used.
+		 */
+		private int order = 100;
+
+		/**
+		 * Host at which other nodes reach the web server. If not set, server.address or
+		 * the address of this node's link.
+		 */
+		private @Nullable String host;
+
+		/**
+		 * Port at which other nodes reach the web server. If not set, the port that it
+		 * listens on.
+		 */
+		private @Nullable Integer port;
+
+		public boolean isEnabled() {
+			return this.enabled;
+		}
+
+		public void setEnabled(boolean enabled) {
+			this.enabled = enabled;
+		}
+
+		public int getOrder() {
+			return this.order;
+		}
+
+		public void setOrder(int order) {
+			this.order = order;
+		}
+
+		public @Nullable String getHost() {
+			return this.host;
+		}
+
+		public void setHost(@Nullable String host) {
+			this.host = host;
+		}
+
+		public @Nullable Integer getPort() {
+			return this.port;
+		}
+
+		public void setPort(@Nullable Integer port) {
+			this.port = port;
+		}
+
+	}
+
+	/**
+	 * How this node stops receiving requests before it shuts down.
+	 */
+	public static class Drain {
+
+		/**
+		 * Maximum time to wait at shutdown for other nodes to stop routing to this one,
+		 * including the delay.
+		 */
+		private Duration timeout = Duration.ofSeconds(2);
+
+		/**
+		 * Time that the web server keeps accepting requests after all nodes have
+		 * acknowledged, for requests that were routed just before.
+		 */
+		private Duration delay = Duration.ofMillis(500);
+
+		public Duration getTimeout() {
+			return this.timeout;
+		}
+
+		public void setTimeout(Duration timeout) {
+			this.timeout = timeout;
+		}
+
+		public Duration getDelay() {
+			return this.delay;
+		}
+
+		public void setDelay(Duration delay) {
+			this.delay = delay;
+		}
+
 	}
 
 	/**

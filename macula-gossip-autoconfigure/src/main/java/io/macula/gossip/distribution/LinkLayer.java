@@ -28,10 +28,17 @@ public interface LinkLayer extends AutoCloseable {
 	String INTRODUCTIONS = "macula_gossip";
 
 	/**
+	 * The name of the process that is told when another node has stopped routing to this
+	 * one.
+	 */
+	String DRAINED = "macula_gossip_drained";
+
+	/**
 	 * The names of processes that each node has, which no handler of an application may
 	 * have.
 	 */
-	Set<String> RESERVED = Set.of(INTRODUCTIONS, ReservedNames.NET_KERNEL, GlobalNames.SERVER, ReservedNames.NOBODY);
+	Set<String> RESERVED = Set.of(INTRODUCTIONS, DRAINED, ReservedNames.NET_KERNEL, GlobalNames.SERVER,
+			ReservedNames.NOBODY);
 
 	/**
 	 * Accept links from now on.

@@ -14,9 +14,10 @@ import io.macula.gossip.distribution.handshake.Cookie;
  * @param hidden whether it keeps out of the others' lists of visible nodes
  * @param introducesItself whether it tells of itself before anything else, as JVM nodes
  * do
+ * @param takesReadiness whether it reads and acknowledges readiness
  * @param cookie the cookie that both ends have proven
  */
 public record NodeLink(NodeName node, long incarnation, InetAddress remote, boolean hidden, boolean introducesItself,
-		Cookie cookie) {
+		boolean takesReadiness, Cookie cookie) {
 
 }

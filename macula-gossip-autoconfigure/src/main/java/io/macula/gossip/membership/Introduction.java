@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param application name of the application that it runs in; {@code null} if it told
  * none
  * @param metadata the rest
+ * @param readiness whether its application accepts traffic
  */
-public record Introduction(@Nullable String application, Map<String, String> metadata) {
+public record Introduction(@Nullable String application, Map<String, String> metadata, Readiness readiness) {
 
 	/**
 	 * That of a node that told nothing.
@@ -20,6 +21,10 @@ public record Introduction(@Nullable String application, Map<String, String> met
 
 	public Introduction {
 		metadata = Map.copyOf(metadata);
+	}
+
+	public Introduction(@Nullable String application, Map<String, String> metadata) {
+		this(application, metadata, Readiness.UNREPORTED);
 	}
 
 }

@@ -17,6 +17,7 @@ import io.macula.gossip.GossipListener;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.LinkSettings;
+import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
@@ -317,6 +318,39 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
+	 * Set entries that are published beneath the node's own metadata, and stay when that
+	 * is replaced. The auto-configuration supplies the web server's address this way.
+	 * They are left out if they do not fit within the limits.
+	 * @param defaultMetadata called whenever the metadata is published
+	 * @return this builder
+	 */
+	public GossipClusterBuilder defaultMetadata(Supplier<Map<String, String>> defaultMetadata) {
+		this.options.defaultMetadata = defaultMetadata;
+		return this;
+	}
+
+	/**
+	 * Set whether the node is ready until {@link GossipClusterService#setReady} is
+	 * called.
+	 * @param ready {@code true} by default
+	 * @return this builder
+	 */
+	public GossipClusterBuilder ready(boolean ready) {
+		this.options.ready = ready;
+		return this;
+	}
+
+	/**
+	 * Set whether nodes on other machines are trusted in a cluster without a key.
+	 * @param trustOpenCluster {@code false} by default
+	 * @return this builder
+	 */
+	public GossipClusterBuilder trustOpenCluster(boolean trustOpenCluster) {
+		this.options.trustOpenCluster = trustOpenCluster;
+		return this;
+	}
+
+	/**
 	 * Set what makes the threads of links, look-ups, events, handlers and answers. What
 	 * receives, what follows the network and an embedded EPMD have the platform's.
 	 * @param threads makes threads, which are named and made daemons before they start
@@ -365,6 +399,7 @@ public final class GossipClusterBuilder {
 	 */
 	public GossipClusterBuilder publishTo(ApplicationEventPublisher publisher) {
 		this.options.listeners.add(() -> List.of(publisher::publishEvent));
+		this.options.readinessListeners.add(() -> List.of(publisher::publishEvent));
 		return this;
 	}
 
@@ -386,6 +421,10 @@ public final class GossipClusterBuilder {
 	public GossipClusterBuilder listeners(Supplier<List<GossipListener>> listeners) {
 		this.options.listeners
 			.add(() -> listeners.get().stream().<Consumer<GossipEvent>>map((listener) -> listener::onEvent).toList());
+		this.options.readinessListeners.add(() -> listeners.get()
+			.stream()
+			.<Consumer<NodeReadinessEvent>>map((listener) -> listener::onNodeReadiness)
+			.toList());
 		return this;
 	}
 

@@ -17,6 +17,7 @@ import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.LinkSettings;
+import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.announcement.Secret;
 import io.macula.gossip.concurrent.DaemonThreads;
@@ -45,6 +46,8 @@ final class GossipOptions {
 	final TaskScheduler taskScheduler;
 
 	final List<Supplier<List<Consumer<GossipEvent>>>> listeners = new ArrayList<>();
+
+	final List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners = new ArrayList<>();
 
 	String cluster = GossipClusterService.DEFAULT_CLUSTER;
 
@@ -83,6 +86,12 @@ final class GossipOptions {
 	LinkSettings links = new LinkSettings();
 
 	Supplier<Map<String, String>> metadata = Map::of;
+
+	Supplier<Map<String, String>> defaultMetadata = Map::of;
+
+	boolean ready = true;
+
+	boolean trustOpenCluster;
 
 	@Nullable GossipMessageConverter messageConverter;
 
@@ -124,8 +133,9 @@ final class GossipOptions {
 				SettingChecks.membership(this.connectionMode, this.interval, this.failureDetection, this.protocol,
 						this.maxNodes, !secrets.isEmpty()),
 				this.links, cookies, this.transport, new MessageCodec(this.messageConverter), this.messageObserver,
-				this.metadata, this.taskScheduler,
-				new DaemonThreads((this.threads != null) ? this.threads : Thread::new), this.clock, this.listeners);
+				this.metadata, this.defaultMetadata, this.ready, this.trustOpenCluster, this.taskScheduler,
+				new DaemonThreads((this.threads != null) ? this.threads : Thread::new), this.clock, this.listeners,
+				this.readinessListeners);
 	}
 
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,7 +23,7 @@ import io.macula.gossip.MessageStatistics;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.service.config.GossipSettings;
-import io.macula.gossip.service.config.Metadata;
+import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.diagnostics.AnnouncementCounters;
 import io.macula.gossip.service.diagnostics.ConnectTimes;
 import io.macula.gossip.service.diagnostics.Explanation;
@@ -31,7 +32,6 @@ import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.dispatch.EventDispatcher;
 import io.macula.gossip.service.dispatch.Messenger;
 import io.macula.gossip.service.dispatch.RegisteredHandler;
-import io.macula.gossip.service.linking.Links;
 import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.OwnName;
 import io.macula.gossip.service.runtime.RunningService;
@@ -89,7 +89,7 @@ final class MulticastGossipClusterService implements GossipClusterService {
 
 	private final Reporting reporting;
 
-	private volatile @Nullable Map<String, String> metadata;
+	private final LocalState local;
 
 	MulticastGossipClusterService(GossipSettings settings) {
 		this.settings = settings;
@@ -97,9 +97,11 @@ final class MulticastGossipClusterService implements GossipClusterService {
 		this.dispatcher = new EventDispatcher(
 				settings.transport()
 					.watched(settings.threads().pool("gossip-" + settings.cluster() + "-events", 1, Integer.MAX_VALUE)),
-				MAX_WAITING_DISCOVERIES, settings.listeners(), this.logger, this.warnings);
+				MAX_WAITING_DISCOVERIES, settings.listeners(), settings.readinessListeners(), this.logger,
+				this.warnings);
 		this.messenger = new Messenger(settings.cluster(), settings.codec(), settings.observer());
 		this.name = new OwnName(settings);
+		this.local = new LocalState(settings);
 		this.reporting = new Reporting(this.counters, this.connectTimes, this.logger, this.warnings,
 				(event) -> this.dispatcher.dispatch(event.apply(this.source.get())), this.dispatcher::resume);
 	}
@@ -123,7 +125,7 @@ final class MulticastGossipClusterService implements GossipClusterService {
 			this.source.set(this);
 			this.messenger.startHandlers();
 			RunningService starting = new RunningService(this.settings, this.name, this.reporting, this.messenger,
-					this::metadata);
+					this.local);
 			// It counts as running before its first event
 			this.running = starting;
 			try {
@@ -216,12 +218,71 @@ final class MulticastGossipClusterService implements GossipClusterService {
 
 	@Override
 	public void updateMetadata(Map<String, String> metadata) {
-		this.metadata = Metadata.checked(metadata);
+		this.local.replaceMetadata(metadata);
+		refreshMetadata();
+	}
+
+	@Override
+	public Map<String, String> getMetadata() {
+		return this.local.metadata();
+	}
+
+	@Override
+	public void putMetadata(String key, String value) {
+		this.local.setMetadata(key, Objects.requireNonNull(value, "'value' must not be null"));
+		refreshMetadata();
+	}
+
+	@Override
+	public void removeMetadata(String key) {
+		this.local.setMetadata(key, null);
+		refreshMetadata();
+	}
+
+	@Override
+	public void refreshMetadata() {
 		GossipSession current = session();
-		Links links = (current != null) ? current.links() : null;
-		if (links != null) {
-			links.tellMetadata();
+		if (current != null) {
+			current.publishMetadata();
 		}
+	}
+
+	@Override
+	public boolean isReady() {
+		return isRunning() && this.local.readiness().ready();
+	}
+
+	@Override
+	public void setReady(boolean ready) {
+		GossipSession current = this.local.setReady(ready) ? session() : null;
+		if (current != null) {
+			current.publishReadiness();
+		}
+	}
+
+	@Override
+	public boolean drain(Duration timeout) {
+		setReady(false);
+		GossipSession current = session();
+		try {
+			List<NodeName> missing = (current != null) ? current.awaitAcknowledgements(timeout) : List.of();
+			if (!missing.isEmpty()) {
+				this.logger.warn(
+						"Cluster '%s': %s did not acknowledge within %d ms that this node is not ready, and may still send it requests."
+							.formatted(getCluster(), missing, timeout.toMillis()));
+			}
+			return missing.isEmpty();
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
+	}
+
+	@Override
+	public List<GossipNode> getTrustedNodes() {
+		GossipSession current = session();
+		return (current != null) ? current.trustedNodes() : List.of();
 	}
 
 	@Override
@@ -271,15 +332,6 @@ final class MulticastGossipClusterService implements GossipClusterService {
 
 	GossipSettings settings() {
 		return this.settings;
-	}
-
-	/**
-	 * Return what this node tells of itself: what it was last told to, else what it was
-	 * configured with, which may depend on what the application has started by now.
-	 */
-	private Map<String, String> metadata() {
-		Map<String, String> updated = this.metadata;
-		return (updated != null) ? updated : Metadata.checked(this.settings.metadata().get());
 	}
 
 	private Lifecycle lifecycle(@Nullable RunningService running) {

@@ -58,8 +58,12 @@ class GracefulShutdownTests {
 				.sendAsync(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + httpPort + "/price")).build(),
 						HttpResponse.BodyHandlers.ofString());
 			application.requested.await();
+			Awaitility.await().until(() -> other.getTrustedNodes().stream().allMatch(GossipNode::isReady));
 			CompletableFuture<Void> closed = CompletableFuture.runAsync(orders::close);
 			Awaitility.await().until(() -> refusesConnections(Integer.parseInt(httpPort)));
+			assertThat(other.getTrustedNodes()).filteredOn(GossipNode::isReady)
+				.extracting(GossipNode::name)
+				.containsExactly(PRICES);
 			application.draining.countDown();
 			assertThat(response.get().body()).isEqualTo("42");
 			closed.get();

@@ -72,8 +72,18 @@ class PropertyBindingTests {
 		bind("connection-mode", "distribution", (context) -> service(context).getStatus().connectionMode(),
 				ConnectionMode.DISTRIBUTION);
 		bind("protocol", "libcluster", (context) -> service(context).getStatus().protocol(), Protocol.LIBCLUSTER);
-		bind("metadata", "zone", "north", (context) -> ReflectionTestUtils.invokeMethod(service(context), "metadata"),
-				Map.of("zone", "north", "http.port", "4711"));
+		bind("metadata", "zone", "north", (context) -> service(context).getMetadata(),
+				Map.of("zone", "north", "http.port", "31080", "http.host", "orders.example"));
+		bind("discovery.host", "orders.example", (context) -> service(context).getMetadata().get("http.host"),
+				"orders.example");
+		bind("discovery.port", 31080, (context) -> service(context).getMetadata().get("http.port"), "31080");
+		bind("trust-open-cluster", "true", setting("trustOpenCluster"), true);
+		bind("drain.timeout", "3s",
+				(context) -> ReflectionTestUtils.getField(context.getBean(ReadinessListener.class), "timeout"),
+				Duration.ofSeconds(3));
+		bind("drain.delay", "1s",
+				(context) -> ReflectionTestUtils.getField(context.getBean(ReadinessListener.class), "delay"),
+				Duration.ofSeconds(1));
 		bind("distribution.cookie", "first", link("cookies", "proven"),
 				List.of(Cookie.of("first"), Cookie.of("second")));
 		bind("distribution.accepted-cookies", "second", link("cookies", "proven"),
@@ -102,6 +112,9 @@ class PropertyBindingTests {
 		names.remove("distribution.ssl.bundle");
 		names.remove("distribution.ssl.verify-host");
 		names.remove("health.minimum-peers");
+		// In the module discovery-tests
+		names.remove("discovery.enabled");
+		names.remove("discovery.order");
 		assertThat(this.bound.keySet()).containsExactlyInAnyOrderElementsOf(names);
 		this.contextRunner.withPropertyValues(this.bound.values().stream().map(Bound::pair).toArray(String[]::new))
 			.run((context) -> {

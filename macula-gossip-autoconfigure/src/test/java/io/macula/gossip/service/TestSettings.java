@@ -53,8 +53,9 @@ public final class TestSettings {
 		return new GossipSettings("test", true, nodeName, "orders", new InetSocketAddress(IpLiteral.parse(group), PORT),
 				1, List.of(), peers, Protocol.MACULA, new MaculaFormat(List.of(), 10), false,
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 10),
-				new LinkSettings(), null, transport, new MessageCodec(null), MessageObserver.NONE, Map::of,
-				new ThreadPoolTaskScheduler(), new DaemonThreads(Thread::new), Clock.systemUTC(), List.of());
+				new LinkSettings(), null, transport, new MessageCodec(null), MessageObserver.NONE, Map::of, Map::of,
+				true, false, new ThreadPoolTaskScheduler(), new DaemonThreads(Thread::new), Clock.systemUTC(),
+				List.of(), List.of());
 	}
 
 	public static GossipClusterService service(GossipSettings settings) {

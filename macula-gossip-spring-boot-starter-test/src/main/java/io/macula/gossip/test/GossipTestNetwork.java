@@ -2,6 +2,7 @@ package io.macula.gossip.test;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.announcement.AnnouncementFormat;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
@@ -93,6 +95,8 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 
 	private volatile MessageCodec codec = new MessageCodec(null);
 
+	private final AtomicInteger instances = new AtomicInteger();
+
 	private final AtomicInteger nextPort = new AtomicInteger(FIRST_PORT);
 
 	/**
@@ -159,6 +163,27 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 		this.table.add(node);
 		announce(node);
 		return node;
+	}
+
+	/**
+	 * Add a ready instance of a service, such as a mock server of the test. Discovery
+	 * clients list it until it leaves or is {@linkplain GossipTestNode#setReady not
+	 * ready}.
+	 * @param serviceId the service's application name
+	 * @param uri its scheme ({@code http} or {@code https}), host and port
+	 * @return the node, which counts as being on this machine and so is trusted
+	 * @throws IllegalArgumentException if the URI lacks the scheme or the host
+	 */
+	public GossipTestNode addInstance(String serviceId, URI uri) {
+		boolean secure = "https".equals(uri.getScheme());
+		if (uri.getHost() == null || !(secure || "http".equals(uri.getScheme()))) {
+			throw new IllegalArgumentException("'%s' is not an address such as http://localhost:8080".formatted(uri));
+		}
+		int defaultPort = secure ? 443 : 80;
+		return join("instance-" + this.instances.incrementAndGet(), serviceId,
+				Map.of(ServiceMetadata.HTTP_SCHEME, uri.getScheme(), ServiceMetadata.HTTP_HOST, uri.getHost(),
+						ServiceMetadata.HTTP_PORT,
+						String.valueOf((uri.getPort() != -1) ? uri.getPort() : defaultPort)));
 	}
 
 	/**

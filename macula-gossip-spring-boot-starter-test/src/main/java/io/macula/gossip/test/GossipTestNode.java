@@ -20,11 +20,13 @@ import io.macula.gossip.NodeState;
 import io.macula.gossip.UnreadableMessageException;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.Message;
-import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.Readiness;
 import io.macula.gossip.message.LaterAnswer;
+import io.macula.gossip.service.config.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +63,8 @@ public final class GossipTestNode implements Endpoint {
 	private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
 	private volatile Map<String, String> metadata;
+
+	private volatile Readiness readiness = Readiness.UNREPORTED;
 
 	private volatile boolean alive = true;
 
@@ -127,6 +131,15 @@ public final class GossipTestNode implements Endpoint {
 		this.metadata = Map.copyOf(metadata);
 		this.network.table().peers(this).forEach(this::tellMetadata);
 		this.network.settle();
+	}
+
+	/**
+	 * Set whether its application accepts traffic. A node is ready when it joins.
+	 * @param ready whether service discovery lists it
+	 */
+	public void setReady(boolean ready) {
+		this.readiness = new Readiness(ready, this.readiness.serial() + 1);
+		updateMetadata(this.metadata);
 	}
 
 	/**
@@ -282,15 +295,12 @@ public final class GossipTestNode implements Endpoint {
 	}
 
 	private void tellMetadata(Endpoint other) {
-		other.receive(LinkLayer.INTRODUCTIONS, new Message(this.name, Message.Kind.PLAIN, metadataTerm(), true));
+		other.receive(LinkLayer.INTRODUCTIONS, new Message(this.name, Message.Kind.PLAIN,
+				Metadata.message(this.name, introduction(), this.readiness), true));
 	}
 
-	private Term metadataTerm() {
-		Map<String, String> map = new LinkedHashMap<>(this.metadata);
-		if (this.application != null) {
-			map.put(APPLICATION, this.application);
-		}
-		return TupleTerm.of(AtomTerm.of("metadata"), AtomTerm.of(this.name.value()), Term.of(map));
+	private Introduction introduction() {
+		return new Introduction(this.application, this.metadata);
 	}
 
 	private void handle(String process, Message message, CompletableFuture<Term> answer) {
@@ -322,7 +332,7 @@ public final class GossipTestNode implements Endpoint {
 
 	private void handleMetadata(Message message, CompletableFuture<Term> answer) {
 		if (message.kind() == Message.Kind.CALL) {
-			answer.complete(metadataTerm());
+			answer.complete(Metadata.message(this.name, introduction()));
 		}
 		else if (message.body() instanceof TupleTerm tuple && tuple.size() == 3
 				&& tuple.get(2) instanceof MapTerm map) {

@@ -178,7 +178,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 
 	@Override
 	public List<NodeLink> links() {
-		return this.table.peers(this).stream().map((peer) -> link(peer.name(), GossipTestNetwork.LOOPBACK)).toList();
+		return this.table.peers(this).stream().map((peer) -> link(peer, GossipTestNetwork.LOOPBACK)).toList();
 	}
 
 	@Override
@@ -193,11 +193,12 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	@Override
 	public void linkUp(Endpoint other) {
 		InetAddress address = (other instanceof GossipTestNode node) ? node.address() : GossipTestNetwork.LOOPBACK;
-		this.listener.linkUp(link(other.name(), address));
+		this.listener.linkUp(link(other, address));
 	}
 
-	private NodeLink link(NodeName peer, InetAddress address) {
-		return new NodeLink(peer, 1, address, true, true, this.settings.cookies().proven().get(0));
+	private NodeLink link(Endpoint peer, InetAddress address) {
+		return new NodeLink(peer.name(), 1, address, true, true, peer instanceof MemoryLinks,
+				this.settings.cookies().proven().get(0));
 	}
 
 	@Override

@@ -18,7 +18,7 @@ final class ValueWarnings {
 
 	private static final Pattern QUOTED = Pattern.compile("([\"']).+\\1");
 
-	private static final Pattern BARE_NUMBER = Pattern.compile("\\+?\\d{1,9}");
+	private static final Pattern BARE_NUMBER = Pattern.compile("\\+?[1-9]\\d{0,8}");
 
 	private static final long MIN_PLAUSIBLE_MILLIS = 100;
 

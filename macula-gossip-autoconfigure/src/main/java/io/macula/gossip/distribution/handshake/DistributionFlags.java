@@ -78,6 +78,12 @@ public final class DistributionFlags {
 	static final long TAKES_FRAGMENTS = 1L << 60;
 
 	/**
+	 * This side reads the readiness that follows a node's metadata, and acknowledges it.
+	 * A private flag, like the three above.
+	 */
+	static final long READINESS = 1L << 59;
+
+	/**
 	 * What OTP 25 demands; {@link #MANDATORY_25_DIGEST} may stand for all of it.
 	 */
 	static final long MANDATORY_25 = EXTENDED_REFERENCES | FUN_TAGS | EXTENDED_PIDS_PORTS | NEW_FUN_TAGS
@@ -94,7 +100,7 @@ public final class DistributionFlags {
 	 */
 	static final long OURS = MANDATORY_25 | MANDATORY_26 | MANDATORY_25_DIGEST | DIST_MONITOR | DIST_MONITOR_NAME
 			| SMALL_ATOM_TAGS | SEND_SENDER | EXIT_PAYLOAD | SPAWN | ALIAS | ALTACT_SIG | INTRODUCES_ITSELF
-			| TYPED_MESSAGES | TAKES_FRAGMENTS;
+			| TYPED_MESSAGES | TAKES_FRAGMENTS | READINESS;
 
 	private static final String[] NAMES = { "PUBLISHED", "ATOM_CACHE", "EXTENDED_REFERENCES", "DIST_MONITOR",
 			"FUN_TAGS", "DIST_MONITOR_NAME", "HIDDEN_ATOM_CACHE", "NEW_FUN_TAGS", "EXTENDED_PIDS_PORTS",

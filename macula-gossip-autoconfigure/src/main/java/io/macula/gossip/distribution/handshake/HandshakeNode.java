@@ -55,6 +55,14 @@ public record HandshakeNode(NodeName name, long flags, long creation) {
 	}
 
 	/**
+	 * Say whether both sides exchange readiness.
+	 * @return whether this node may send it
+	 */
+	public boolean takesReadiness() {
+		return agreesTo(DistributionFlags.READINESS);
+	}
+
+	/**
 	 * Say whether it and we have agreed to large frames in fragments, which BEAM nodes
 	 * never do.
 	 * @return whether this node may send them

@@ -114,7 +114,7 @@ public final class Link {
 
 	public NodeLink toNodeLink() {
 		return new NodeLink(name(), this.peer.creation(), remote(), this.peer.isHidden(), this.peer.introducesItself(),
-				this.cookie);
+				this.peer.takesReadiness(), this.cookie);
 	}
 
 	/** Return what processes of the other node watch here. */

@@ -12,6 +12,7 @@ import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.announcement.AnnouncementFormat;
 import io.macula.gossip.concurrent.DaemonThreads;
@@ -33,8 +34,10 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 		List<GossipPeerSource> peerSources, Protocol protocol, AnnouncementFormat format, boolean authenticated,
 		MembershipSettings membership, LinkSettings links, @Nullable CookieChoice cookies, Transport transport,
 		MessageCodec codec, MessageObserver observer, Supplier<Map<String, String>> metadata,
+		Supplier<Map<String, String>> defaultMetadata, boolean ready, boolean trustOpenCluster,
 		TaskScheduler taskScheduler, DaemonThreads threads, Clock clock,
-		List<Supplier<List<Consumer<GossipEvent>>>> listeners) {
+		List<Supplier<List<Consumer<GossipEvent>>>> listeners,
+		List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners) {
 
 	public GossipSettings {
 		links = new LinkSettings(links);

@@ -13,6 +13,7 @@ import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TermEncoder;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.Readiness;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <code>{metadata, Node, Map}</code>, sent to the registered name {@code macula_gossip}
  * when the link is up and when the metadata changes. The map has the application's name
  * among the metadata, under a key that metadata may not have. A BEAM process that calls
- * that name with {@code metadata} gets the same.
+ * that name with {@code metadata} gets the same. Nodes that negotiated it also get a
+ * fourth element, <code>#{ready => Boolean, serial => Integer}</code>.
  */
 public final class Metadata {
 
@@ -43,16 +45,29 @@ public final class Metadata {
 
 	private static final AtomTerm TAG = AtomTerm.of("metadata");
 
+	private static final AtomTerm READY = AtomTerm.of("ready");
+
+	private static final AtomTerm SERIAL = AtomTerm.of("serial");
+
 	private Metadata() {
 	}
 
 	public static Term message(NodeName node, Introduction introduction) {
+		return TupleTerm.of(TAG, AtomTerm.of(node.value()), entries(introduction));
+	}
+
+	public static Term message(NodeName node, Introduction introduction, Readiness readiness) {
+		return TupleTerm.of(TAG, AtomTerm.of(node.value()), entries(introduction),
+				Term.of(Map.<Term, Object>of(READY, readiness.ready(), SERIAL, readiness.serial())));
+	}
+
+	private static Term entries(Introduction introduction) {
 		Map<String, String> map = new LinkedHashMap<>(introduction.metadata());
 		String application = introduction.application();
 		if (application != null) {
 			map.put(APPLICATION, application.substring(0, Math.min(MAX_CHARACTERS, application.length())));
 		}
-		return TupleTerm.of(TAG, AtomTerm.of(node.value()), Term.of(map));
+		return Term.of(map);
 	}
 
 	public static boolean isRequest(Term body) {
@@ -64,7 +79,7 @@ public final class Metadata {
 	 * limits.
 	 */
 	public static @Nullable Introduction read(NodeName sender, Term body) {
-		if (!(body instanceof TupleTerm tuple) || tuple.size() != 3 || !TAG.equals(tuple.get(0))
+		if (!(body instanceof TupleTerm tuple) || tuple.size() < 3 || tuple.size() > 4 || !TAG.equals(tuple.get(0))
 				|| !AtomTerm.of(sender.value()).equals(tuple.get(1)) || !(tuple.get(2) instanceof MapTerm map)
 				|| map.size() > MAX_ENTRIES + 1) {
 			return null;
@@ -79,7 +94,16 @@ public final class Metadata {
 			metadata.put(key, value);
 		}
 		String application = metadata.remove(APPLICATION);
-		return (metadata.size() <= MAX_ENTRIES) ? new Introduction(application, metadata) : null;
+		Readiness readiness = (tuple.size() == 4) ? readiness(tuple.get(3)) : Readiness.UNREPORTED;
+		return (metadata.size() <= MAX_ENTRIES && readiness != null)
+				? new Introduction(application, metadata, readiness) : null;
+	}
+
+	private static @Nullable Readiness readiness(Term term) {
+		if (term instanceof MapTerm map && map.get(SERIAL) instanceof IntegerTerm serial && serial.isLong()) {
+			return new Readiness(AtomTerm.TRUE.equals(map.get(READY)), serial.longValue());
+		}
+		return null;
 	}
 
 	/**

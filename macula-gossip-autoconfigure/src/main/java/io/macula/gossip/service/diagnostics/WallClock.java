@@ -53,7 +53,8 @@ public final class WallClock {
 		Introduction introduction = member.introduction();
 		return new GossipNode(member.name(), member.state(), member.address(), toInstant(member.discoveredAt()),
 				(connectedAt != null) ? toInstant(connectedAt) : null, toInstant(member.lastHeardAt()),
-				member.downCause(), introduction.metadata(), introduction.application());
+				member.downCause(), introduction.metadata(), introduction.application(),
+				introduction.readiness().ready());
 	}
 
 	public long millis() {

@@ -2,6 +2,9 @@ package io.macula.gossip.service.dispatch;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -9,6 +12,9 @@ import java.util.function.Supplier;
 
 import io.macula.gossip.EventStatistics;
 import io.macula.gossip.GossipEvent;
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import org.apache.commons.logging.Log;
@@ -31,6 +37,13 @@ public final class EventDispatcher {
 
 	private final List<Supplier<List<Consumer<GossipEvent>>>> listeners;
 
+	private final List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners;
+
+	/**
+	 * The connected nodes as listeners last saw them. Used only while delivering.
+	 */
+	private final Map<NodeName, GossipNode> delivered = new ConcurrentHashMap<>();
+
 	private final EventLanes lanes;
 
 	private final Executor executor;
@@ -47,12 +60,15 @@ public final class EventDispatcher {
 	 * @param maxDiscovered most discoveries that wait while a listener blocks; more are
 	 * dropped
 	 * @param listeners are looked up and called in this order for each event
+	 * @param readinessListeners the same, for changes of readiness
 	 * @param logger logs what listeners throw, each time
 	 * @param warnings logs that a listener is slow
 	 */
 	public EventDispatcher(Executor executor, int maxDiscovered, List<Supplier<List<Consumer<GossipEvent>>>> listeners,
-			Log logger, RateLimitedLog warnings) {
+			List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners, Log logger,
+			RateLimitedLog warnings) {
 		this.listeners = List.copyOf(listeners);
+		this.readinessListeners = List.copyOf(readinessListeners);
 		this.lanes = new EventLanes(maxDiscovered, LONG_BACKLOG);
 		this.logger = logger;
 		this.warnings = warnings;
@@ -167,9 +183,33 @@ public final class EventDispatcher {
 		}
 	}
 
+	/**
+	 * A change of readiness is queued as a metadata event, so that it is ordered and
+	 * coalesced in the same way, and is told apart here.
+	 */
 	private void deliver(GossipEvent event) {
-		for (Supplier<List<Consumer<GossipEvent>>> source : this.listeners) {
-			guarded(event, () -> source.get().forEach((listener) -> guarded(event, () -> listener.accept(event))));
+		GossipNode node = event.getNode();
+		if (event.getKind() == GossipEvent.Kind.DOWN) {
+			this.delivered.remove(node.name());
+		}
+		if (event.getKind() != GossipEvent.Kind.UP && event.getKind() != GossipEvent.Kind.METADATA) {
+			deliver(event, event, this.listeners);
+			return;
+		}
+		GossipNode before = this.delivered.put(node.name(), node);
+		boolean readinessChanged = node.isReady() != (before != null && before.isReady());
+		if (!readinessChanged || before == null || !before.metadata().equals(node.metadata())
+				|| !Objects.equals(before.application(), node.application())) {
+			deliver(event, event, this.listeners);
+		}
+		if (readinessChanged) {
+			deliver(event, new NodeReadinessEvent(event.getSource(), node), this.readinessListeners);
+		}
+	}
+
+	private <E> void deliver(GossipEvent cause, E event, List<Supplier<List<Consumer<E>>>> listeners) {
+		for (Supplier<List<Consumer<E>>> source : listeners) {
+			guarded(cause, () -> source.get().forEach((listener) -> guarded(cause, () -> listener.accept(event))));
 		}
 	}
 

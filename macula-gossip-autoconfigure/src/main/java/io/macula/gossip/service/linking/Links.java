@@ -2,12 +2,12 @@ package io.macula.gossip.service.linking;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Map;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.GossipConfigurationException;
@@ -20,11 +20,15 @@ import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.NodeLink;
+import io.macula.gossip.etf.IntegerTerm;
+import io.macula.gossip.membership.Introduction;
 import io.macula.gossip.membership.Member;
+import io.macula.gossip.membership.Readiness;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.config.Metadata;
 import io.macula.gossip.service.diagnostics.Registration;
 import io.macula.gossip.service.diagnostics.Reporting;
@@ -53,6 +57,14 @@ public final class Links {
 
 	private final DialRule rule;
 
+	private final NodeName self;
+
+	private final LocalState local;
+
+	private final DrainAcknowledgements acknowledgements = new DrainAcknowledgements();
+
+	private final Object sending = new Object();
+
 	private final Registration registration;
 
 	private final LongSupplier time;
@@ -70,14 +82,15 @@ public final class Links {
 	 * @param self name of this node
 	 * @param channel carries what nodes ask each other before they connect
 	 * @param listener hears of the links, on one thread, one call at a time
-	 * @param metadata returns what this node tells of itself
+	 * @param local the metadata and readiness of this node
 	 * @param registration knows whether the name is another node's
 	 * @param reporting takes what goes wrong with that
 	 * @throws GossipConfigurationException if this node cannot link under its name
 	 */
 	public Links(GossipSettings settings, CookieChoice cookies, NodeName self, AnnouncementChannel channel,
-			DistributionListener listener, Supplier<Map<String, String>> metadata, Registration registration,
-			Reporting reporting) {
+			DistributionListener listener, LocalState local, Registration registration, Reporting reporting) {
+		this.self = self;
+		this.local = local;
 		this.registration = registration;
 		this.time = settings.transport()::nanoTime;
 		this.configuredPort = settings.links().getPort();
@@ -98,15 +111,29 @@ public final class Links {
 		this.rule = new DialRule(settings, this.node, this.asks, cookies.keys());
 		this.introductions = new Introductions(
 				settings.threads().pool("gossip-" + settings.cluster() + "-metadata", 1, Integer.MAX_VALUE),
-				settings.applicationName(), metadata,
-				(node, introduction) -> this.node.tell(node, LinkLayer.INTRODUCTIONS,
-						Metadata.message(self, introduction)),
+				settings.applicationName(), local::metadata, this::introduce,
 				(failure) -> reporting.warnings()
 					.note("The metadata of this node could not be had: the others are told what it was before",
 							failure),
 				settings.transport()::watched);
 		this.node.register(LinkLayer.INTRODUCTIONS, (message) -> Metadata.isRequest(message.body())
 				? Metadata.message(self, this.introductions.ask()) : null);
+		this.node.register(LinkLayer.DRAINED, (message) -> {
+			if (message.body() instanceof IntegerTerm serial && serial.isLong()) {
+				this.acknowledgements.acknowledged(message.node(), serial.longValue());
+			}
+			return null;
+		});
+	}
+
+	private void introduce(NodeName to, Introduction introduction) {
+		// Read and queue the readiness in one step, or an older value could be sent last
+		synchronized (this.sending) {
+			this.node.tell(to, LinkLayer.INTRODUCTIONS,
+					this.acknowledgements.takesReadiness(to)
+							? Metadata.message(this.self, introduction, this.local.readiness())
+							: Metadata.message(this.self, introduction));
+		}
 	}
 
 	public void open() {
@@ -155,6 +182,7 @@ public final class Links {
 	 */
 	public void linked(NodeLink link) {
 		this.rule.linked(link);
+		this.acknowledgements.linked(link);
 		this.introductions.greet(link.node());
 	}
 
@@ -163,6 +191,7 @@ public final class Links {
 	 */
 	public void unlinked(NodeName node) {
 		this.introductions.forget(node);
+		this.acknowledgements.unlinked(node);
 	}
 
 	/**
@@ -177,6 +206,31 @@ public final class Links {
 	 */
 	public void tellMetadata() {
 		this.introductions.tell(this.node.links().stream().map(NodeLink::node).toList());
+	}
+
+	/**
+	 * Send this node's readiness to the nodes that read it.
+	 */
+	public void publishReadiness() {
+		this.introductions.tell(this.acknowledgements.nodes());
+	}
+
+	/**
+	 * Tell a node that is not ready that this one no longer routes to it.
+	 */
+	public void acknowledge(Member member) {
+		Readiness readiness = member.introduction().readiness();
+		if (!readiness.ready() && this.acknowledgements.takesReadiness(member.name())) {
+			this.node.tell(member.name(), LinkLayer.DRAINED, IntegerTerm.of(readiness.serial()));
+		}
+	}
+
+	/**
+	 * Wait until all nodes have acknowledged this node's current readiness.
+	 * @return the nodes that did not in time
+	 */
+	public List<NodeName> awaitAcknowledgements(Duration timeout) throws InterruptedException {
+		return this.acknowledgements.await(this.local.readiness().serial(), timeout);
 	}
 
 	/**

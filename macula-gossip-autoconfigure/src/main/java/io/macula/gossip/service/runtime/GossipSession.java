@@ -4,9 +4,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipInterface;
@@ -29,6 +27,7 @@ import io.macula.gossip.membership.Membership;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.multicast.InterfaceBinding;
 import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.config.Metadata;
 import io.macula.gossip.service.diagnostics.Diagnosis;
 import io.macula.gossip.service.diagnostics.DroppingLog;
@@ -75,6 +74,8 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 
 	private final DroppingLog dropping;
 
+	private final TrustedNodes trusted;
+
 	private final GossipLoop loop;
 
 	private final @Nullable Links links;
@@ -86,25 +87,26 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	 * @param peers whom to announce this node to one by one
 	 * @param self name of this node
 	 * @param reporting takes what the session has to report
-	 * @param metadata returns what this node tells of itself
+	 * @param local the metadata and readiness of this node
 	 * @param lookAgain is told when the network seems to have changed
 	 * @throws GossipConfigurationException if this node cannot link under its name
 	 */
 	GossipSession(GossipSettings settings, AnnouncementChannel channel, Peers peers, NodeName self, Reporting reporting,
-			Supplier<Map<String, String>> metadata, Runnable lookAgain) {
+			LocalState local, Runnable lookAgain) {
 		this.transport = settings.transport();
 		long now = this.transport.nanoTime();
 		this.cluster = settings.cluster();
 		this.interval = settings.interval();
 		this.reporting = reporting;
+		this.trusted = new TrustedNodes(settings, self, local, reporting.logger());
 		this.dropping = new DroppingLog(reporting.warnings());
 		this.wallClock = new WallClock(settings.clock(), this.transport::nanoTime);
 		this.refusals = new Refusals(reporting.warnings(), this.wallClock);
 		this.diagnosis = new Diagnosis(settings, this.refusals, now);
 		this.loop = new GossipLoop(settings, (settings.cookies() != null) ? now + REGISTRATION_NANOS : now, reporting,
 				this, now);
-		this.links = (settings.cookies() != null) ? new Links(settings, settings.cookies(), self, channel, this,
-				metadata, this.diagnosis.registration(), reporting) : null;
+		this.links = (settings.cookies() != null) ? new Links(settings, settings.cookies(), self, channel, this, local,
+				this.diagnosis.registration(), reporting) : null;
 		this.announcer = new Announcer(settings, channel, self, (this.links != null) ? this.links::port : () -> 0,
 				peers, this.diagnosis, reporting, lookAgain);
 		this.receiver = new ReceivingThread(channel,
@@ -212,9 +214,40 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		return Optional.ofNullable(this.loop.view().member(name)).map(this::node);
 	}
 
+	public List<GossipNode> trustedNodes() {
+		return this.trusted.list();
+	}
+
+	void localAddresses(List<InetAddress> addresses) {
+		this.trusted.localAddresses(addresses);
+	}
+
+	public void publishMetadata() {
+		this.trusted.localStateChanged();
+		if (this.links != null) {
+			this.links.tellMetadata();
+		}
+	}
+
+	public void publishReadiness() {
+		this.trusted.localStateChanged();
+		if (this.links != null) {
+			this.links.publishReadiness();
+		}
+	}
+
+	/**
+	 * Wait until all nodes have acknowledged this node's current readiness.
+	 * @return the nodes that did not in time
+	 */
+	public List<NodeName> awaitAcknowledgements(Duration timeout) throws InterruptedException {
+		return (this.links != null) ? this.links.awaitAcknowledgements(timeout) : List.of();
+	}
+
 	@Override
 	public void linkUp(NodeLink link) {
 		NodeName node = link.node();
+		this.trusted.linked(node, link.remote());
 		this.reporting.connectTimes().linked(node);
 		if (this.links != null) {
 			this.links.linked(link);
@@ -232,6 +265,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 
 	@Override
 	public void linkDown(NodeName node, String reason) {
+		this.trusted.unlinked(node);
 		if (this.links != null) {
 			this.links.unlinked(node);
 		}
@@ -301,20 +335,29 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 
 	@Override
 	public void up(Member member) {
+		this.trusted.put(node(member));
 		if (this.links != null) {
 			this.links.up(member);
+			this.links.acknowledge(member);
 		}
 		this.reporting.publish((service) -> new NodeUpEvent(service, node(member)));
 	}
 
 	@Override
 	public void down(Member member, NodeDownReason reason) {
+		this.trusted.remove(member.name());
 		this.reporting.publish((service) -> new NodeDownEvent(service, node(member), reason));
 	}
 
 	@Override
 	public void metadataChanged(Member member) {
-		this.reporting.publish((service) -> new NodeMetadataEvent(service, node(member)));
+		boolean changed = this.trusted.put(node(member));
+		if (this.links != null) {
+			this.links.acknowledge(member);
+		}
+		if (changed) {
+			this.reporting.publish((service) -> new NodeMetadataEvent(service, node(member)));
+		}
 	}
 
 	@Override

@@ -3,10 +3,8 @@ package io.macula.gossip.service.runtime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipPeer;
@@ -20,6 +18,7 @@ import io.macula.gossip.net.Backoff;
 import io.macula.gossip.net.QuietClose;
 import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.dispatch.Messenger;
@@ -47,7 +46,7 @@ public final class RunningService {
 
 	private final Messenger messenger;
 
-	private final Supplier<Map<String, String>> metadata;
+	private final LocalState local;
 
 	private final AnnouncementChannel channel;
 
@@ -85,16 +84,16 @@ public final class RunningService {
 	 * @param name the name of this node
 	 * @param reporting takes what there is to report
 	 * @param messenger sends over the links of the session at the time
-	 * @param metadata returns what this node tells of itself
+	 * @param local the metadata and readiness of this node
 	 * @throws GossipConfigurationException if the sockets cannot be opened as configured
 	 */
 	public RunningService(GossipSettings settings, OwnName name, Reporting reporting, Messenger messenger,
-			Supplier<Map<String, String>> metadata) {
+			LocalState local) {
 		this.settings = settings;
 		this.name = name;
 		this.reporting = reporting;
 		this.messenger = messenger;
-		this.metadata = metadata;
+		this.local = local;
 		this.lookUps = settings.threads()
 			.pool("gossip-" + settings.cluster() + "-peers", LOOK_UP_THREADS + settings.peerSources().size(),
 					Integer.MAX_VALUE);
@@ -199,6 +198,7 @@ public final class RunningService {
 		GossipSession current = this.session;
 		if (current != null) {
 			current.keepTicking();
+			current.localAddresses(found.addresses());
 		}
 		if (isRenameDue(current, now)) {
 			rename(now);
@@ -268,8 +268,9 @@ public final class RunningService {
 		NodeName self = this.name.take(found);
 		GossipSession opening = null;
 		try {
-			opening = new GossipSession(this.settings, this.channel, this.peers, self, this.reporting, this.metadata,
+			opening = new GossipSession(this.settings, this.channel, this.peers, self, this.reporting, this.local,
 					this.follower::wakeUp);
+			opening.localAddresses(found.addresses());
 			Links links = opening.links();
 			if (links != null) {
 				this.messenger.attach(links.node());

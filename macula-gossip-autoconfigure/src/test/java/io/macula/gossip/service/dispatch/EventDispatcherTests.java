@@ -102,7 +102,8 @@ class EventDispatcherTests {
 				throw new OutOfMemoryError("unable to create native thread");
 			}
 			task.run();
-		}, 100, List.of(() -> List.of(this::record)), this.logger, new RateLimitedLog(this.logger, System::nanoTime));
+		}, 100, List.of(() -> List.of(this::record)), List.of(), this.logger,
+				new RateLimitedLog(this.logger, System::nanoTime));
 		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(() -> dispatcher.dispatch(TestEvents.up("a@h")));
 		dispatcher.resume();
 		assertThat(this.delivered).isEmpty();
@@ -192,7 +193,7 @@ class EventDispatcherTests {
 
 	private EventDispatcher dispatcher(int capacity, List<Consumer<GossipEvent>> listeners) {
 		return new EventDispatcher(new DaemonThreads(Thread::new).pool("test-events", 1, Integer.MAX_VALUE), capacity,
-				List.of(() -> listeners), this.logger, this.warnings);
+				List.of(() -> listeners), List.of(), this.logger, this.warnings);
 	}
 
 	private void record(GossipEvent event) {

@@ -194,7 +194,7 @@ class DialRuleTests {
 	}
 
 	private static NodeLink link(String host, boolean introducesItself) throws Exception {
-		return new NodeLink(NODE, 17, InetAddress.getByName(host), true, introducesItself, Cookie.of("cookie"));
+		return new NodeLink(NODE, 17, InetAddress.getByName(host), true, introducesItself, false, Cookie.of("cookie"));
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.macula.gossip.GossipClusterService;
@@ -85,7 +86,8 @@ class RunningServiceTests {
 				new InetSocketAddress(loopback.group().getAddress(), Loopback.freePort()), 0, Loopback.INTERFACES,
 				List.of(), loopback.protocol(), new FailingFormat(loopback.format()), false, loopback.membership(),
 				loopback.links(), null, loopback.transport(), loopback.codec(), loopback.observer(),
-				loopback.metadata(), loopback.taskScheduler(), loopback.threads(), loopback.clock(), List.of());
+				loopback.metadata(), Map::of, true, false, loopback.taskScheduler(), loopback.threads(),
+				loopback.clock(), List.of(), List.of());
 	}
 
 	/**

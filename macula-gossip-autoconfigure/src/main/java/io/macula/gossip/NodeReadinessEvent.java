@@ -1,0 +1,61 @@
+package io.macula.gossip;
+
+import org.springframework.context.ApplicationEvent;
+
+/**
+ * A connected node started or stopped accepting traffic. One follows the
+ * {@link NodeUpEvent} of a node that is ready already. None precedes a
+ * {@link NodeDownEvent} if the node crashed.
+ * <p>
+ * It is delivered in order with the {@link GossipEvent}s, on the same thread. If
+ * listeners fall behind, only the latest change is delivered. Immutable.
+ */
+public final class NodeReadinessEvent extends ApplicationEvent {
+
+	private final GossipNode node;
+
+	/**
+	 * Create an event.
+	 * @param source the service that saw the change
+	 * @param node the node after the change
+	 */
+	public NodeReadinessEvent(GossipClusterService source, GossipNode node) {
+		super(source);
+		this.node = node;
+	}
+
+	@Override
+	public GossipClusterService getSource() {
+		return (GossipClusterService) super.getSource();
+	}
+
+	/**
+	 * Return the name of the cluster.
+	 * @return the name
+	 */
+	public String getCluster() {
+		return getSource().getCluster();
+	}
+
+	/**
+	 * Return the node after the change.
+	 * @return the node
+	 */
+	public GossipNode getNode() {
+		return this.node;
+	}
+
+	/**
+	 * Say whether the node now accepts traffic.
+	 * @return whether it is ready
+	 */
+	public boolean isReady() {
+		return this.node.isReady();
+	}
+
+	@Override
+	public String toString() {
+		return "NodeReadinessEvent[cluster=%s, node=%s, ready=%s]".formatted(getCluster(), this.node.name(), isReady());
+	}
+
+}

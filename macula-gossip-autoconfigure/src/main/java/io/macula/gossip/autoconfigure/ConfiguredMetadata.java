@@ -1,0 +1,60 @@
+package io.macula.gossip.autoconfigure;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+import io.macula.gossip.GossipClusterService;
+
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.SmartApplicationListener;
+
+/**
+ * The values of {@code macula.gossip.metadata.*}, which are published again when Spring
+ * Cloud refreshes the environment.
+ */
+class ConfiguredMetadata implements SmartApplicationListener {
+
+	/**
+	 * By name, because Spring Cloud is optional.
+	 */
+	private static final String ENVIRONMENT_CHANGE = "org.springframework.cloud.context.environment.EnvironmentChangeEvent";
+
+	private final ApplicationContext context;
+
+	private volatile Map<String, String> values;
+
+	ConfiguredMetadata(ApplicationContext context, Map<String, String> values) {
+		this.context = context;
+		this.values = new LinkedHashMap<>(values);
+	}
+
+	Map<String, String> values() {
+		return this.values;
+	}
+
+	@Override
+	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+		return type.getName().equals(ENVIRONMENT_CHANGE);
+	}
+
+	/**
+	 * Bind the map anew. Rebinding the properties bean would keep entries that were
+	 * removed.
+	 */
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		Map<String, String> bound = Binder.get(this.context.getEnvironment())
+			.bind("macula.gossip.metadata", Bindable.mapOf(String.class, String.class))
+			.orElseGet(Map::of);
+		if (!bound.equals(this.values)) {
+			this.values = bound;
+			this.context.getBeansOfType(GossipClusterService.class, false, false)
+				.values()
+				.forEach(GossipClusterService::refreshMetadata);
+		}
+	}
+
+}

@@ -1,0 +1,112 @@
+package io.macula.gossip.autoconfigure;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.concurrent.locks.LockSupport;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipConfigurationException;
+
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.core.Ordered;
+
+/**
+ * Passes the application's readiness to its clusters, and drains them when shutdown
+ * begins. It runs before other listeners, so that executors still accept the requests
+ * that arrive meanwhile.
+ */
+class ReadinessListener implements SmartApplicationListener {
+
+	private final ApplicationContext context;
+
+	private final Duration timeout;
+
+	private final Duration delay;
+
+	private volatile boolean ready;
+
+	private volatile boolean wasReady;
+
+	private volatile boolean closing;
+
+	ReadinessListener(ApplicationContext context, GossipProperties.Drain properties) {
+		this.context = context;
+		this.timeout = check("timeout", properties.getTimeout());
+		this.delay = check("delay", properties.getDelay());
+	}
+
+	private static Duration check(String name, Duration value) {
+		if (value.isNegative() || value.compareTo(Duration.ofHours(1)) > 0) {
+			throw new GossipConfigurationException("drain." + name, value + " is out of range.",
+					"Use a duration from 0s to 1h.");
+		}
+		return value;
+	}
+
+	boolean isReady() {
+		return this.ready;
+	}
+
+	@Override
+	public int getOrder() {
+		return Ordered.HIGHEST_PRECEDENCE;
+	}
+
+	@Override
+	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+		return AvailabilityChangeEvent.class.isAssignableFrom(type) || ContextClosedEvent.class.isAssignableFrom(type);
+	}
+
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		if (event instanceof AvailabilityChangeEvent<?> change && change.getState() instanceof ReadinessState state) {
+			setReady(state == ReadinessState.ACCEPTING_TRAFFIC);
+		}
+		else if (event instanceof ContextClosedEvent closed && closed.getApplicationContext() == this.context) {
+			this.closing = true;
+			setReady(false);
+			drain();
+		}
+	}
+
+	private synchronized void setReady(boolean accepting) {
+		this.ready = accepting && !this.closing;
+		this.wasReady |= this.ready;
+		services().forEach((service) -> service.setReady(this.ready));
+	}
+
+	private void drain() {
+		long deadline = System.nanoTime() + this.timeout.toNanos();
+		boolean routedTo = false;
+		for (GossipClusterService service : services()) {
+			service.drain(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
+			routedTo |= !service.getConnected().isEmpty();
+		}
+		if (routedTo && this.wasReady && this.context.getEnvironment().containsProperty("local.server.port")) {
+			// A caller may have chosen this instance just before its node acknowledged
+			pause(Math.min(this.delay.toNanos(), deadline - System.nanoTime()));
+		}
+	}
+
+	private static void pause(long nanos) {
+		long end = System.nanoTime() + nanos;
+		while (end - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
+			LockSupport.parkNanos(end - System.nanoTime());
+		}
+	}
+
+	private Collection<GossipClusterService> services() {
+		return this.context.getBeansOfType(GossipClusterService.class, false, false).values();
+	}
+
+}

@@ -1,0 +1,113 @@
+package io.macula.gossip.autoconfigure;
+
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.ServiceMetadata;
+import io.macula.gossip.net.IpLiteral;
+import io.macula.gossip.net.ServiceAddresses;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+
+/**
+ * Describes the running web server as {@link ServiceMetadata}. The ports are known when
+ * the service starts, which is after the servers.
+ */
+final class WebServerMetadata implements Supplier<Map<String, String>> {
+
+	private final ApplicationContext context;
+
+	private final @Nullable String host;
+
+	private final @Nullable Integer port;
+
+	WebServerMetadata(ApplicationContext context, GossipProperties.Discovery properties) {
+		this.context = context;
+		this.host = properties.getHost();
+		this.port = properties.getPort();
+		if (this.host != null && !ServiceAddresses.isHost(this.host)) {
+			throw new GossipConfigurationException("discovery.host",
+					"'%s' is not a host name or IP address.".formatted(this.host),
+					"Give the host alone, without scheme, port or path.");
+		}
+		if (this.port != null && (this.port < 1 || this.port > 65535)) {
+			throw new GossipConfigurationException("discovery.port", this.port + " is not a TCP port.",
+					"Use one from 1 to 65535, or leave the property out.");
+		}
+	}
+
+	@Override
+	public Map<String, String> get() {
+		String serverPort = property("local.server.port", "");
+		if (serverPort.isEmpty() && this.port == null) {
+			return Map.of();
+		}
+		Map<String, String> metadata = new HashMap<>();
+		String scheme = scheme("server.ssl", "http");
+		boolean servlet = this.context.containsBean("servletContext");
+		String contextPath = path(servlet ? "server.servlet.context-path" : "spring.webflux.base-path", "");
+		metadata.put(ServiceMetadata.HTTP_PORT, (this.port != null) ? this.port.toString() : serverPort);
+		put(metadata, ServiceMetadata.HTTP_HOST, (this.host != null) ? this.host : address("server.address"), "");
+		put(metadata, ServiceMetadata.HTTP_SCHEME, scheme, "http");
+		put(metadata, ServiceMetadata.HTTP_CONTEXT_PATH, contextPath, "");
+		String managementPort = property("local.management.port", serverPort);
+		String managementPath = contextPath + (servlet ? path("spring.mvc.servlet.path", "") : "");
+		if (!managementPort.equals(serverPort)) {
+			managementPath = path("management.server.base-path", "");
+			metadata.put(ServiceMetadata.MANAGEMENT_PORT, managementPort);
+			put(metadata, ServiceMetadata.MANAGEMENT_SCHEME, scheme("management.server.ssl", scheme), scheme);
+			put(metadata, ServiceMetadata.MANAGEMENT_ADDRESS,
+					(this.host != null) ? "" : address("management.server.address"), "");
+		}
+		put(metadata, ServiceMetadata.MANAGEMENT_CONTEXT_PATH,
+				managementPath + path("management.endpoints.web.base-path", "/actuator"), "/actuator");
+		put(metadata, ServiceMetadata.HEALTH_PATH,
+				path("management.endpoints.web.path-mapping.health", "/health").replaceFirst("^/", ""), "health");
+		return metadata;
+	}
+
+	private static void put(Map<String, String> metadata, String key, String value, String defaultValue) {
+		if (!value.equals(defaultValue)) {
+			metadata.put(key, value);
+		}
+	}
+
+	/**
+	 * As in Spring Boot, any SSL property turns SSL on unless {@code enabled} is false.
+	 */
+	private String scheme(String sslPrefix, String defaultScheme) {
+		Binder binder = Binder.get(this.context.getEnvironment());
+		if (!binder.bind(sslPrefix, Bindable.mapOf(String.class, Object.class)).isBound()) {
+			return defaultScheme;
+		}
+		return binder.bind(sslPrefix + ".enabled", Boolean.class).orElseGet(() -> true) ? "https" : "http";
+	}
+
+	/**
+	 * Return the address that a server is bound to, or an empty text for all addresses.
+	 */
+	private String address(String property) {
+		String address = property(property, "");
+		InetAddress literal = IpLiteral.parse(address.replaceAll("[\\[\\]]", ""));
+		return (literal != null && literal.isAnyLocalAddress()) ? "" : IpLiteral.withoutScope(address);
+	}
+
+	/**
+	 * Return a path with a leading slash and without a trailing one.
+	 */
+	private String path(String property, String defaultPath) {
+		String path = property(property, defaultPath).replaceAll("^/+|/+$", "");
+		return path.isEmpty() ? "" : "/" + path;
+	}
+
+	private String property(String name, String defaultValue) {
+		return this.context.getEnvironment().getProperty(name, defaultValue).strip();
+	}
+
+}

@@ -1,0 +1,188 @@
+package io.macula.gossip.service.runtime;
+
+import java.net.InetAddress;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.net.IpLiteral;
+import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.config.LocalState;
+import org.apache.commons.logging.Log;
+
+/**
+ * The connected nodes of one session, and the one place that decides which of them are
+ * trusted. Changes come from the loop's effects, so they do not wait for listeners.
+ * Thread-safe.
+ */
+final class TrustedNodes {
+
+	private static final int WARNINGS_PER_MINUTE = 10;
+
+	private final GossipSettings settings;
+
+	private final NodeName self;
+
+	private final LocalState local;
+
+	private final Log logger;
+
+	private final Instant startedAt;
+
+	private final Map<NodeName, InetAddress> linkAddresses = new ConcurrentHashMap<>();
+
+	private final Map<NodeName, GossipNode> connected = new ConcurrentHashMap<>();
+
+	private final Set<NodeName> warned = ConcurrentHashMap.newKeySet();
+
+	private final AtomicLong changes = new AtomicLong();
+
+	private final AtomicBoolean localChanged = new AtomicBoolean(true);
+
+	private volatile List<InetAddress> localAddresses = List.of();
+
+	private volatile Snapshot snapshot = new Snapshot(-1, List.of());
+
+	private Map<String, String> localMetadata = Map.of();
+
+	private long warningsSince = System.nanoTime();
+
+	private int warnings;
+
+	TrustedNodes(GossipSettings settings, NodeName self, LocalState local, Log logger) {
+		this.settings = settings;
+		this.self = self;
+		this.local = local;
+		this.logger = logger;
+		this.startedAt = settings.clock().instant();
+	}
+
+	/**
+	 * Remember the address of a link. Unlike the source of an announcement, it cannot be
+	 * forged.
+	 */
+	void linked(NodeName node, InetAddress address) {
+		this.linkAddresses.put(node, address);
+	}
+
+	void unlinked(NodeName node) {
+		this.linkAddresses.remove(node);
+	}
+
+	/**
+	 * Add or replace a node.
+	 * @return whether its metadata, application or readiness is new
+	 */
+	boolean put(GossipNode node) {
+		InetAddress address = (this.settings.cookies() != null) ? this.linkAddresses.get(node.name()) : node.address();
+		if (address == null) {
+			// The link has closed already, and the node is about to be removed
+			return true;
+		}
+		GossipNode before = this.connected.put(node.name(),
+				new GossipNode(node.name(), node.state(), address, node.discoveredAt(), node.connectedAt(),
+						node.lastHeardAt(), node.lastError(), node.metadata(), node.application(), node.isReady()));
+		this.changes.incrementAndGet();
+		return before == null || before.isReady() != node.isReady() || !before.metadata().equals(node.metadata())
+				|| !Objects.equals(before.application(), node.application());
+	}
+
+	void remove(NodeName node) {
+		this.connected.remove(node);
+		this.warned.remove(node);
+		this.changes.incrementAndGet();
+	}
+
+	void localStateChanged() {
+		this.localChanged.set(true);
+		this.changes.incrementAndGet();
+	}
+
+	void localAddresses(List<InetAddress> addresses) {
+		if (!addresses.equals(this.localAddresses)) {
+			this.localAddresses = addresses;
+			this.changes.incrementAndGet();
+		}
+	}
+
+	List<GossipNode> list() {
+		Snapshot current = this.snapshot;
+		return (current.changes() == this.changes.get()) ? current.nodes() : rebuild();
+	}
+
+	private synchronized List<GossipNode> rebuild() {
+		long changes = this.changes.get();
+		if (this.snapshot.changes() != changes) {
+			List<GossipNode> nodes = new ArrayList<>(List.of(localNode()));
+			for (GossipNode node : this.connected.values()) {
+				if (isTrusted(node.address())) {
+					nodes.add(node);
+				}
+				else {
+					warn(node);
+				}
+			}
+			nodes.sort(Comparator.comparing(GossipNode::name));
+			this.snapshot = new Snapshot(changes, List.copyOf(nodes));
+		}
+		return this.snapshot.nodes();
+	}
+
+	private boolean isTrusted(InetAddress address) {
+		return !this.settings.open() || this.settings.trustOpenCluster() || address.isLoopbackAddress()
+				|| this.localAddresses.contains(address);
+	}
+
+	private GossipNode localNode() {
+		if (this.localChanged.getAndSet(false)) {
+			try {
+				this.localMetadata = this.local.metadata();
+			}
+			catch (RuntimeException ex) {
+				this.logger.debug("Failed to read local metadata; using the previous values", ex);
+			}
+		}
+		InetAddress named = IpLiteral.parse(this.self.host());
+		return GossipNode.builder(this.self)
+			.address((named != null && this.localAddresses.contains(named)) ? named : InetAddress.getLoopbackAddress())
+			.discoveredAt(this.startedAt)
+			.connectedAt(this.startedAt)
+			.lastHeardAt(this.startedAt)
+			.metadata(this.localMetadata)
+			.application(this.settings.applicationName())
+			.ready(this.local.readiness().ready())
+			.build();
+	}
+
+	/**
+	 * Warn once for each node. Any host can join an open cluster, so the rate is limited;
+	 * a node over the limit is named after a later change.
+	 */
+	private void warn(GossipNode node) {
+		if (System.nanoTime() - this.warningsSince >= TimeUnit.MINUTES.toNanos(1)) {
+			this.warningsSince = System.nanoTime();
+			this.warnings = 0;
+		}
+		if (this.warnings < WARNINGS_PER_MINUTE && this.warned.add(node.name())) {
+			this.warnings++;
+			this.logger.warn(
+					"Cluster '%s': ignoring %s at %s in service discovery, because the cluster is open and the node is on another machine. Set macula.gossip.secret on every node, or set macula.gossip.trust-open-cluster=true if you trust the whole network."
+						.formatted(this.settings.cluster(), node.name(), node.address().getHostAddress()));
+		}
+	}
+
+	private record Snapshot(long changes, List<GossipNode> nodes) {
+
+	}
+
+}
