@@ -68,6 +68,8 @@
 
 		<spring-boot.version>4.2.0</spring-boot.version>
 		<spring-boot-3.version>3.5.16</spring-boot-3.version>
+		<spring-cloud.version>2026.0.0</spring-cloud.version>
+		<spring-cloud-for-boot-3.version>2025.0.0</spring-cloud-for-boot-3.version>
 		<archunit.version>1.5.0</archunit.version>
 		<jazzer.version>0.24.0</jazzer.version>
 		<jmh.version>1.37</jmh.version>
@@ -194,6 +196,10 @@
 						</excludes>
 						<excludedGroups>${excluded.groups}</excludedGroups>
 						<argLine>@{argLine} -Xshare:auto ${test.argLine}</argLine>
+						<!-- otherwise Spring Cloud asks DNS for the name of this machine's address -->
+						<environmentVariables>
+							<SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES>.*</SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES>
+						</environmentVariables>
 						<!-- print failures and totals, not two lines for each class -->
 						<statelessTestsetInfoReporter>
 							<disable>true</disable>
@@ -210,6 +216,10 @@
 						<includes>
 							<include>**/*IntegrationTests.java</include>
 						</includes>
+						<!-- otherwise Spring Cloud asks DNS for the name of this machine's address -->
+						<environmentVariables>
+							<SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES>.*</SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES>
+						</environmentVariables>
 						<!-- the packaged jar keeps its classes below BOOT-INF -->
 						<classesDirectory>${project.build.outputDirectory}</classesDirectory>
 						<forkedProcessTimeoutInSeconds>${fork.timeout}</forkedProcessTimeoutInSeconds>

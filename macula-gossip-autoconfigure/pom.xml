@@ -14,6 +14,7 @@
 
 	<properties>
 		<fuzz.argLine/>
+		<spring-cloud-commons.version>5.1.0</spring-cloud-commons.version>
 		<test.forks>3</test.forks>
 		<pitest.version>1.20.4</pitest.version>
 		<pitest-junit5.version>1.2.3</pitest-junit5.version>
@@ -69,6 +70,36 @@
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-micrometer-metrics</artifactId>
 			<scope>test</scope>
+		</dependency>
+		<!-- Service discovery; its tests are in the module discovery-tests -->
+		<dependency>
+			<groupId>org.springframework.cloud</groupId>
+			<artifactId>spring-cloud-commons</artifactId>
+			<version>${spring-cloud-commons.version}</version>
+			<optional>true</optional>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.cloud</groupId>
+			<artifactId>spring-cloud-loadbalancer</artifactId>
+			<version>${spring-cloud-commons.version}</version>
+			<optional>true</optional>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>io.projectreactor</groupId>
+			<artifactId>reactor-core</artifactId>
+			<optional>true</optional>
 		</dependency>
 		<!-- Tests of applications send nothing unless they ask to -->
 		<dependency>
@@ -170,6 +201,12 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<!-- these tests show that the library works without Spring Cloud -->
+					<classpathDependencyExcludes>
+						<exclude>org.springframework.cloud:*</exclude>
+					</classpathDependencyExcludes>
+				</configuration>
 				<executions>
 					<execution>
 						<id>default-test</id>

@@ -26,11 +26,12 @@ class ArchitectureTests {
 
 	private static final String ROOT = "io.macula.gossip";
 
-	private static final List<String> TOP_TO_BOTTOM = List.of("autoconfigure", "autoconfigure.binding", "actuate",
-			"service", "service.runtime", "service.linking", "service.loop", "service.dispatch", "service.diagnostics",
-			"service.config", "service.peers", "transport", "multicast", "distribution.node", "distribution.process",
-			"distribution.link", "distribution", "distribution.frame", "distribution.epmd", "distribution.handshake",
-			"membership", "announcement", "message", "etf", "net", "concurrent");
+	private static final List<String> TOP_TO_BOTTOM = List.of("autoconfigure.cloud", "autoconfigure",
+			"autoconfigure.binding", "actuate", "cloud", "service", "service.runtime", "service.linking",
+			"service.loop", "service.dispatch", "service.diagnostics", "service.config", "service.peers", "transport",
+			"multicast", "distribution.node", "distribution.process", "distribution.link", "distribution",
+			"distribution.frame", "distribution.epmd", "distribution.handshake", "membership", "announcement",
+			"message", "etf", "net", "concurrent");
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
@@ -124,7 +125,7 @@ class ArchitectureTests {
 	void onlyAutoConfigurationAndActuatorKnowSpringBoot() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
-			.resideOutsideOfPackages(ROOT + ".autoconfigure..", ROOT + ".actuate..")
+			.resideOutsideOfPackages(ROOT + ".autoconfigure..", ROOT + ".actuate..", ROOT + ".cloud..")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("org.springframework.boot..", "io.micrometer.."));
@@ -138,6 +139,16 @@ class ArchitectureTests {
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage(ROOT + ".autoconfigure.."));
+	}
+
+	@Test
+	void discoveryUsesOnlyThePublicApiAndAddressParsing() {
+		check(ArchRuleDefinition.noClasses()
+			.that()
+			.resideInAPackage(ROOT + ".cloud..")
+			.should()
+			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(ROOT + ".*..")
+				.and(JavaClass.Predicates.resideOutsideOfPackages(ROOT + ".cloud..", ROOT + ".net.."))));
 	}
 
 	@Test

@@ -1,0 +1,156 @@
+package io.macula.gossip.autoconfigure.cloud;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.cloud.DiscoveryEventPublisher;
+import io.macula.gossip.cloud.GossipDiscoveryClient;
+import io.macula.gossip.cloud.GossipLoadBalancerCacheManager;
+import io.macula.gossip.cloud.GossipReactiveDiscoveryClient;
+import io.macula.gossip.cloud.ServiceCatalog;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
+import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
+import org.springframework.cloud.client.ConditionalOnDiscoveryHealthIndicatorEnabled;
+import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.discovery.health.DiscoveryClientHealthIndicatorProperties;
+import org.springframework.cloud.client.discovery.health.reactive.ReactiveDiscoveryClientHealthIndicator;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for Spring Cloud's discovery
+ * clients.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class,
+		beforeName = { "org.springframework.cloud.client.CommonsClientAutoConfiguration",
+				"org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration" })
+@ConditionalOnClass(DiscoveryClient.class)
+@ConditionalOnDiscoveryEnabled
+@Conditional(GossipDiscoveryAutoConfiguration.OnDiscoveryEnabled.class)
+@ConditionalOnSingleCandidate(GossipClusterService.class)
+@EnableConfigurationProperties(GossipProperties.class)
+public final class GossipDiscoveryAutoConfiguration {
+
+	@Bean
+	ServiceCatalog gossipServiceCatalog(GossipClusterService cluster) {
+		return new ServiceCatalog(cluster);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	DiscoveryEventPublisher gossipDiscoveryEventPublisher(ApplicationContext context, GossipClusterService cluster,
+			ServiceCatalog catalog) {
+		return new DiscoveryEventPublisher(context, cluster, catalog);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnBlockingDiscoveryEnabled
+	static class BlockingConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		GossipDiscoveryClient gossipDiscoveryClient(ServiceCatalog catalog, GossipProperties properties) {
+			return new GossipDiscoveryClient(catalog, properties.getDiscovery().getOrder());
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnReactiveDiscoveryEnabled
+	static class ReactiveConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		GossipReactiveDiscoveryClient gossipReactiveDiscoveryClient(ServiceCatalog catalog, GossipProperties properties,
+				ObjectProvider<ReactiveDiscoveryClient> clients) {
+			return new GossipReactiveDiscoveryClient(catalog, properties.getDiscovery().getOrder(), clients);
+		}
+
+		@Configuration(proxyBeanMethods = false)
+		@Conditional(OnReactiveHealth.class)
+		@ConditionalOnDiscoveryHealthIndicatorEnabled
+		@EnableConfigurationProperties(DiscoveryClientHealthIndicatorProperties.class)
+		static class HealthConfiguration {
+
+			@Bean
+			ReactiveDiscoveryClientHealthIndicator gossipReactiveDiscoveryClientHealthIndicator(
+					GossipReactiveDiscoveryClient client, DiscoveryClientHealthIndicatorProperties properties) {
+				return new ReactiveDiscoveryClientHealthIndicator(client, properties);
+			}
+
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(LoadBalancerCacheManager.class)
+	static class LoadBalancerConfiguration {
+
+		@Bean
+		static BeanPostProcessor gossipLoadBalancerCachePostProcessor() {
+			return new BeanPostProcessor() {
+
+				@Override
+				public Object postProcessAfterInitialization(Object bean, String name) {
+					return (bean instanceof LoadBalancerCacheManager caches)
+							? new GossipLoadBalancerCacheManager(caches) : bean;
+				}
+
+			};
+		}
+
+	}
+
+	/**
+	 * Reads the property as it is bound, so that {@code yes} or a trailing space does not
+	 * turn discovery off.
+	 */
+	static class OnDiscoveryEnabled implements Condition {
+
+		@Override
+		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			return Binder.get(context.getEnvironment())
+				.bind("macula.gossip.discovery.enabled", Boolean.class)
+				.orElseGet(() -> true);
+		}
+
+	}
+
+	static class OnReactiveHealth extends AnyNestedCondition {
+
+		OnReactiveHealth() {
+			super(ConfigurationPhase.PARSE_CONFIGURATION);
+		}
+
+		@ConditionalOnClass(name = "org.springframework.boot.health.contributor.ReactiveHealthIndicator")
+		static class SpringBoot4 {
+
+		}
+
+		@ConditionalOnClass(name = "org.springframework.boot.actuate.health.ReactiveHealthIndicator")
+		static class SpringBoot3 {
+
+		}
+
+	}
+
+}

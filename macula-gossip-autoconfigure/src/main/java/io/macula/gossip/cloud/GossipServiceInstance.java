@@ -1,0 +1,139 @@
+package io.macula.gossip.cloud;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.ServiceMetadata;
+import io.macula.gossip.net.IpLiteral;
+import io.macula.gossip.net.LocalAddresses;
+import io.macula.gossip.net.ServiceAddresses;
+
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * A node's web server as a {@link ServiceInstance}. Immutable.
+ *
+ * @param instanceId the node's name
+ * @param serviceId the node's application name
+ * @param uri scheme, host and port; an IPv6 host is in brackets
+ * @param metadata the node's metadata, with defaults for the management port and paths
+ */
+public record GossipServiceInstance(String instanceId, String serviceId, URI uri,
+		Map<String, String> metadata) implements ServiceInstance {
+
+	private static final Pattern SERVICE_ID = Pattern.compile("[\\p{L}\\p{N}._ -]+");
+
+	private static final Pattern PORT = Pattern.compile("[1-9]\\d{0,4}");
+
+	private static final Pattern PATH_CHARACTERS = Pattern.compile("[\\p{L}\\p{N}._~+/-]*");
+
+	/**
+	 * Describe a node that has an application name and a port.
+	 * @throws IllegalArgumentException if its metadata is invalid. The message names the
+	 * key and not the value, which is remote input
+	 */
+	static GossipServiceInstance of(GossipNode node, String serviceId) {
+		if (!SERVICE_ID.matcher(serviceId).matches()) {
+			throw new IllegalArgumentException(
+					"its application name has characters other than letters, digits, spaces and . _ -");
+		}
+		Map<String, String> metadata = new HashMap<>(node.metadata());
+		check(metadata, "a port from 1 to 65535",
+				(port) -> PORT.matcher(port).matches() && Integer.parseInt(port) <= 65535, ServiceMetadata.HTTP_PORT,
+				ServiceMetadata.MANAGEMENT_PORT);
+		check(metadata, "a host name or IP address", ServiceAddresses::isHost, ServiceMetadata.HTTP_HOST,
+				ServiceMetadata.MANAGEMENT_ADDRESS);
+		check(metadata, "http or https", Set.of("http", "https")::contains, ServiceMetadata.HTTP_SCHEME,
+				ServiceMetadata.MANAGEMENT_SCHEME);
+		check(metadata, "a plain absolute path", (path) -> isPath(path) && (path.isEmpty() || path.startsWith("/")),
+				ServiceMetadata.HTTP_CONTEXT_PATH, ServiceMetadata.MANAGEMENT_CONTEXT_PATH);
+		check(metadata, "a plain path", GossipServiceInstance::isPath, ServiceMetadata.HEALTH_PATH);
+		String port = metadata.get(ServiceMetadata.HTTP_PORT);
+		URI uri = URI.create(metadata.getOrDefault(ServiceMetadata.HTTP_SCHEME, "http") + "://"
+				+ ServiceAddresses.toUriHost(host(node)) + ":" + port);
+		metadata.computeIfPresent(ServiceMetadata.MANAGEMENT_ADDRESS, (key, host) -> ServiceAddresses.toUriHost(host));
+		metadata.putIfAbsent(ServiceMetadata.MANAGEMENT_PORT, String.valueOf(uri.getPort()));
+		metadata.putIfAbsent(ServiceMetadata.MANAGEMENT_CONTEXT_PATH, "/actuator");
+		metadata.putIfAbsent(ServiceMetadata.HEALTH_PATH, "health");
+		return new GossipServiceInstance(node.name().value(), serviceId, uri, Map.copyOf(metadata));
+	}
+
+	private static void check(Map<String, String> metadata, String expected, Predicate<String> valid, String... keys) {
+		for (String key : keys) {
+			String value = metadata.get(key);
+			if (value != null && !valid.test(value)) {
+				throw new IllegalArgumentException("its metadata '%s' is not %s".formatted(key, expected));
+			}
+		}
+	}
+
+	private static boolean isPath(String path) {
+		return PATH_CHARACTERS.matcher(path).matches() && !path.contains("//") && !path.contains("..");
+	}
+
+	private static String host(GossipNode node) {
+		String published = node.metadata().get(ServiceMetadata.HTTP_HOST);
+		if (published == null) {
+			// A link that comes through a local proxy has a loopback address, but the
+			// name has the real one
+			InetAddress named = node.address().isLoopbackAddress()
+					? IpLiteral.parse(IpLiteral.withoutScope(node.name().host())) : null;
+			return IpLiteral.withoutScope(((named != null) ? named : node.address()).getHostAddress());
+		}
+		InetAddress literal = IpLiteral.parse(published.replaceAll("[\\[\\]]", ""));
+		boolean loopback = published.equalsIgnoreCase("localhost")
+				|| (literal != null && (literal.isLoopbackAddress() || literal.isAnyLocalAddress()));
+		if (loopback && !LocalAddresses.contain(node.address())) {
+			throw new IllegalArgumentException(
+					"its web server listens only on the loopback interface of another machine; change server.address there, or set macula.gossip.discovery.host");
+		}
+		return published;
+	}
+
+	@Override
+	public String getInstanceId() {
+		return this.instanceId;
+	}
+
+	@Override
+	public String getServiceId() {
+		return this.serviceId;
+	}
+
+	@Override
+	public String getHost() {
+		return this.uri.getHost();
+	}
+
+	@Override
+	public int getPort() {
+		return this.uri.getPort();
+	}
+
+	@Override
+	public boolean isSecure() {
+		return "https".equals(getScheme());
+	}
+
+	@Override
+	public String getScheme() {
+		return this.uri.getScheme();
+	}
+
+	@Override
+	public URI getUri() {
+		return this.uri;
+	}
+
+	@Override
+	public Map<String, String> getMetadata() {
+		return this.metadata;
+	}
+
+}

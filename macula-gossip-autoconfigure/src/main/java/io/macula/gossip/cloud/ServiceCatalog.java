@@ -1,0 +1,91 @@
+package io.macula.gossip.cloud;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.ServiceMetadata;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * The ready, trusted nodes of a cluster, grouped by service. A query reads a snapshot,
+ * which is rebuilt by the first query after a change. Thread-safe.
+ */
+public final class ServiceCatalog {
+
+	private static final Log logger = LogFactory.getLog(ServiceCatalog.class);
+
+	private final GossipClusterService cluster;
+
+	private volatile Snapshot snapshot = new Snapshot(List.of(), Map.of(), List.of(), Set.of());
+
+	/**
+	 * Create a catalog.
+	 * @param cluster the cluster whose nodes are listed
+	 */
+	public ServiceCatalog(GossipClusterService cluster) {
+		this.cluster = cluster;
+	}
+
+	List<ServiceInstance> instances(String serviceId) {
+		return snapshot().instances().getOrDefault(serviceId.toLowerCase(Locale.ROOT), List.of());
+	}
+
+	List<String> services() {
+		return snapshot().services();
+	}
+
+	/**
+	 * Return all instances by their lower-case service id.
+	 */
+	Map<String, List<ServiceInstance>> all() {
+		return snapshot().instances();
+	}
+
+	private Snapshot snapshot() {
+		Snapshot current = this.snapshot;
+		return (current.nodes() == this.cluster.getTrustedNodes()) ? current : rebuild();
+	}
+
+	private synchronized Snapshot rebuild() {
+		List<GossipNode> nodes = this.cluster.getTrustedNodes();
+		if (this.snapshot.nodes() == nodes) {
+			return this.snapshot;
+		}
+		Map<String, List<ServiceInstance>> instances = new HashMap<>();
+		Set<String> problems = new HashSet<>();
+		for (GossipNode node : nodes) {
+			String serviceId = node.application();
+			if (node.isReady() && serviceId != null && node.metadata().containsKey(ServiceMetadata.HTTP_PORT)) {
+				try {
+					ServiceInstance instance = GossipServiceInstance.of(node, serviceId);
+					instances.computeIfAbsent(serviceId.toLowerCase(Locale.ROOT), (id) -> new ArrayList<>())
+						.add(instance);
+				}
+				catch (IllegalArgumentException ex) {
+					problems.add("Leaving %s out of service discovery: %s.".formatted(node.name(), ex.getMessage()));
+				}
+			}
+		}
+		problems.stream().filter((problem) -> !this.snapshot.problems().contains(problem)).forEach(logger::warn);
+		instances.replaceAll((id, list) -> List.copyOf(list));
+		List<String> services = instances.values().stream().map((list) -> list.get(0).getServiceId()).sorted().toList();
+		this.snapshot = new Snapshot(nodes, Map.copyOf(instances), services, problems);
+		return this.snapshot;
+	}
+
+	private record Snapshot(List<GossipNode> nodes, Map<String, List<ServiceInstance>> instances, List<String> services,
+			Set<String> problems) {
+
+	}
+
+}
