@@ -363,6 +363,7 @@
 			<id>full</id>
 			<modules>
 				<module>compatibility-tests</module>
+				<module>discovery-tests</module>
 			</modules>
 			<properties>
 				<excluded.groups>jazzer</excluded.groups>

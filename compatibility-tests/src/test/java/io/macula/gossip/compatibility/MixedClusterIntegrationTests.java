@@ -3,6 +3,7 @@ package io.macula.gossip.compatibility;
 import java.util.List;
 
 import io.macula.gossip.testing.Requires;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ class MixedClusterIntegrationTests {
 			assertThat(boot4.call(boot3)).startsWith(QUOTE + "3.5.");
 			for (Node node : List.of(boot3, boot4)) {
 				assertThat(node.<String>read("/actuator/health", "$.components.gossip.status")).isEqualTo("UP");
+				Awaitility.await().until(() -> node.<Boolean>read("/actuator/gossip/default", "$.members[0].ready"));
 				assertThat(node.<Integer>read("/actuator/health", "$.components.gossip.details.connected")).isOne();
 				assertThat(node.<Double>read("/actuator/metrics/macula.gossip.links", "$.measurements[0].value"))
 					.isOne();
@@ -43,6 +45,7 @@ class MixedClusterIntegrationTests {
 			baseline.awaitLinkWith(current);
 			assertThat(baseline.call(current)).startsWith(QUOTE + "4.2.");
 			assertThat(current.call(baseline)).startsWith(QUOTE + "4.1.");
+			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.members[0].ready")).isTrue();
 			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.authenticated")).isEqualTo(secured);
 		}
 	}

@@ -1,5 +1,6 @@
 package io.macula.gossip.compatibility;
 
+import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.actuate.health.HealthEndpoint;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,6 +56,18 @@ class SpringBoot3Tests {
 		assertThat(health.healthForPath("gossip").getStatus().getCode()).isEqualTo("DOWN");
 		this.network.join("billing");
 		assertThat(health.healthForPath("gossip").getStatus().getCode()).isEqualTo("UP");
+	}
+
+	@Test
+	void loadBalancerFollowsReadiness(@Autowired LoadBalancerClient loadBalancer, @Autowired DiscoveryClient discovery,
+			@Autowired HealthEndpoint health) {
+		URI uri = URI.create("http://127.0.0.1:7001");
+		GossipTestNode orders = this.network.addInstance("orders", uri);
+		assertThat(discovery.getInstances("orders")).hasSize(1);
+		assertThat(loadBalancer.choose("orders").getUri()).isEqualTo(uri);
+		orders.setReady(false);
+		assertThat(loadBalancer.choose("orders")).isNull();
+		assertThat(health.healthForPath("discoveryComposite").getStatus().getCode()).isEqualTo("UP");
 	}
 
 	/**

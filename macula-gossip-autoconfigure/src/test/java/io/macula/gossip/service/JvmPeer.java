@@ -159,7 +159,7 @@ final class JvmPeer implements AutoCloseable {
 			.atMost(Duration.ofSeconds(20))
 			.until(() -> answer(cluster, start).anyMatch((line) -> line.what.equals("end")));
 		return answer(cluster, start).takeWhile((line) -> !line.what.equals("end"))
-			.filter((line) -> line.what.matches("health|problem|count|interface|member"))
+			.filter((line) -> line.what.matches("health|problem|count|interface|member|trusted"))
 			.map((line) -> line.what + " " + line.about)
 			.toList();
 	}

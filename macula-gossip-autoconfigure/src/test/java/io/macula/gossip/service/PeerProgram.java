@@ -187,6 +187,7 @@ public final class PeerProgram implements GossipListener {
 			case "mode" -> builder.connectionMode(ConnectionMode.valueOf(value));
 			case "protocol" -> builder.protocol(Protocol.valueOf(value));
 			case "listen-on" -> builder.links((links) -> links.setListenOn(ListenOn.valueOf(value)));
+			case "trust-open" -> builder.trustOpenCluster(Boolean.parseBoolean(value));
 			case "hidden" -> builder.links((links) -> links.setHidden(Boolean.parseBoolean(value)));
 			case "epmd" -> builder.links((links) -> links.setEpmdPort(Integer.parseInt(value)));
 			case "slow-listener" -> slowListener(Long.parseLong(value));
@@ -245,6 +246,7 @@ public final class PeerProgram implements GossipListener {
 			print("member " + node.name() + " " + node.state() + ((node.lastError() != null) ? " " : "")
 					+ Objects.requireNonNullElse(node.lastError(), ""));
 		}
+		this.service.getTrustedNodes().forEach((node) -> print("trusted " + node.name()));
 		print("end");
 	}
 

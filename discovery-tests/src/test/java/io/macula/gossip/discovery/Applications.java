@@ -1,0 +1,74 @@
+package io.macula.gossip.discovery;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.Loopback;
+
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * Real applications in one cluster on the loopback interface.
+ */
+final class Applications implements AutoCloseable {
+
+	private final int epmdPort = Loopback.freePort();
+
+	private final List<String> common = List.of("server.port=0", "macula.gossip.auto-startup=true",
+			"macula.gossip.secret=a long random text", "macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0",
+			"macula.gossip.port=" + Loopback.freePort(), "macula.gossip.distribution.epmd-port=" + this.epmdPort);
+
+	private final Deque<Runnable> closers = new ArrayDeque<>();
+
+	/**
+	 * Start an application in this JVM.
+	 */
+	ConfigurableApplicationContext start(String name, Class<?> source, String... properties) {
+		ConfigurableApplicationContext context = new SpringApplicationBuilder(source)
+			.properties(this.common.toArray(String[]::new))
+			.properties("spring.application.name=" + name, "macula.gossip.drain.delay=0s")
+			.registerShutdownHook(false)
+			.run(Stream.of(properties).map((property) -> "--" + property).toArray(String[]::new));
+		this.closers.push(context::close);
+		return context;
+	}
+
+	/**
+	 * Start an instance of {@code orders} in a process of its own, without waiting for
+	 * it.
+	 */
+	ChildProcess launchOrders(String label, String... arguments) throws IOException {
+		List<String> command = new ArrayList<>(ChildProcess.java("-XX:+UseSerialGC", OrdersApplication.class.getName(),
+				"--spring.application.name=orders", "--server.address=127.0.0.1", "--label=" + label));
+		command.set(command.indexOf("-cp") + 1, Path.of("target", "classes") + File.pathSeparator
+				+ Files.readString(Path.of("target", "runtime-classpath.txt")));
+		this.common.forEach((property) -> command.add("--" + property));
+		command.addAll(List.of(arguments));
+		ChildProcess process = new ChildProcess(command);
+		this.closers.push(process::close);
+		return process;
+	}
+
+	int epmdPort() {
+		return this.epmdPort;
+	}
+
+	static int port(ConfigurableApplicationContext context) {
+		return context.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
+	}
+
+	@Override
+	public void close() {
+		this.closers.forEach(Runnable::run);
+	}
+
+}

@@ -1,0 +1,168 @@
+package io.macula.gossip.discovery;
+
+import java.util.List;
+
+import com.jayway.jsonpath.JsonPath;
+import de.codecentric.boot.admin.server.config.EnableAdminServer;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.openfeign.EnableFeignClients;
+import org.springframework.cloud.openfeign.FeignClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.registry.ImportHttpServices;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The libraries that use discovery reach a real instance.
+ */
+class ClientLibraryTests {
+
+	private static final Applications applications = new Applications();
+
+	private static ConfigurableApplicationContext orders;
+
+	private static ConfigurableApplicationContext caller;
+
+	@BeforeAll
+	static void start() {
+		orders = applications.start("orders", OrdersApplication.class, "management.server.port=0",
+				"management.server.address=127.0.0.1", "management.endpoints.web.base-path=/manage");
+		caller = applications.start("caller", Clients.class);
+		Awaitility.await().until(() -> !caller.getBean(DiscoveryClient.class).getInstances("orders").isEmpty());
+	}
+
+	@AfterAll
+	static void close() {
+		applications.close();
+	}
+
+	@Test
+	void restClientReachesTheInstance() {
+		RestClient client = caller.getBean(RestClient.Builder.class).build();
+		assertThat(client.get().uri("http://orders/label").retrieve().body(String.class)).isEqualTo("orders");
+	}
+
+	@Test
+	void webClientReachesTheInstance() {
+		WebClient client = caller.getBean(WebClient.Builder.class).build();
+		assertThat(client.get().uri("http://orders/label").retrieve().bodyToMono(String.class).block())
+			.isEqualTo("orders");
+	}
+
+	@Test
+	void httpInterfaceReachesTheInstance() {
+		assertThat(caller.getBean(OrdersExchange.class).label()).isEqualTo("orders");
+	}
+
+	@Test
+	void openFeignReachesTheInstance() {
+		assertThat(caller.getBean(OrdersFeignClient.class).label()).isEqualTo("orders");
+	}
+
+	@Test
+	void gatewayRoutesFollowTheCluster() {
+		try (ConfigurableApplicationContext gateway = applications.start("gateway", Gateway.class,
+				"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
+				"spring.cloud.gateway.server.webflux.discovery.locator.enabled=true")) {
+			awaitAnswer(gateway, "/orders/label", "200 orders");
+			AvailabilityChangeEvent.publish(orders, ReadinessState.REFUSING_TRAFFIC);
+			try {
+				awaitAnswer(gateway, "/orders/label", "404");
+			}
+			finally {
+				AvailabilityChangeEvent.publish(orders, ReadinessState.ACCEPTING_TRAFFIC);
+			}
+			awaitAnswer(gateway, "/orders/label", "200 orders");
+		}
+	}
+
+	@Test
+	void springBootAdminFollowsTheCluster() {
+		try (ConfigurableApplicationContext admin = applications.start("admin", Admin.class)) {
+			String healthUrl = "http://127.0.0.1:%s/manage/health"
+				.formatted(orders.getEnvironment().getProperty("local.management.port"));
+			Awaitility.await().untilAsserted(() -> assertThat(healthUrls(admin, "orders")).containsExactly(healthUrl));
+			ConfigurableApplicationContext late = applications.start("late", OrdersApplication.class);
+			Awaitility.await().untilAsserted(() -> assertThat(healthUrls(admin, "late")).hasSize(1));
+			late.close();
+			Awaitility.await()
+				.untilAsserted(() -> assertThat(get(admin, "/applications")).doesNotContainIgnoringCase("\"late\""));
+		}
+	}
+
+	/**
+	 * Return the health URLs of a service's instances that the server found to be up.
+	 */
+	private static List<String> healthUrls(ConfigurableApplicationContext admin, String service) {
+		return JsonPath.read(get(admin, "/instances").substring("200 ".length()),
+				"$[?(@.registration.name == '%s' && @.statusInfo.status == 'UP')].registration.healthUrl"
+					.formatted(service));
+	}
+
+	private static void awaitAnswer(ConfigurableApplicationContext server, String path, String start) {
+		Awaitility.await().untilAsserted(() -> assertThat(get(server, path)).startsWith(start));
+	}
+
+	private static String get(ConfigurableApplicationContext server, String path) {
+		return RestClient.create("http://127.0.0.1:" + Applications.port(server))
+			.get()
+			.uri(path)
+			.header("Accept", "application/json")
+			.exchange((request, response) -> response.getStatusCode().value() + " " + response.bodyTo(String.class));
+	}
+
+	interface OrdersExchange {
+
+		@GetExchange("/label")
+		String label();
+
+	}
+
+	@FeignClient("orders")
+	interface OrdersFeignClient {
+
+		@GetMapping("/label")
+		String label();
+
+	}
+
+	@Import(Caller.class)
+	@EnableFeignClients(clients = OrdersFeignClient.class)
+	@ImportHttpServices(group = "orders", types = OrdersExchange.class)
+	static class Clients {
+
+		@Bean
+		@LoadBalanced
+		WebClient.Builder webClientBuilder() {
+			return WebClient.builder();
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class Gateway {
+
+	}
+
+	@EnableAutoConfiguration
+	@EnableAdminServer
+	static class Admin {
+
+	}
+
+}

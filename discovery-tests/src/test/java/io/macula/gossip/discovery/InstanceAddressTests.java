@@ -1,0 +1,152 @@
+package io.macula.gossip.discovery;
+
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.Ipv6;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.MediaType;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.web.client.RestClient;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What another node learns of an instance is where its servers really listen.
+ */
+class InstanceAddressTests {
+
+	private static final Applications applications = new Applications();
+
+	private static ConfigurableApplicationContext caller;
+
+	@BeforeAll
+	static void start() {
+		caller = applications.start("caller", Caller.class);
+	}
+
+	@AfterAll
+	static void close() {
+		applications.close();
+	}
+
+	@Test
+	void whenServerHasSslAndPathsShouldPublishThem(@TempDir Path directory) {
+		Path keyStore = directory.resolve("server.p12");
+		ChildProcess.Result keytool = ChildProcess
+			.run(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair",
+					"-keyalg", "EC", "-dname", "CN=test", "-ext", "SAN=ip:127.0.0.1", "-storepass", "secret",
+					"-keystore", keyStore.toString()));
+		assertThat(keytool.status()).as(keytool.output()).isZero();
+		String bundle = "spring.ssl.bundle.jks.server.";
+		try (ConfigurableApplicationContext server = applications.start("secure", OrdersApplication.class,
+				bundle + "keystore.location=" + keyStore.toUri(), bundle + "keystore.password=secret",
+				"spring.ssl.bundle.jks.client.truststore.location=" + keyStore.toUri(),
+				"spring.ssl.bundle.jks.client.truststore.password=secret", "server.ssl.bundle=server",
+				"server.servlet.context-path=/shop", "management.endpoints.web.path-mapping.health=status")) {
+			RestClient client = RestClient.builder()
+				.requestFactory(new JdkClientHttpRequestFactory(HttpClient.newBuilder()
+					.sslContext(server.getBean(SslBundles.class).getBundle("client").createSslContext())
+					.build()))
+				.build();
+			ServiceInstance instance = instance("secure");
+			assertThat(instance.isSecure()).isTrue();
+			assertThat(get(client, instance.getUri() + instance.getMetadata().get("http.context-path") + "/label"))
+				.isEqualTo("orders");
+			assertThat(get(client, healthUrl(instance))).contains("UP");
+		}
+	}
+
+	@Test
+	void whenManagementHasItsOwnPortShouldPublishIt() {
+		try (ConfigurableApplicationContext server = applications.start("managed", OrdersApplication.class,
+				"server.servlet.context-path=/shop", "management.server.port=0", "management.server.address=127.0.0.1",
+				"management.server.base-path=/admin")) {
+			String healthUrl = healthUrl(instance("managed"));
+			assertThat(healthUrl).doesNotContain(":" + Applications.port(server) + "/")
+				.endsWith("/admin/actuator/health");
+			assertThat(get(RestClient.create(), healthUrl)).contains("UP");
+		}
+	}
+
+	@Test
+	@Requires(LoopbackAliases.class)
+	void whenServerListensOnAnotherAddressShouldBeReachedThere() {
+		assertReachedAt("alias", "127.0.0.52", "127.0.0.52");
+	}
+
+	@Test
+	@Requires(Ipv6.class)
+	void whenServerListensOnIpv6ShouldBeReachedThere() {
+		assertReachedAt("six", "::1", "[::1]");
+	}
+
+	@Test
+	void whenHostAndPortAreConfiguredShouldPublishThose() {
+		try (ConfigurableApplicationContext server = applications.start("mapped", OrdersApplication.class,
+				"macula.gossip.discovery.host=mapped.invalid", "macula.gossip.discovery.port=18080")) {
+			assertThat(healthUrl(instance("mapped"))).isEqualTo("http://mapped.invalid:18080/actuator/health");
+		}
+	}
+
+	@Test
+	void whenEnvironmentIsRefreshedShouldPublishTheChangedMetadata(@TempDir Path directory) throws IOException {
+		Path file = Files.writeString(directory.resolve("extra.properties"),
+				"macula.gossip.metadata.zone=north\nmacula.gossip.metadata.canary=true");
+		try (ConfigurableApplicationContext server = applications.start("refreshed", OrdersApplication.class,
+				"spring.config.import=" + file.toUri(), "management.endpoints.web.exposure.include=refresh")) {
+			assertThat(instance("refreshed").getMetadata()).containsEntry("zone", "north").containsKey("canary");
+			Files.writeString(file, "macula.gossip.metadata.zone=south");
+			RestClient.create()
+				.post()
+				.uri("http://127.0.0.1:{port}/actuator/refresh", Applications.port(server))
+				.contentType(MediaType.APPLICATION_JSON)
+				.retrieve()
+				.toBodilessEntity();
+			Awaitility.await()
+				.untilAsserted(() -> assertThat(instance("refreshed").getMetadata()).containsEntry("zone", "south")
+					.doesNotContainKey("canary"));
+		}
+	}
+
+	private static void assertReachedAt(String name, String address, String host) {
+		try (ConfigurableApplicationContext server = applications.start(name, OrdersApplication.class,
+				"server.address=" + address)) {
+			assertThat(instance(name).getHost()).isEqualTo(host);
+			assertThat(get(caller.getBean(RestClient.Builder.class).build(), "http://" + name + "/label"))
+				.isEqualTo("orders");
+		}
+	}
+
+	private static ServiceInstance instance(String name) {
+		DiscoveryClient discovery = caller.getBean(DiscoveryClient.class);
+		return Awaitility.await().until(() -> discovery.getInstances(name), (found) -> !found.isEmpty()).get(0);
+	}
+
+	private static String healthUrl(ServiceInstance instance) {
+		Map<String, String> metadata = instance.getMetadata();
+		return "%s://%s:%s%s/%s".formatted(instance.getScheme(), instance.getHost(), metadata.get("management.port"),
+				metadata.get("management.context-path"), metadata.get("health.path"));
+	}
+
+	private static String get(RestClient client, String uri) {
+		return client.get().uri(uri).retrieve().body(String.class);
+	}
+
+}
