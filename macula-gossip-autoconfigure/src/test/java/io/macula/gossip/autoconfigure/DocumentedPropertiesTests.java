@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.jayway.jsonpath.JsonPath;
+import io.macula.gossip.ServiceMetadata;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -77,6 +78,7 @@ class DocumentedPropertiesTests {
 	void everyPropertyThatTheTextNamesIsThere() throws IOException {
 		Set<String> known = new TreeSet<>(properties("!@.deprecation", "name").keySet());
 		known.addAll(meters());
+		known.add(ServiceMetadata.HEALTH_PATH);
 		Set<String> unknown = new TreeSet<>();
 		int names = 0;
 		for (Path document : documents()) {

@@ -1,6 +1,5 @@
 /**
- * A cluster without a socket, a thread or a sleep, for tests and for benchmarks, which
- * compile it once more: it knows the JDK and what is tested alone.
+ * A simulated cluster without sockets, threads or sleeps.
  */
 @NullMarked
 package io.macula.gossip.simulation;
