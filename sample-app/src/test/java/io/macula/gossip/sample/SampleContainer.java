@@ -39,6 +39,7 @@ final class SampleContainer extends GenericContainer<SampleContainer> {
 		this.furtherNetworks = List.of(furtherNetworks);
 		withNetwork(network.network());
 		withEnv("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx96m");
+		withEnv("SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES", ".*");
 		// Docker knows the names of containers; no other name is asked for outside
 		withCreateContainerCmdModifier((command) -> command.getHostConfig().withDns("127.0.0.1"));
 		withLogConsumer(this::add);
