@@ -2,6 +2,7 @@ import { byId, html, setText, svg } from './dom.js';
 import { draw } from './picture.js';
 import { STATES } from './states.js';
 import * as details from './details.js';
+import * as instances from './instances.js';
 import * as timeline from './timeline.js';
 import * as views from './views.js';
 
@@ -165,3 +166,4 @@ byId('ask').addEventListener('submit', (event) => {
 document.addEventListener('visibilitychange', look);
 listen();
 keepLooking();
+instances.start(ask);

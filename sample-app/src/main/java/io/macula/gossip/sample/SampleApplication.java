@@ -1,13 +1,35 @@
 package io.macula.gossip.sample;
 
+import java.net.http.HttpClient;
+import java.time.Duration;
+
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.context.annotation.Bean;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.web.client.RestClient;
 
 /**
  * An application that is a member of a cluster because the starter is there.
  */
 @SpringBootApplication
 public class SampleApplication {
+
+	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
+
+	/**
+	 * Builds clients that resolve a host such as {@code http://sample} to a ready
+	 * instance of that service.
+	 */
+	@Bean
+	@LoadBalanced
+	RestClient.Builder loadBalancedRestClientBuilder() {
+		JdkClientHttpRequestFactory requests = new JdkClientHttpRequestFactory(
+				HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CALL_TIMEOUT).build());
+		requests.setReadTimeout(CALL_TIMEOUT);
+		return RestClient.builder().requestFactory(requests);
+	}
 
 	/**
 	 * Start the application.

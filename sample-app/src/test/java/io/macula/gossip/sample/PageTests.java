@@ -18,6 +18,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
 import org.openqa.selenium.Keys;
 
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -224,6 +226,27 @@ class PageTests {
 	}
 
 	@Test
+	void whenANodeIsNotReadyShouldShowItAndStopCallingIt() {
+		ConfigurableApplicationContext other = this.nodes.start("other", 0);
+		this.browser.await(instance("page", "answering"));
+		this.browser.await(instance("other", "answering"));
+		this.browser.await("#readiness").click();
+		this.browser.await(instance("page", "not-ready"));
+		this.browser.awaitTrue("document.querySelector('#instances').textContent.includes(arguments[0])",
+				"other@127.0.0.1 answered 2 of 2 calls");
+		AvailabilityChangeEvent.publish(other, ReadinessState.REFUSING_TRAFFIC);
+		this.browser.await(instance("other", "not-ready"));
+		this.browser.awaitTrue("document.querySelector('#call-problems').textContent === arguments[0]",
+				"No instance of 'sample' is ready.");
+		assertThat(this.browser.text("#readiness")).isEqualTo("Make this node ready");
+		this.browser.await("#readiness").click();
+		this.browser.awaitTrue("document.querySelector('#instances').textContent.includes(arguments[0])",
+				"page@127.0.0.1 answered 2 of 2 calls");
+		assertThat(this.browser.text("#call-problems")).isEmpty();
+		assertThat(this.browser.errors()).isEmpty();
+	}
+
+	@Test
 	void whoPrefersNoMotionSeesNone() {
 		this.browser.prefer("prefers-reduced-motion", "no-preference");
 		String duration = "getComputedStyle(document.querySelector('#picture .node')).transitionDuration";
@@ -255,6 +278,10 @@ class PageTests {
 
 	private static String node(String name) {
 		return "#picture .node[data-node='" + name + "']";
+	}
+
+	private static String instance(String name, String state) {
+		return "#instances li[data-node='" + name + "@127.0.0.1'][data-state=" + state + "]";
 	}
 
 	private static String event(String name, String kind) {
