@@ -9,6 +9,9 @@ x-node: &node
     context: .
     args:
       BASE_IMAGE: ${BASE_IMAGE:-eclipse-temurin:17-jre}
+  environment:
+    # Only these containers are on the network. Anywhere else, set MACULA_GOSSIP_SECRET instead.
+    MACULA_GOSSIP_TRUSTOPENCLUSTER: "true"
 
 services:
   node1:

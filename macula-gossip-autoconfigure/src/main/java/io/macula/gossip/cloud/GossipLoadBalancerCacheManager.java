@@ -20,7 +20,7 @@ public final class GossipLoadBalancerCacheManager implements LoadBalancerCacheMa
 
 	/**
 	 * Create a cache manager.
-	 * @param delegate LoadBalancer's own
+	 * @param delegate the cache manager of LoadBalancer
 	 */
 	public GossipLoadBalancerCacheManager(LoadBalancerCacheManager delegate) {
 		this.delegate = delegate;
