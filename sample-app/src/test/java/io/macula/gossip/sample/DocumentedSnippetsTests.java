@@ -51,9 +51,12 @@ class DocumentedSnippetsTests {
 			import org.slf4j.*;
 			import org.springframework.beans.factory.annotation.*;
 			import org.springframework.boot.test.context.*;
+			import org.springframework.cloud.client.loadbalancer.*;
 			import org.springframework.context.annotation.*;
 			import org.springframework.context.event.*;
 			import org.springframework.stereotype.*;
+			import org.springframework.web.bind.annotation.*;
+			import org.springframework.web.client.*;
 			import static org.assertj.core.api.Assertions.assertThat;
 			""";
 
