@@ -24,7 +24,7 @@ public final class ClusterHealth {
 	/**
 	 * Create a health check.
 	 * @param service the service to check
-	 * @param minimumNodes how many other nodes must be up, 0 or more
+	 * @param minimumNodes the minimum number of other nodes that must be up, 0 or more
 	 * @throws GossipConfigurationException if the number is negative
 	 */
 	public ClusterHealth(GossipClusterService service, int minimumNodes) {

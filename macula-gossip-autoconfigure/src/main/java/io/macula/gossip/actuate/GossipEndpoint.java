@@ -25,7 +25,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 
 /**
- * {@link Endpoint} that shows the clusters and their members.
+ * {@link Endpoint} that exposes the clusters and their members.
  */
 @Endpoint(id = "gossip")
 public class GossipEndpoint {
@@ -34,8 +34,8 @@ public class GossipEndpoint {
 
 	/**
 	 * Create an endpoint.
-	 * @param services the services to show
-	 * @throws IllegalArgumentException if two of them have one name
+	 * @param services the services to expose
+	 * @throws IllegalArgumentException if two services have the same cluster name
 	 */
 	public GossipEndpoint(Collection<GossipClusterService> services) {
 		for (GossipClusterService service : services) {
@@ -51,7 +51,7 @@ public class GossipEndpoint {
 	}
 
 	/**
-	 * Show all clusters.
+	 * Describe all clusters.
 	 * @return the clusters by name
 	 */
 	@ReadOperation
@@ -62,9 +62,9 @@ public class GossipEndpoint {
 	}
 
 	/**
-	 * Show one cluster.
+	 * Describe one cluster.
 	 * @param cluster name of the cluster
-	 * @return the cluster, or {@code null} if there is none of that name
+	 * @return the cluster, or {@code null} if there is no cluster with that name
 	 */
 	@ReadOperation
 	public @Nullable ClusterDescriptor cluster(@Selector String cluster) {
@@ -73,11 +73,11 @@ public class GossipEndpoint {
 	}
 
 	/**
-	 * Show one node, whether it is known or not, and say why it is here or not.
+	 * Describe one node, known or unknown, and explain why it is or is not connected.
 	 * @param cluster name of the cluster
 	 * @param node name of the node
-	 * @return the node, or {@code null} if there is no cluster of that name or the node's
-	 * name is none
+	 * @return the node, or {@code null} if there is no cluster with that name or the node
+	 * name is invalid
 	 */
 	@ReadOperation
 	public @Nullable NodeDescriptor node(@Selector String cluster, @Selector String node) {
@@ -86,8 +86,8 @@ public class GossipEndpoint {
 	}
 
 	/**
-	 * Announce this node now in every cluster that is running.
-	 * @return the clusters it was announced in
+	 * Announce this node immediately in every running cluster.
+	 * @return the clusters in which the node was announced
 	 */
 	@WriteOperation
 	public AnnouncedDescriptor announce() {
@@ -109,7 +109,7 @@ public class GossipEndpoint {
 	}
 
 	/**
-	 * All clusters.
+	 * Description of all clusters.
 	 *
 	 * @param clusters the clusters by name
 	 */
@@ -118,7 +118,7 @@ public class GossipEndpoint {
 	}
 
 	/**
-	 * The clusters that were announced to.
+	 * Description of the clusters in which the local node was announced.
 	 *
 	 * @param announced names of the clusters
 	 */
@@ -127,22 +127,23 @@ public class GossipEndpoint {
 	}
 
 	/**
-	 * One cluster.
+	 * Description of a cluster.
 	 *
-	 * @param node name of this node; {@code null} before the first start
+	 * @param node name of the local node; {@code null} before the first start
 	 * @param group multicast group and port
 	 * @param protocol format of the announcements
-	 * @param connectionMode what makes a node count as connected
-	 * @param running whether this node takes part
+	 * @param connectionMode how nodes are determined to be connected
+	 * @param running whether the service is running
 	 * @param lifecycle {@code running}, {@code stopped} or {@code not_started}
 	 * @param authenticated whether a secret signs the announcements
-	 * @param open whether who has no key can become a member
+	 * @param open whether a node can join without a private secret or cookie
 	 * @param interfaces the interfaces in use
-	 * @param peers whom announcements are sent to one by one
-	 * @param refused datagrams that were refused, by host and reason, the last ones last
-	 * @param problems what keeps this node from hearing or being heard
+	 * @param peers hosts that receive announcements by unicast
+	 * @param refused rejected datagrams, grouped by host and reason, most recent last
+	 * @param problems problems that prevent the local node from receiving or sending
+	 * announcements
 	 * @param members the other nodes
-	 * @param ready whether this node reports that it accepts traffic
+	 * @param ready whether the local node reports that it accepts traffic
 	 */
 	public record ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 			boolean running, String lifecycle, boolean authenticated, boolean open,
@@ -164,11 +165,11 @@ public class GossipEndpoint {
 	}
 
 	/**
-	 * One node, known or not.
+	 * Description of a known or unknown node.
 	 *
 	 * @param node name of the node
-	 * @param explanation why it is here or not
-	 * @param member what is known of it; {@code null} if nothing is
+	 * @param explanation why the node is or is not connected
+	 * @param member details of the node; {@code null} if it is unknown
 	 */
 	public record NodeDescriptor(String node, List<String> explanation,
 			@Nullable MemberDescriptor member) implements OperationResponseBody {
@@ -181,15 +182,15 @@ public class GossipEndpoint {
 	}
 
 	/**
-	 * One interface in use.
+	 * Description of a network interface in use.
 	 *
 	 * @param name name of the interface
-	 * @param address this node's address on it
-	 * @param reason why it was chosen
-	 * @param ownHeardAt when an announcement of this node last came back on it;
-	 * {@code null} if none did
-	 * @param lastError why the last announcement could not be sent on it; {@code null} if
-	 * it was
+	 * @param address the local node's address on the interface
+	 * @param reason why the interface was selected
+	 * @param ownHeardAt when the local node last received its own announcement on the
+	 * interface; {@code null} if it never has
+	 * @param lastError why the last announcement could not be sent on the interface;
+	 * {@code null} if it was sent
 	 */
 	public record InterfaceDescriptor(String name, String address, String reason, @Nullable Instant ownHeardAt,
 			@Nullable String lastError) {
@@ -202,11 +203,11 @@ public class GossipEndpoint {
 	}
 
 	/**
-	 * One host that announcements are sent to.
+	 * Description of a host that receives announcements by unicast.
 	 *
-	 * @param name host name or address, as it was configured
-	 * @param addresses what it stands for; empty while it is not known
-	 * @param lastError what is wrong with it; {@code null} if nothing is
+	 * @param name host name or address, as configured
+	 * @param addresses the resolved addresses; empty while the name is unresolved
+	 * @param lastError the last error for this host; {@code null} if there is none
 	 */
 	public record PeerDescriptor(String name, List<String> addresses, @Nullable String lastError) {
 
@@ -218,13 +219,13 @@ public class GossipEndpoint {
 	}
 
 	/**
-	 * Datagrams of one host that were refused for one reason.
+	 * Description of the datagrams from one host that were rejected for the same reason.
 	 *
-	 * @param reason why they were refused, as the meter names it
-	 * @param source where they came from
-	 * @param count how many there were
-	 * @param lastAt when the last one came
-	 * @param explanation what is wrong with them and what helps
+	 * @param reason the reason for the rejection, as named in the metrics
+	 * @param source address of the sender
+	 * @param count number of rejected datagrams
+	 * @param lastAt when the last datagram was received
+	 * @param explanation the cause and a suggested fix
 	 */
 	public record RefusalDescriptor(String reason, String source, long count, Instant lastAt, String explanation) {
 
@@ -236,18 +237,17 @@ public class GossipEndpoint {
 	}
 
 	/**
-	 * One other node.
+	 * Description of a remote node.
 	 *
 	 * @param name name of the node
 	 * @param state {@code discovered}, {@code connected} or {@code suspected}
-	 * @param address where its last announcement came from
-	 * @param discoveredAt when it was first heard
+	 * @param address source address of its last announcement
+	 * @param discoveredAt when it was discovered
 	 * @param connectedAt when it last came up; {@code null} if it is not up
-	 * @param lastHeardAt when its last announcement came
+	 * @param lastHeardAt when its last announcement was received
 	 * @param lastError why it is not up; {@code null} if it is up
-	 * @param metadata what it told of itself over its link
-	 * @param application name of the application that it runs in; {@code null} if it told
-	 * none
+	 * @param metadata the metadata that it published over its link
+	 * @param application name of its application; {@code null} if it published none
 	 * @param ready whether it is connected and its application accepts traffic
 	 */
 	public record MemberDescriptor(String name, String state, String address, Instant discoveredAt,

@@ -18,7 +18,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
 	/**
 	 * Create an indicator.
 	 * @param service the service to check
-	 * @param minimumNodes how many other nodes must be up, 0 or more
+	 * @param minimumNodes the minimum number of other nodes that must be up, 0 or more
 	 * @throws io.macula.gossip.GossipConfigurationException if the number is negative
 	 */
 	public GossipHealthIndicator(GossipClusterService service, int minimumNodes) {

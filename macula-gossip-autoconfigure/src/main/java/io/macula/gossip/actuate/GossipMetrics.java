@@ -25,13 +25,21 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 
 /**
- * Meters of the clusters, each tagged with the {@code cluster}:
- * {@code macula.gossip.announcements} by {@code direction} and {@code result},
- * {@code macula.gossip.nodes} by {@code state}, {@code macula.gossip.events} by
- * {@code event}, {@code macula.gossip.connect.refusals} by {@code reason}, and
- * {@code macula.gossip.links}, {@code macula.gossip.connect},
- * {@code macula.gossip.connect.failures} and {@code macula.gossip.handshakes.dropped}.
- * Counts events before other listeners see them.
+ * {@link MeterBinder} for cluster metrics. Every meter has a {@code cluster} tag.
+ * <ul>
+ * <li>{@code macula.gossip.announcements}, tagged with {@code direction} and
+ * {@code result}</li>
+ * <li>{@code macula.gossip.nodes}, tagged with {@code state}</li>
+ * <li>{@code macula.gossip.events}, tagged with {@code event}</li>
+ * <li>{@code macula.gossip.connect.refusals}, tagged with {@code reason}</li>
+ * <li>{@code macula.gossip.links}, {@code macula.gossip.connect},
+ * {@code macula.gossip.connect.failures} and
+ * {@code macula.gossip.handshakes.dropped}</li>
+ * <li>{@code macula.gossip.events.waiting}, {@code macula.gossip.events.dropped} and
+ * {@code macula.gossip.messages.dropped}</li>
+ * </ul>
+ * <p>
+ * Events are counted before other listeners receive them.
  */
 public class GossipMetrics implements MeterBinder, ApplicationListener<GossipEvent>, Ordered {
 

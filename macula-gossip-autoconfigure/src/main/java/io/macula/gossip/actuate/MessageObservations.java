@@ -18,11 +18,11 @@ import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes calls, as {@code macula.gossip.call}, and the handling of messages, as
- * {@code macula.gossip.handle}. Of low cardinality are the {@code cluster}, the
- * {@code handler} and the {@code outcome}, which is {@code success}, the reason of a
- * {@link CallException}, or the like; of high cardinality is the {@code node}.
- * Thread-safe.
+ * Records outgoing calls as {@code macula.gossip.call} observations, and message handling
+ * as {@code macula.gossip.handle} observations. The low-cardinality keys are
+ * {@code cluster}, {@code handler} and {@code outcome}. The outcome is {@code success},
+ * {@code cancelled}, {@code refused}, {@code error} or the lower-case reason of a
+ * {@link CallException}. The high-cardinality key is {@code node}. Thread-safe.
  */
 public class MessageObservations implements MessageObserver {
 
@@ -45,8 +45,8 @@ public class MessageObservations implements MessageObserver {
 	private final Set<String> handled = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * Create observations.
-	 * @param registry takes them
+	 * Create an observer.
+	 * @param registry the registry that records the observations
 	 */
 	public MessageObservations(ObservationRegistry registry) {
 		this.registry = registry;

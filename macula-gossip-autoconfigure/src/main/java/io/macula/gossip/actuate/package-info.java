@@ -1,5 +1,5 @@
 /**
- * What operators see: endpoint, health and meters.
+ * Actuator support: endpoint, health indicator, metrics and observations.
  */
 @Internal
 @NullMarked

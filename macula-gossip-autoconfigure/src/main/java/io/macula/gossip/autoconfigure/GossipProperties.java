@@ -16,95 +16,97 @@ import org.springframework.boot.context.properties.DeprecatedConfigurationProper
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
 
 /**
- * Configuration properties of the cluster. Values are checked where they are used, by the
- * builder of the service.
+ * Configuration properties for the cluster. Values are validated where they are used, by
+ * the service's builder.
  */
 @ConfigurationProperties("macula.gossip")
 public class GossipProperties {
 
 	/**
-	 * Whether to take part in a cluster.
+	 * Whether to enable clustering and create its beans.
 	 */
 	private boolean enabled = true;
 
 	/**
-	 * Whether to take part as soon as the application has started. If not, all beans are
-	 * there, and start() of the service takes part.
+	 * Whether to join the cluster at start-up. If false, all beans are still created, and
+	 * the node joins when start() is called on the service.
 	 */
 	private boolean autoStartup = true;
 
 	/**
-	 * Multicast group to announce to, the same on every node, or 255.255.255.255 to
-	 * broadcast. 233.252.1.32 if not set and the protocol is libcluster.
+	 * Multicast group for announcements, or 255.255.255.255 to broadcast. Must be the
+	 * same on every node. If not set and the protocol is libcluster, 233.252.1.32 is
+	 * used.
 	 */
 	private @Nullable String addr;
 
 	/**
-	 * UDP port, the same on every node.
+	 * UDP port for announcements. Must be the same on every node.
 	 */
 	private int port = 45892;
 
 	/**
-	 * Time between two announcements, the same on every node. From 10 ms to 1 h.
+	 * Time between announcements, from 10 ms to 1 h. Use the same value on every node.
 	 */
 	private Duration interval = Duration.ofMillis(1500);
 
 	/**
-	 * How far announcements go: 0 is this machine, 1 this subnet, more passes that many
-	 * multicast routers less one.
+	 * Multicast time-to-live (TTL) of announcements: 0 is this machine, 1 is this subnet,
+	 * and each increment above 1 crosses one more multicast router.
 	 */
 	private int ttl = 1;
 
 	/**
-	 * Secret that signs announcements, the same on every node. Announcements that it did
-	 * not sign are refused. If not set, and no cookie is, the cluster is open to all on
-	 * the network.
+	 * Secret that signs announcements (with libcluster, encrypts them). Use the same
+	 * value on every node. Announcements that are not signed with this or an accepted
+	 * secret are rejected. If not set and there is no cookie, any host on the network can
+	 * join the cluster.
 	 */
 	private @Nullable String secret;
 
 	/**
-	 * Further secrets that are accepted but do not sign, to change the secret node by
-	 * node, or to add one to a cluster that has a cookie.
+	 * Additional secrets that are accepted but not used for signing. Use them to rotate
+	 * the secret one node at a time, or to add a secret to a cluster that has a cookie.
 	 */
 	private List<String> acceptedSecrets = new ArrayList<>();
 
 	/**
-	 * Name of this node, in the form name@host. Made from the application's name, the
-	 * process id and the address of the chosen interface if not set.
+	 * Unique name of this node, in the form name@host. If not set, it is generated from
+	 * the application name, the process ID and the address of the selected interface.
 	 */
 	private @Nullable String nodeName;
 
 	/**
-	 * Network interfaces to use, by name, address or network (192.168.0.0/16), whenever
-	 * they are there. Chosen automatically if not set.
+	 * Network interfaces to use, by name, address or network (such as 192.168.0.0/16).
+	 * Each is used whenever it is available. Selected automatically if not set.
 	 */
 	private List<String> interfaces = new ArrayList<>();
 
 	/**
-	 * Hosts that get each announcement by unicast too, by name or address, with a port or
-	 * not: for networks that do not carry multicast. Names are looked up again and again.
+	 * Hosts that also receive announcements by unicast, for networks without multicast.
+	 * Each entry is a host name or address with an optional port. Host names are resolved
+	 * periodically.
 	 */
 	private List<String> peers = new ArrayList<>();
 
 	/**
-	 * Most nodes to keep track of.
+	 * Maximum number of tracked nodes, and of links.
 	 */
 	private int maxNodes = 4096;
 
 	/**
-	 * What makes a node count as connected: a link over Erlang's distribution protocol,
-	 * or its heartbeats.
+	 * How nodes are determined to be connected: by a TCP link that uses Erlang's
+	 * distribution protocol, or by heartbeats.
 	 */
 	private ConnectionMode connectionMode = ConnectionMode.DISTRIBUTION;
 
 	/**
-	 * Wire format of the announcements: of macula or of libcluster.
+	 * Wire format of announcements: macula or libcluster.
 	 */
 	private Protocol protocol = Protocol.MACULA;
 
 	/**
-	 * What this node tells of itself to those that it links to. The port of the web
-	 * server is added as http.port.
+	 * Metadata published to connected nodes. The web server's port is added as http.port.
 	 */
 	private Map<String, String> metadata = new LinkedHashMap<>();
 
@@ -276,7 +278,7 @@ public class GossipProperties {
 	}
 
 	/**
-	 * Service discovery.
+	 * Service discovery properties.
 	 */
 	public static class Discovery {
 
@@ -287,8 +289,8 @@ public class GossipProperties {
 		private boolean enabled = true;
 
 		/**
-		 * Order of the discovery clients. Eureka's and Consul's have 0, and the lowest
-		 * that knows a service is used.
+		 * Order of the discovery clients. Eureka's and Consul's clients have order 0. The
+		 * client with the lowest order that knows a service is used.
 		 */
 		private int order = 100;
 
@@ -339,7 +341,7 @@ public class GossipProperties {
 	}
 
 	/**
-	 * How this node stops receiving requests before it shuts down.
+	 * Properties for draining requests before shutdown.
 	 */
 	public static class Drain {
 
@@ -374,12 +376,12 @@ public class GossipProperties {
 	}
 
 	/**
-	 * When the health of the cluster is up.
+	 * Health indicator properties.
 	 */
 	public static class Health {
 
 		/**
-		 * Other nodes that must be up for health to be up.
+		 * Minimum number of other nodes that must be up for the health status to be UP.
 		 */
 		private int minimumNodes;
 

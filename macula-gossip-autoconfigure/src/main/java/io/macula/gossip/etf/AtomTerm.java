@@ -3,7 +3,7 @@ package io.macula.gossip.etf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An atom: a name that stands for itself.
+ * An atom: a named constant.
  * <p>
  * Source: ERTS User's Guide, External Term Format, ATOM_UTF8_EXT.
  *
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record AtomTerm(String name) implements Term {
 
 	/**
-	 * The most characters (Unicode code points) that the name of an atom can have.
+	 * Maximum length of an atom's name, in Unicode code points.
 	 */
 	public static final int MAX_LENGTH = 255;
 
@@ -28,7 +28,7 @@ public record AtomTerm(String name) implements Term {
 	public static final AtomTerm FALSE = new AtomTerm("false");
 
 	/**
-	 * The atom {@code undefined}, which stands for {@code null}.
+	 * The atom {@code undefined}, which represents {@code null}.
 	 */
 	public static final AtomTerm UNDEFINED = new AtomTerm("undefined");
 
@@ -37,7 +37,7 @@ public record AtomTerm(String name) implements Term {
 	/**
 	 * Create an atom.
 	 * @throws IllegalArgumentException if the name is longer than {@value #MAX_LENGTH}
-	 * characters or has half of a surrogate pair
+	 * characters or contains an unpaired surrogate
 	 */
 	public AtomTerm {
 		int length = 0;
@@ -55,11 +55,11 @@ public record AtomTerm(String name) implements Term {
 	}
 
 	/**
-	 * Return the atom of a name.
+	 * Return the atom with the given name.
 	 * @param name the name, 0 to {@value #MAX_LENGTH} characters
 	 * @return the atom
-	 * @throws IllegalArgumentException if the name is longer or has half of a surrogate
-	 * pair
+	 * @throws IllegalArgumentException if the name is too long or contains an unpaired
+	 * surrogate
 	 */
 	public static AtomTerm of(String name) {
 		return new AtomTerm(name);

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A binary: a run of bytes.
+ * A binary: a sequence of bytes.
  * <p>
  * Source: ERTS User's Guide, External Term Format, BINARY_EXT.
  */
@@ -35,7 +35,7 @@ public final class BinaryTerm implements Term {
 
 	/**
 	 * Return a binary of the given bytes without copying them.
-	 * @param bytes the bytes, which must not change for as long as the binary is used
+	 * @param bytes the bytes, which must not change while the binary is in use
 	 * @return the binary
 	 */
 	public static BinaryTerm wrap(byte[] bytes) {
@@ -43,10 +43,10 @@ public final class BinaryTerm implements Term {
 	}
 
 	/**
-	 * Return a binary of a text in UTF-8.
+	 * Return a binary of the given text, encoded as UTF-8.
 	 * @param text the text
 	 * @return the binary
-	 * @throws IllegalArgumentException if the text has half of a surrogate pair
+	 * @throws IllegalArgumentException if the text contains an unpaired surrogate
 	 */
 	public static BinaryTerm ofUtf8(String text) {
 		return wrap(Utf8.encode(text));
@@ -74,15 +74,15 @@ public final class BinaryTerm implements Term {
 
 	/**
 	 * Return the bytes without copying them.
-	 * @return a read-only buffer over all of them
+	 * @return a read-only buffer over all the bytes
 	 */
 	public ByteBuffer asBuffer() {
 		return ByteBuffer.wrap(this.array, this.offset, this.length).slice().asReadOnlyBuffer();
 	}
 
 	/**
-	 * Return the bytes as the text they are in UTF-8.
-	 * @return the text, or {@code null} where the bytes are not UTF-8
+	 * Return the bytes decoded as UTF-8.
+	 * @return the text, or {@code null} if the bytes are not valid UTF-8
 	 */
 	public @Nullable String utf8() {
 		return Utf8.decode(this.array, this.offset, this.length);

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bit string whose last byte is not full. One whose last byte is full is a
+ * A bit string whose length is not a multiple of 8 bits. A whole number of bytes is a
  * {@link BinaryTerm}.
  * <p>
  * Source: ERTS User's Guide, External Term Format, BIT_BINARY_EXT.
@@ -23,12 +23,12 @@ public final class BitStringTerm implements Term {
 
 	/**
 	 * Return a bit string.
-	 * @param bytes the bytes, at least one, which are copied; of the last only the upper
-	 * {@code lastBits} bits count
-	 * @param lastBits how many bits of the last byte are used, 1 to 7
+	 * @param bytes the bytes, at least one, which are copied; only the upper
+	 * {@code lastBits} bits of the last byte are used
+	 * @param lastBits the number of bits used in the last byte, 1 to 7
 	 * @return the bit string
-	 * @throws IllegalArgumentException if there is no byte or {@code lastBits} is outside
-	 * its range
+	 * @throws IllegalArgumentException if {@code bytes} is empty or {@code lastBits} is
+	 * out of range
 	 */
 	public static BitStringTerm of(byte[] bytes, int lastBits) {
 		if (bytes.length == 0) {
@@ -44,7 +44,7 @@ public final class BitStringTerm implements Term {
 	}
 
 	/**
-	 * Return how many bits of the last byte are used.
+	 * Return the number of bits used in the last byte.
 	 * @return 1 to 7
 	 */
 	public int lastBits() {
@@ -52,7 +52,7 @@ public final class BitStringTerm implements Term {
 	}
 
 	/**
-	 * Return the bytes; the unused bits of the last are 0.
+	 * Return the bytes. The unused bits of the last byte are 0.
 	 * @return a copy, of at least one byte
 	 */
 	public byte[] bytes() {

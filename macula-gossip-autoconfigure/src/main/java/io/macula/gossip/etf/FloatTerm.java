@@ -1,8 +1,8 @@
 package io.macula.gossip.etf;
 
 /**
- * A float: IEEE 754, 64 bits, finite, since Erlang has neither infinity nor NaN. As in
- * OTP 27 and later, 0.0 and -0.0 differ.
+ * A 64-bit IEEE 754 float. It is always finite, because Erlang has neither infinity nor
+ * NaN. As in OTP 27 and later, 0.0 and -0.0 are not equal.
  * <p>
  * Source: ERTS User's Guide, External Term Format, NEW_FLOAT_EXT and FLOAT_EXT.
  *
@@ -21,7 +21,7 @@ public record FloatTerm(double value) implements Term {
 	}
 
 	/**
-	 * Return the term of a number.
+	 * Return the term for the given number.
 	 * @param value the number
 	 * @return the term
 	 * @throws IllegalArgumentException if the number is infinite or NaN

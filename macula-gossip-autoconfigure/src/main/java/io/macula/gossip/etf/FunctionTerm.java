@@ -5,9 +5,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A function value with the variables it closed over. It is opaque: it comes from a peer,
- * can go back to one byte for byte, and is never called. Two are equal where their bytes
- * are.
+ * A function value (closure) with its captured variables. It is opaque: it is received
+ * from another node, can be sent on byte for byte, and is never invoked. Two instances
+ * are equal if their bytes are equal.
  * <p>
  * Source: ERTS User's Guide, External Term Format, NEW_FUN_EXT.
  */
@@ -29,7 +29,7 @@ public final class FunctionTerm implements Term {
 	}
 
 	/**
-	 * Return the module that the function was written in.
+	 * Return the module that defines the function.
 	 * @return the module
 	 */
 	public AtomTerm module() {
@@ -37,7 +37,7 @@ public final class FunctionTerm implements Term {
 	}
 
 	/**
-	 * Return how many arguments the function takes.
+	 * Return the number of arguments that the function takes.
 	 * @return 0 to 255
 	 */
 	public int arity() {
@@ -45,7 +45,7 @@ public final class FunctionTerm implements Term {
 	}
 
 	/**
-	 * Return which of its module's functions this is.
+	 * Return the index of the function in its module.
 	 * @return the index in the module's table, 0 to 4,294,967,295
 	 */
 	public long index() {
@@ -53,7 +53,8 @@ public final class FunctionTerm implements Term {
 	}
 
 	/**
-	 * Return all that was received, from the size on, after the tag.
+	 * Return the encoded function as received, starting at the size field that follows
+	 * the tag.
 	 * @return a copy
 	 */
 	public byte[] bytes() {

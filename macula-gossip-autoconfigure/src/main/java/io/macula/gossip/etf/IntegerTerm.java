@@ -5,7 +5,7 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An integer of any size. Those that 64 bits hold are kept as {@code long}.
+ * An integer of any size. Values that fit in 64 bits are stored as a {@code long}.
  * <p>
  * Source: ERTS User's Guide, External Term Format, SMALL_INTEGER_EXT, INTEGER_EXT,
  * SMALL_BIG_EXT and LARGE_BIG_EXT.
@@ -31,7 +31,7 @@ public final class IntegerTerm implements Term, Comparable<IntegerTerm> {
 	}
 
 	/**
-	 * Return the term of an integer.
+	 * Return the term for the given integer.
 	 * @param value the integer
 	 * @return the term
 	 */
@@ -40,7 +40,7 @@ public final class IntegerTerm implements Term, Comparable<IntegerTerm> {
 	}
 
 	/**
-	 * Return the term of an integer of any size.
+	 * Return the term for the given integer of any size.
 	 * @param value the integer
 	 * @return the term
 	 */
@@ -49,17 +49,20 @@ public final class IntegerTerm implements Term, Comparable<IntegerTerm> {
 	}
 
 	/**
-	 * Return whether {@link #longValue()} gives this integer.
-	 * @return whether it is from {@link Long#MIN_VALUE} to {@link Long#MAX_VALUE}
+	 * Return whether this integer fits in a {@code long}, as {@link #longValue()}
+	 * requires.
+	 * @return whether the value is in the range {@link Long#MIN_VALUE} to
+	 * {@link Long#MAX_VALUE}
 	 */
 	public boolean isLong() {
 		return this.big == null;
 	}
 
 	/**
-	 * Return this integer as {@code long}.
+	 * Return this integer as a {@code long}.
 	 * @return the integer
-	 * @throws ArithmeticException if 64 bits do not hold it; {@link #isLong()} tells
+	 * @throws ArithmeticException if the value does not fit in 64 bits (see
+	 * {@link #isLong()})
 	 */
 	public long longValue() {
 		if (this.big != null) {
@@ -69,7 +72,7 @@ public final class IntegerTerm implements Term, Comparable<IntegerTerm> {
 	}
 
 	/**
-	 * Return this integer, whatever its size.
+	 * Return this integer as a {@link BigInteger}.
 	 * @return the integer
 	 */
 	public BigInteger bigIntegerValue() {

@@ -3,13 +3,14 @@ package io.macula.gossip.etf;
 import java.util.Collection;
 
 /**
- * The keys of maps and the values of sets that another node may choose: those that cannot
- * be sorted could be chosen so that each takes longer to store than the one before.
+ * Guards against hash flooding through map keys and set elements that another node
+ * supplies. Keys that cannot be sorted could be chosen to collide, so that each insertion
+ * takes longer than the previous one.
  */
 public final class Keys {
 
 	/**
-	 * How many there may be that cannot be sorted.
+	 * Maximum number of keys that are accepted if they cannot be sorted.
 	 */
 	public static final int MOST_UNSORTED = 1000;
 
@@ -17,10 +18,11 @@ public final class Keys {
 	}
 
 	/**
-	 * Say whether so many of such keys can be stored in short time. Where they are all of
-	 * one comparable class, a hash table sorts those that collide.
+	 * Return whether the given keys can be stored in a hash table efficiently. This is
+	 * the case if there are at most {@value #MOST_UNSORTED}, or if all are of the same
+	 * {@link Comparable} class, which lets the table sort colliding keys.
 	 * @param keys the keys
-	 * @return whether they can
+	 * @return whether the keys can be stored efficiently
 	 */
 	public static boolean areFew(Collection<?> keys) {
 		if (keys.size() <= MOST_UNSORTED) {

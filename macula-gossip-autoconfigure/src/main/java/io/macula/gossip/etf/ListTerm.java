@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list, proper or improper. Erlang's strings in double quotes are lists of code points.
+ * A list, proper or improper. Erlang's double-quoted strings are lists of code points.
  * <p>
  * Source: ERTS User's Guide, External Term Format, NIL_EXT, LIST_EXT and STRING_EXT.
  */
 public final class ListTerm implements Term {
 
 	/**
-	 * The list without a value, {@code []}.
+	 * The empty list, {@code []}.
 	 */
 	public static final ListTerm EMPTY = new ListTerm(List.of(), null);
 
@@ -29,7 +29,7 @@ public final class ListTerm implements Term {
 
 	/**
 	 * Return a proper list.
-	 * @param elements the values, which are copied
+	 * @param elements the elements, which are copied
 	 * @return the list
 	 */
 	public static ListTerm of(Term... elements) {
@@ -38,7 +38,7 @@ public final class ListTerm implements Term {
 
 	/**
 	 * Return a proper list.
-	 * @param elements the values, which are copied
+	 * @param elements the elements, which are copied
 	 * @return the list
 	 */
 	public static ListTerm of(List<? extends Term> elements) {
@@ -46,13 +46,13 @@ public final class ListTerm implements Term {
 	}
 
 	/**
-	 * Return the list that has the given values and then the given tail, in Erlang
-	 * {@code [A,B|Tail]}. Where the tail is a list, its values follow, and the result is
-	 * improper only if the tail is.
-	 * @param elements the values, at least one, which are copied
+	 * Return a list of the given elements followed by the given tail, {@code [A,B|Tail]}
+	 * in Erlang. If the tail is a list, its elements are appended, and the result is
+	 * improper only if the tail is improper.
+	 * @param elements the elements, at least one, which are copied
 	 * @param tail the tail
 	 * @return the list
-	 * @throws IllegalArgumentException if there is no value
+	 * @throws IllegalArgumentException if {@code elements} is empty
 	 */
 	public static ListTerm withTail(List<? extends Term> elements, Term tail) {
 		if (elements.isEmpty()) {
@@ -67,16 +67,16 @@ public final class ListTerm implements Term {
 	}
 
 	/**
-	 * Return the values before the tail.
-	 * @return the values, unmodifiable
+	 * Return the elements before the tail.
+	 * @return the elements, unmodifiable
 	 */
 	public List<Term> elements() {
 		return this.elements;
 	}
 
 	/**
-	 * Return what an improper list ends in.
-	 * @return the tail, never a list; {@code null} where this list is proper
+	 * Return the tail of an improper list.
+	 * @return the tail, never a list; {@code null} if this list is proper
 	 */
 	public @Nullable Term tail() {
 		return this.tail;

@@ -3,12 +3,12 @@ package io.macula.gossip.etf;
 import java.io.IOException;
 
 /**
- * Thrown when bytes are not a term of the External Term Format, or one beyond the
- * {@link TermLimits}. The message says what is wrong, where and why. It never repeats the
- * bytes of atoms or binaries, so it can be logged as it is.
+ * Thrown when bytes are not a valid term in the External Term Format, or when the term
+ * exceeds the {@link TermLimits}. The message describes the error, its position and its
+ * cause. It never includes the content of atoms or binaries, so it is safe to log.
  * <p>
- * It is an {@link IOException} because what sent such bytes is a broken or hostile peer,
- * to be treated as a broken link is.
+ * This is an {@link IOException} because the sender of such bytes is faulty or hostile,
+ * and should be handled like a broken link.
  */
 public class MalformedTermException extends IOException {
 
@@ -20,10 +20,10 @@ public class MalformedTermException extends IOException {
 	}
 
 	/**
-	 * Return where the fault is.
-	 * @return the number of bytes between the start of the term (its version byte, where
-	 * it has one) and the part at fault, 0 or more; where the term is compressed and the
-	 * fault is inside, counted in the inflated bytes, which the message then says
+	 * Return the position of the error.
+	 * @return the offset in bytes, 0 or more, from the start of the term (its version
+	 * byte, if it has one) to the invalid part; for an error inside a compressed term,
+	 * the offset refers to the decompressed bytes, and the message says so
 	 */
 	public int getOffset() {
 		return this.offset;

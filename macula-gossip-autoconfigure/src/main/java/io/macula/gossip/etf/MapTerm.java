@@ -11,15 +11,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map. It keeps the order it was made or encoded in; two maps with the same content are
- * equal whatever their order.
+ * A map. It preserves the order in which its entries were added or encoded. Two maps with
+ * the same entries are equal regardless of order.
  * <p>
  * Source: ERTS User's Guide, External Term Format, MAP_EXT.
  */
 public final class MapTerm implements Term {
 
 	/**
-	 * The map without a pair, <code>#{}</code>.
+	 * The empty map, <code>#{}</code>.
 	 */
 	public static final MapTerm EMPTY = new MapTerm(List.of(), new TreeMap<>(TermOrder.INSTANCE));
 
@@ -35,7 +35,7 @@ public final class MapTerm implements Term {
 	}
 
 	/**
-	 * Return a map of one pair.
+	 * Return a map with a single entry.
 	 * @param key the key
 	 * @param value the value
 	 * @return the map
@@ -45,11 +45,11 @@ public final class MapTerm implements Term {
 	}
 
 	/**
-	 * Return a map of the given pairs, in the order of iteration.
-	 * @param pairs the pairs, which are copied
+	 * Return a map of the given entries, in iteration order.
+	 * @param pairs the entries, which are copied
 	 * @return the map
-	 * @throws IllegalArgumentException if two keys are equal, which a map of another kind
-	 * of equality may have
+	 * @throws IllegalArgumentException if two keys are equal, which is possible if the
+	 * given map does not compare keys with {@code equals}
 	 */
 	public static MapTerm of(Map<? extends Term, ? extends Term> pairs) {
 		Builder builder = new Builder(pairs.size());
@@ -62,25 +62,25 @@ public final class MapTerm implements Term {
 	}
 
 	/**
-	 * Return the value of a key.
+	 * Return the value for the given key.
 	 * @param key the key; 1 and 1.0 are different keys
-	 * @return the value, or {@code null} where there is no such key
+	 * @return the value, or {@code null} if there is no such key
 	 */
 	public @Nullable Term get(Term key) {
 		return this.sorted.get(key);
 	}
 
 	/**
-	 * Return the pairs in their order.
-	 * @return the pairs, unmodifiable
+	 * Return the entries in order.
+	 * @return the entries, unmodifiable
 	 */
 	public List<Map.Entry<Term, Term>> entries() {
 		return this.entries;
 	}
 
 	/**
-	 * Return the number of pairs.
-	 * @return the number of pairs, 0 or more
+	 * Return the number of entries.
+	 * @return the number of entries, 0 or more
 	 */
 	public int size() {
 		return this.entries.size();

@@ -7,14 +7,15 @@ package io.macula.gossip.etf;
  *
  * @param node the name of the node that the process runs on
  * @param id the process's number, 0 to 4,294,967,295
- * @param serial how often the numbers began anew, 0 to 4,294,967,295
+ * @param serial the number of times that process numbers have wrapped around, 0 to
+ * 4,294,967,295
  * @param creation the incarnation of the node, 0 to 4,294,967,295
  */
 public record PidTerm(AtomTerm node, long id, long serial, long creation) implements Term {
 
 	/**
 	 * Create a pid.
-	 * @throws IllegalArgumentException if a number is outside its range
+	 * @throws IllegalArgumentException if a number is out of range
 	 */
 	public PidTerm {
 		Unsigned32.check("id of a pid", id);
@@ -28,8 +29,8 @@ public record PidTerm(AtomTerm node, long id, long serial, long creation) implem
 	}
 
 	/**
-	 * Return the pid as Erlang shows it, but with the node's name in place of the number
-	 * that only the showing node could tell.
+	 * Return the pid in Erlang notation, with the node name in place of the node index,
+	 * which is local to the printing node.
 	 */
 	@Override
 	public String toString() {

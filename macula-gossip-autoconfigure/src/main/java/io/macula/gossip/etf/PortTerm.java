@@ -1,21 +1,21 @@
 package io.macula.gossip.etf;
 
 /**
- * The identifier of a port, Erlang's connection to the outside.
+ * The identifier of a port, Erlang's mechanism for external I/O.
  * <p>
  * Source: ERTS User's Guide, External Term Format, V4_PORT_EXT, NEW_PORT_EXT and
  * PORT_EXT.
  *
  * @param node the name of the node that the port belongs to
- * @param id the port's number, 64 bits without a sign: a negative one stands for its
- * value plus 2 to the power of 64
+ * @param id the port's number, an unsigned 64-bit integer; a negative value represents
+ * that value plus 2 to the power of 64
  * @param creation the incarnation of the node, 0 to 4,294,967,295
  */
 public record PortTerm(AtomTerm node, long id, long creation) implements Term {
 
 	/**
 	 * Create a port.
-	 * @throws IllegalArgumentException if the creation is outside its range
+	 * @throws IllegalArgumentException if the creation is out of range
 	 */
 	public PortTerm {
 		Unsigned32.check("creation of a port", creation);
@@ -27,8 +27,8 @@ public record PortTerm(AtomTerm node, long id, long creation) implements Term {
 	}
 
 	/**
-	 * Return the port as Erlang shows it, but with the node's name in place of the number
-	 * that only the showing node could tell.
+	 * Return the port in Erlang notation, with the node name in place of the node index,
+	 * which is local to the printing node.
 	 */
 	@Override
 	public String toString() {

@@ -3,29 +3,29 @@ package io.macula.gossip.etf;
 import java.util.List;
 
 /**
- * A reference: a value unlike any other, such as the one that ties an answer to its
- * request.
+ * A reference: a unique value, used for example to correlate a response with its request.
  * <p>
  * Source: ERTS User's Guide, External Term Format, NEWER_REFERENCE_EXT, NEW_REFERENCE_EXT
  * and REFERENCE_EXT.
  *
- * @param node the name of the node that made the reference
+ * @param node the name of the node that created the reference
  * @param creation the incarnation of the node, 0 to 4,294,967,295
- * @param ids the numbers that make it unlike any other, 1 to {@value #MAX_IDS}, each 0 to
- * 4,294,967,295, in the order they are sent, which is not the order Erlang shows;
- * unmodifiable. OTP takes at most 262,143 in the first
+ * @param ids the numbers that make the reference unique, as an unmodifiable list of 1 to
+ * {@value #MAX_IDS} values, each 0 to 4,294,967,295. They are in wire order, which
+ * differs from the order that Erlang prints. OTP accepts at most 262,143 as the first
+ * value.
  */
 public record ReferenceTerm(AtomTerm node, long creation, List<Long> ids) implements Term {
 
 	/**
-	 * The most numbers that a reference can consist of.
+	 * Maximum number of ids in a reference.
 	 */
 	public static final int MAX_IDS = 5;
 
 	/**
 	 * Create a reference.
-	 * @throws IllegalArgumentException if a number is outside its range or there are too
-	 * few or too many
+	 * @throws IllegalArgumentException if a number is out of range, or there are too few
+	 * or too many ids
 	 */
 	public ReferenceTerm {
 		ids = List.copyOf(ids);
@@ -42,8 +42,8 @@ public record ReferenceTerm(AtomTerm node, long creation, List<Long> ids) implem
 	}
 
 	/**
-	 * Return the reference as Erlang shows it, but with the node's name in place of the
-	 * number that only the showing node could tell.
+	 * Return the reference in Erlang notation, with the node name in place of the node
+	 * index, which is local to the printing node.
 	 */
 	@Override
 	public String toString() {

@@ -8,16 +8,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of Erlang. Immutable; equal by content, as in Erlang by {@code =:=};
- * {@link Object#toString()} gives Erlang's notation, such as
+ * An Erlang value. Terms are immutable and are compared by content, as with Erlang's
+ * {@code =:=}. {@link Object#toString()} returns Erlang notation, such as
  * <code>{ok,[1,2],&lt;&lt;"x"&gt;&gt;}</code>.
  * <p>
- * Plain Java values become terms by {@link #of(Object)} and come back by
+ * Plain Java values are converted to terms with {@link #of(Object)}, and back with
  * {@link #toJava()}:
  * <table>
  * <caption>Java values and terms</caption>
  * <tr>
- * <th>Java, given to {@code of}</th>
+ * <th>Java, passed to {@code of}</th>
  * <th>term</th>
  * <th>Java, returned by {@code toJava}</th>
  * </tr>
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * </tr>
  * <tr>
  * <td></td>
- * <td>atom {@code nil}, Elixir's word for it</td>
+ * <td>atom {@code nil}, Elixir's null value</td>
  * <td>{@code null}</td>
  * </tr>
  * <tr>
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * <tr>
  * <td>{@link Byte}, {@link Short}, {@link Integer}, {@link Long}, {@link BigInteger}</td>
  * <td>integer</td>
- * <td>{@link Long} where 64 bits hold it, else {@link BigInteger}</td>
+ * <td>{@link Long} if it fits in 64 bits, otherwise {@link BigInteger}</td>
  * </tr>
  * <tr>
  * <td>{@link Float}, {@link Double}, finite</td>
@@ -59,8 +59,8 @@ import org.jspecify.annotations.Nullable;
  * <tr>
  * <td>{@code byte[]}</td>
  * <td>binary</td>
- * <td>{@link String} where the bytes are UTF-8, by chance too, else {@code byte[]};
- * {@link BinaryTerm#bytes()} always gives the bytes</td>
+ * <td>{@link String} if the bytes are valid UTF-8, even by coincidence, otherwise
+ * {@code byte[]}; {@link BinaryTerm#bytes()} always returns the bytes</td>
  * </tr>
  * <tr>
  * <td>{@link List}</td>
@@ -74,10 +74,11 @@ import org.jspecify.annotations.Nullable;
  * </tr>
  * <tr>
  * <td>{@link Map}</td>
- * <td>map, in the order of iteration</td>
- * <td>{@link Map}, unmodifiable, in the order of the term; the {@link MapTerm} itself
- * where a key is neither atom, number nor UTF-8 binary, where two keys would become one,
- * or where more than 1,000 would not be of one comparable class</td>
+ * <td>map, in iteration order</td>
+ * <td>{@link Map}, unmodifiable, in the order of the term; the {@link MapTerm} itself if
+ * a key is not an atom, number or UTF-8 binary, if two keys would convert to the same
+ * value, or if there are more than 1,000 keys and they would not all be of the same
+ * comparable class</td>
  * </tr>
  * <tr>
  * <td>{@link Term}</td>
@@ -91,29 +92,32 @@ public sealed interface Term permits AtomTerm, IntegerTerm, FloatTerm, BinaryTer
 		MapTerm, PidTerm, PortTerm, ReferenceTerm, FunctionTerm, ExportTerm {
 
 	/**
-	 * Return this term as a plain Java value, by the table above.
+	 * Return this term as a plain Java value, according to the table in the
+	 * {@linkplain Term class documentation}.
 	 * @return the value; {@code null} for the atoms {@code undefined} and {@code nil}
 	 */
 	@Nullable Object toJava();
 
 	/**
-	 * Return the beginning of this term in Erlang's notation, however large it is: for
-	 * logs, which other nodes must not fill.
-	 * @param length how many characters of it to return at most, 0 or more
-	 * @return the text that {@code toString()} returns; where that is longer, so much of
-	 * it, and three dots. Long texts and numbers may be shown otherwise
+	 * Return this term in Erlang notation, truncated to the given length. Use this method
+	 * for logging, so that large terms from other nodes cannot flood the log.
+	 * @param length the maximum number of characters before truncation, 0 or more
+	 * @return the result of {@code toString()} or, if that is longer, its first
+	 * {@code length} characters followed by three dots; long strings and numbers may be
+	 * formatted differently
 	 */
 	default String toString(int length) {
 		return Notation.of(this, length);
 	}
 
 	/**
-	 * Return the term for a plain Java value, by the table above.
+	 * Return the term for a plain Java value, according to the table in the
+	 * {@linkplain Term class documentation}.
 	 * @param value the value; may be {@code null}
 	 * @return the term
-	 * @throws IllegalArgumentException if the value, or one inside it, is of a class that
-	 * the table does not name, is a float that is not finite, or is a text with half of a
-	 * surrogate pair; or if two keys of a map become the same term
+	 * @throws IllegalArgumentException if the value or a nested value is of a class that
+	 * the table does not list, is a non-finite float, or is a string with an unpaired
+	 * surrogate; or if two keys of a map convert to the same term
 	 */
 	static Term of(@Nullable Object value) {
 		if (value == null) {

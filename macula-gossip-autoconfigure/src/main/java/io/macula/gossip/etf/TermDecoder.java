@@ -3,17 +3,18 @@ package io.macula.gossip.etf;
 import java.nio.ByteBuffer;
 
 /**
- * Reads terms from bytes that anyone may have sent. It knows every encoding of OTP 25 to
- * 28 and the older ones that those still read. Whatever the bytes are, the outcome is a
- * term or a {@link MalformedTermException}, within the memory and the stack that its
- * {@link TermLimits} say.
+ * Decodes terms from untrusted bytes. Supports all encodings of OTP 25 to 28, and the
+ * older encodings that those releases still read. Any input results in either a term or a
+ * {@link MalformedTermException}, with heap and stack usage bounded by the
+ * {@link TermLimits}.
  * <p>
- * Refused are, as OTP does, what only makes sense elsewhere: functions in the encoding
- * that OTP 23 gave up (FUN_EXT), references to an atom cache (ATOM_CACHE_REF) and terms
- * for the encoding node alone (LOCAL_EXT); and stricter than OTP, a sign of an integer
- * other than 0 and 1, and bytes after the term inside a compressed one.
+ * Like OTP, the decoder rejects encodings that are only meaningful in another context:
+ * the function encoding that OTP 23 removed (FUN_EXT), atom cache references
+ * (ATOM_CACHE_REF) and terms that are local to the encoding node (LOCAL_EXT). Unlike OTP,
+ * it also rejects an integer sign other than 0 or 1, and trailing bytes inside a
+ * compressed term.
  * <p>
- * A decoder has no state; any number of threads may share it.
+ * A decoder is stateless and thread-safe.
  * <p>
  * Source: ERTS User's Guide, chapter "External Term Format".
  */
@@ -32,7 +33,7 @@ public final class TermDecoder {
 
 	/**
 	 * Create a decoder.
-	 * @param limits what one term may cost
+	 * @param limits the resource limits for each term
 	 */
 	public TermDecoder(TermLimits limits) {
 		this(limits, false);
@@ -40,10 +41,10 @@ public final class TermDecoder {
 
 	/**
 	 * Create a decoder.
-	 * @param limits what one term may cost
-	 * @param lasting whether the arrays that it reads from stay as they are: a binary
-	 * that is half of one or more is not copied then, and keeps the rest in memory as
-	 * well
+	 * @param limits the resource limits for each term
+	 * @param lasting whether the input arrays are never modified afterwards; if so, a
+	 * binary that occupies at least half of its array is not copied, and keeps the whole
+	 * array in memory
 	 */
 	public TermDecoder(TermLimits limits, boolean lasting) {
 		this.limits = limits;
@@ -51,7 +52,7 @@ public final class TermDecoder {
 	}
 
 	/**
-	 * Read the term that the bytes are, beginning with the version byte 131.
+	 * Decode the given bytes as exactly one term, beginning with the version byte 131.
 	 * @param bytes the bytes
 	 * @return the term
 	 * @throws MalformedTermException if the bytes are not exactly one term within the
@@ -68,10 +69,11 @@ public final class TermDecoder {
 	}
 
 	/**
-	 * Read one term, beginning with the version byte 131. Other bytes may follow it, such
-	 * as the message that follows the control term on a distribution link.
-	 * @param source the bytes, from the buffer's position on, whatever its byte order;
-	 * the position is moved behind the term, or left alone where an exception is thrown
+	 * Decode one term, beginning with the version byte 131. Other bytes may follow it,
+	 * such as the message that follows the control term on a distribution link.
+	 * @param source the buffer, which is read from its current position regardless of its
+	 * byte order; the position is advanced past the term, or left unchanged if an
+	 * exception is thrown
 	 * @return the term
 	 * @throws MalformedTermException if the bytes do not begin with a term within the
 	 * limits

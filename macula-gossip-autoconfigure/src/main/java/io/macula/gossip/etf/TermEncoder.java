@@ -4,16 +4,16 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 
 /**
- * Writes terms one behind the other into a buffer that grows. It uses the smallest
- * encodings that OTP 25 and later all read: atoms in UTF-8, creations of 32 bits, a
- * V4_PORT_EXT only for a port whose number takes more than the 28 bits of a NEW_PORT_EXT.
+ * Encodes a sequence of terms into a growable buffer. It uses the smallest encodings that
+ * OTP 25 and all later releases can read: UTF-8 atoms, 32-bit creations, and V4_PORT_EXT
+ * only for a port whose number exceeds the 28 bits of NEW_PORT_EXT.
  * <p>
- * The bytes are those of OTP's {@code term_to_binary} with three exceptions, none of
- * which OTP can tell once it has read them: a list of bytes is a LIST_EXT, never a
- * STRING_EXT; atoms are in UTF-8, which OTP itself does only from version 26 on; and the
- * pairs of a map come in the term's order. Nothing is ever compressed.
+ * The output matches OTP's {@code term_to_binary} with three exceptions, none of which
+ * affects the decoded value: a list of bytes is a LIST_EXT, never a STRING_EXT; atoms are
+ * in UTF-8, which OTP itself uses only from version 26; and map entries are written in
+ * the term's order. The output is never compressed.
  * <p>
- * An encoder belongs to one thread at a time.
+ * An encoder is not thread-safe.
  * <p>
  * Source: ERTS User's Guide, chapter "External Term Format".
  */
@@ -30,15 +30,15 @@ public final class TermEncoder {
 	}
 
 	/**
-	 * Create an encoder of what does not begin with a term.
-	 * @param first the byte that goes before the terms
+	 * Create an encoder whose output begins with a prefix byte.
+	 * @param first the byte to write before the terms
 	 */
 	public TermEncoder(byte first) {
 		this.output.writeByte(first);
 	}
 
 	/**
-	 * Return the bytes of one term, beginning with the version byte 131.
+	 * Encode one term, beginning with the version byte 131.
 	 * @param term the term
 	 * @return the bytes
 	 * @throws IllegalArgumentException if values are nested deeper than
@@ -49,11 +49,11 @@ public final class TermEncoder {
 	}
 
 	/**
-	 * Write a term with the version byte 131 in front of it.
+	 * Write a term preceded by the version byte 131.
 	 * @param term the term
 	 * @return this encoder
 	 * @throws IllegalArgumentException if values are nested deeper than
-	 * {@link TermLimits#MAX_DEPTH}; nothing is written then
+	 * {@link TermLimits#MAX_DEPTH}; in that case nothing is written
 	 */
 	public TermEncoder write(Term term) {
 		int size = this.output.size();
@@ -72,7 +72,7 @@ public final class TermEncoder {
 	}
 
 	/**
-	 * Return how many bytes were written since the start or the last {@link #clear()}.
+	 * Return the number of bytes written since creation or the last {@link #clear()}.
 	 * @return the number of bytes, 0 or more
 	 */
 	public int size() {
@@ -80,7 +80,7 @@ public final class TermEncoder {
 	}
 
 	/**
-	 * Return what was written.
+	 * Return the written bytes.
 	 * @return a copy
 	 */
 	public byte[] toByteArray() {
@@ -88,7 +88,8 @@ public final class TermEncoder {
 	}
 
 	/**
-	 * Return what was written, and begin anew. Copies less than {@link #toByteArray()}.
+	 * Return the written bytes and reset this encoder. Copies less than
+	 * {@link #toByteArray()}.
 	 * @return the bytes
 	 */
 	public byte[] take() {
@@ -96,15 +97,15 @@ public final class TermEncoder {
 	}
 
 	/**
-	 * Return what was written, without copying it.
-	 * @return a read-only buffer, good until this encoder is used again
+	 * Return the written bytes without copying them.
+	 * @return a read-only buffer, valid until this encoder is used again
 	 */
 	public ByteBuffer asBuffer() {
 		return this.output.asBuffer();
 	}
 
 	/**
-	 * Forget what was written and keep the memory for what comes.
+	 * Discard the written bytes and keep the buffer for reuse.
 	 * @return this encoder
 	 */
 	public TermEncoder clear() {

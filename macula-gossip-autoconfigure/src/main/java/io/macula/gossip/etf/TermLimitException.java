@@ -1,8 +1,8 @@
 package io.macula.gossip.etf;
 
 /**
- * Thrown when a term is beyond the {@link TermLimits}. The bytes need not be at fault: a
- * receiver with wider limits might read them.
+ * Thrown when a term exceeds the {@link TermLimits}. The bytes are not necessarily
+ * invalid: a receiver with higher limits might decode them.
  */
 public final class TermLimitException extends MalformedTermException {
 

@@ -41,10 +41,10 @@ public record TupleTerm(List<Term> elements) implements Term {
 	}
 
 	/**
-	 * Return one value.
-	 * @param index its place, counted from 0, as Java does and Erlang does not
+	 * Return the value at the given index.
+	 * @param index the zero-based index (Erlang's indexes are one-based)
 	 * @return the value
-	 * @throws IndexOutOfBoundsException if there is no such place
+	 * @throws IndexOutOfBoundsException if the index is out of range
 	 */
 	public Term get(int index) {
 		return this.elements.get(index);

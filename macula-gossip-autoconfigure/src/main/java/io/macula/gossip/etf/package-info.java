@@ -1,7 +1,8 @@
 /**
- * Erlang's External Term Format: bytes in, {@link Term terms} out, and back. No I/O, no
- * threads, nothing but the JDK. {@link TermDecoder} reads what any peer sends, hostile
- * bytes included; {@link TermEncoder} writes what OTP 25 and later read.
+ * Encoding and decoding of {@link Term terms} in Erlang's External Term Format. This
+ * package performs no I/O, starts no threads and depends only on the JDK.
+ * {@link TermDecoder} is safe for untrusted input. {@link TermEncoder} produces output
+ * that OTP 25 and later can read.
  * <p>
  * Source: ERTS User's Guide, chapter "External Term Format".
  */

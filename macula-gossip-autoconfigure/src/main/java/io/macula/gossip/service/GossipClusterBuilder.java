@@ -26,9 +26,9 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * Builds a {@link GossipClusterService}, with auto-configuration or without. All but the
- * {@code TaskScheduler} has a default; values are checked by {@link #build()}. Not
- * thread-safe.
+ * Builder for a {@link GossipClusterService}, usable with or without auto-configuration.
+ * Every setting except the {@code TaskScheduler} has a default. Values are validated by
+ * {@link #build()}. Not thread-safe.
  */
 public final class GossipClusterBuilder {
 
@@ -57,16 +57,16 @@ public final class GossipClusterBuilder {
 
 	/**
 	 * Create a builder.
-	 * @param taskScheduler runs the loop that announces and judges. While other work
-	 * blocks it nobody is judged, and announcements are late; it is not shut down with
-	 * the service
+	 * @param taskScheduler the scheduler that runs announcements and failure detection.
+	 * While other tasks block it, failure detection is paused and announcements are
+	 * delayed. It is not shut down with the service.
 	 */
 	public GossipClusterBuilder(TaskScheduler taskScheduler) {
 		this.options = new GossipOptions(taskScheduler);
 	}
 
 	/**
-	 * Set the name that tells this cluster from others in this application.
+	 * Set the name that distinguishes this cluster from others in this application.
 	 * @param cluster the name, not empty
 	 * @return this builder
 	 */
@@ -76,9 +76,9 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set whether a Spring context starts the service with itself.
-	 * @param autoStartup whether it does; if not, {@link GossipClusterService#start()}
-	 * takes part
+	 * Set whether the service starts automatically with the application context.
+	 * @param autoStartup whether to start automatically; if {@code false}, call
+	 * {@link GossipClusterService#start()} to join the cluster
 	 * @return this builder
 	 */
 	public GossipClusterBuilder autoStartup(boolean autoStartup) {
@@ -88,8 +88,9 @@ public final class GossipClusterBuilder {
 
 	/**
 	 * Set the name of this node.
-	 * @param nodeName the name, {@code name@host}; {@code null} to make one from the
-	 * application's name, the process id and the address of the chosen interface
+	 * @param nodeName the name, in the form {@code name@host}; {@code null} to generate
+	 * one from the application name, the process ID and the address of the selected
+	 * interface
 	 * @return this builder
 	 */
 	public GossipClusterBuilder nodeName(@Nullable String nodeName) {
@@ -98,10 +99,10 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set the application's name, which linked nodes are told, and a default node name
-	 * begins with.
-	 * @param applicationName the name; characters that no node name may hold are replaced
-	 * in that. {@code null} if it has none
+	 * Set the application name, which is published to connected nodes and is the prefix
+	 * of the default node name. Characters that are not valid in a node name are replaced
+	 * in that prefix.
+	 * @param applicationName the name, or {@code null} for none
 	 * @return this builder
 	 */
 	public GossipClusterBuilder applicationName(@Nullable String applicationName) {
@@ -111,8 +112,8 @@ public final class GossipClusterBuilder {
 
 	/**
 	 * Set the multicast group.
-	 * @param addr an IPv4 or IPv6 multicast address, written out, with a scope or not, or
-	 * 255.255.255.255 to broadcast; {@code null} for the one of the protocol
+	 * @param addr an IPv4 or IPv6 multicast address literal with an optional scope, or
+	 * 255.255.255.255 to broadcast; {@code null} for the protocol's default
 	 * @return this builder
 	 */
 	public GossipClusterBuilder addr(@Nullable String addr) {
@@ -131,9 +132,9 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set the time between two announcements.
-	 * @param interval from 10 ms to 1 h: shorter finds silence sooner, and costs each
-	 * node that much more work
+	 * Set the time between announcements.
+	 * @param interval from 10 ms to 1 h; a shorter interval detects failures sooner and
+	 * increases the load on every node proportionally
 	 * @return this builder
 	 */
 	public GossipClusterBuilder interval(Duration interval) {
@@ -142,8 +143,8 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set how far announcements go.
-	 * @param ttl from 0 (this machine) over 1 (this subnet) to 255
+	 * Set the multicast time-to-live (TTL) of announcements.
+	 * @param ttl from 0 to 255, where 0 is this machine and 1 is this subnet
 	 * @return this builder
 	 */
 	public GossipClusterBuilder ttl(int ttl) {
@@ -152,7 +153,8 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set the secret that signs announcements; those that it did not sign are refused.
+	 * Set the secret that signs announcements. Announcements that are not signed with
+	 * this or an {@linkplain #acceptedSecrets accepted} secret are rejected.
 	 * @param secret the secret, not empty; {@code null} for none
 	 * @return this builder
 	 */
@@ -162,8 +164,8 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set further secrets that are accepted, to change the one that signs node by node,
-	 * or to add one to a cluster that has a cookie.
+	 * Set additional secrets to accept. Use them to rotate the signing secret one node at
+	 * a time, or to add a secret to a cluster that has a cookie.
 	 * @param acceptedSecrets the secrets, none empty
 	 * @return this builder
 	 */
@@ -173,8 +175,8 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set the network interfaces to use, whenever they are there.
-	 * @param interfaces names, addresses or networks; empty to have one chosen
+	 * Set the network interfaces to use. Each is used whenever it is available.
+	 * @param interfaces names, addresses or networks; empty for automatic selection
 	 * @return this builder
 	 */
 	public GossipClusterBuilder interfaces(List<String> interfaces) {
@@ -183,9 +185,9 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set hosts that get each announcement by unicast too, where multicast is not
-	 * carried.
-	 * @param peers host names or addresses, with a port or not
+	 * Set the hosts that also receive each announcement by unicast, for networks without
+	 * multicast.
+	 * @param peers host names or addresses, each with an optional port
 	 * @return this builder
 	 */
 	public GossipClusterBuilder peers(List<String> peers) {
@@ -194,8 +196,8 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set the sources of further such hosts.
-	 * @param sources are asked for them again at each announcement
+	 * Set the sources of additional unicast {@linkplain #peers peers}.
+	 * @param sources the sources, which are queried for each announcement
 	 * @return this builder
 	 */
 	public GossipClusterBuilder peerSources(List<GossipPeerSource> sources) {
@@ -204,7 +206,7 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set how many nodes the table may hold.
+	 * Set the maximum number of tracked nodes.
 	 * @param maxNodes from 1 to 1,000,000
 	 * @return this builder
 	 */
@@ -214,7 +216,7 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set how long a node may be silent.
+	 * Set the failure detection timeouts.
 	 * @param settings the settings, which are copied
 	 * @return this builder
 	 */
@@ -224,8 +226,8 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Change how long a node may be silent.
-	 * @param change changes the settings
+	 * Customize the failure detection timeouts.
+	 * @param change a callback that modifies the current settings
 	 * @return this builder
 	 */
 	public GossipClusterBuilder failureDetection(Consumer<FailureDetectionSettings> change) {
@@ -234,7 +236,7 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set all limits of failure detection; {@code null} selects the default.
+	 * Set all failure detection timeouts; {@code null} selects the default.
 	 * @param suspectAfter silence before a node is suspected
 	 * @param downAfter silence before a node is down in heartbeat mode
 	 * @param forgetAfter how long a node that is not up stays listed
@@ -254,8 +256,9 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set what makes a node count as connected.
-	 * @param connectionMode links, the default, or heartbeats
+	 * Set how nodes are determined to be connected.
+	 * @param connectionMode {@link ConnectionMode#DISTRIBUTION} (the default) or
+	 * {@link ConnectionMode#HEARTBEAT}
 	 * @return this builder
 	 */
 	public GossipClusterBuilder connectionMode(ConnectionMode connectionMode) {
@@ -264,7 +267,8 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set the wire format of the announcements, and with it the default group.
+	 * Set the wire format of the announcements, which also determines the default
+	 * multicast group.
 	 * @param protocol the format
 	 * @return this builder
 	 */
@@ -285,7 +289,7 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set how links are made, in connection mode {@code distribution}.
+	 * Set the link settings, which apply in connection mode {@code distribution}.
 	 * @param settings the settings, which are copied
 	 * @return this builder
 	 */
@@ -295,8 +299,8 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Change how links are made.
-	 * @param change changes the settings
+	 * Customize the link settings.
+	 * @param change a callback that modifies the current settings
 	 * @return this builder
 	 */
 	public GossipClusterBuilder links(Consumer<LinkSettings> change) {
@@ -305,11 +309,15 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set what this node tells of itself to those that it links to.
-	 * @param metadata asked each time, for 64 entries of 1024 characters and 48 KB in all
-	 * at most, none of them {@code spring.application.name}, which is told in any case.
-	 * It is asked on a thread of its own; where it throws, what it returned before is
-	 * told again
+	 * Set the supplier of the metadata that is published to connected nodes. The limits
+	 * are 64 entries, 1,024 characters each and 48 KB in total. The key
+	 * {@code spring.application.name} is reserved: the application name is always
+	 * published.
+	 * <p>
+	 * The supplier is called by {@link #build()} for validation, and then on a dedicated
+	 * thread each time the metadata is published. If it throws an exception on that
+	 * thread, the previous values are published again.
+	 * @param metadata the metadata supplier
 	 * @return this builder
 	 */
 	public GossipClusterBuilder metadata(Supplier<Map<String, String>> metadata) {
@@ -318,9 +326,10 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set entries that are published beneath the node's own metadata, and stay when that
-	 * is replaced. The auto-configuration supplies the web server's address this way.
-	 * They are left out if they do not fit within the limits.
+	 * Set default metadata entries. The node's own metadata takes precedence over them,
+	 * and they are retained when it is replaced. The auto-configuration supplies the web
+	 * server's address this way. The entries are omitted if they do not fit within the
+	 * limits.
 	 * @param defaultMetadata called whenever the metadata is published
 	 * @return this builder
 	 */
@@ -351,9 +360,11 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set what makes the threads of links, look-ups, events, handlers and answers. What
-	 * receives, what follows the network and an embedded EPMD have the platform's.
-	 * @param threads makes threads, which are named and made daemons before they start
+	 * Set the factory for the threads that run links, lookups, event listeners, message
+	 * handlers and call responses. Datagram reception, network monitoring and the
+	 * embedded EPMD always use platform threads.
+	 * @param threads the thread factory; its threads are named and marked as daemons
+	 * before they start
 	 * @return this builder
 	 */
 	public GossipClusterBuilder threads(ThreadFactory threads) {
@@ -362,8 +373,9 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set how messages are made of records and beans.
-	 * @param converter makes JSON of them; {@code null} to refuse them
+	 * Set the converter for messages that contain records and beans.
+	 * @param converter the converter to and from JSON; {@code null} to reject records and
+	 * beans
 	 * @return this builder
 	 */
 	public GossipClusterBuilder messageConverter(@Nullable GossipMessageConverter converter) {
@@ -372,7 +384,8 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set the clock that people read, for the times of nodes and farewells alone.
+	 * Set the wall clock. It is used only for the timestamps of nodes and leave messages,
+	 * not for timeouts.
 	 * @param clock the clock
 	 * @return this builder
 	 */
@@ -382,8 +395,9 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set where datagrams, links and time come from. Not for applications, which have it
-	 * from macula-gossip-spring-boot-starter-test in their tests.
+	 * Set the transport that provides datagrams, links and time. Not intended for
+	 * application code: tests get an in-memory transport from
+	 * macula-gossip-spring-boot-starter-test.
 	 * @param transport the transport
 	 * @return this builder
 	 */
@@ -394,7 +408,8 @@ public final class GossipClusterBuilder {
 
 	/**
 	 * Add a publisher of Spring events.
-	 * @param publisher takes each event, on the dispatcher's thread
+	 * @param publisher the publisher, called for each event on the event dispatcher
+	 * thread
 	 * @return this builder
 	 */
 	public GossipClusterBuilder publishTo(ApplicationEventPublisher publisher) {
@@ -405,7 +420,7 @@ public final class GossipClusterBuilder {
 
 	/**
 	 * Add a listener.
-	 * @param listener takes each event, on the dispatcher's thread
+	 * @param listener the listener, called for each event on the event dispatcher thread
 	 * @return this builder
 	 */
 	public GossipClusterBuilder listener(GossipListener listener) {
@@ -413,9 +428,10 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Add listeners that are looked up for each event, so that a bean that needs the
-	 * service can be one.
-	 * @param listeners returns the listeners, on the dispatcher's thread
+	 * Add listeners that are looked up for each event, so that a bean that depends on the
+	 * service can be a listener.
+	 * @param listeners the supplier of the listeners, called on the event dispatcher
+	 * thread
 	 * @return this builder
 	 */
 	public GossipClusterBuilder listeners(Supplier<List<GossipListener>> listeners) {
@@ -429,9 +445,9 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Build a service that is not started.
+	 * Build the service without starting it.
 	 * @return a new service
-	 * @throws GossipConfigurationException if a value can never work
+	 * @throws GossipConfigurationException if a value is invalid
 	 */
 	public GossipClusterService build() {
 		return new MulticastGossipClusterService(this.options.check());

@@ -1,15 +1,15 @@
 package io.macula.gossip.service;
 
 /**
- * Bean that changes the auto-configured {@link GossipClusterBuilder} after the properties
- * were applied to it.
+ * Callback interface for beans that customize the auto-configured
+ * {@link GossipClusterBuilder} after the properties have been applied.
  */
 @FunctionalInterface
 public interface GossipClusterBuilderCustomizer {
 
 	/**
-	 * Change the builder.
-	 * @param builder the builder, a new one for each injection
+	 * Customize the builder.
+	 * @param builder the builder to customize, a new instance for each injection point
 	 */
 	void customize(GossipClusterBuilder builder);
 

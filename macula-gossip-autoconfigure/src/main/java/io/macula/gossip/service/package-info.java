@@ -1,5 +1,5 @@
 /**
- * The builder that applications use, and the service that it builds.
+ * The cluster service implementation and its builder.
  */
 @NullMarked
 package io.macula.gossip.service;

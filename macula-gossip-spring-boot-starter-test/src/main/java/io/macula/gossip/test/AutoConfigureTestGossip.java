@@ -12,11 +12,13 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 
 /**
- * Has a {@code @SpringBootTest} run the application's services on a network in memory,
- * the bean {@link GossipTestNetwork}, with which the test has nodes come and go. No
- * packet is sent. The nodes leave after each test method; other contexts see this one if
- * they have the same network as a bean. Where JUnit runs tests in parallel, such classes
- * have their turn one after the other.
+ * Annotation for a {@code @SpringBootTest} that runs the application's cluster services
+ * on an in-memory network. The test adds and removes simulated nodes through the
+ * {@link GossipTestNetwork} bean. No packets are sent.
+ * <p>
+ * Simulated nodes leave after each test method. Application contexts that share the same
+ * network bean see each other. When JUnit runs tests in parallel, classes with this
+ * annotation run one at a time.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

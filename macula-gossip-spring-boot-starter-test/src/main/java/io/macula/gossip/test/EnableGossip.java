@@ -10,9 +10,9 @@ import java.lang.annotation.Target;
 import org.springframework.context.annotation.Import;
 
 /**
- * Has a {@code @SpringBootTest} start the application's services as they are, with
- * sockets: on the loopback interface, with free ports for announcements and EPMD, so that
- * nothing leaves this machine and no other test is met.
+ * Annotation for a {@code @SpringBootTest} that starts the application's cluster services
+ * with real sockets. They use the loopback interface and free ports for announcements and
+ * EPMD, so no packets leave this machine and tests are isolated from each other.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -34,14 +34,14 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /**
- * A network in memory. The services of the contexts that have it as a bean are the real
- * ones: they announce themselves, hear, link, judge silence and tell their listeners, but
- * over this network, which opens no socket. Nodes come and go at the test's word, and
- * time stands still but for what the test has pass.
+ * An in-memory network for tests. Application contexts that have it as a bean run the
+ * real cluster services, including announcements, links, failure detection and events,
+ * but open no sockets. The test controls when simulated nodes join and leave. Time is
+ * simulated and advances only when the test advances it.
  * <p>
- * What a method does is done, and the applications' listeners have been told, when it
- * returns; it waits for that for 5 s at most, and not at all where a listener or handler
- * calls it. Thread-safe.
+ * When a method returns, its effects are complete and the applications' listeners have
+ * run. A method waits at most 5 s for this, and does not wait if it is called from a
+ * listener or handler. Thread-safe.
  */
 public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 
@@ -112,7 +112,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
-	 * Have a service use this network, and start with its context.
+	 * Configure a service to use this network and to start with its application context.
 	 */
 	@Override
 	public void customize(GossipClusterBuilder builder) {
@@ -120,9 +120,9 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
-	 * Have a node join, which tells nothing of itself.
-	 * @param name its name, {@code name@host}; or one without a host, which is on this
-	 * host then
+	 * Add a simulated node without metadata.
+	 * @param name the node name, in the form {@code name@host}; a name without a host
+	 * gets the loopback address as its host
 	 * @return the node
 	 */
 	public GossipTestNode join(String name) {
@@ -130,12 +130,12 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
-	 * Have a node join: it announces itself, links to every service and tells its
-	 * metadata. One of that name that is there already is taken down first, as when an
-	 * application is started anew.
-	 * @param name its name, {@code name@host}; or one without a host, which is on this
-	 * host then
-	 * @param metadata what it tells of itself
+	 * Add a simulated node. The node announces itself, connects to every service and
+	 * publishes its metadata. An existing simulated node with the same name leaves first,
+	 * as in an application restart.
+	 * @param name the node name, in the form {@code name@host}; a name without a host
+	 * gets the loopback address as its host
+	 * @param metadata the metadata that the node publishes
 	 * @return the node
 	 */
 	public GossipTestNode join(String name, Map<String, String> metadata) {
@@ -143,11 +143,11 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
-	 * Have a node join that tells which application it runs in.
-	 * @param name its name, {@code name@host}; or one without a host, which is on this
-	 * host then
-	 * @param application name of the application; {@code null} to tell none
-	 * @param metadata what else it tells of itself
+	 * Add a simulated node that publishes an application name.
+	 * @param name the node name, in the form {@code name@host}; a name without a host
+	 * gets the loopback address as its host
+	 * @param application name of the application; {@code null} to publish none
+	 * @param metadata the other metadata that the node publishes
 	 * @return the node
 	 */
 	public GossipTestNode join(String name, @Nullable String application, Map<String, String> metadata) {
@@ -187,8 +187,8 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
-	 * Have all nodes leave that tests have made, and time pass in which services forget
-	 * them.
+	 * Make all simulated nodes leave, and advance time until the services have removed
+	 * them from their node lists.
 	 */
 	public void clear() {
 		this.table.nodes().forEach(GossipTestNode::leave);
@@ -210,9 +210,9 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
-	 * Have time pass: the nodes that are not silent announce themselves, and services do
-	 * what is due.
-	 * @param time how much
+	 * Advance the simulated time. Simulated nodes that are not silent announce
+	 * themselves, and the services run the tasks that become due.
+	 * @param time the amount of time to advance
 	 */
 	public void advance(Duration time) {
 		settle();

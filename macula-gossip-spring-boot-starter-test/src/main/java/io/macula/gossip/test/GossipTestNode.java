@@ -30,9 +30,9 @@ import io.macula.gossip.service.config.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that a test has made, with {@link GossipTestNetwork#join}. What it does is done,
- * and the application's listeners have been told, when its methods return; they wait for
- * that for 5 s at most, and not at all where a listener calls them. Thread-safe.
+ * A simulated node, created with {@link GossipTestNetwork#join}. When a method returns,
+ * its effects are complete and the application's listeners have run. A method waits at
+ * most 5 s for this, and does not wait if it is called from a listener. Thread-safe.
  */
 public final class GossipTestNode implements Endpoint {
 
@@ -85,8 +85,8 @@ public final class GossipTestNode implements Endpoint {
 	}
 
 	/**
-	 * Stop as an application does that is shut down: its links are closed, and in
-	 * heartbeat mode it says farewell. It can join again.
+	 * Simulate a graceful shutdown. The node's links are closed, and in heartbeat mode it
+	 * sends a leave message. It can join again.
 	 */
 	public void leave() {
 		this.alive = false;
@@ -95,8 +95,8 @@ public final class GossipTestNode implements Endpoint {
 	}
 
 	/**
-	 * Be gone as a host is that loses its power: nothing is closed. Time passes until no
-	 * service has a link to it any more.
+	 * Simulate a host that loses power: the node stops responding without closing its
+	 * links. Time advances until no service has a link to the node.
 	 */
 	public void vanish() {
 		this.alive = false;
@@ -105,8 +105,9 @@ public final class GossipTestNode implements Endpoint {
 	}
 
 	/**
-	 * Fall silent, and answer no probe. Time passes until every service that has a link
-	 * to it suspects it; {@link #recover()} ends that.
+	 * Simulate an unresponsive node, which stops announcing itself and responding to
+	 * probes. Time advances until every service that has a link to the node suspects it.
+	 * Call {@link #recover()} to resume.
 	 */
 	public void suspect() {
 		this.alive = false;
@@ -115,7 +116,7 @@ public final class GossipTestNode implements Endpoint {
 	}
 
 	/**
-	 * Be there again after {@link #suspect()}: announce itself and answer.
+	 * Resume announcing and responding after {@link #suspect()}.
 	 */
 	public void recover() {
 		this.alive = true;
@@ -124,7 +125,7 @@ public final class GossipTestNode implements Endpoint {
 	}
 
 	/**
-	 * Replace what it tells of itself.
+	 * Replace the metadata that this node publishes.
 	 * @param metadata at most 64 entries of at most 1024 characters
 	 */
 	public void updateMetadata(Map<String, String> metadata) {
@@ -134,8 +135,8 @@ public final class GossipTestNode implements Endpoint {
 	}
 
 	/**
-	 * Set whether its application accepts traffic. A node is ready when it joins.
-	 * @param ready whether service discovery lists it
+	 * Set whether this node's application accepts traffic. A node is ready when it joins.
+	 * @param ready whether service discovery lists the node
 	 */
 	public void setReady(boolean ready) {
 		this.readiness = new Readiness(ready, this.readiness.serial() + 1);
@@ -143,26 +144,27 @@ public final class GossipTestNode implements Endpoint {
 	}
 
 	/**
-	 * Return what a service has told it of itself.
+	 * Return the metadata that a service has published to this node.
 	 * @param service name of the service's node
-	 * @return its metadata, empty if it told none
+	 * @return the service's metadata, empty if it published none
 	 */
 	public Map<String, String> metadataOf(@Nullable NodeName service) {
 		return (service != null) ? this.told.getOrDefault(service, Map.of()) : Map.of();
 	}
 
 	/**
-	 * Take the messages to a name, and answer calls.
-	 * @param process the name
-	 * @param handler takes the messages, on a thread of the network
+	 * Register a handler for the messages and calls that are sent to the given name.
+	 * @param process the handler name
+	 * @param handler the handler, called on one of the test network's threads
 	 */
 	public void register(String process, GossipMessageHandler handler) {
 		this.handlers.put(process, handler);
 	}
 
 	/**
-	 * Return what it was sent, whether there is a handler or not.
-	 * @return messages and calls, the oldest first
+	 * Return the messages that this node has received, whether or not a handler was
+	 * registered for them.
+	 * @return the messages and calls, oldest first
 	 */
 	public List<GossipMessage> received() {
 		synchronized (this.received) {
@@ -171,9 +173,9 @@ public final class GossipTestNode implements Endpoint {
 	}
 
 	/**
-	 * Send a message to a name that an application has registered.
+	 * Send a message to a handler that an application has registered.
 	 * @param service name of the service's node
-	 * @param process the name
+	 * @param process the handler name
 	 * @param message the message
 	 * @return whether there is a link to the service
 	 */
@@ -189,9 +191,10 @@ public final class GossipTestNode implements Endpoint {
 	/**
 	 * Call a handler that an application has registered.
 	 * @param service name of the service's node
-	 * @param process the name
+	 * @param process the handler name
 	 * @param request the request
-	 * @return the answer, or a {@link CallException}
+	 * @return a future that completes with the response, or fails with a
+	 * {@link CallException}
 	 */
 	public CompletableFuture<@Nullable Object> call(@Nullable NodeName service, String process,
 			@Nullable Object request) {
@@ -200,12 +203,13 @@ public final class GossipTestNode implements Endpoint {
 
 	/**
 	 * Call a handler that an application has registered.
-	 * @param <T> the type of the answer
+	 * @param <T> the response type
 	 * @param service name of the service's node
-	 * @param process the name
+	 * @param process the handler name
 	 * @param request the request
-	 * @param type what the answer is read as
-	 * @return the answer, or a {@link CallException}
+	 * @param type the type to convert the response to
+	 * @return a future that completes with the response, or fails with a
+	 * {@link CallException}
 	 */
 	@SuppressWarnings("unchecked")
 	public <T> CompletableFuture<@Nullable T> call(@Nullable NodeName service, String process, @Nullable Object request,

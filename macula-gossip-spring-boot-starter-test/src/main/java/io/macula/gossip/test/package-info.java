@@ -1,6 +1,6 @@
 /**
- * What applications' tests need: a network in memory with nodes that come and go at the
- * test's word, or the real thing on loopback.
+ * Test support for applications: an in-memory network with simulated nodes, or real
+ * sockets on the loopback interface.
  */
 @NullMarked
 package io.macula.gossip.test;
