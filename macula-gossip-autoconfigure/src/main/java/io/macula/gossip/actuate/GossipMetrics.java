@@ -75,59 +75,57 @@ public class GossipMetrics implements MeterBinder, ApplicationListener<GossipEve
 		for (AnnouncementResult result : AnnouncementResult.values()) {
 			FunctionCounter
 				.builder("macula.gossip.announcements", service, (source) -> source.getAnnouncementCount(result))
-				.description("Announcements sent and received, by what became of them")
+				.description("Announcements sent and received, by result")
 				.tags(tags.and("direction", lowerCase(result.direction()), "result", lowerCase(result)))
 				.register(registry);
 		}
 		for (NodeState state : NodeState.values()) {
 			Gauge.builder("macula.gossip.nodes", service, (source) -> count(source, state))
-				.description("Other nodes that are known, by their state")
+				.description("Known nodes other than this one, by state")
 				.tags(tags.and("state", lowerCase(state)))
 				.register(registry);
 		}
 		Gauge.builder("macula.gossip.links", service, GossipMetrics::countLinks)
-			.description("Links to other nodes that stand")
+			.description("Open links to other nodes")
 			.tags(tags)
 			.register(registry);
 		FunctionTimer
 			.builder("macula.gossip.connect", service, (source) -> source.getLinkStatistics().succeeded(),
 					(source) -> source.getLinkStatistics().time().toNanos(), TimeUnit.NANOSECONDS)
-			.description("Attempts to link that succeeded, and how long they took")
+			.description("Duration of successful connection attempts")
 			.tags(tags)
 			.register(registry);
 		FunctionCounter
 			.builder("macula.gossip.connect.failures", service, (source) -> source.getLinkStatistics().failed())
-			.description("Attempts to link that failed")
+			.description("Failed connection attempts")
 			.tags(tags)
 			.register(registry);
 		for (ConnectRefusal reason : ConnectRefusal.values()) {
 			FunctionCounter
 				.builder("macula.gossip.connect.refusals", service,
 						(source) -> source.getLinkStatistics().refused().getOrDefault(reason, 0L))
-				.description("Nodes that were heard and not connected to, by why not")
+				.description("Discovered nodes that were not dialled, by reason")
 				.tags(tags.and("reason", lowerCase(reason)))
 				.register(registry);
 		}
 		FunctionCounter
 			.builder("macula.gossip.handshakes.dropped", service,
 					(source) -> source.getLinkStatistics().droppedHandshakes())
-			.description(
-					"Connections of others that were closed since more came than may be in their handshake at once")
+			.description("Inbound connections closed because too many handshakes were in progress")
 			.tags(tags)
 			.register(registry);
 		Gauge.builder("macula.gossip.events.waiting", service, (source) -> source.getEventStatistics().waiting())
-			.description("Events that wait for a listener")
+			.description("Events waiting for a listener")
 			.tags(tags)
 			.register(registry);
 		FunctionCounter
 			.builder("macula.gossip.events.dropped", service, (source) -> source.getEventStatistics().dropped())
-			.description(
-					"Events that were dropped since too many waited: discoveries, and those of nodes that came and went")
+			.description("Events dropped because the queue was full")
 			.tags(tags)
 			.register(registry);
 		FunctionCounter
 			.builder("macula.gossip.messages.dropped", service, (source) -> source.getMessageStatistics().dropped())
-			.description("Messages that were dropped since too many waited for their handler, or too large")
+			.description("Messages dropped because of a handler's queue limits")
 			.tags(tags)
 			.register(registry);
 		for (GossipEvent.Kind kind : GossipEvent.Kind.values()) {

@@ -4,7 +4,7 @@ import io.macula.gossip.LinkSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configuration properties of the links: their settings, and where their TLS comes from.
+ * Configuration properties for links, including TLS.
  */
 public class DistributionProperties extends LinkSettings {
 
@@ -15,20 +15,20 @@ public class DistributionProperties extends LinkSettings {
 	}
 
 	/**
-	 * TLS beneath the links.
+	 * TLS for links.
 	 */
 	public static class Ssl {
 
 		/**
-		 * Name of the SSL bundle to use, as OTP does with "-proto_dist inet_tls". Links
-		 * have no TLS if not set.
+		 * Name of the SSL bundle for links, compatible with OTP's "-proto_dist inet_tls".
+		 * If not set, links are unencrypted.
 		 */
 		private @Nullable String bundle;
 
 		/**
-		 * Whether another node's certificate must be for the host of its node name, by a
-		 * subject alternative name. If not, a certificate of an authority that the bundle
-		 * trusts is enough, whatever host it is for.
+		 * Whether another node's certificate must have the host of its node name as a
+		 * subject alternative name. Otherwise any certificate that the bundle trusts is
+		 * accepted.
 		 */
 		private boolean verifyHost;
 
