@@ -1,7 +1,7 @@
 package io.macula.gossip;
 
 /**
- * What became of an announcement, sent or received.
+ * Outcome of sending or receiving an announcement.
  */
 public enum AnnouncementResult {
 
@@ -11,63 +11,65 @@ public enum AnnouncementResult {
 	SENT(Direction.SENT),
 
 	/**
-	 * Could not be sent on one interface.
+	 * Failed to send on one interface.
 	 */
 	FAILED(Direction.SENT),
 
 	/**
-	 * Accepted: another node's announcement or farewell.
+	 * Accepted: an announcement or leave message from another node.
 	 */
 	ACCEPTED(Direction.RECEIVED),
 
 	/**
-	 * Accepted: a question for a proof of the key, or a proof.
+	 * Accepted: a challenge to prove possession of the key, or a response to one.
 	 */
 	PROOF(Direction.RECEIVED),
 
 	/**
-	 * This node's own, come back by multicast loopback.
+	 * The local node's own announcement, received through multicast loopback.
 	 */
 	OWN(Direction.RECEIVED),
 
 	/**
-	 * Carries this node's name but came from elsewhere: two nodes have one name, or
-	 * somebody repeats what this node sent.
+	 * Carries the local node's name but came from another source. Either two nodes have
+	 * the same name, or the local node's announcement was replayed.
 	 */
 	CONFLICT(Direction.RECEIVED),
 
 	/**
-	 * Refused: not an announcement in this cluster's format.
+	 * Rejected: not an announcement in this cluster's format.
 	 */
 	FOREIGN(Direction.RECEIVED),
 
 	/**
-	 * Refused: no valid node name in it.
+	 * Rejected: contains no valid node name.
 	 */
 	MALFORMED(Direction.RECEIVED),
 
 	/**
-	 * Refused: a secret is set here and the datagram bears no signature.
+	 * Rejected: the local node has a secret and the datagram is not signed.
 	 */
 	UNSIGNED(Direction.RECEIVED),
 
 	/**
-	 * Refused: its signature was not made with an accepted secret.
+	 * Rejected: not signed with an accepted secret.
 	 */
 	FORGED(Direction.RECEIVED),
 
 	/**
-	 * Refused: a farewell from another time, or one that came before.
+	 * Rejected: a leave message whose timestamp is outside the accepted window or not
+	 * newer than that of an earlier one, or whose source is not a recent address of the
+	 * node.
 	 */
 	STALE(Direction.RECEIVED),
 
 	/**
-	 * Refused: a new name, and the table of nodes is full.
+	 * Rejected: the node is unknown and the node table is full.
 	 */
 	FULL(Direction.RECEIVED),
 
 	/**
-	 * Refused: a question for a proof, of which its host sent as many as one may.
+	 * Rejected: a challenge from a host that has exceeded its rate limit.
 	 */
 	LIMITED(Direction.RECEIVED);
 
@@ -78,7 +80,7 @@ public enum AnnouncementResult {
 	}
 
 	/**
-	 * Return the way that announcements with this result went.
+	 * Return the direction of announcements with this result.
 	 * @return sent or received
 	 */
 	public Direction direction() {
@@ -86,7 +88,7 @@ public enum AnnouncementResult {
 	}
 
 	/**
-	 * Which way an announcement went.
+	 * Direction of an announcement.
 	 */
 	public enum Direction {
 

@@ -3,8 +3,9 @@ package io.macula.gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call to a process on another node has no answer. The message names process, node and
- * cause in words; {@link #getSide()} tells which side failed.
+ * Exception indicating that a call to a process on another node failed. The message
+ * describes the process, the node and the cause. {@link #getSide()} identifies the side
+ * that failed.
  */
 @SuppressWarnings("serial")
 public final class CallException extends Exception {
@@ -13,8 +14,8 @@ public final class CallException extends Exception {
 
 	/**
 	 * Create an exception.
-	 * @param reason what went wrong
-	 * @param message the same in words, with process and node
+	 * @param reason the reason for the failure
+	 * @param message the detail message, including the process and node
 	 */
 	public CallException(Reason reason, String message) {
 		this(reason, message, null);
@@ -22,9 +23,9 @@ public final class CallException extends Exception {
 
 	/**
 	 * Create an exception.
-	 * @param reason what went wrong
-	 * @param message the same in words, with process and node
-	 * @param cause what it came of, or {@code null}
+	 * @param reason the reason for the failure
+	 * @param message the detail message, including the process and node
+	 * @param cause the cause, or {@code null}
 	 */
 	public CallException(Reason reason, String message, @Nullable Throwable cause) {
 		super(message, cause);
@@ -32,8 +33,8 @@ public final class CallException extends Exception {
 	}
 
 	/**
-	 * Return what went wrong, for callers that act on it.
-	 * @return what went wrong
+	 * Return the reason for the failure, for programmatic handling.
+	 * @return the reason
 	 */
 	public Reason getReason() {
 		return this.reason;
@@ -48,17 +49,18 @@ public final class CallException extends Exception {
 	}
 
 	/**
-	 * Which side of a call failed.
+	 * The side of a call that failed.
 	 */
 	public enum Side {
 
 		/**
-		 * This node.
+		 * The local node.
 		 */
 		HERE,
 
 		/**
-		 * Neither is known to have: the link was not there or ended, or time was over.
+		 * Neither side is known to have failed: there was no link, the link closed, or
+		 * the call timed out.
 		 */
 		BETWEEN,
 
@@ -70,63 +72,62 @@ public final class CallException extends Exception {
 	}
 
 	/**
-	 * What went wrong.
+	 * The reason why a call failed.
 	 */
 	public enum Reason {
 
 		/**
-		 * There are no links here: the service is not running, or its connection mode is
-		 * not distribution. Nothing was sent.
+		 * The local node has no links because the service is not running or its
+		 * connection mode is not {@code distribution}. Nothing was sent.
 		 */
 		NOT_RUNNING(Side.HERE),
 
 		/**
-		 * Too many calls await their answer already, or have it taken by code that has
-		 * not returned, and nothing was sent; or the answer came, and the system had no
-		 * thread to take it.
+		 * Too many calls are awaiting a response or still running their callbacks, and
+		 * nothing was sent. Also used if the response arrived but no thread was available
+		 * to process it.
 		 */
 		TOO_MANY(Side.HERE),
 
 		/**
-		 * So much waits to be sent to the node that there is no room for the request.
-		 * Nothing was sent.
+		 * The outbound queue for the node has no room for the request. Nothing was sent.
 		 */
 		QUEUE_FULL(Side.HERE),
 
 		/**
-		 * There is no link to the node, or it ended before the answer came: then it may
-		 * have been acted on.
+		 * There is no link to the node, or the link closed before the response arrived.
+		 * In the latter case, the request may have been processed.
 		 */
 		NODE_DOWN(Side.BETWEEN),
 
 		/**
-		 * No answer came in time. It may still have been acted on.
+		 * No response arrived within the timeout. The request may have been processed.
 		 */
 		TIMED_OUT(Side.BETWEEN),
 
 		/**
-		 * No process has that name there.
+		 * No process is registered under that name on the remote node.
 		 */
 		NO_PROCESS(Side.THERE),
 
 		/**
-		 * The process ended before it answered, or has no room for the request.
+		 * The process terminated before responding, or its queue is full.
 		 */
 		PROCESS_ENDED(Side.THERE),
 
 		/**
-		 * The handler there cannot read the request as the type that it takes.
+		 * The request cannot be converted to the type that the remote handler expects.
 		 */
 		REQUEST_UNREADABLE(Side.THERE),
 
 		/**
-		 * The handler there failed, as the log there tells.
+		 * The remote handler failed. See the remote node's log for details.
 		 */
 		HANDLER_FAILED(Side.THERE),
 
 		/**
-		 * The answer cannot be read, or not as the type that was asked for, as the
-		 * message says.
+		 * The response cannot be read or cannot be converted to the requested type. See
+		 * the exception message for details.
 		 */
 		ANSWER_UNREADABLE(Side.HERE);
 

@@ -1,32 +1,33 @@
 package io.macula.gossip;
 
 /**
- * Why this node did not even try to link to one that was heard.
+ * The reason why the local node made no attempt to connect to a discovered node.
  */
 public enum ConnectRefusal {
 
 	/**
-	 * It has not proven that it has the key.
+	 * The node has not proven that it has the key.
 	 */
 	UNPROVEN,
 
 	/**
-	 * It was heard at another host than the one in its name.
+	 * The node's datagrams came from a host other than the one in its name.
 	 */
 	WRONG_HOST,
 
 	/**
-	 * The host in its name has no address here.
+	 * The host in the node's name cannot be resolved.
 	 */
 	UNKNOWN_HOST,
 
 	/**
-	 * This node has the name of another one on its host, whose the links are.
+	 * Another node on the same host already uses the local node's name and owns the links
+	 * for that name.
 	 */
 	NAME_TAKEN,
 
 	/**
-	 * Too much waits already on account of such nodes.
+	 * Too many challenges or host name lookups are already pending.
 	 */
 	LIMITED
 

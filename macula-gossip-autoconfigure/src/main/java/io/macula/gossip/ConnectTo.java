@@ -1,31 +1,34 @@
 package io.macula.gossip;
 
 /**
- * Whom a node connects to, in connection mode {@code distribution}. The side that
- * connects proves the cookie first, by a digest that can be passed on: whoever makes a
- * node connect to him can have the link that it makes possible. Who connects to this node
- * has to prove the cookie first, whatever is set here.
+ * Policy that determines which nodes the local node connects to in connection mode {@code
+ * distribution}. The connecting side proves the cookie first, using a digest that can be
+ * relayed. An attacker who induces a node to connect can therefore use that digest to
+ * establish a link. Inbound connections must always prove the cookie first, regardless of
+ * this policy.
  */
 public enum ConnectTo {
 
 	/**
-	 * Only to who has just proven that he has the key, at the port that he proved it for;
-	 * and, since BEAM nodes cannot, to a node that linked to this one by itself and whose
-	 * link broke, at the host that it linked from. Where there is no key, to whoever
-	 * announces the host that he sends from.
+	 * Connect only to a node that has just answered a challenge for the key, at the port
+	 * that its response covers. Because BEAM nodes cannot answer challenges, also
+	 * reconnect to a node whose inbound link was lost, at the host that the link came
+	 * from. If there is no key, connect to any node that announces the host it sends
+	 * from.
 	 */
 	PROVEN,
 
 	/**
-	 * As {@link #PROVEN}, but never without a proof of that moment. A BEAM node that has
-	 * lost its link has to connect to this one by itself.
+	 * Like {@link #PROVEN}, but require a fresh challenge response for every connection.
+	 * A BEAM node that has lost its link must reconnect by itself.
 	 */
 	PROVEN_EACH_TIME,
 
 	/**
-	 * To whoever announces himself, by way of his EPMD: with a secret wherever his name
-	 * says, without one only at the host that he sends from. Whoever can send to the
-	 * group, or repeat what was sent to it, can then be let in without the key.
+	 * Connect to any announced node through its EPMD. With a secret, connect to the host
+	 * in the node's name; without one, only to the host that it sends from. This allows
+	 * anyone who can send to the multicast group, or replay its traffic, to join without
+	 * the key.
 	 */
 	ANNOUNCED
 

@@ -1,19 +1,20 @@
 package io.macula.gossip;
 
 /**
- * What makes a node count as connected.
+ * Determines when a node is considered connected.
  */
 public enum ConnectionMode {
 
 	/**
-	 * A link over Erlang's distribution protocol, which both ends authenticated with a
-	 * cookie: among JVM and BEAM nodes alike.
+	 * A node is connected while it has a link over Erlang's distribution protocol that
+	 * both ends have authenticated with a cookie. Supports both JVM and BEAM nodes.
 	 */
 	DISTRIBUTION,
 
 	/**
-	 * Its announcements keep coming. No connection is made, for networks that allow
-	 * nothing but the datagrams and for very large groups.
+	 * A node is connected while its announcements keep arriving. No connections are
+	 * opened. Intended for networks that allow only the datagrams, and for very large
+	 * clusters.
 	 */
 	HEARTBEAT
 

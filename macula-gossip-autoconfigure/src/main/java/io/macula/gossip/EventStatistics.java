@@ -1,12 +1,12 @@
 package io.macula.gossip;
 
 /**
- * How the delivery of events stands. Immutable.
+ * Statistics about event delivery. Immutable.
  *
- * @param waiting how many events wait for a listener
- * @param dropped how many events were dropped since the service was made, because too
- * many waited: {@link NodeDiscoveredEvent}s, and all those of nodes that came and went
- * meanwhile
+ * @param waiting the number of events queued for delivery to listeners
+ * @param dropped the number of events dropped because of a backlog since the service was
+ * created: {@link NodeDiscoveredEvent}s, and all events of nodes that joined and left
+ * during the backlog
  */
 public record EventStatistics(long waiting, long dropped) {
 

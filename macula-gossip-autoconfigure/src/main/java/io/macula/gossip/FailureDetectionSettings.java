@@ -5,8 +5,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a node may be silent. What is not set follows from the interval between
- * announcements. Not thread-safe; checked where the service is built.
+ * Timeouts for failure detection. Values that are not set are derived from the
+ * announcement interval, which counts as at least 5 seconds with the libcluster protocol.
+ * Not thread-safe. The settings are validated when the service is built.
  */
 public class FailureDetectionSettings {
 
@@ -41,7 +42,7 @@ public class FailureDetectionSettings {
 	private @Nullable Duration probeTimeout;
 
 	/**
-	 * Create settings that all follow from the interval.
+	 * Create settings with all values derived from the announcement interval.
 	 */
 	public FailureDetectionSettings() {
 	}
@@ -58,67 +59,70 @@ public class FailureDetectionSettings {
 	}
 
 	/**
-	 * Return the silence after which a node is suspected.
-	 * @return the time, or {@code null} for 2.1 intervals
+	 * Return how long a node may be silent before it is suspected.
+	 * @return the duration, or {@code null} for 2.1 intervals
 	 */
 	public @Nullable Duration getSuspectAfter() {
 		return this.suspectAfter;
 	}
 
 	/**
-	 * Set the silence after which a node is suspected.
-	 * @param suspectAfter less than the silence after which it is down; {@code null} for
-	 * 2.1 intervals
+	 * Set how long a node may be silent before it is suspected.
+	 * @param suspectAfter a duration shorter than {@link #getDownAfter()}, or {@code
+	 * null} for 2.1 intervals
 	 */
 	public void setSuspectAfter(@Nullable Duration suspectAfter) {
 		this.suspectAfter = suspectAfter;
 	}
 
 	/**
-	 * Return the silence after which a node is down in connection mode heartbeat.
-	 * @return the time, or {@code null} for 3.2 intervals
+	 * Return how long a node may be silent before it is considered down in heartbeat
+	 * mode.
+	 * @return the duration, or {@code null} for 3.2 intervals
 	 */
 	public @Nullable Duration getDownAfter() {
 		return this.downAfter;
 	}
 
 	/**
-	 * Set the silence after which a node is down in connection mode heartbeat.
-	 * @param downAfter more than an interval; {@code null} for 3.2 intervals
+	 * Set how long a node may be silent before it is considered down in heartbeat mode.
+	 * @param downAfter a duration longer than one interval, or {@code null} for 3.2
+	 * intervals
 	 */
 	public void setDownAfter(@Nullable Duration downAfter) {
 		this.downAfter = downAfter;
 	}
 
 	/**
-	 * Return how long a node stays listed that is not up.
-	 * @return the time, or {@code null} for 20 intervals
+	 * Return how long a node that is not up remains listed.
+	 * @return the duration, or {@code null} for 20 intervals
 	 */
 	public @Nullable Duration getForgetAfter() {
 		return this.forgetAfter;
 	}
 
 	/**
-	 * Set how long a node stays listed that is down, or was heard and never up.
-	 * @param forgetAfter more than the silence after which it is down; {@code null} for
-	 * 20 intervals
+	 * Set how long a node remains listed if it is down, or was discovered but never came
+	 * up.
+	 * @param forgetAfter a duration longer than {@link #getDownAfter()}, or {@code null}
+	 * for 20 intervals
 	 */
 	public void setForgetAfter(@Nullable Duration forgetAfter) {
 		this.forgetAfter = forgetAfter;
 	}
 
 	/**
-	 * Return the time that a suspected node has left to answer the probe of its link.
-	 * @return the time, or {@code null} for 1.2 intervals
+	 * Return how long a suspected node has to respond to a probe of its link.
+	 * @return the timeout, or {@code null} for 1.2 intervals
 	 */
 	public @Nullable Duration getProbeTimeout() {
 		return this.probeTimeout;
 	}
 
 	/**
-	 * Set the time that a suspected node has left to answer the probe of its link before
-	 * it is down.
-	 * @param probeTimeout the time; {@code null} for 1.2 intervals
+	 * Set how long a suspected node has to respond to a probe of its link before it is
+	 * considered down.
+	 * @param probeTimeout the timeout, or {@code null} for 1.2 intervals
 	 */
 	public void setProbeTimeout(@Nullable Duration probeTimeout) {
 		this.probeTimeout = probeTimeout;

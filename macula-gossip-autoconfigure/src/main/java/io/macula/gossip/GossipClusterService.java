@@ -12,92 +12,99 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * This application's membership of one cluster: announces it by UDP multicast, hears the
- * others, and tells listeners who comes and goes.
+ * Manages this application's membership of one cluster. Announces the local node by UDP
+ * multicast, discovers other nodes, and notifies listeners when nodes join and leave.
  * <p>
- * The counterpart of Erlang's {@code macula_cluster_gossip}: {@code start_link} is
- * {@link #start()}, {@code stop} is {@link #stop()}, {@code broadcast_now} is
- * {@link #broadcastNow()}, {@code get_discovered} is {@link #getDiscovered()} and
- * {@code get_connected} is {@link #getConnected()}. It can be stopped and started again.
+ * This is the counterpart of Erlang's {@code macula_cluster_gossip}: {@code start_link}
+ * is {@link #start()}, {@code stop} is {@link #stop()}, {@code broadcast_now} is
+ * {@link #broadcastNow()}, {@code get_discovered} is {@link #getDiscovered()} and {@code
+ * get_connected} is {@link #getConnected()}. The service can be stopped and restarted.
  * <p>
- * Thread-safe. Queries answer at once from memory, running or not.
+ * Thread-safe. Query methods return immediately from memory, whether or not the service
+ * is running.
  */
 public interface GossipClusterService extends SmartLifecycle {
 
 	/**
-	 * Name of the cluster that an application takes part in if it names none.
+	 * Name of the cluster that an application joins if none is configured.
 	 */
 	String DEFAULT_CLUSTER = "default";
 
 	/**
-	 * Return the name of the cluster. It tells apart several clusters in one application
-	 * and does not go over the wire.
+	 * Return the name of the cluster. The name distinguishes multiple clusters within one
+	 * application and is not sent over the network.
 	 * @return the name of the cluster
 	 */
 	String getCluster();
 
 	/**
-	 * Return the name that this node announces. A default name holds the address of an
-	 * interface, and changes when the others can reach this node at another only.
+	 * Return the name that this node announces. A default name contains the address of a
+	 * network interface, and changes if other nodes can reach this node only at a
+	 * different address.
 	 * @return the name, or {@code null} before the first {@link #start()}
 	 */
 	@Nullable NodeName getNodeName();
 
 	/**
-	 * Take part in the cluster: open the sockets, announce this node and listen. Returns
-	 * as soon as the sockets are open. Does nothing if it is running.
+	 * Join the cluster: open the sockets, announce this node and listen for others.
+	 * Returns as soon as the sockets are open. Has no effect if the service is already
+	 * running.
 	 * @throws GossipConfigurationException if the sockets cannot be opened as configured
 	 */
 	@Override
 	void start();
 
 	/**
-	 * Leave the cluster: say farewell, close the sockets, and report each node that was
-	 * up as down with {@link NodeDownReason#STOPPED}. Returns when the listeners have
-	 * been told, or after five seconds if one of them blocks; it is told later then.
-	 * Before that it waits for the message that each handler is at, five seconds at most
-	 * as well; none is handled afterwards. Does nothing if it is not running.
+	 * Leave the cluster: send a leave message, close the sockets, and report each
+	 * connected node as down with {@link NodeDownReason#STOPPED}. Has no effect if the
+	 * service is not running.
+	 * <p>
+	 * First waits up to five seconds for handlers to finish their current message. No
+	 * messages are handled after that. Then returns once the listeners have been
+	 * notified, or after five seconds if a listener blocks, in which case the remaining
+	 * events are delivered later.
 	 */
 	@Override
 	void stop();
 
 	/**
-	 * Announce this node now, on the calling thread, and not at the next interval.
-	 * @throws IllegalStateException if it is not running
+	 * Announce this node immediately on the calling thread, without waiting for the next
+	 * interval.
+	 * @throws IllegalStateException if the service is not running
 	 */
 	void broadcastNow();
 
 	/**
-	 * Return the nodes that are known, whether up or not.
-	 * @return a copy, without this node, in the order of their names
+	 * Return the names of all known nodes, whether or not they are up.
+	 * @return a copy sorted by name, excluding this node
 	 */
 	Set<NodeName> getDiscovered();
 
 	/**
-	 * Return the nodes that are up.
-	 * @return a copy, without this node, in the order of their names
+	 * Return the names of the nodes that are up.
+	 * @return a copy sorted by name, excluding this node
 	 */
 	Set<NodeName> getConnected();
 
 	/**
-	 * Return the nodes that are known with their details.
-	 * @return a copy, without this node, in the order of their names
+	 * Return the details of all known nodes.
+	 * @return a copy sorted by name, excluding this node
 	 */
 	List<GossipNode> getNodes();
 
 	/**
-	 * Return one node with its details.
+	 * Return the details of the given node.
 	 * @param name name of the node
 	 * @return the node, or empty if it is not known
 	 */
 	Optional<GossipNode> getNode(NodeName name);
 
 	/**
-	 * Replace this node's own metadata and publish it to connected nodes. Its readiness
-	 * and the default entries, such as {@code http.port}, stay.
-	 * @param metadata at most 64 entries of at most 1024 characters, 48 KB in all, none
-	 * of them {@code spring.application.name}, which is told in any case
-	 * @throws IllegalArgumentException if there are more or longer ones
+	 * Replace this node's metadata and publish it to connected nodes. Its readiness and
+	 * the default entries, such as {@code http.port}, are retained.
+	 * @param metadata at most 64 entries of at most 1024 characters each and 48 KB in
+	 * total; must not contain {@code spring.application.name}, which is always published
+	 * @throws IllegalArgumentException if the metadata exceeds these limits
 	 */
 	void updateMetadata(Map<String, String> metadata);
 
@@ -114,7 +121,7 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * @param key the key
 	 * @param value the value
 	 * @throws IllegalArgumentException if the result exceeds the limits of
-	 * {@link #updateMetadata}; nothing changes then
+	 * {@link #updateMetadata}, in which case the metadata is unchanged
 	 */
 	default void putMetadata(String key, String value) {
 		Map<String, String> metadata = new HashMap<>(getMetadata());
@@ -140,7 +147,7 @@ public interface GossipClusterService extends SmartLifecycle {
 	}
 
 	/**
-	 * Say whether this node is running and reports that it accepts traffic.
+	 * Return whether this node is running and reports that it accepts traffic.
 	 * @return whether it is ready
 	 */
 	default boolean isReady() {
@@ -161,8 +168,8 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * Report that this node is not ready, and wait until each connected node has
 	 * acknowledged that or has disconnected. Nodes that do not exchange readiness are not
 	 * waited for. The auto-configuration calls this at shutdown.
-	 * @param timeout how long to wait at most
-	 * @return {@code false} if the time ran out or the thread was interrupted
+	 * @param timeout the maximum time to wait
+	 * @return {@code false} if the timeout elapsed or the thread was interrupted
 	 */
 	default boolean drain(Duration timeout) {
 		setReady(false);
@@ -170,65 +177,67 @@ public interface GossipClusterService extends SmartLifecycle {
 	}
 
 	/**
-	 * Return this node and the connected nodes that integrations may act on. With a
-	 * secret or cookie those are all of them. In an open cluster they are only the nodes
-	 * on this machine, unless {@code macula.gossip.trust-open-cluster} is set.
+	 * Return this node and the connected nodes that integrations can trust. With a secret
+	 * or cookie, all connected nodes are trusted. In an open cluster, only nodes on this
+	 * machine are trusted, unless {@code macula.gossip.trust-open-cluster} is set.
 	 * <p>
-	 * The same list is returned, without a lock, until a node comes up, goes down or
-	 * changes its metadata or readiness. It reflects a change before any listener is
-	 * called. Each node is as it was at its last change, with the address of its link.
-	 * @return an immutable list in the order of the names; empty if the service is not
-	 * running
+	 * The same list instance is returned, without locking, until a node comes up, goes
+	 * down or changes its metadata or readiness. The list reflects a change before any
+	 * listener is called. Each element is a snapshot taken at the node's last change and
+	 * has the address of the node's link.
+	 * @return an immutable list sorted by name; empty if the service is not running
 	 */
 	default List<GossipNode> getTrustedNodes() {
 		return List.of();
 	}
 
 	/**
-	 * Return what sends messages over the links.
-	 * @return the messenger, the same one at all times; without links its sends go
-	 * nowhere and its calls fail
+	 * Return the messenger for exchanging messages with connected nodes.
+	 * @return the messenger, always the same instance; without links, its messages are
+	 * not sent and its calls fail
 	 */
 	GossipMessenger getMessenger();
 
 	/**
-	 * Return how the service stands.
-	 * @return whether it runs, on what, and what is wrong
+	 * Return the current status of the service.
+	 * @return the status, including the lifecycle state, network interfaces and problems
 	 */
 	GossipStatus getStatus();
 
 	/**
-	 * Say why a node is here or not, as far as this node can tell: whether it was heard,
-	 * was refused, could not be linked to, or cannot be heard at all.
+	 * Explain why a node is or is not connected, based on local information: whether it
+	 * was discovered, was rejected, could not be connected to, or its announcements
+	 * cannot be received at all.
 	 * @param name name of the node
-	 * @return sentences for an operator, at least one
+	 * @return at least one human-readable sentence
 	 */
 	List<String> explain(NodeName name);
 
 	/**
-	 * Return how many announcements had a result since this object was made.
+	 * Return the number of announcements with the given result since this service was
+	 * created.
 	 * @param result the result to count
-	 * @return a number that never falls
+	 * @return the count, which never decreases
 	 */
 	long getAnnouncementCount(AnnouncementResult result);
 
 	/**
-	 * Return what became of the attempts to link.
-	 * @return the statistics; all zero in connection mode heartbeat
+	 * Return statistics about connection attempts.
+	 * @return the statistics; all zero in heartbeat mode
 	 */
 	LinkStatistics getLinkStatistics();
 
 	/**
-	 * Return how the delivery of events stands.
-	 * @return how many wait, and how many were dropped
+	 * Return statistics about event delivery.
+	 * @return the numbers of queued and dropped events
 	 */
 	default EventStatistics getEventStatistics() {
 		return new EventStatistics(0, 0);
 	}
 
 	/**
-	 * Return what became of the messages to handlers here.
-	 * @return the statistics; all zero in connection mode heartbeat
+	 * Return statistics about messages sent to local handlers.
+	 * @return the statistics; all zero in heartbeat mode
 	 */
 	default MessageStatistics getMessageStatistics() {
 		return new MessageStatistics(0);

@@ -3,8 +3,8 @@ package io.macula.gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A setting of the cluster that can never work, or does not on this machine. Names the
- * setting, its value and the remedy.
+ * Exception thrown when a cluster setting is invalid or cannot be used on this machine.
+ * The message includes the setting, its value and the remedy.
  */
 public class GossipConfigurationException extends RuntimeException {
 
@@ -16,9 +16,10 @@ public class GossipConfigurationException extends RuntimeException {
 
 	/**
 	 * Create an exception.
-	 * @param setting the setting, named as its property is below {@code macula.gossip}
-	 * @param problem what is wrong, a sentence that names the value unless that is secret
-	 * @param remedy what to do, a sentence
+	 * @param setting the property name, relative to {@code macula.gossip}
+	 * @param problem a sentence that describes the problem, including the value unless it
+	 * is secret
+	 * @param remedy a sentence that describes how to fix the problem
 	 */
 	public GossipConfigurationException(String setting, String problem, String remedy) {
 		this(setting, problem, remedy, null);
@@ -26,9 +27,10 @@ public class GossipConfigurationException extends RuntimeException {
 
 	/**
 	 * Create an exception with a cause.
-	 * @param setting the setting, named as its property is below {@code macula.gossip}
-	 * @param problem what is wrong, a sentence that names the value unless that is secret
-	 * @param remedy what to do, a sentence
+	 * @param setting the property name, relative to {@code macula.gossip}
+	 * @param problem a sentence that describes the problem, including the value unless it
+	 * is secret
+	 * @param remedy a sentence that describes how to fix the problem
 	 * @param cause the cause, may be {@code null}
 	 */
 	public GossipConfigurationException(String setting, String problem, String remedy, @Nullable Throwable cause) {
@@ -39,15 +41,15 @@ public class GossipConfigurationException extends RuntimeException {
 	}
 
 	/**
-	 * Return the setting.
-	 * @return the setting, named as its property is below {@code macula.gossip}
+	 * Return the name of the setting.
+	 * @return the property name, relative to {@code macula.gossip}
 	 */
 	public String getSetting() {
 		return this.setting;
 	}
 
 	/**
-	 * Return what is wrong.
+	 * Return a description of the problem.
 	 * @return a sentence
 	 */
 	public String getProblem() {
@@ -55,7 +57,7 @@ public class GossipConfigurationException extends RuntimeException {
 	}
 
 	/**
-	 * Return what to do.
+	 * Return a description of how to fix the problem.
 	 * @return a sentence
 	 */
 	public String getRemedy() {

@@ -3,10 +3,10 @@ package io.macula.gossip;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * Something that happened to a node of a cluster. Immutable.
+ * Base class for events about a node of a cluster. Immutable.
  * <p>
- * Events are delivered one at a time and in order, on a thread that serves only
- * listeners: one that blocks delays later events and nothing else.
+ * Events are delivered one at a time and in order, on a thread dedicated to listeners. A
+ * listener that blocks delays only later events.
  */
 public abstract sealed class GossipEvent extends ApplicationEvent
 		permits NodeDiscoveredEvent, NodeUpEvent, NodeDownEvent, NodeMetadataEvent {
@@ -24,7 +24,7 @@ public abstract sealed class GossipEvent extends ApplicationEvent
 	}
 
 	/**
-	 * Return the name of the cluster it happened in.
+	 * Return the name of the cluster in which the event occurred.
 	 * @return the name of the cluster
 	 */
 	public String getCluster() {
@@ -32,7 +32,7 @@ public abstract sealed class GossipEvent extends ApplicationEvent
 	}
 
 	/**
-	 * Return the node as it was when it happened.
+	 * Return a snapshot of the node at the time of the event.
 	 * @return the node
 	 */
 	public GossipNode getNode() {
@@ -40,7 +40,7 @@ public abstract sealed class GossipEvent extends ApplicationEvent
 	}
 
 	/**
-	 * Return what happened.
+	 * Return the kind of this event.
 	 * @return the kind of event
 	 */
 	public abstract Kind getKind();
@@ -57,7 +57,7 @@ public abstract sealed class GossipEvent extends ApplicationEvent
 	}
 
 	/**
-	 * What happened, for those that treat all events alike.
+	 * The kind of an event, for code that handles all events uniformly.
 	 */
 	public enum Kind {
 

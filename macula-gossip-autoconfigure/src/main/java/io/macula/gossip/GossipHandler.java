@@ -9,15 +9,18 @@ import java.lang.annotation.Target;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Marks a method of a bean that takes the messages that other nodes send to a name here,
- * as {@link GossipMessenger#register} does. It is called for one message of its name at a
- * time, in the order in which they arrived.
+ * Marks a bean method as the handler for messages that other nodes send to the given
+ * name, equivalent to {@link GossipMessenger#register}. Messages for a name are handled
+ * one at a time, in arrival order.
  * <p>
- * The method may have a parameter for what was sent, which is read as its type, and one
- * for the sender, a {@link NodeName}; or one {@link GossipMessage} for both. What it
- * returns is the answer to a call, or what a {@code CompletionStage} that it returns
- * completes with, for which its next message waits; {@code void} answers with
- * {@code null}. What it throws is logged, and fails the call.
+ * The method may declare a payload parameter, to whose type the payload is converted, and
+ * a {@link NodeName} parameter for the sender. Alternatively, it may declare a single
+ * {@link GossipMessage} parameter.
+ * <p>
+ * The return value is the response to a call, and a {@code void} method responds with
+ * {@code null}. If the method returns a {@code CompletionStage}, its result is the
+ * response, and the next message is not handled until it completes. An exception thrown
+ * by the method is logged and fails the call.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -26,14 +29,16 @@ import org.springframework.aot.hint.annotation.Reflective;
 public @interface GossipHandler {
 
 	/**
-	 * The name, 1 to 255 characters; {@code ${…}} is replaced.
+	 * The name of the handler, 1 to 255 characters. {@code ${…}} placeholders are
+	 * resolved.
 	 * @return the name
 	 */
 	String value();
 
 	/**
-	 * The cluster, where the application takes part in several.
-	 * @return the name of the cluster; empty for the one that is injected
+	 * The cluster to register the handler with, if the application joins more than one.
+	 * @return the name of the cluster, or empty for the cluster whose service is injected
+	 * by default
 	 */
 	String cluster() default "";
 

@@ -6,15 +6,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network interface that announcements leave and arrive by, as it stood at one moment.
+ * Snapshot of a network interface on which announcements are sent and received.
  *
  * @param name name of the interface, such as {@code eth0}
- * @param address this node's address on it, the source of its announcements
- * @param reason why it was chosen, in words
- * @param ownHeardAt when an announcement of this node last came back on it, by this
- * machine's clock; {@code null} if none did
- * @param lastError why the last announcement could not be sent on it, in words;
- * {@code null} if it was
+ * @param address this node's address on the interface, which is the source address of its
+ * announcements
+ * @param reason a description of why the interface was selected
+ * @param ownHeardAt when this node last received one of its own announcements on the
+ * interface, by the local clock; {@code null} if it never has
+ * @param lastError a description of why the last announcement could not be sent on the
+ * interface; {@code null} if it was sent
  */
 public record GossipInterface(String name, InetAddress address, String reason, @Nullable Instant ownHeardAt,
 		@Nullable String lastError) {

@@ -3,21 +3,21 @@ package io.macula.gossip;
 import java.util.function.Consumer;
 
 /**
- * Told what happens to the nodes of a cluster: for beans that prefer an interface to
+ * Listener for events about the nodes of a cluster. An alternative to
  * {@code @EventListener} methods.
  * <p>
- * Calls come one at a time and in order, never concurrently, on the same thread as the
- * Spring events. One that blocks delays later calls and nothing else. An exception is
- * logged, and the next listener is served.
+ * Callbacks are invoked in order and never concurrently, on the same thread as the Spring
+ * events. A callback that blocks delays only later callbacks. An exception is logged, and
+ * the next listener is still invoked.
  * <p>
- * No functional interface, since a listener overrides the methods that it cares for; a
- * lambda becomes one by {@link #of(Consumer)}.
+ * This is not a functional interface, because a listener overrides only the methods that
+ * it needs. Use {@link #of(Consumer)} to create a listener from a lambda.
  */
 public interface GossipListener {
 
 	/**
-	 * Return a listener that does the same on every event.
-	 * @param action takes each event
+	 * Create a listener that performs the same action for every event.
+	 * @param action the action to perform
 	 * @return the listener
 	 */
 	static GossipListener of(Consumer<? super GossipEvent> action) {
@@ -32,7 +32,8 @@ public interface GossipListener {
 	}
 
 	/**
-	 * Anything happened. Calls the method for the type of the event.
+	 * Called for every {@link GossipEvent}. The default implementation delegates to the
+	 * method for the event's type.
 	 * @param event the event
 	 */
 	default void onEvent(GossipEvent event) {
@@ -40,36 +41,37 @@ public interface GossipListener {
 	}
 
 	/**
-	 * A node not known before was heard.
+	 * Called when a previously unknown node is discovered.
 	 * @param event the event
 	 */
 	default void onNodeDiscovered(NodeDiscoveredEvent event) {
 	}
 
 	/**
-	 * A node came up.
+	 * Called when a node comes up.
 	 * @param event the event
 	 */
 	default void onNodeUp(NodeUpEvent event) {
 	}
 
 	/**
-	 * A node that was up is no longer.
+	 * Called when a connected node goes down.
 	 * @param event the event
 	 */
 	default void onNodeDown(NodeDownEvent event) {
 	}
 
 	/**
-	 * A node that is up changed its metadata, or told it late.
+	 * Called when a connected node changes its metadata, or sends it after its
+	 * {@link NodeUpEvent}.
 	 * @param event the event
 	 */
 	default void onNodeMetadata(NodeMetadataEvent event) {
 	}
 
 	/**
-	 * A connected node started or stopped accepting traffic. This event does not pass
-	 * through {@link #onEvent}.
+	 * Called when a connected node starts or stops accepting traffic. This event does not
+	 * pass through {@link #onEvent}.
 	 * @param event the event
 	 */
 	default void onNodeReadiness(NodeReadinessEvent event) {

@@ -10,7 +10,8 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /**
- * A message from another node. Two are equal whose nodes and bodies are. Immutable.
+ * A message from another node. Two messages are equal if their senders, bodies and
+ * {@link #call()} flags are equal. Immutable.
  */
 public final class GossipMessage {
 
@@ -21,10 +22,10 @@ public final class GossipMessage {
 	private final Function<Type, @Nullable Object> body;
 
 	/**
-	 * Create a message, for those that bring messages.
-	 * @param node the node that it came from
-	 * @param call whether the sender awaits an answer
-	 * @param body reads what was sent as a type
+	 * Create a message. Intended for code that delivers messages to handlers.
+	 * @param node the sender
+	 * @param call whether the sender expects a response
+	 * @param body a function that converts the payload to a given type
 	 */
 	public GossipMessage(NodeName node, boolean call, Function<Type, @Nullable Object> body) {
 		this.node = node;
@@ -35,7 +36,7 @@ public final class GossipMessage {
 	/**
 	 * Create a message with a fixed body.
 	 * @param node the sender
-	 * @param call whether the sender awaits an answer
+	 * @param call whether the sender expects a response
 	 * @param body the body
 	 * @deprecated use {@link #of} or {@link #call(NodeName, Object)}
 	 */
@@ -45,9 +46,9 @@ public final class GossipMessage {
 	}
 
 	/**
-	 * Return a message that awaits no answer, for tests of handlers.
-	 * @param node the node that it came from
-	 * @param body what was sent
+	 * Create a message that expects no response. Intended for testing handlers.
+	 * @param node the sender
+	 * @param body the payload
 	 * @return the message
 	 */
 	public static GossipMessage of(NodeName node, @Nullable Object body) {
@@ -55,9 +56,9 @@ public final class GossipMessage {
 	}
 
 	/**
-	 * Return a message that awaits an answer, for tests of handlers.
-	 * @param node the node that it came from
-	 * @param body what was sent
+	 * Create a message that expects a response. Intended for testing handlers.
+	 * @param node the sender
+	 * @param body the payload
 	 * @return the message
 	 */
 	public static GossipMessage call(NodeName node, @Nullable Object body) {
@@ -74,7 +75,7 @@ public final class GossipMessage {
 	}
 
 	/**
-	 * Return the node that it came from.
+	 * Return the node that sent this message.
 	 * @return the name of the node
 	 */
 	public NodeName node() {
@@ -82,29 +83,31 @@ public final class GossipMessage {
 	}
 
 	/**
-	 * Return whether the sender awaits an answer, as {@code gen_server:call} does.
-	 * @return whether it does
+	 * Return whether the sender expects a response, as with {@code gen_server:call}.
+	 * @return whether a response is expected
 	 */
 	public boolean call() {
 		return this.call;
 	}
 
 	/**
-	 * Return what was sent, as {@link GossipMessenger} says: from a JVM node what it was,
-	 * but for records and beans, of which one gets a {@code Map}.
-	 * @return what was sent; a new value each time
-	 * @throws UnreadableMessageException if it is malformed
+	 * Return the payload, converted as described in {@link GossipMessenger}. A payload
+	 * from a JVM node keeps its original type, except that records and beans are returned
+	 * as a {@code Map}.
+	 * @return the payload; a new value on each invocation
+	 * @throws UnreadableMessageException if the payload is malformed
 	 */
 	public @Nullable Object body() {
 		return body((Type) Object.class);
 	}
 
 	/**
-	 * Return what was sent as a type.
-	 * @param <T> the type
-	 * @param type the type
-	 * @return what was sent; a new value each time
-	 * @throws UnreadableMessageException if it is malformed or no such value
+	 * Return the payload converted to the given type.
+	 * @param <T> the target type
+	 * @param type the target type
+	 * @return the payload; a new value on each invocation
+	 * @throws UnreadableMessageException if the payload is malformed or cannot be
+	 * converted to the type
 	 */
 	@SuppressWarnings("unchecked")
 	public <T> @Nullable T body(Class<T> type) {
@@ -112,11 +115,12 @@ public final class GossipMessage {
 	}
 
 	/**
-	 * Return what was sent as a type that may have type arguments, such as
+	 * Return the payload converted to the given type, which may be generic, such as
 	 * {@code List<Quote>}.
-	 * @param type the type
-	 * @return what was sent; a new value each time
-	 * @throws UnreadableMessageException if it is malformed or no such value
+	 * @param type the target type
+	 * @return the payload; a new value on each invocation
+	 * @throws UnreadableMessageException if the payload is malformed or cannot be
+	 * converted to the type
 	 */
 	public @Nullable Object body(Type type) {
 		return this.body.apply(type);

@@ -5,40 +5,43 @@ import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes JSON of the values for which there is no other form in messages, such as records
- * and beans, and reads it. The auto-configuration has one that uses the application's
- * {@code JsonMapper} where Jackson is there; a bean of this type replaces it.
+ * Strategy for converting values that have no built-in message encoding, such as records
+ * and beans, to and from JSON. If Jackson is on the classpath, the auto-configuration
+ * provides a converter that uses the application's {@code JsonMapper}. A bean of this
+ * type replaces it.
  * <p>
- * What arrives names no class: the receiver says what to read it as, and an
- * implementation must not let the JSON choose either. Thread-safe.
+ * Messages never name a class: the receiver specifies the target type. Implementations
+ * must not let the JSON determine the type, and must be thread-safe.
  */
 public interface GossipMessageConverter {
 
 	/**
-	 * Return a value as JSON.
+	 * Serialize a value to JSON.
 	 * @param value the value
 	 * @return the JSON, in UTF-8
-	 * @throws RuntimeException if it cannot be written
+	 * @throws RuntimeException if the value cannot be serialized
 	 */
 	byte[] write(Object value);
 
 	/**
-	 * Return what JSON stands for.
-	 * @param json the JSON, in UTF-8, as another node sent it
-	 * @param type what to return; {@code Object} for maps, lists, texts and numbers
+	 * Deserialize JSON to the given type.
+	 * @param json the JSON received from another node, in UTF-8
+	 * @param type the target type; {@code Object} for maps, lists, strings and numbers
 	 * @return the value
-	 * @throws RuntimeException if it stands for no such value
+	 * @throws RuntimeException if the JSON cannot be deserialized to the type
 	 */
 	@Nullable Object read(byte[] json, Type type);
 
 	/**
-	 * Return what a value that did not arrive as JSON is as a type, such as a map that is
-	 * to be a record. Text is neither bytes nor a number: an implementation refuses that
-	 * where it can, as the one with Jackson does. Here it is written as JSON and read.
-	 * @param value maps, lists, texts, numbers and truths, with no {@code byte[]}
-	 * @param type what to return
-	 * @return the value
-	 * @throws RuntimeException if it is no such value
+	 * Convert a value that was not received as JSON to the given type, for example a map
+	 * to a record. Where possible, implementations should refuse to convert strings to
+	 * bytes or numbers, as the Jackson converter does. The default implementation
+	 * serializes the value to JSON and deserializes the result.
+	 * @param value a value made of maps, lists, strings, numbers and booleans, containing
+	 * no {@code byte[]}
+	 * @param type the target type
+	 * @return the converted value
+	 * @throws RuntimeException if the value cannot be converted to the type
 	 */
 	default @Nullable Object convert(Object value, Type type) {
 		return read(write(value), type);

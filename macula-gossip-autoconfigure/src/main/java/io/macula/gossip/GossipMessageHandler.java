@@ -3,22 +3,23 @@ package io.macula.gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the messages that other nodes send to a name here. Called for one message of its
- * name at a time, in the order in which they arrived, on a thread that serves handlers
- * only. Where the service was started again or this node has a new address meanwhile,
- * others wait a minute at most for one message.
+ * Handler for messages that other nodes send to a registered name. Messages for a name
+ * are handled one at a time, in arrival order, on a thread dedicated to handlers. After a
+ * service restart or a change of this node's address, new messages wait at most one
+ * minute for a message that is still being handled.
  */
 @FunctionalInterface
 public interface GossipMessageHandler {
 
 	/**
-	 * Take a message.
+	 * Handle a message.
 	 * @param message the message
-	 * @return the answer to a call, as {@link GossipMessenger} converts values, or a
-	 * {@link java.util.concurrent.CompletionStage} of it, for which the next message
-	 * waits, whether this one is a call or not; ignored for other messages
-	 * @throws Exception if the message cannot be dealt with: it is logged, and the
-	 * caller's call fails at once
+	 * @return the response to a call, converted as described in {@link GossipMessenger},
+	 * or a {@link java.util.concurrent.CompletionStage} of the response. The response is
+	 * ignored if the message is not a call, but the next message always waits for a
+	 * returned stage to complete.
+	 * @throws Exception if the message cannot be handled; the exception is logged and the
+	 * call fails immediately
 	 */
 	@Nullable Object handle(GossipMessage message) throws Exception;
 

@@ -8,61 +8,64 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ParameterizedTypeReference;
 
 /**
- * Messages to and from the nodes that are linked, JVM and BEAM nodes alike.
+ * Exchanges messages with connected JVM and BEAM nodes.
  * <p>
- * Between JVM nodes what arrives is of the type that was sent, whatever the data: texts,
- * {@code byte[]}, {@code Boolean}, {@code Character}, numbers of each kind, {@code null},
- * {@code List}, {@code Set} and {@code Map} of these, and {@code Term} of
- * {@code io.macula.gossip.etf}. Anything else, such as a record or a bean, goes as JSON
- * by a {@link GossipMessageConverter}, and its receiver says what type it is: no message
- * names a class.
+ * Between JVM nodes, the following values always arrive with the type that they were sent
+ * with: strings, {@code byte[]}, {@code Boolean}, {@code Character}, all kinds of
+ * numbers, {@code null}, a {@code List}, {@code Set} or {@code Map} of these, and {@code
+ * Term} from {@code io.macula.gossip.etf}. Any other value, such as a record or a bean,
+ * is serialized to JSON by a {@link GossipMessageConverter}. The receiver specifies the
+ * target type; messages never name a class.
  * <p>
- * To and from BEAM nodes, and JVM nodes of earlier versions, Java values become Erlang
- * terms and back: {@code String} is a binary, {@code Boolean} and {@code null} are atoms,
- * whole numbers, {@code Double}, {@code byte[]}, {@code List} and {@code Map} are what
- * one expects, a record or bean is a map, and a {@code Term} is itself: that is how atoms
- * and tuples are sent. Its documentation has the table of what comes back.
+ * For BEAM nodes, and JVM nodes of earlier versions, Java values are converted to and
+ * from Erlang terms. A {@code String} becomes a binary, {@code Boolean} and {@code null}
+ * become atoms, and a record or bean becomes a map. Integers, {@code Double}, {@code
+ * byte[]}, {@code List} and {@code Map} become their Erlang equivalents. A {@code Term}
+ * is sent unchanged, which is the way to send atoms and tuples. See the documentation of
+ * {@code Term} for the reverse mapping.
  * <p>
- * Messages to one node arrive in the order in which they were sent. 10,000 of them or 32
- * MiB may wait until that node takes them, a quarter of the heap for all nodes together,
- * and none may be larger than {@link LinkSettings#getMaxMessageSize()}.
+ * Messages to the same node arrive in the order in which they were sent. The outbound
+ * queue of each node holds up to 10,000 messages or 32 MiB (twice the maximum message
+ * size if that is larger). All queues together are limited to a quarter of the heap. No
+ * message may be larger than {@link LinkSettings#getMaxMessageSize()}.
  * <p>
- * Thread-safe. Nothing here blocks but {@code send} with a time to wait: where too much
- * waits for a node, its senders are told.
+ * Thread-safe. Only {@code send} with a timeout blocks. The other methods report a full
+ * queue to the caller instead.
  */
 public interface GossipMessenger {
 
 	/**
-	 * How long a call takes at most that says nothing else.
+	 * Timeout for calls that do not specify one.
 	 */
 	Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
 	/**
-	 * Send a message to a process by its registered name. As in Erlang, nobody tells
-	 * whether it arrived or whether there is such a process.
+	 * Send a message to a process by its registered name. As in Erlang, there is no
+	 * confirmation that the message arrived or that the process exists.
 	 * @param node the node
 	 * @param process the registered name, 1 to 255 characters
 	 * @param message the message
-	 * @return whether it is on its way: {@code false} if there is no link to the node or
-	 * too much waits to be sent to it already
-	 * @throws MessageTooLargeException if it is larger than a link carries
+	 * @return {@code true} if the message was queued; {@code false} if there is no link
+	 * to the node or its outbound queue is full
+	 * @throws MessageTooLargeException if the message exceeds the maximum message size
 	 * @throws IllegalArgumentException if the message cannot be sent
 	 */
 	boolean send(NodeName node, String process, @Nullable Object message);
 
 	/**
-	 * Send a message to a process by its registered name, and wait as long as too much
-	 * waits to be sent to the node. Not for threads that must not wait: a handler that
-	 * does so holds up a thread that all handlers share.
+	 * Send a message to a process by its registered name, blocking while the node's
+	 * outbound queue is full. Do not use this method on threads that must not block. A
+	 * handler that blocks here delays its own subsequent messages.
 	 * @param node the node
 	 * @param process the registered name, 1 to 255 characters
 	 * @param message the message
-	 * @param timeout how long to wait at most; not at all if it is zero or negative
-	 * @return whether it is on its way: {@code false} if there is no link to the node, it
-	 * ended meanwhile, or too much waited for all of the time
-	 * @throws MessageTooLargeException if it is larger than a link carries
+	 * @param timeout the maximum time to wait; zero or negative to not wait
+	 * @return {@code true} if the message was queued; {@code false} if there is no link
+	 * to the node, the link closed while waiting, or the queue stayed full until the
+	 * timeout elapsed
+	 * @throws MessageTooLargeException if the message exceeds the maximum message size
 	 * @throws IllegalArgumentException if the message cannot be sent
-	 * @throws InterruptedException if the thread is interrupted while it waits
+	 * @throws InterruptedException if the thread is interrupted while waiting
 	 */
 	default boolean send(NodeName node, String process, @Nullable Object message, Duration timeout)
 			throws InterruptedException {
@@ -74,11 +77,12 @@ public interface GossipMessenger {
 	 * @param node the node
 	 * @param process the registered name, 1 to 255 characters
 	 * @param request the request
-	 * @param timeout the most that the answer may take, however long
-	 * @return the answer; it fails at once where there is no link or no such process, and
-	 * when the link ends. Completed by a thread that waits for no handler, so that a
-	 * handler can wait for it. Whoever cancels it ends the call
-	 * @throws MessageTooLargeException if the request is larger than a link carries
+	 * @param timeout the maximum time to wait for the response, with no upper limit
+	 * @return a future for the response. It fails immediately if there is no link or no
+	 * such process, or when the link closes. It is completed by a thread that does not
+	 * wait for handlers, so a handler can safely block on it. Cancelling it ends the
+	 * call.
+	 * @throws MessageTooLargeException if the request exceeds the maximum message size
 	 * @throws IllegalArgumentException if the request cannot be sent
 	 */
 	default CompletableFuture<@Nullable Object> call(NodeName node, String process, @Nullable Object request,
@@ -87,15 +91,17 @@ public interface GossipMessenger {
 	}
 
 	/**
-	 * Call a handler of another JVM node, or a {@code gen_server}, and wait 5 s at most,
-	 * as {@code gen_server:call} does.
-	 * @param <T> the type of the answer
+	 * Call a handler of another JVM node, or a {@code gen_server}, with a timeout of 5
+	 * seconds, the same default as {@code gen_server:call}.
+	 * @param <T> the response type
 	 * @param node the node
 	 * @param process the registered name, 1 to 255 characters
 	 * @param request the request
-	 * @param type what the answer is read as
-	 * @return the answer, or a {@link CallException}, as with a time-out
-	 * @throws MessageTooLargeException if the request is larger than a link carries
+	 * @param type the type to convert the response to
+	 * @return a future that completes with the response or fails with a
+	 * {@link CallException}, as for
+	 * {@link #call(NodeName, String, Object, Class, Duration)}
+	 * @throws MessageTooLargeException if the request exceeds the maximum message size
 	 * @throws IllegalArgumentException if the request cannot be sent
 	 */
 	default <T> CompletableFuture<@Nullable T> call(NodeName node, String process, @Nullable Object request,
@@ -106,17 +112,19 @@ public interface GossipMessenger {
 	/**
 	 * Call a handler of another JVM node, or a {@code gen_server}, by its registered
 	 * name.
-	 * @param <T> the type of the answer
+	 * @param <T> the response type
 	 * @param node the node
 	 * @param process the registered name, 1 to 255 characters
 	 * @param request the request
-	 * @param type what the answer is read as; {@code Object} for what was sent
-	 * @param timeout the most that the answer may take, however long
-	 * @return the answer, or a {@link CallException} that says which side failed: at once
-	 * where there is no link or no such process, and when the link ends. Completed by a
-	 * thread that waits for no handler, so that a handler can wait for it. Whoever
-	 * cancels it ends the call
-	 * @throws MessageTooLargeException if the request is larger than a link carries
+	 * @param type the type to convert the response to; {@code Object} for the value as it
+	 * was sent
+	 * @param timeout the maximum time to wait for the response, with no upper limit
+	 * @return a future that completes with the response or fails with a
+	 * {@link CallException} that identifies the failing side. It fails immediately if
+	 * there is no link or no such process, or when the link closes. It is completed by a
+	 * thread that does not wait for handlers, so a handler can safely block on it.
+	 * Cancelling it ends the call.
+	 * @throws MessageTooLargeException if the request exceeds the maximum message size
 	 * @throws IllegalArgumentException if the request cannot be sent
 	 */
 	default <T> CompletableFuture<@Nullable T> call(NodeName node, String process, @Nullable Object request,
@@ -125,32 +133,35 @@ public interface GossipMessenger {
 	}
 
 	/**
-	 * Call a handler of another JVM node whose answer is of a generic type, such as a
+	 * Call a handler of another JVM node whose response has a generic type, such as a
 	 * list of records.
-	 * @param <T> the type of the answer
+	 * @param <T> the response type
 	 * @param node the node
 	 * @param process the registered name, 1 to 255 characters
 	 * @param request the request
-	 * @param type what the answer is read as
-	 * @param timeout the most that the answer may take, however long
-	 * @return the answer, or a {@link CallException}, as with a {@code Class}
-	 * @throws MessageTooLargeException if the request is larger than a link carries
+	 * @param type the type to convert the response to
+	 * @param timeout the maximum time to wait for the response, with no upper limit
+	 * @return a future that completes with the response or fails with a
+	 * {@link CallException}, as for
+	 * {@link #call(NodeName, String, Object, Class, Duration)}
+	 * @throws MessageTooLargeException if the request exceeds the maximum message size
 	 * @throws IllegalArgumentException if the request cannot be sent
 	 */
 	<T> CompletableFuture<@Nullable T> call(NodeName node, String process, @Nullable Object request,
 			ParameterizedTypeReference<T> type, Duration timeout);
 
 	/**
-	 * Take the messages that other nodes send to a name here. It stays while the service
-	 * is stopped and started again.
-	 * @param process the name, 1 to 255 characters; {@code macula_gossip} is taken
-	 * @param handler takes the messages
-	 * @throws IllegalArgumentException if the name is taken
+	 * Register a handler for messages that other nodes send to the given name. The
+	 * registration is retained when the service is stopped and restarted.
+	 * @param process the name, 1 to 255 characters; some names, such as {@code
+	 * macula_gossip} and {@code net_kernel}, are reserved
+	 * @param handler the handler
+	 * @throws IllegalArgumentException if the name is reserved or already registered
 	 */
 	void register(String process, GossipMessageHandler handler);
 
 	/**
-	 * Take no more messages for a name. Those that monitor it are told.
+	 * Unregister the handler with the given name. Processes that monitor it are notified.
 	 * @param process the name
 	 */
 	void unregister(String process);

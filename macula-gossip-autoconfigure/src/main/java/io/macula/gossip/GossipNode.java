@@ -7,18 +7,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knew of another at one moment. Immutable.
+ * Snapshot of a node as seen by the local node. Immutable.
  *
  * @param name name of the node
- * @param state whether it is up
- * @param address where its last announcement came from
- * @param discoveredAt when it was first heard, by this machine's clock
+ * @param state the membership state
+ * @param address the source address of its last announcement
+ * @param discoveredAt when it was discovered, by the local clock
  * @param connectedAt when it last came up; {@code null} if it is not up
- * @param lastHeardAt when its last announcement came, by this machine's clock
- * @param lastError why it is not up, in words; {@code null} if it is up
- * @param metadata what it told of itself over its link; empty if it told nothing
- * @param application name of the application that it runs in, which is its
- * {@code spring.application.name}; {@code null} if it told none, as BEAM nodes
+ * @param lastHeardAt when its last announcement was received, by the local clock
+ * @param lastError a description of why it is not up; {@code null} if it is up
+ * @param metadata the metadata that it published over its link; empty if it published
+ * none
+ * @param application its {@code spring.application.name}; {@code null} if it published
+ * none, as is the default for BEAM nodes
  * @param ready whether it is connected and its application accepts traffic
  */
 public record GossipNode(NodeName name, NodeState state, InetAddress address, Instant discoveredAt,
@@ -26,8 +27,8 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 		@Nullable String application, boolean ready) {
 
 	/**
-	 * Create a node. Tests better use {@link #builder(NodeName)}, which stays as it is
-	 * when nodes come to have more.
+	 * Create a node. In tests, prefer {@link #builder(NodeName)}, which remains
+	 * compatible when components are added.
 	 */
 	public GossipNode {
 		metadata = Map.copyOf(metadata);
@@ -72,8 +73,8 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 	}
 
 	/**
-	 * Return a builder of a node that is up since now at the loopback address, until it
-	 * is told otherwise.
+	 * Return a builder for a node. By default, the node is connected as of now and has
+	 * the loopback address.
 	 * @param name name of the node
 	 * @return the builder
 	 */
@@ -82,16 +83,17 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 	}
 
 	/**
-	 * Say whether the node is up.
-	 * @return whether it is up, suspected or not
+	 * Return whether the node is up.
+	 * @return whether it is up, even if suspected
 	 */
 	public boolean isConnected() {
 		return this.state != NodeState.DISCOVERED;
 	}
 
 	/**
-	 * Say whether the node is connected and its application accepts traffic. A connected
-	 * node that reports no readiness, such as a BEAM node, is ready.
+	 * Return whether the node is connected and its application accepts traffic. A
+	 * connected node that does not report readiness, such as a BEAM node, is considered
+	 * ready.
 	 * @return whether it is ready
 	 */
 	public boolean isReady() {
@@ -99,7 +101,7 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 	}
 
 	/**
-	 * Builds a node. Not thread-safe.
+	 * Builder for a {@link GossipNode}. Not thread-safe.
 	 */
 	public static final class Builder {
 
@@ -128,7 +130,7 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 		}
 
 		/**
-		 * Set whether it is up.
+		 * Set the membership state.
 		 * @param state the state
 		 * @return this builder
 		 */
@@ -138,7 +140,7 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 		}
 
 		/**
-		 * Set where its last announcement came from.
+		 * Set the source address of the node's last announcement.
 		 * @param address the address
 		 * @return this builder
 		 */
@@ -148,7 +150,7 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 		}
 
 		/**
-		 * Set when it was first heard.
+		 * Set when the node was discovered.
 		 * @param discoveredAt the time
 		 * @return this builder
 		 */
@@ -158,9 +160,8 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 		}
 
 		/**
-		 * Set when it last came up.
-		 * @param connectedAt the time, or {@code null}; it does not count for a node that
-		 * is not up
+		 * Set when the node last came up.
+		 * @param connectedAt the time, or {@code null}; ignored for a node that is not up
 		 * @return this builder
 		 */
 		public Builder connectedAt(@Nullable Instant connectedAt) {
@@ -169,7 +170,7 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 		}
 
 		/**
-		 * Set when its last announcement came.
+		 * Set when the node's last announcement was received.
 		 * @param lastHeardAt the time
 		 * @return this builder
 		 */
@@ -179,8 +180,8 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 		}
 
 		/**
-		 * Set why it is not up.
-		 * @param lastError the reason in words, or {@code null}
+		 * Set the reason why the node is not up.
+		 * @param lastError a description of the reason, or {@code null}
 		 * @return this builder
 		 */
 		public Builder lastError(@Nullable String lastError) {
@@ -189,7 +190,7 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 		}
 
 		/**
-		 * Set what it told of itself.
+		 * Set the metadata published by the node.
 		 * @param metadata the metadata
 		 * @return this builder
 		 */
@@ -199,7 +200,7 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 		}
 
 		/**
-		 * Set the name of the application that it runs in.
+		 * Set the node's application name.
 		 * @param application the name, or {@code null}
 		 * @return this builder
 		 */

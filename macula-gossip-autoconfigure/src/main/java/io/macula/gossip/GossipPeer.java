@@ -6,11 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom announcements are sent to one by one, as it stood at one moment.
+ * Snapshot of a peer to which announcements are sent by unicast.
  *
- * @param name host name or address, as it was configured
- * @param addresses what it stands for; empty while it is not known
- * @param lastError what is wrong with it, in words; {@code null} if nothing is
+ * @param name the host name or address, as configured
+ * @param addresses the resolved addresses; empty while the name is unresolved
+ * @param lastError a description of the problem with this peer; {@code null} if there is
+ * none
  */
 public record GossipPeer(String name, List<InetSocketAddress> addresses, @Nullable String lastError) {
 

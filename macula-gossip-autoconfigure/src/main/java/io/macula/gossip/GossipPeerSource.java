@@ -3,30 +3,33 @@ package io.macula.gossip;
 import java.util.Collection;
 
 /**
- * Tells peers: hosts that get each announcement by unicast as well, for networks that do
- * not carry multicast. The property {@code macula.gossip.peers} is one; each bean of this
- * type is another, which asks DNS for services, a cloud for its machines or reads a file.
+ * Source of peers: hosts that also receive each announcement by unicast, for networks
+ * without multicast. The {@code macula.gossip.peers} property is one source, and each
+ * bean of this type is another. An implementation might query DNS service records, call a
+ * cloud provider's API or read a file.
  */
 @FunctionalInterface
 public interface GossipPeerSource {
 
 	/**
-	 * Return the peers. Asked again at each announcement, on a thread that serves
-	 * look-ups only and one call at a time, but that a service that is stopped and
-	 * started again may still be at the last one: it may block, and the ones that it
-	 * returned last are used meanwhile.
-	 * @return host names or addresses, with a port or not, as {@code macula.gossip.peers}
-	 * takes them; the port of the cluster by default
-	 * @throws Exception if they cannot be told now: those returned last are kept, and its
-	 * message stands at the endpoint and in the explanation of why a node is not here
+	 * Return the current peers. Called for each announcement, on a thread dedicated to
+	 * lookups. Calls do not overlap, except that a call from before a service restart may
+	 * still be running. This method may block, in which case the previous result is used
+	 * in the meantime.
+	 * @return host names or addresses in the format of {@code macula.gossip.peers}, each
+	 * with an optional port that defaults to the cluster's port
+	 * @throws Exception if the peers cannot currently be determined. The previous result
+	 * is retained, and the exception's message is shown by the endpoint and by
+	 * {@link GossipClusterService#explain}.
 	 */
 	Collection<String> getPeers() throws Exception;
 
 	/**
-	 * Return the name by which operators know the source. Asked once, when the service
-	 * starts; what throws or is blank is replaced by the name of the class.
-	 * @return the name; that of the class if none is given, or of the class that holds
-	 * the lambda
+	 * Return the name that identifies this source to operators. Called once, when the
+	 * service starts. If this method throws an exception or returns a blank name, the
+	 * class name is used.
+	 * @return the name; by default the name of the class, or for a lambda, of the class
+	 * that declares it
 	 */
 	default String getName() {
 		String name = getClass().getSimpleName();

@@ -4,13 +4,13 @@ import java.net.InetAddress;
 import java.time.Instant;
 
 /**
- * Datagrams of one host that were refused for one reason.
+ * Summary of the datagrams from one host that were rejected for the same reason.
  *
- * @param reason why they were refused
- * @param source where they came from
- * @param count how many there were
- * @param lastAt when the last one came, by this machine's clock
- * @param explanation what is wrong with them and what helps, in words
+ * @param reason the reason for the rejection
+ * @param source the source address
+ * @param count the number of datagrams
+ * @param lastAt when the last datagram was received, by the local clock
+ * @param explanation a description of the problem and how to fix it
  */
 public record GossipRefusal(AnnouncementResult reason, InetAddress source, long count, Instant lastAt,
 		String explanation) {

@@ -5,30 +5,30 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How a {@link GossipClusterService} stands at one moment. Immutable.
+ * Snapshot of the status of a {@link GossipClusterService}. Immutable.
  *
- * @param lifecycle whether it takes part in the cluster, did once, or never has
+ * @param lifecycle the lifecycle state of the service
  * @param group multicast group and port
  * @param protocol wire format of the announcements
- * @param connectionMode what makes a node count as connected
- * @param authenticated whether a secret signs the announcements
- * @param open whether who has no key can become a member: neither secret nor cookie is
- * set, or the cookie {@code macula} is accepted, which everybody knows; in heartbeat mode
- * no secret is
- * @param interfaces the interfaces in use; empty if it is not running
- * @param peers whom announcements are sent to one by one; empty if it is not running
- * @param refusals datagrams that were refused, by host and reason, the last ones last, at
- * most 64; empty if it is not running
- * @param problems what keeps it from hearing or being heard, in words; empty if all is
- * well or it is not running
+ * @param connectionMode the mode that determines when a node is considered connected
+ * @param authenticated whether announcements are signed with a secret
+ * @param open whether a node can join without a key. This is the case if neither a secret
+ * nor a cookie is set, or if the well-known cookie {@code macula} is accepted. In
+ * heartbeat mode, it is the case if no secret is set.
+ * @param interfaces the interfaces in use; empty if the service is not running
+ * @param peers the unicast peers; empty if the service is not running
+ * @param refusals rejected datagrams grouped by host and reason, most recent last, at
+ * most 64 entries; empty if the service is not running
+ * @param problems descriptions of problems that prevent sending or receiving
+ * announcements; empty if there are none or the service is not running
  */
 public record GossipStatus(Lifecycle lifecycle, InetSocketAddress group, Protocol protocol,
 		ConnectionMode connectionMode, boolean authenticated, boolean open, List<GossipInterface> interfaces,
 		List<GossipPeer> peers, List<GossipRefusal> refusals, List<String> problems) {
 
 	/**
-	 * Create a status. Tests better use {@link #builder(InetSocketAddress)}, which stays
-	 * as it is when there is more to tell.
+	 * Create a status. In tests, prefer {@link #builder(InetSocketAddress)}, which
+	 * remains compatible when components are added.
 	 */
 	public GossipStatus {
 		interfaces = List.copyOf(interfaces);
@@ -61,16 +61,16 @@ public record GossipStatus(Lifecycle lifecycle, InetSocketAddress group, Protoco
 	}
 
 	/**
-	 * Return whether it takes part in the cluster.
-	 * @return whether it runs
+	 * Return whether the service is running.
+	 * @return whether the service is running
 	 */
 	public boolean running() {
 		return this.lifecycle == Lifecycle.RUNNING;
 	}
 
 	/**
-	 * Return a builder of the status of a service that runs, with nothing wrong, until it
-	 * is told otherwise.
+	 * Return a builder for a status. By default, the status is that of a running service
+	 * with no problems.
 	 * @param group multicast group and port
 	 * @return the builder
 	 */
@@ -79,29 +79,29 @@ public record GossipStatus(Lifecycle lifecycle, InetSocketAddress group, Protoco
 	}
 
 	/**
-	 * Where a service is between its making and its end.
+	 * Lifecycle state of a service.
 	 */
 	public enum Lifecycle {
 
 		/**
-		 * It was never started.
+		 * The service has never been started.
 		 */
 		NOT_STARTED,
 
 		/**
-		 * It takes part in the cluster.
+		 * The service is running and participates in the cluster.
 		 */
 		RUNNING,
 
 		/**
-		 * It was stopped, and can be started again.
+		 * The service has been stopped and can be restarted.
 		 */
 		STOPPED
 
 	}
 
 	/**
-	 * Builds a status. Not thread-safe.
+	 * Builder for a {@link GossipStatus}. Not thread-safe.
 	 */
 	public static final class Builder {
 
@@ -130,8 +130,8 @@ public record GossipStatus(Lifecycle lifecycle, InetSocketAddress group, Protoco
 		}
 
 		/**
-		 * Set whether it takes part in the cluster.
-		 * @param running whether it runs; if not, it was stopped
+		 * Set whether the service is running.
+		 * @param running {@code true} for running, {@code false} for stopped
 		 * @return this builder
 		 */
 		public Builder running(boolean running) {
@@ -139,8 +139,8 @@ public record GossipStatus(Lifecycle lifecycle, InetSocketAddress group, Protoco
 		}
 
 		/**
-		 * Set whether it takes part in the cluster, did once, or never has.
-		 * @param lifecycle which it is
+		 * Set the lifecycle state of the service.
+		 * @param lifecycle the lifecycle state
 		 * @return this builder
 		 */
 		public Builder lifecycle(Lifecycle lifecycle) {
@@ -159,7 +159,7 @@ public record GossipStatus(Lifecycle lifecycle, InetSocketAddress group, Protoco
 		}
 
 		/**
-		 * Set what makes a node count as connected.
+		 * Set the connection mode.
 		 * @param connectionMode the mode
 		 * @return this builder
 		 */
@@ -169,8 +169,8 @@ public record GossipStatus(Lifecycle lifecycle, InetSocketAddress group, Protoco
 		}
 
 		/**
-		 * Set whether a secret signs the announcements.
-		 * @param authenticated whether one does
+		 * Set whether announcements are signed with a secret.
+		 * @param authenticated whether announcements are signed
 		 * @return this builder
 		 */
 		public Builder authenticated(boolean authenticated) {
@@ -179,8 +179,8 @@ public record GossipStatus(Lifecycle lifecycle, InetSocketAddress group, Protoco
 		}
 
 		/**
-		 * Set whether who has no key can become a member.
-		 * @param open whether he can
+		 * Set whether a node can join without a key.
+		 * @param open whether the cluster is open
 		 * @return this builder
 		 */
 		public Builder open(boolean open) {
@@ -199,7 +199,7 @@ public record GossipStatus(Lifecycle lifecycle, InetSocketAddress group, Protoco
 		}
 
 		/**
-		 * Set whom announcements are sent to one by one.
+		 * Set the unicast peers.
 		 * @param peers the peers
 		 * @return this builder
 		 */
@@ -209,8 +209,8 @@ public record GossipStatus(Lifecycle lifecycle, InetSocketAddress group, Protoco
 		}
 
 		/**
-		 * Set which datagrams were refused.
-		 * @param refusals the refusals, the last ones last
+		 * Set the summaries of rejected datagrams.
+		 * @param refusals the summaries, most recent last
 		 * @return this builder
 		 */
 		public Builder refusals(List<GossipRefusal> refusals) {
@@ -219,8 +219,8 @@ public record GossipStatus(Lifecycle lifecycle, InetSocketAddress group, Protoco
 		}
 
 		/**
-		 * Set what keeps it from hearing or being heard.
-		 * @param problems sentences
+		 * Set the problems that prevent sending or receiving announcements.
+		 * @param problems descriptions of the problems
 		 * @return this builder
 		 */
 		public Builder problems(List<String> problems) {

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What links are made with that is no property. Not thread-safe.
+ * Link settings that cannot be expressed as configuration properties. Not thread-safe.
  */
 public abstract class LinkResources {
 
@@ -29,33 +29,35 @@ public abstract class LinkResources {
 	}
 
 	/**
-	 * Return the TLS beneath the next link. No bean property, and none of the
-	 * configuration.
-	 * @return the TLS, or {@code null} for none
+	 * Return the TLS configuration for the next link. This is neither a bean property nor
+	 * a configuration property.
+	 * @return the TLS configuration, or {@code null} if TLS is not used
 	 */
 	public @Nullable LinkTls tls() {
 		return (this.tls != null) ? this.tls.get() : null;
 	}
 
 	/**
-	 * Set the TLS beneath the links. Either all nodes of a cluster have it or none.
-	 * @param tls the TLS, or {@code null} for none
+	 * Set the TLS configuration for links. Either all nodes of a cluster must use TLS, or
+	 * none.
+	 * @param tls the TLS configuration, or {@code null} to not use TLS
 	 */
 	public void useTls(@Nullable LinkTls tls) {
 		this.tls = (tls != null) ? () -> tls : null;
 	}
 
 	/**
-	 * Have each new link use the TLS of its time, so that certificates can be renewed.
-	 * Links that stand keep theirs.
-	 * @param tls returns the TLS; called for each connection, by several threads
+	 * Obtain the TLS configuration for each new link from the given supplier, so that
+	 * certificates can be renewed. Established links keep their configuration.
+	 * @param tls the supplier; called for each connection, from multiple threads
 	 */
 	public void followTls(Supplier<LinkTls> tls) {
 		this.tls = tls;
 	}
 
 	/**
-	 * Return what makes the threads. No bean property, and none of the configuration.
+	 * Return the factory for link threads. This is neither a bean property nor a
+	 * configuration property.
 	 * @return the factory
 	 */
 	public ThreadFactory threads() {
@@ -63,11 +65,11 @@ public abstract class LinkResources {
 	}
 
 	/**
-	 * Set what makes the threads: two for each link and a few for the node. They are
-	 * given their names, and made daemons, before they start. Where the builder is told
-	 * what makes all threads, that makes these.
-	 * @param threads the factory, of platform threads with small stacks by default; one
-	 * of virtual threads will do
+	 * Set the factory for link threads: two for each link and a few for the node. Threads
+	 * are named and marked as daemons before they start. A thread factory that is set on
+	 * the cluster builder takes precedence.
+	 * @param threads the factory, which may create virtual threads; the default creates
+	 * platform threads with small stacks
 	 */
 	public void useThreads(ThreadFactory threads) {
 		this.threads = threads;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.unit.DataSize;
 
 /**
- * How links are made, in connection mode {@code distribution}. Not thread-safe; checked
- * where the service is built.
+ * Settings for links in connection mode {@code distribution}. Not thread-safe. The
+ * settings are validated when the service is built.
  */
 public class LinkSettings extends LinkResources {
 
@@ -107,8 +107,8 @@ public class LinkSettings extends LinkResources {
 	}
 
 	/**
-	 * Check that all of this can work.
-	 * @throws GossipConfigurationException if a value never can
+	 * Validate these settings.
+	 * @throws GossipConfigurationException if a value is invalid
 	 */
 	public void check() {
 		require(this.port >= 0 && this.port <= 65535, "port", this.port, "is not a TCP port.",
@@ -137,8 +137,8 @@ public class LinkSettings extends LinkResources {
 
 	/**
 	 * Return the cookie, the key that two nodes must share to link.
-	 * @return the cookie, or {@code null} for the one of the environment, one derived
-	 * from the secret, or the open cluster's
+	 * @return the cookie, or {@code null} if it is taken from the environment, derived
+	 * from the secret, or the default for open clusters
 	 */
 	public @Nullable String getCookie() {
 		return this.cookie;
@@ -146,15 +146,16 @@ public class LinkSettings extends LinkResources {
 
 	/**
 	 * Set the cookie, the key that two nodes must share to link.
-	 * @param cookie the cookie, 1 to 255 characters of ISO 8859-1; {@code null} to take
-	 * the one of the environment, one derived from the secret, or the open cluster's
+	 * @param cookie the cookie, 1 to 255 ISO 8859-1 characters; {@code null} to use the
+	 * cookie from the environment, one derived from the secret, or the default for open
+	 * clusters
 	 */
 	public void setCookie(@Nullable String cookie) {
 		this.cookie = cookie;
 	}
 
 	/**
-	 * Return further cookies that are accepted.
+	 * Return the additional cookies that are accepted.
 	 * @return the cookies
 	 */
 	public List<String> getAcceptedCookies() {
@@ -162,8 +163,8 @@ public class LinkSettings extends LinkResources {
 	}
 
 	/**
-	 * Set further cookies that are accepted, so that the cookie can be changed node by
-	 * node.
+	 * Set additional cookies to accept, so that the cookie can be rotated one node at a
+	 * time.
 	 * @param acceptedCookies the cookies
 	 */
 	public void setAcceptedCookies(List<String> acceptedCookies) {
@@ -187,7 +188,7 @@ public class LinkSettings extends LinkResources {
 	}
 
 	/**
-	 * Return the TCP port of EPMD, here and on the hosts of the others.
+	 * Return the TCP port of EPMD on both the local and remote hosts.
 	 * @return the port
 	 */
 	public int getEpmdPort() {
@@ -195,7 +196,7 @@ public class LinkSettings extends LinkResources {
 	}
 
 	/**
-	 * Set the TCP port of EPMD, here and on the hosts of the others.
+	 * Set the TCP port of EPMD on both the local and remote hosts.
 	 * @param epmdPort from 1 to 65535
 	 */
 	public void setEpmdPort(int epmdPort) {
@@ -203,32 +204,33 @@ public class LinkSettings extends LinkResources {
 	}
 
 	/**
-	 * Return whether this process may serve the port of EPMD where no EPMD answers.
-	 * @return whether it may
+	 * Return whether this process may run an embedded EPMD if no EPMD responds on its
+	 * port.
+	 * @return whether the embedded EPMD is enabled
 	 */
 	public boolean isEmbeddedEpmd() {
 		return this.embeddedEpmd;
 	}
 
 	/**
-	 * Set whether this process may serve the port of EPMD where no EPMD answers.
-	 * @param embeddedEpmd whether it may
+	 * Set whether this process may run an embedded EPMD if no EPMD responds on its port.
+	 * @param embeddedEpmd whether to enable the embedded EPMD
 	 */
 	public void setEmbeddedEpmd(boolean embeddedEpmd) {
 		this.embeddedEpmd = embeddedEpmd;
 	}
 
 	/**
-	 * Return after which silence on a link the node is taken for gone.
-	 * @return the time
+	 * Return how long a link may be silent before the node is considered down.
+	 * @return the tick time
 	 */
 	public Duration getTickTime() {
 		return this.tickTime;
 	}
 
 	/**
-	 * Set after which silence on a link the node is taken for gone, Erlang's
-	 * {@code net_ticktime}.
+	 * Set how long a link may be silent before the node is considered down. Equivalent to
+	 * Erlang's {@code net_ticktime}.
 	 * @param tickTime from 100 ms to a day
 	 */
 	public void setTickTime(Duration tickTime) {
@@ -236,16 +238,16 @@ public class LinkSettings extends LinkResources {
 	}
 
 	/**
-	 * Return the most that an attempt to connect may take.
-	 * @return the time
+	 * Return the timeout for a connection attempt.
+	 * @return the timeout
 	 */
 	public Duration getConnectTimeout() {
 		return this.connectTimeout;
 	}
 
 	/**
-	 * Set the most that an attempt to connect may take, from the look-up of the host to
-	 * the end of the handshake.
+	 * Set the timeout for a connection attempt, from the host name lookup to the end of
+	 * the handshake.
 	 * @param connectTimeout from 1 ms to 1 h
 	 */
 	public void setConnectTimeout(Duration connectTimeout) {
@@ -253,7 +255,7 @@ public class LinkSettings extends LinkResources {
 	}
 
 	/**
-	 * Return whether this node keeps out of the others' lists of visible nodes.
+	 * Return whether this node is excluded from other nodes' lists of visible nodes.
 	 * @return whether it is hidden
 	 */
 	public boolean isHidden() {
@@ -261,7 +263,7 @@ public class LinkSettings extends LinkResources {
 	}
 
 	/**
-	 * Set whether this node keeps out of the others' lists of visible nodes.
+	 * Set whether this node is excluded from other nodes' lists of visible nodes.
 	 * @param hidden whether it is hidden
 	 */
 	public void setHidden(boolean hidden) {
@@ -269,39 +271,40 @@ public class LinkSettings extends LinkResources {
 	}
 
 	/**
-	 * Return whom this node connects to.
-	 * @return whom
+	 * Return the policy that determines which nodes this node connects to.
+	 * @return the policy
 	 */
 	public ConnectTo getConnectTo() {
 		return this.connectTo;
 	}
 
 	/**
-	 * Set whom this node connects to.
-	 * @param connectTo whom
+	 * Set the policy that determines which nodes this node connects to.
+	 * @param connectTo the policy
 	 */
 	public void setConnectTo(ConnectTo connectTo) {
 		this.connectTo = connectTo;
 	}
 
 	/**
-	 * Return where this node listens.
-	 * @return where
+	 * Return the interfaces on which this node listens.
+	 * @return the interface selection
 	 */
 	public ListenOn getListenOn() {
 		return this.listenOn;
 	}
 
 	/**
-	 * Set where this node listens for links, and for EPMD where it serves that.
-	 * @param listenOn where
+	 * Set the interfaces on which this node listens for links and, if it runs the
+	 * embedded EPMD, for EPMD requests.
+	 * @param listenOn the interface selection
 	 */
 	public void setListenOn(ListenOn listenOn) {
 		this.listenOn = listenOn;
 	}
 
 	/**
-	 * Return the size of the largest message that is sent and taken.
+	 * Return the maximum size of a sent or received message.
 	 * @return the size
 	 */
 	public DataSize getMaxMessageSize() {
@@ -309,9 +312,9 @@ public class LinkSettings extends LinkResources {
 	}
 
 	/**
-	 * Set the size of the largest message that is sent and taken, with all that goes with
-	 * it. What arrives has to find its place in a quarter of the heap, and takes up to
-	 * one and a half times its size there while it does.
+	 * Set the maximum size of a sent or received message, including protocol overhead.
+	 * Incoming messages must fit in a quarter of the heap, and each needs up to 1.5 times
+	 * its size while it is being received.
 	 * @param maxMessageSize from 64 KB to 128 MB
 	 */
 	public void setMaxMessageSize(DataSize maxMessageSize) {

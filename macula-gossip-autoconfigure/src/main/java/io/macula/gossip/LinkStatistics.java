@@ -4,15 +4,16 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * What became of this node's attempts to link, since its service was made. Immutable.
+ * Statistics about this node's connection attempts since the service was created.
+ * Immutable.
  *
- * @param succeeded how many attempts ended in a link
- * @param failed how many did not
- * @param time how long the attempts that succeeded took together
- * @param refused how many were not made at all, by the reason; reasons that there were
- * none for may be missing
- * @param droppedHandshakes how many connections of others were closed before they were a
- * link, since more came than may be in their handshake at once
+ * @param succeeded the number of attempts that established a link
+ * @param failed the number of failed attempts
+ * @param time the total duration of the successful attempts
+ * @param refused the number of attempts that were not made, by reason; reasons with a
+ * count of zero may be absent
+ * @param droppedHandshakes the number of inbound connections that were closed before
+ * becoming a link because the limit on concurrent handshakes was exceeded
  */
 public record LinkStatistics(long succeeded, long failed, Duration time, Map<ConnectRefusal, Long> refused,
 		long droppedHandshakes) {

@@ -5,27 +5,28 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 
 /**
- * TLS beneath the links, as OTP's {@code -proto_dist inet_tls} has it. Who may link is
- * still up to the cookie; whom to trust is up to the context's trust managers.
+ * TLS configuration for links, compatible with OTP's {@code -proto_dist inet_tls}. The
+ * cookie still determines which nodes may connect. The context's trust managers determine
+ * which certificates are trusted.
  *
- * @param context makes the sessions, with the certificate of this node and those that it
- * trusts
- * @param clientCertificates whether nodes that connect to this one must have a
- * certificate that it trusts
- * @param protocols the versions of TLS to use, such as {@code TLSv1.3}; the JDK's where
- * the list is empty
- * @param ciphers the cipher suites to use; the JDK's where the list is empty
- * @param verifyHost whether the other node's certificate must be for the host of its node
- * name, whichever of the two connects. Without it a certificate of the same authority is
- * enough
+ * @param context the SSL context, with this node's certificate and the certificates that
+ * it trusts
+ * @param clientCertificates whether nodes that connect to this node must present a
+ * trusted certificate
+ * @param protocols the TLS versions to use, such as {@code TLSv1.3}; empty for the JDK's
+ * defaults
+ * @param ciphers the cipher suites to use; empty for the JDK's defaults
+ * @param verifyHost whether the other node's certificate must match the host in its node
+ * name, regardless of which side connects. If {@code false}, any certificate from the
+ * same authority is accepted.
  */
 public record LinkTls(SSLContext context, boolean clientCertificates, List<String> protocols, List<String> ciphers,
 		boolean verifyHost) {
 
 	/**
 	 * Create settings.
-	 * @throws IllegalArgumentException if hosts are to be verified by certificates that
-	 * are not demanded
+	 * @throws IllegalArgumentException if {@code verifyHost} is set without {@code
+	 * clientCertificates}
 	 */
 	public LinkTls {
 		if (verifyHost && !clientCertificates) {
@@ -36,9 +37,9 @@ public record LinkTls(SSLContext context, boolean clientCertificates, List<Strin
 	}
 
 	/**
-	 * Create settings with the JDK's protocols and cipher suites, and certificates
-	 * demanded of both sides, whatever host they are for.
-	 * @param context makes the sessions
+	 * Create settings that use the JDK's default protocols and cipher suites and require
+	 * certificates from both sides, without host verification.
+	 * @param context the SSL context
 	 */
 	public LinkTls(SSLContext context) {
 		this(context, true, List.of(), List.of(), false);

@@ -1,18 +1,19 @@
 package io.macula.gossip;
 
 /**
- * Where a node listens for links, and for EPMD where it serves that.
+ * The interfaces on which a node listens for links and, if it runs the embedded EPMD, for
+ * EPMD requests.
  */
 public enum ListenOn {
 
 	/**
-	 * On the interfaces that its announcements go by, and loopback. A connection that
-	 * comes to another address of this machine is closed before anything is read of it.
+	 * The interfaces used for announcements, and the loopback interface. A connection to
+	 * any other address of this machine is closed before any data is read.
 	 */
 	CHOSEN,
 
 	/**
-	 * On all interfaces of this machine.
+	 * All interfaces of this machine.
 	 */
 	ALL
 

@@ -1,11 +1,11 @@
 package io.macula.gossip;
 
 /**
- * What became of the messages that other nodes sent to handlers here. Immutable.
+ * Statistics about messages that other nodes sent to local handlers. Immutable.
  *
- * @param dropped how many were dropped since the service was made: because too many
- * waited for their handler, where calls failed at once, or because they were too large,
- * each or together, or could not be read
+ * @param dropped the number of messages dropped since the service was created, because
+ * their handler's queue was full (in which case calls fail immediately), they were too
+ * large individually or in total, or they could not be read
  */
 public record MessageStatistics(long dropped) {
 

@@ -1,8 +1,9 @@
 package io.macula.gossip;
 
 /**
- * A message is larger than a link carries. It was not sent, and can never be; the link
- * stands. The message tells both sizes and what to do.
+ * Exception thrown when a message exceeds the maximum message size. The message was not
+ * sent and retrying cannot succeed. The link remains open. The exception message includes
+ * the size, the limit and a remedy.
  */
 @SuppressWarnings("serial")
 public final class MessageTooLargeException extends IllegalArgumentException {
@@ -13,9 +14,9 @@ public final class MessageTooLargeException extends IllegalArgumentException {
 
 	/**
 	 * Create an exception.
-	 * @param node the node that it was for
-	 * @param size how many bytes it takes on the link
-	 * @param limit how many it may take
+	 * @param node the destination node
+	 * @param size the encoded size of the message in bytes
+	 * @param limit the maximum size in bytes
 	 */
 	public MessageTooLargeException(NodeName node, long size, long limit) {
 		super("A message to %s takes %d bytes, above the limit of %d: send it in parts, or send where to fetch it"
@@ -25,16 +26,16 @@ public final class MessageTooLargeException extends IllegalArgumentException {
 	}
 
 	/**
-	 * Return how large it is.
-	 * @return the number of bytes that it takes on the link, with what addresses it
+	 * Return the size of the message.
+	 * @return the encoded size in bytes, including addressing information
 	 */
 	public long getSize() {
 		return this.size;
 	}
 
 	/**
-	 * Return how large it may be.
-	 * @return the most bytes that a message may take on the link
+	 * Return the maximum message size.
+	 * @return the maximum encoded size in bytes
 	 */
 	public long getLimit() {
 		return this.limit;

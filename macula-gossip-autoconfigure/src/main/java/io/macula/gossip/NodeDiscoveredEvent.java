@@ -1,15 +1,15 @@
 package io.macula.gossip;
 
 /**
- * An announcement of a node not known before was accepted. It need not be up yet: that is
- * what {@link NodeUpEvent} says.
+ * Event published when an announcement from a previously unknown node is accepted. The
+ * node is not necessarily up yet; {@link NodeUpEvent} signals that.
  */
 public final class NodeDiscoveredEvent extends GossipEvent {
 
 	/**
 	 * Create an event.
-	 * @param source the service that saw it
-	 * @param node the node as it was then
+	 * @param source the service that published the event
+	 * @param node a snapshot of the node at the time of the event
 	 */
 	public NodeDiscoveredEvent(GossipClusterService source, GossipNode node) {
 		super(source, node);

@@ -1,7 +1,7 @@
 package io.macula.gossip;
 
 /**
- * A node that was up is no longer.
+ * Event published when a connected node goes down.
  */
 public final class NodeDownEvent extends GossipEvent {
 
@@ -9,9 +9,9 @@ public final class NodeDownEvent extends GossipEvent {
 
 	/**
 	 * Create an event.
-	 * @param source the service that saw it
-	 * @param node the node as it was then
-	 * @param reason why it is down
+	 * @param source the service that published the event
+	 * @param node a snapshot of the node at the time of the event
+	 * @param reason the reason why the node is down
 	 */
 	public NodeDownEvent(GossipClusterService source, GossipNode node, NodeDownReason reason) {
 		super(source, node);

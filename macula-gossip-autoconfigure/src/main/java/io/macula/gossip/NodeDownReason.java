@@ -1,34 +1,35 @@
 package io.macula.gossip;
 
 /**
- * Why a node is down.
+ * The reason why a node is down.
  */
 public enum NodeDownReason {
 
 	/**
-	 * It said that it is leaving.
+	 * The node sent a leave message.
 	 */
 	LEFT,
 
 	/**
-	 * No announcement of it came for too long: it died, hangs or is cut off.
+	 * No announcement was received from the node within the timeout. It has crashed, is
+	 * hanging or is unreachable.
 	 */
 	SILENT,
 
 	/**
-	 * Its link closed: it stopped, died, or was disconnected.
+	 * The node's link closed because it stopped, crashed or was disconnected.
 	 */
 	LINK_CLOSED,
 
 	/**
-	 * It was silent, and answered neither over its link nor by datagram: it hangs or is
-	 * cut off.
+	 * The node was silent and did not respond to a probe over its link or by datagram. It
+	 * is hanging or unreachable.
 	 */
 	UNRESPONSIVE,
 
 	/**
-	 * This node itself stopped taking part, for good or to return under the name of its
-	 * new address, and sees nobody any more.
+	 * The local node left the cluster, either permanently or to rejoin under a new name
+	 * after an address change. All other nodes are reported as down.
 	 */
 	STOPPED
 

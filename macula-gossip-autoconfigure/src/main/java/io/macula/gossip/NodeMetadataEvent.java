@@ -1,15 +1,16 @@
 package io.macula.gossip;
 
 /**
- * A node that is up changed its metadata, or told it after its {@link NodeUpEvent}.
- * {@link GossipNode#metadata()} of {@link #getNode()} has it.
+ * Event published when a connected node changes its metadata, or sends it after its
+ * {@link NodeUpEvent}. The new metadata is available from {@link GossipNode#metadata()}
+ * of {@link #getNode()}.
  */
 public final class NodeMetadataEvent extends GossipEvent {
 
 	/**
 	 * Create an event.
-	 * @param source the service that saw it
-	 * @param node the node as it was then
+	 * @param source the service that published the event
+	 * @param node a snapshot of the node at the time of the event
 	 */
 	public NodeMetadataEvent(GossipClusterService source, GossipNode node) {
 		super(source, node);

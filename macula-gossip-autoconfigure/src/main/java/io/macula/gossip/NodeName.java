@@ -1,17 +1,18 @@
 package io.macula.gossip;
 
 /**
- * Name of a node, in Erlang's form {@code name@host}. Immutable and always valid: one
- * {@code @} with text on both sides, at most {@value #MAX_LENGTH} characters, and no
- * character that is a control, format or space character or the {@code |} that ends a
- * name on the wire.
+ * Name of a node, in Erlang's {@code name@host} format. Immutable and always valid: a
+ * name has exactly one {@code @} with text on both sides and at most {@value #MAX_LENGTH}
+ * characters. It contains no control, format or space characters, and no {@code |}, which
+ * terminates a name on the wire.
  *
  * @param value the whole name, {@code name@host}
  */
 public record NodeName(String value) implements Comparable<NodeName> {
 
 	/**
-	 * Most characters (Unicode code points) of a name: Erlang's limit for an atom.
+	 * Maximum length of a name in Unicode code points, which is Erlang's limit for an
+	 * atom.
 	 */
 	public static final int MAX_LENGTH = 255;
 
@@ -29,7 +30,7 @@ public record NodeName(String value) implements Comparable<NodeName> {
 	}
 
 	/**
-	 * Return the name that a text holds.
+	 * Create a name from the given string.
 	 * @param value the whole name, {@code name@host}
 	 * @return the name
 	 * @throws IllegalArgumentException if it is not a valid name
@@ -39,9 +40,9 @@ public record NodeName(String value) implements Comparable<NodeName> {
 	}
 
 	/**
-	 * Say whether a text is a valid name.
-	 * @param value the text to check
-	 * @return whether {@link #of(String)} would take it
+	 * Return whether the given string is a valid name.
+	 * @param value the string to check
+	 * @return whether {@link #of(String)} would accept it
 	 */
 	public static boolean isValid(String value) {
 		int at = value.indexOf('@');
@@ -53,10 +54,10 @@ public record NodeName(String value) implements Comparable<NodeName> {
 	}
 
 	/**
-	 * Say whether a character may stand in a name. The {@code @} between its two parts
+	 * Return whether the given character is allowed in a name. The {@code @} separator
 	 * counts as allowed.
 	 * @param codePoint the character
-	 * @return whether it may stand in a name
+	 * @return whether the character is allowed
 	 */
 	public static boolean isAllowed(int codePoint) {
 		return switch (Character.getType(codePoint)) {

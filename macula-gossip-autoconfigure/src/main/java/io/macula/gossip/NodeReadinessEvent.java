@@ -3,11 +3,11 @@ package io.macula.gossip;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * A connected node started or stopped accepting traffic. One follows the
- * {@link NodeUpEvent} of a node that is ready already. None precedes a
- * {@link NodeDownEvent} if the node crashed.
+ * Event published when a connected node starts or stops accepting traffic. It follows the
+ * {@link NodeUpEvent} of a node that is already ready. It is not published before the
+ * {@link NodeDownEvent} of a node that crashed.
  * <p>
- * It is delivered in order with the {@link GossipEvent}s, on the same thread. If
+ * This event is delivered in order with the {@link GossipEvent}s, on the same thread. If
  * listeners fall behind, only the latest change is delivered. Immutable.
  */
 public final class NodeReadinessEvent extends ApplicationEvent {
@@ -16,7 +16,7 @@ public final class NodeReadinessEvent extends ApplicationEvent {
 
 	/**
 	 * Create an event.
-	 * @param source the service that saw the change
+	 * @param source the service that published the event
 	 * @param node the node after the change
 	 */
 	public NodeReadinessEvent(GossipClusterService source, GossipNode node) {
@@ -46,7 +46,7 @@ public final class NodeReadinessEvent extends ApplicationEvent {
 	}
 
 	/**
-	 * Say whether the node now accepts traffic.
+	 * Return whether the node now accepts traffic.
 	 * @return whether it is ready
 	 */
 	public boolean isReady() {

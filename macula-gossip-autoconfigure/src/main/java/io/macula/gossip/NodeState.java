@@ -1,22 +1,23 @@
 package io.macula.gossip;
 
 /**
- * What this node knows of another.
+ * Membership state of a node, as seen by the local node.
  */
 public enum NodeState {
 
 	/**
-	 * An announcement of it was accepted, but it does not count as connected.
+	 * An announcement from the node was accepted, but the node is not connected.
 	 */
 	DISCOVERED,
 
 	/**
-	 * It is up: between its {@link NodeUpEvent} and its {@link NodeDownEvent}.
+	 * The node is up. This applies between its {@link NodeUpEvent} and its
+	 * {@link NodeDownEvent}.
 	 */
 	CONNECTED,
 
 	/**
-	 * It is up, but has been silent for longer than it should be.
+	 * The node is up, but has been silent for longer than expected.
 	 */
 	SUSPECTED
 

@@ -1,18 +1,21 @@
 package io.macula.gossip;
 
 /**
- * A node came up. Exactly one {@link NodeDownEvent} of it follows before the next of
- * these. {@link #getNode()} of a JVM node has its application and its metadata: the event
- * waits for them. Who has not told them within half a second is asked for a sign of life
- * instead, and a {@link NodeMetadataEvent} follows if they come later. That of a BEAM
- * node, and in heartbeat mode, waits for nothing.
+ * Event published when a node comes up. Exactly one {@link NodeDownEvent} for the node is
+ * published before its next {@code NodeUpEvent}.
+ * <p>
+ * For a JVM node, the event is delayed so that {@link #getNode()} includes the
+ * application name and metadata. If they do not arrive within half a second (5 seconds
+ * while other nodes are joining), the event waits only for a probe response, and a
+ * {@link NodeMetadataEvent} follows if they arrive later. The event is not delayed for
+ * BEAM nodes or in heartbeat mode.
  */
 public final class NodeUpEvent extends GossipEvent {
 
 	/**
 	 * Create an event.
-	 * @param source the service that saw it
-	 * @param node the node as it was then
+	 * @param source the service that published the event
+	 * @param node a snapshot of the node at the time of the event
 	 */
 	public NodeUpEvent(GossipClusterService source, GossipNode node) {
 		super(source, node);

@@ -22,7 +22,7 @@ public enum Protocol {
 	}
 
 	/**
-	 * Return the multicast group that is announced to if none is set.
+	 * Return the multicast group to use for announcements if none is configured.
 	 * @return an IPv4 address
 	 */
 	public String defaultAddr() {

@@ -3,17 +3,17 @@ package io.macula.gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What arrived from another node is malformed, or not of the type that its receiver
- * wants. Nothing but that message is affected; a call whose request is unreadable fails
- * with {@link CallException.Reason#REQUEST_UNREADABLE}, and one whose answer is with
- * {@link CallException.Reason#ANSWER_UNREADABLE}.
+ * Exception thrown when a message from another node is malformed or cannot be converted
+ * to the type that the receiver expects. Only that message is affected. A call fails with
+ * {@link CallException.Reason#REQUEST_UNREADABLE} if its request is unreadable, and with
+ * {@link CallException.Reason#ANSWER_UNREADABLE} if its response is unreadable.
  */
 @SuppressWarnings("serial")
 public final class UnreadableMessageException extends RuntimeException {
 
 	/**
 	 * Create an exception.
-	 * @param message what is wrong with what arrived
+	 * @param message the detail message
 	 */
 	public UnreadableMessageException(String message) {
 		this(message, null);
@@ -21,8 +21,8 @@ public final class UnreadableMessageException extends RuntimeException {
 
 	/**
 	 * Create an exception.
-	 * @param message what is wrong with what arrived
-	 * @param cause what reading it failed with, or {@code null}
+	 * @param message the detail message
+	 * @param cause the cause, or {@code null}
 	 */
 	public UnreadableMessageException(String message, @Nullable Throwable cause) {
 		super(message, cause);

@@ -1,6 +1,6 @@
 /**
- * What an application uses: the service, its nodes, events and listener. Depends on
- * nothing else of the product.
+ * Core API for applications: the cluster service, nodes, events and listeners. This
+ * package does not depend on any other package of the starter.
  */
 @NullMarked
 package io.macula.gossip;
