@@ -17,6 +17,18 @@
 		<maven.install.skip>true</maven.install.skip>
 	</properties>
 
+	<dependencyManagement>
+		<dependencies>
+			<dependency>
+				<groupId>org.springframework.cloud</groupId>
+				<artifactId>spring-cloud-dependencies</artifactId>
+				<version>${spring-cloud.version}</version>
+				<type>pom</type>
+				<scope>import</scope>
+			</dependency>
+		</dependencies>
+	</dependencyManagement>
+
 	<dependencies>
 		<dependency>
 			<groupId>io.macula</groupId>
@@ -25,6 +37,27 @@
 		<dependency>
 			<groupId>org.openjdk.jmh</groupId>
 			<artifactId>jmh-core</artifactId>
+		</dependency>
+		<!-- DiscoveryBenchmark needs a few classes of these two, and no application context -->
+		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>macula-gossip-spring-boot-starter-test</artifactId>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.cloud</groupId>
+			<artifactId>spring-cloud-commons</artifactId>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 	</dependencies>
 
@@ -70,6 +103,15 @@
 										<exclude>META-INF/*.SF</exclude>
 										<exclude>META-INF/*.DSA</exclude>
 										<exclude>META-INF/*.RSA</exclude>
+										<!-- Several jars have these files. No benchmark reads them, and this jar is not distributed -->
+										<exclude>**/module-info.class</exclude>
+										<exclude>META-INF/MANIFEST.MF</exclude>
+										<exclude>META-INF/LICENSE*</exclude>
+										<exclude>META-INF/NOTICE*</exclude>
+										<exclude>META-INF/license.txt</exclude>
+										<exclude>META-INF/notice.txt</exclude>
+										<exclude>META-INF/*spring*</exclude>
+										<exclude>META-INF/spring/**</exclude>
 									</excludes>
 								</filter>
 							</filters>
