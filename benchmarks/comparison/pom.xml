@@ -31,6 +31,7 @@
 		<module>jmdns</module>
 		<module>eureka-client</module>
 		<module>eureka-server</module>
+		<module>discovery</module>
 		<module>../scale</module>
 	</modules>
 

@@ -1,8 +1,5 @@
 package io.macula.gossip.benchmarks.comparison;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +38,7 @@ final class Cluster implements AutoCloseable {
 		if (!beside.isEmpty()) {
 			NodeProcess process = new NodeProcess("beside", beside);
 			this.processes.add(process);
-			awaitPort(process);
+			process.awaitPort(basePort, LIMIT);
 		}
 	}
 
@@ -153,19 +150,6 @@ final class Cluster implements AutoCloseable {
 		}
 		while (last != before);
 		return last;
-	}
-
-	private void awaitPort(NodeProcess process) throws InterruptedException {
-		while (true) {
-			try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), this.basePort)) {
-				return;
-			}
-			catch (IOException ex) {
-				if (!process.lives(Duration.ofMillis(50)) || System.nanoTime() - process.spawned() > LIMIT.toNanos()) {
-					throw new IllegalStateException("Nothing listens on port " + this.basePort, ex);
-				}
-			}
-		}
 	}
 
 	private static double seconds(long from, long to) {

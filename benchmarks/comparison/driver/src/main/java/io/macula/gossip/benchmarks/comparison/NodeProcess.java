@@ -3,6 +3,8 @@ package io.macula.gossip.benchmarks.comparison;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -137,6 +139,24 @@ public class NodeProcess implements AutoCloseable {
 			TimeUnit.NANOSECONDS.timedWait(this, left);
 		}
 		return true;
+	}
+
+	/**
+	 * Wait until a loopback port accepts connections.
+	 * @param port the port
+	 * @param timeout the limit, from the start of the process
+	 */
+	void awaitPort(int port, Duration timeout) throws InterruptedException {
+		while (true) {
+			try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+				return;
+			}
+			catch (IOException ex) {
+				if (!lives(Duration.ofMillis(50)) || System.nanoTime() - this.spawned > timeout.toNanos()) {
+					throw new IllegalStateException("Nothing listens on port " + port, ex);
+				}
+			}
+		}
 	}
 
 	synchronized boolean has(String what) {
