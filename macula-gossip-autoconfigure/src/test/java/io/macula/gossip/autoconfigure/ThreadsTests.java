@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -62,21 +63,25 @@ class ThreadsTests {
 	private Set<String> threadsOf(ApplicationContextRunner runner) {
 		Set<Thread> before = Thread.getAllStackTraces().keySet();
 		Set<String> names = new TreeSet<>();
+		// A callback that is added after the response would run on this thread
+		CompletableFuture<Void> callbackAdded = new CompletableFuture<>();
 		runner.withPropertyValues("macula.gossip.node-name=first@127.0.0.1").run((first) -> {
 			GossipClusterService service = first.getBean(GossipClusterService.class);
 			service.getMessenger().register("prices", (message) -> {
 				this.seen.put("handler", Thread.currentThread().toString());
+				callbackAdded.join();
 				return 42;
 			});
 			runner.withPropertyValues("macula.gossip.node-name=second@127.0.0.1").run((second) -> {
 				Listeners listeners = second.getBean(Listeners.class);
 				Awaitility.await().until(() -> !listeners.thread.isEmpty());
 				this.seen.put("listener", listeners.thread);
-				second.getBean(GossipClusterService.class)
+				CompletableFuture<Void> answered = second.getBean(GossipClusterService.class)
 					.getMessenger()
 					.call(NodeName.of("first@127.0.0.1"), "prices", "ACME", PATIENCE)
-					.thenRun(() -> this.seen.put("answer", Thread.currentThread().toString()))
-					.get();
+					.thenRun(() -> this.seen.put("answer", Thread.currentThread().toString()));
+				callbackAdded.complete(null);
+				answered.get();
 				names.addAll(Thread.getAllStackTraces()
 					.keySet()
 					.stream()
