@@ -113,7 +113,12 @@ final class Introductions {
 				return;
 			}
 			boolean first = this.untold.isEmpty();
-			this.untold.putAll(nodes);
+			nodes.forEach((node, told) -> {
+				// A greeting must not cancel a change of readiness that waits to be sent
+				if (told == null || !this.untold.containsKey(node)) {
+					this.untold.put(node, told);
+				}
+			});
 			if (first) {
 				boolean started = false;
 				try {
