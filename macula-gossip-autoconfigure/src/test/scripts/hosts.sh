@@ -16,7 +16,13 @@
 #   hosts.sh PREFIX no-multicast HOST|all      have the switch carry no multicast from and to a host
 #   hosts.sh PREFIX filter-multicast HOST      have the host's own firewall drop the multicast that comes in
 #   hosts.sh PREFIX no-tcp                     have the switch carry no TCP
-#   hosts.sh PREFIX heal                       undo these seven
+#   hosts.sh PREFIX drop-large BYTES           have the switch drop larger packets in silence
+#   hosts.sh PREFIX firewall HOST "UDP" "TCP"  let in only replies and these ports, such as "4369, 9100"
+#   hosts.sh PREFIX heal                       undo these nine
+#
+#   hosts.sh PREFIX container HOST INNER udp:31000:45892…
+#                                              move host INNER behind HOST, as 172.17.0.INNER with
+#                                              masquerading and these published ports
 #
 #   hosts.sh PREFIX link-down HOST [DEVICE]    take a device down on the host: eth0, or lo
 #   hosts.sh PREFIX link-up HOST [DEVICE]
@@ -303,6 +309,60 @@ filter_multicast() {
 	END
 }
 
+# Without offloading, the switch sees packets of the size that a wire would carry.
+drop_large() {
+	local number
+	[[ ${1:-} =~ ^[1-9][0-9]{2,3}$ ]] || fail "drop-large: '${1:-}' is no number of bytes"
+	for number in $(hosts); do
+		ip -n "$prefix-h$number" link set eth0 gso_max_segs 1
+	done
+	echo "ip length > $1 drop" | fault large flush
+}
+
+firewall() {
+	local name
+	name=$(host "${1:-}")
+	ip netns exec "$name" nft -f - <<-END
+		add table inet faults
+		add chain inet faults firewall { type filter hook input priority 1; policy drop; }
+		flush chain inet faults firewall
+		add rule inet faults firewall iifname lo accept
+		add rule inet faults firewall ct state established,related accept
+		add rule inet faults firewall udp dport { $2 } accept
+		add rule inet faults firewall tcp dport { $3 } accept
+	END
+}
+
+container() {
+	local outer inner number=${2:-} mapping protocol published port
+	outer=$(host "${1:-}")
+	inner=$(host "$number")
+	shift 2
+	unplug "$number"
+	if ! has_device "$outer" docker0; then
+		ip -n "$outer" link add docker0 type bridge mcast_snooping 0
+		ip -n "$outer" address add 172.17.0.1/24 dev docker0
+		ip -n "$outer" link set docker0 up
+		ip netns exec "$outer" sh -c 'echo 1 >/proc/sys/net/ipv4/ip_forward'
+	fi
+	ip link add eth0 netns "$inner" type veth peer name "veth$number" netns "$outer"
+	ip -n "$outer" link set "veth$number" master docker0 up
+	ip -n "$inner" address add "172.17.0.$number/24" broadcast + dev eth0
+	ip -n "$inner" link set eth0 up
+	ip -n "$inner" route add default via 172.17.0.1
+	{
+		echo "add table ip nat"
+		echo "add chain ip nat published { type nat hook prerouting priority -100; }"
+		echo "add chain ip nat outbound { type nat hook postrouting priority 100; }"
+		echo "add rule ip nat outbound ip saddr 172.17.0.$number oifname eth0 masquerade"
+		echo "add rule ip nat outbound ip saddr 172.17.0.$number ct status dnat masquerade"
+		for mapping in "$@"; do
+			IFS=: read -r protocol published port <<<"$mapping"
+			echo "add rule ip nat published fib daddr type local $protocol dport $published dnat to 172.17.0.$number:$port"
+		done
+	} | ip netns exec "$outer" nft -f -
+}
+
 heal() {
 	local number
 	delete_table "$lan" bridge
@@ -337,7 +397,7 @@ check() {
 }
 
 case $command in
-	check | up | down | partition | loss | heal | plug | unplug) "$command" "$@" ;;
+	check | up | down | partition | loss | heal | plug | unplug | firewall | container) "$command" "$@" ;;
 	exec)
 		name=$(host "${1:-}")
 		shift
@@ -347,6 +407,7 @@ case $command in
 	loss-to) loss_to "$@" ;;
 	no-multicast) no_multicast "$@" ;;
 	no-tcp) no_tcp ;;
+	drop-large) drop_large "$@" ;;
 	filter-multicast) filter_multicast "$@" ;;
 	link-down)
 		name=$(host "${1:-}")

@@ -68,6 +68,15 @@ public interface AnnouncementChannel extends Closeable {
 	void answer(InetSocketAddress source, byte[] datagram) throws IOException;
 
 	/**
+	 * From now on, {@link #send} to the source of the datagram that is being handed over
+	 * from the port at which it arrived. Only for a {@link GroupChannel.Handler}, while
+	 * it is called.
+	 * @param source where the datagram came from
+	 */
+	default void keepReplyPath(InetSocketAddress source) {
+	}
+
+	/**
 	 * Wait for datagrams, and hand over those that are there. Returns without any after
 	 * {@link #wakeUp()}, or if none comes in time.
 	 * @param buffer takes one after the other; a longer datagram loses its end

@@ -31,6 +31,8 @@ public final class GroupChannel implements AnnouncementChannel {
 
 	private final Inboxes inboxes;
 
+	private final ReplyPaths replyPaths = new ReplyPaths();
+
 	/**
 	 * The addresses of this machine when it was last looked at.
 	 */
@@ -162,7 +164,9 @@ public final class GroupChannel implements AnnouncementChannel {
 	@Override
 	public void send(InetSocketAddress destination, byte[] datagram) throws IOException {
 		try {
-			this.unicast.send(destination, datagram);
+			if (!this.replyPaths.send(destination, datagram)) {
+				this.unicast.send(destination, datagram);
+			}
 		}
 		catch (RuntimeException ex) {
 			// An address of a family that this machine does not have
@@ -180,6 +184,14 @@ public final class GroupChannel implements AnnouncementChannel {
 	@Override
 	public void answer(InetSocketAddress source, byte[] datagram) throws IOException {
 		this.inboxes.answer(source, datagram);
+	}
+
+	@Override
+	public void keepReplyPath(InetSocketAddress source) {
+		// A reply to the cluster's port would be taken for an announcement and answered
+		if (source.getPort() != this.group.port()) {
+			this.replyPaths.put(source, this.inboxes.replyPath());
+		}
 	}
 
 	/**

@@ -107,11 +107,18 @@ final class Inboxes implements Closeable {
 	 * Answer the datagram that is being handed over, as {@link GroupChannel#answer} says.
 	 */
 	void answer(InetSocketAddress source, byte[] datagram) throws IOException {
+		replyPath().send(source, datagram);
+	}
+
+	/**
+	 * Return what sends from the socket of the datagram that is being handed over.
+	 */
+	Answers replyPath() {
 		Inbox inbox = this.handingOver;
 		if (inbox == null) {
 			throw new IllegalStateException("No datagram is being handed over");
 		}
-		inbox.answers().send(source, datagram);
+		return inbox.answers();
 	}
 
 	/**

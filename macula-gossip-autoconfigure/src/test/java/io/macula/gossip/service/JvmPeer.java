@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 import io.macula.gossip.AnnouncementResult;
@@ -14,6 +15,8 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Nodes of ours in a process of its own that tell who comes and goes. See
@@ -78,6 +81,34 @@ final class JvmPeer implements AutoCloseable {
 			.reduce((before, line) -> line)
 			.map(Told::about)
 			.orElse(this.configuredName);
+	}
+
+	/**
+	 * Wait until the default cluster's node sees exactly these nodes as up.
+	 */
+	void awaitUp(String... nodes) {
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(40))
+			.untilAsserted(() -> assertThat(up(GossipClusterService.DEFAULT_CLUSTER)).as("%s", this)
+				.containsExactlyInAnyOrder(nodes));
+	}
+
+	/**
+	 * Wait for a status line of the default cluster that starts with a prefix and
+	 * contains the given texts.
+	 * @return the line
+	 */
+	String awaitStatus(String prefix, String... texts) {
+		Awaitility.await().atMost(Duration.ofSeconds(40)).until(this::isReady);
+		AtomicReference<String> found = new AtomicReference<>();
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(40))
+			.pollInterval(Duration.ofMillis(200))
+			.untilAsserted(() -> assertThat(status()).anySatisfy((line) -> {
+				assertThat(line).startsWith(prefix).contains(texts);
+				found.set(line);
+			}));
+		return found.get();
 	}
 
 	boolean isReady() {

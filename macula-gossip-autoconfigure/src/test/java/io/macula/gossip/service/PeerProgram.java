@@ -190,6 +190,7 @@ public final class PeerProgram implements GossipListener {
 			case "trust-open" -> builder.trustOpenCluster(Boolean.parseBoolean(value));
 			case "hidden" -> builder.links((links) -> links.setHidden(Boolean.parseBoolean(value)));
 			case "epmd" -> builder.links((links) -> links.setEpmdPort(Integer.parseInt(value)));
+			case "link-port" -> builder.links((links) -> links.setPort(Integer.parseInt(value)));
 			case "slow-listener" -> slowListener(Long.parseLong(value));
 			case "load" -> useLoad(Integer.parseInt(value));
 			default -> throw new IllegalArgumentException(key);

@@ -12,6 +12,7 @@ import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.membership.Hearing;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.Membership;
+import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.multicast.GroupChannel;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
 import io.macula.gossip.multicast.Origin;
@@ -39,6 +40,8 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 
 	private final NodeName self;
 
+	private final AnnouncementChannel channel;
+
 	private final GossipLoop loop;
 
 	private final Peers peers;
@@ -55,12 +58,13 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 
 	private boolean overloaded;
 
-	AnnouncementReceiver(GossipSettings settings, NodeName self, GossipLoop loop, Peers peers,
-			@Nullable ProofAnswers proofs, Diagnosis diagnosis, Reporting reporting) {
+	AnnouncementReceiver(GossipSettings settings, NodeName self, AnnouncementChannel channel, GossipLoop loop,
+			Peers peers, @Nullable ProofAnswers proofs, Diagnosis diagnosis, Reporting reporting) {
 		this.proofs = proofs;
 		this.settings = settings;
 		this.decoder = settings.format().newDecoder();
 		this.self = self;
+		this.channel = channel;
 		this.loop = loop;
 		this.peers = peers;
 		this.diagnosis = diagnosis;
@@ -156,10 +160,11 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 			return AnnouncementResult.FULL;
 		}
 		if (arrival == Arrival.UNICAST && hearing != Hearing.LEFT) {
-			this.peers.heard(source, this.settings.transport().nanoTime());
+			this.channel.keepReplyPath(source);
+			this.peers.heard(announcement.node(), source, this.settings.transport().nanoTime());
 		}
 		else if (arrival == Arrival.ANSWER && hearing != Hearing.LEFT) {
-			this.peers.answered(source, this.settings.transport().nanoTime());
+			this.peers.answered(announcement.node(), source, this.settings.transport().nanoTime());
 		}
 		return AnnouncementResult.ACCEPTED;
 	}

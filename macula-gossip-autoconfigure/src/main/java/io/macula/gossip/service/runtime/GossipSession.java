@@ -110,7 +110,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		this.announcer = new Announcer(settings, channel, self, (this.links != null) ? this.links::port : () -> 0,
 				peers, this.diagnosis, reporting, lookAgain);
 		this.receiver = new ReceivingThread(channel,
-				new AnnouncementReceiver(settings, self, this.loop, peers,
+				new AnnouncementReceiver(settings, self, channel, this.loop, peers,
 						(this.links != null) ? this.links.proofs() : null, this.diagnosis, reporting),
 				settings.interval(), "gossip-" + settings.cluster() + "-receive");
 	}

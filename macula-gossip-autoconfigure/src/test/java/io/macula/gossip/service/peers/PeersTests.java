@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.GossipPeer;
 import io.macula.gossip.GossipPeerSource;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.net.IpLiteral;
 import org.junit.jupiter.api.Test;
 
@@ -66,19 +67,19 @@ class PeersTests {
 
 	@Test
 	void eachAnnouncementToThisHostAloneHasOneAnswer() {
-		this.peers.heard(at("10.0.0.3", 50000), 0);
-		this.peers.heard(at("10.0.0.3", 50000), 1);
+		this.peers.heard(node(50000), at("10.0.0.3", 50000), 0);
+		this.peers.heard(node(50000), at("10.0.0.3", 50000), 1);
 		assertThat(this.peers.targets()).contains(at("10.0.0.3", 50000));
 		assertThat(this.peers.targets()).doesNotContain(at("10.0.0.3", 50000));
-		this.peers.heard(at("10.0.0.3", 50000), 2);
+		this.peers.heard(node(50000), at("10.0.0.3", 50000), 2);
 		assertThat(this.peers.targets()).contains(at("10.0.0.3", 50000));
 	}
 
 	@Test
 	void aFarewellGoesToAllWhoWereAnswered() {
 		this.peers.refresh();
-		this.peers.heard(at("10.0.0.3", 50000), 0);
-		this.peers.heard(at("10.0.0.4", 50000), 5 * SECOND);
+		this.peers.heard(node(50000), at("10.0.0.3", 50000), 0);
+		this.peers.heard(node(50000), at("10.0.0.4", 50000), 5 * SECOND);
 		this.peers.targets();
 		assertThat(this.peers.farewellTargets(6 * SECOND)).containsExactly(at("10.0.0.9", 7), at("10.0.0.4", 50000));
 	}
@@ -86,22 +87,22 @@ class PeersTests {
 	@Test
 	void anotherNodeOnAHostThatIsAnnouncedToAnywayIsAnsweredToo() {
 		this.peers.refresh();
-		this.peers.heard(at("10.0.0.9", 50000), 0);
+		this.peers.heard(node(50000), at("10.0.0.9", 50000), 0);
 		assertThat(this.peers.targets()).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
 	}
 
 	@Test
 	void aPeerThatHearsWhatIsSentToItsHostIsNotAnsweredAsWell() {
 		this.peers.refresh();
-		this.peers.heard(at("10.0.0.9", 50000), 0);
+		this.peers.heard(node(50000), at("10.0.0.9", 50000), 0);
 		assertThat(this.peers.targets()).contains(at("10.0.0.9", 50000));
-		this.peers.answered(at("10.0.0.9", 50000), SECOND);
+		this.peers.answered(node(50000), at("10.0.0.9", 50000), SECOND);
 		for (int i = 2; i < 10; i++) {
-			this.peers.heard(at("10.0.0.9", 50000), i * SECOND);
+			this.peers.heard(node(50000), at("10.0.0.9", 50000), i * SECOND);
 			assertThat(this.peers.targets()).containsExactly(at("10.0.0.9", 7));
 		}
-		this.peers.heard(at("10.0.0.8", 50000), 10 * SECOND);
-		this.peers.answered(at("10.0.0.8", 50000), 10 * SECOND);
+		this.peers.heard(node(50000), at("10.0.0.8", 50000), 10 * SECOND);
+		this.peers.answered(node(50000), at("10.0.0.8", 50000), 10 * SECOND);
 		assertThat(this.peers.targets()).as("one that is no peer has nothing but answers")
 			.contains(at("10.0.0.8", 50000));
 	}
@@ -130,10 +131,10 @@ class PeersTests {
 		for (InetSocketAddress target : targets) {
 			assertThat(target.getHostString()).isEqualTo(host);
 			if (target.getPort() == 7) {
-				to.heard(at(source, 9), now);
+				to.heard(node(9), at(source, 9), now);
 			}
 			else {
-				to.answered(at(source, 9), now);
+				to.answered(node(9), at(source, 7), now);
 			}
 		}
 		return targets.size();
@@ -142,18 +143,18 @@ class PeersTests {
 	@Test
 	void whenAnotherNodeTakesItsPlaceAtThePortAPeerIsAnsweredAgain() {
 		this.peers.refresh();
-		this.peers.answered(at("10.0.0.9", 50000), 0);
-		this.peers.answered(at("10.0.0.9", 50001), SECOND);
-		this.peers.heard(at("10.0.0.9", 50000), 2 * SECOND);
+		this.peers.answered(node(50000), at("10.0.0.9", 50000), 0);
+		this.peers.answered(node(50001), at("10.0.0.9", 50001), SECOND);
+		this.peers.heard(node(50000), at("10.0.0.9", 50000), 2 * SECOND);
 		assertThat(this.peers.targets()).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
-		this.peers.heard(at("10.0.0.9", 50000), 9 * SECOND);
+		this.peers.heard(node(50000), at("10.0.0.9", 50000), 9 * SECOND);
 		assertThat(this.peers.targets()).as("the other has gone").containsExactly(at("10.0.0.9", 7));
 	}
 
 	@Test
 	void strangersCannotMakeTheTableGrow() {
 		for (int port = 1; port <= 100; port++) {
-			this.peers.heard(at("10.0.0.3", port), port);
+			this.peers.heard(node(port), at("10.0.0.3", port), port);
 		}
 		assertThat(this.peers.targets()).hasSize(10).contains(at("10.0.0.3", 100));
 	}
@@ -322,6 +323,10 @@ class PeersTests {
 
 	private static InetSocketAddress at(String address, int port) {
 		return new InetSocketAddress(IpLiteral.parse(address), port);
+	}
+
+	private static NodeName node(int port) {
+		return NodeName.of("n" + port + "@host");
 	}
 
 }

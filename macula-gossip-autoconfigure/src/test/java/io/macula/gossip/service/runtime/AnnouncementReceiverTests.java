@@ -67,7 +67,7 @@ class AnnouncementReceiverTests {
 	private final GossipLoop loop = new GossipLoop(this.settings, System.nanoTime(), this.reporting, mock(),
 			System.nanoTime());
 
-	private final AnnouncementReceiver receiver = new AnnouncementReceiver(this.settings, SELF, this.loop,
+	private final AnnouncementReceiver receiver = new AnnouncementReceiver(this.settings, SELF, mock(), this.loop,
 			new Peers(List.of(), TestSettings.PORT, new PeerLookUps(InetAddress::getAllByName, Runnable::run, () -> {
 			}), 10, this.settings.interval()), null, this.diagnosis, this.reporting);
 

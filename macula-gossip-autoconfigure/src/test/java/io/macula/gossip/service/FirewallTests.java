@@ -1,0 +1,45 @@
+package io.macula.gossip.service;
+
+import io.macula.gossip.ConnectionMode;
+import io.macula.gossip.testing.Requires;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for hosts behind stateful firewalls that open only the documented ports.
+ */
+@Tag("slow")
+@Tag("once")
+@Timeout(90)
+@Requires(HostLan.Possible.class)
+class FirewallTests {
+
+	private final HostLan lan = new HostLan(2);
+
+	@AfterEach
+	void close() {
+		this.lan.close();
+	}
+
+	@ParameterizedTest
+	@EnumSource(ConnectionMode.class)
+	void whenOnlyOneNodeListsTheOtherBothShouldSeeEachOther(ConnectionMode mode) throws Exception {
+		this.lan.run("no-multicast", "all");
+		this.lan.run("firewall", 1, "45892", "9100");
+		this.lan.run("firewall", 2, "45892", "9100");
+		JvmPeer a = this.lan.start(1, "name=a@10.77.0.1", "mode=" + mode, "secret=hush", "link-port=9100",
+				"peers=10.77.0.2");
+		JvmPeer b = this.lan.start(2, "name=b@10.77.0.2", "mode=" + mode, "secret=hush", "link-port=9100");
+		a.awaitUp("b@10.77.0.2");
+		b.awaitUp("a@10.77.0.1");
+		b.stop();
+		a.awaitUp();
+		assertThat(a.seen("b@10.77.0.2")).last().asString().containsAnyOf("LEFT", "LINK_CLOSED");
+	}
+
+}
