@@ -2,16 +2,20 @@
 %% itself by multicast on the loopback interface, connects to what it hears, and prints
 %% who comes and goes. Reads commands on standard input, a line each; ends with it.
 -module(gossip_peer).
--export([start/4]).
+-export([start/4, start/6]).
 
 -define(LOOPBACK, {127, 0, 0, 1}).
 
 %% Format is macula or libcluster, Secret a binary or none.
 start(Format, Group, Port, Secret) ->
+    start(Format, Group, Port, Secret, ?LOOPBACK, 0).
+
+%% For a host of hosts.sh.
+start(Format, Group, Port, Secret, Interface, Ttl) ->
     ok = net_kernel:monitor_nodes(true, [{node_type, all}]),
-    {ok, Socket} = gen_udp:open(Port, [binary, {active, true}, {reuseaddr, true}, {multicast_ttl, 0},
-                                       {multicast_loop, true}, {multicast_if, ?LOOPBACK},
-                                       {add_membership, {Group, ?LOOPBACK}}]),
+    {ok, Socket} = gen_udp:open(Port, [binary, {active, true}, {reuseaddr, true}, {multicast_ttl, Ttl},
+                                       {multicast_loop, true}, {multicast_if, Interface},
+                                       {add_membership, {Group, Interface}}]),
     Self = self(),
     spawn_link(fun() -> commands(Self) end),
     io:format("ready~n"),

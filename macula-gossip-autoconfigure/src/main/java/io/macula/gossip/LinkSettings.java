@@ -36,6 +36,11 @@ public class LinkSettings extends LinkResources {
 	private int port;
 
 	/**
+	 * TCP port under which the port for links is published, if it differs.
+	 */
+	private @Nullable Integer advertisedPort;
+
+	/**
 	 * TCP port of EPMD, here and on the hosts of the other nodes.
 	 */
 	private int epmdPort = 4369;
@@ -96,6 +101,7 @@ public class LinkSettings extends LinkResources {
 		this.cookie = other.cookie;
 		this.acceptedCookies = new ArrayList<>(other.acceptedCookies);
 		this.port = other.port;
+		this.advertisedPort = other.advertisedPort;
 		this.epmdPort = other.epmdPort;
 		this.embeddedEpmd = other.embeddedEpmd;
 		this.tickTime = other.tickTime;
@@ -117,6 +123,13 @@ public class LinkSettings extends LinkResources {
 				"Use one from 1 to 65535; Erlang's is 4369.");
 		require(this.port != this.epmdPort, "port", this.port, "is the port of EPMD as well.",
 				"Use another one, or 0 to have one chosen.");
+		if (this.advertisedPort != null) {
+			require(this.advertisedPort >= 1 && this.advertisedPort <= 65535, "advertised-port", this.advertisedPort,
+					"is not a TCP port.", "Use one from 1 to 65535, or leave the property out.");
+			require(this.port != 0, "advertised-port", this.advertisedPort,
+					"is advertised, but links are accepted on a random port.",
+					"Set macula.gossip.distribution.port to the port that it is mapped to.");
+		}
 		requireBetween("tick-time", this.tickTime, Duration.ofMillis(100), Duration.ofDays(1));
 		require(this.maxMessageSize.compareTo(LEAST_MESSAGE_SIZE) >= 0
 				&& this.maxMessageSize.compareTo(GREATEST_MESSAGE_SIZE) <= 0, "max-message-size", this.maxMessageSize,
@@ -185,6 +198,25 @@ public class LinkSettings extends LinkResources {
 	 */
 	public void setPort(int port) {
 		this.port = port;
+	}
+
+	/**
+	 * Return the TCP port at which other nodes reach the port for links.
+	 * @return the port, or {@code null} if it is not translated
+	 */
+	public @Nullable Integer getAdvertisedPort() {
+		return this.advertisedPort;
+	}
+
+	/**
+	 * Set the TCP port at which other nodes reach the port for links. It is used in
+	 * announcements, challenge responses and EPMD. Requires a fixed {@link #setPort
+	 * port}.
+	 * @param advertisedPort from 1 to 65535, or {@code null} if the port is not
+	 * translated
+	 */
+	public void setAdvertisedPort(@Nullable Integer advertisedPort) {
+		this.advertisedPort = advertisedPort;
 	}
 
 	/**

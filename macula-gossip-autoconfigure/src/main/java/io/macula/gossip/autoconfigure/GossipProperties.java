@@ -90,6 +90,24 @@ public class GossipProperties {
 	private List<String> peers = new ArrayList<>();
 
 	/**
+	 * Whether linked nodes exchange the addresses of their members, so that one peer is
+	 * enough to find the whole cluster. Needs a secret or cookie.
+	 */
+	private boolean peerExchange = true;
+
+	/**
+	 * Host at which other nodes reach this one, such as the address of a container's
+	 * host. Used in the default node name and in service discovery. If not set, the
+	 * address of the selected interface.
+	 */
+	private @Nullable String advertisedHost;
+
+	/**
+	 * UDP port under which the port for announcements is published, if it differs.
+	 */
+	private @Nullable Integer advertisedPort;
+
+	/**
 	 * Maximum number of tracked nodes, and of links.
 	 */
 	private int maxNodes = 4096;
@@ -217,6 +235,30 @@ public class GossipProperties {
 		this.peers = peers;
 	}
 
+	public boolean isPeerExchange() {
+		return this.peerExchange;
+	}
+
+	public void setPeerExchange(boolean peerExchange) {
+		this.peerExchange = peerExchange;
+	}
+
+	public @Nullable String getAdvertisedHost() {
+		return this.advertisedHost;
+	}
+
+	public void setAdvertisedHost(@Nullable String advertisedHost) {
+		this.advertisedHost = advertisedHost;
+	}
+
+	public @Nullable Integer getAdvertisedPort() {
+		return this.advertisedPort;
+	}
+
+	public void setAdvertisedPort(@Nullable Integer advertisedPort) {
+		this.advertisedPort = advertisedPort;
+	}
+
 	public int getMaxNodes() {
 		return this.maxNodes;
 	}
@@ -295,8 +337,8 @@ public class GossipProperties {
 		private int order = 100;
 
 		/**
-		 * Host at which other nodes reach the web server. If not set, server.address or
-		 * the address of this node's link.
+		 * Host at which other nodes reach the web server. If not set, the advertised
+		 * host, server.address or the address of this node's link.
 		 */
 		private @Nullable String host;
 

@@ -27,11 +27,12 @@ final class WebServerMetadata implements Supplier<Map<String, String>> {
 
 	private final @Nullable Integer port;
 
-	WebServerMetadata(ApplicationContext context, GossipProperties.Discovery properties) {
+	WebServerMetadata(ApplicationContext context, GossipProperties.Discovery properties,
+			@Nullable String advertisedHost) {
 		this.context = context;
-		this.host = properties.getHost();
+		this.host = (properties.getHost() != null) ? properties.getHost() : advertisedHost;
 		this.port = properties.getPort();
-		if (this.host != null && !ServiceAddresses.isHost(this.host)) {
+		if (properties.getHost() != null && !ServiceAddresses.isHost(properties.getHost())) {
 			throw new GossipConfigurationException("discovery.host",
 					"'%s' is not a host name or IP address.".formatted(this.host),
 					"Give the host alone, without scheme, port or path.");

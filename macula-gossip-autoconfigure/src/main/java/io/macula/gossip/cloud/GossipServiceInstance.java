@@ -80,11 +80,8 @@ public record GossipServiceInstance(String instanceId, String serviceId, URI uri
 	private static String host(GossipNode node) {
 		String published = node.metadata().get(ServiceMetadata.HTTP_HOST);
 		if (published == null) {
-			// A link that comes through a local proxy has a loopback address, but the
-			// name has the real one
-			InetAddress named = node.address().isLoopbackAddress()
-					? IpLiteral.parse(IpLiteral.withoutScope(node.name().host())) : null;
-			return IpLiteral.withoutScope(((named != null) ? named : node.address()).getHostAddress());
+			return isProxied(node) ? IpLiteral.withoutScope(node.name().host())
+					: IpLiteral.withoutScope(node.address().getHostAddress());
 		}
 		InetAddress literal = IpLiteral.parse(published.replaceAll("[\\[\\]]", ""));
 		boolean loopback = published.equalsIgnoreCase("localhost")
@@ -94,6 +91,18 @@ public record GossipServiceInstance(String instanceId, String serviceId, URI uri
 					"its web server listens only on the loopback interface of another machine; change server.address there, or set macula.gossip.discovery.host");
 		}
 		return published;
+	}
+
+	/**
+	 * A link through a local proxy has a loopback address, but the name has the real
+	 * host. A host name need not resolve, so it is used only if the address is a proxy's
+	 * own, such as Envoy's 127.0.0.6.
+	 */
+	private static boolean isProxied(GossipNode node) {
+		String host = IpLiteral.withoutScope(node.name().host());
+		String address = node.address().getHostAddress();
+		return node.address().isLoopbackAddress() && (IpLiteral.parse(host) != null
+				|| (ServiceAddresses.isHost(host) && address.startsWith("127.") && !address.equals("127.0.0.1")));
 	}
 
 	@Override

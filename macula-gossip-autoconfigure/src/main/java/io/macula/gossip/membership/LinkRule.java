@@ -101,7 +101,7 @@ final class LinkRule implements ConnectionRule {
 	public boolean heard(MemberEntry entry, InetSocketAddress source, long now) {
 		InetAddress address = source.getAddress();
 		if (entry.isUp()) {
-			if (entry.isAt(address)) {
+			if (entry.isAt(address) || isBehindProxy(entry, address)) {
 				entry.heardFrom(source);
 				entry.lastAliveAt = now;
 				entry.announces = true;
@@ -149,13 +149,28 @@ final class LinkRule implements ConnectionRule {
 		entry.lost = false;
 		entry.failedConnects = 0;
 		entry.lastAliveAt = now;
-		entry.announces = introducesItself || (entry.announces && entry.isAt(address));
-		entry.movedTo(address);
+		boolean stays = entry.isAt(address) || isBehindProxy(entry, entry.snapshot().address());
+		entry.announces = introducesItself || (entry.announces && stays);
+		if (!stays) {
+			entry.movedTo(address);
+		}
 		if (introducesItself && !entry.isUp()) {
 			entry.upUntold = true;
 			entry.introductionDue = now + INTRODUCTION_TIMEOUT;
 		}
 		this.transitions.up(entry, now);
+	}
+
+	/**
+	 * Return whether a node is at the source of its announcements although its link comes
+	 * from this machine, as it does through a sidecar proxy. If the name has an address,
+	 * no other source counts.
+	 */
+	private static boolean isBehindProxy(MemberEntry entry, InetAddress source) {
+		String host = entry.name.host();
+		boolean hostName = !host.contains(":") && host.chars().anyMatch(Character::isLetter)
+				&& !host.equals("localhost");
+		return entry.localLink && !source.isLoopbackAddress() && (hostName || host.equals(source.getHostAddress()));
 	}
 
 	@Override

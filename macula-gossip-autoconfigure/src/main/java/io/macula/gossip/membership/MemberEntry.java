@@ -69,6 +69,11 @@ final class MemberEntry {
 	 */
 	boolean announces;
 
+	/**
+	 * Whether its link came from this machine, and so possibly through a local proxy.
+	 */
+	boolean localLink;
+
 	/** The TCP port that its announcements told last, or 0. */
 	int linkPort;
 

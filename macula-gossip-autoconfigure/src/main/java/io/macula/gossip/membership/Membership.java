@@ -157,6 +157,18 @@ public final class Membership {
 	 * @param now the time now
 	 */
 	public void linkUp(NodeName node, InetAddress address, boolean introducesItself, long now) {
+		linkUp(node, address, introducesItself, false, now);
+	}
+
+	/**
+	 * A link to a node is established.
+	 * @param node the node
+	 * @param address the remote address of the link
+	 * @param introducesItself whether the node will send its metadata
+	 * @param local whether the link is authenticated and its address is this machine's
+	 * @param now the time now
+	 */
+	public void linkUp(NodeName node, InetAddress address, boolean introducesItself, boolean local, long now) {
 		MemberEntry entry = this.table.get(node);
 		if (entry == null && this.table.makeRoomForLinked()) {
 			entry = add(node, address, now);
@@ -167,6 +179,7 @@ public final class Membership {
 			return;
 		}
 		entry.told(Introduction.NONE);
+		entry.localLink = local;
 		this.rule.linkUp(entry, address, introducesItself, now);
 		settle(entry, now);
 	}

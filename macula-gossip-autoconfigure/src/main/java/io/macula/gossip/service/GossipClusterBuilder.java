@@ -206,6 +206,41 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
+	 * Set whether linked nodes exchange the addresses of their members, so that one peer
+	 * is enough to find the whole cluster. Enabled by default. An open cluster never
+	 * does.
+	 * @param peerExchange whether to send and accept member addresses
+	 * @return this builder
+	 */
+	public GossipClusterBuilder peerExchange(boolean peerExchange) {
+		this.options.peerExchange = peerExchange;
+		return this;
+	}
+
+	/**
+	 * Set the host at which other nodes reach this one. It becomes the host of the
+	 * default node name.
+	 * @param advertisedHost a host name or IP address, or {@code null} for the address of
+	 * the chosen interface
+	 * @return this builder
+	 */
+	public GossipClusterBuilder advertisedHost(@Nullable String advertisedHost) {
+		this.options.advertisedHost = advertisedHost;
+		return this;
+	}
+
+	/**
+	 * Set the UDP port at which other nodes reach this node's {@link #port(int) port}.
+	 * @param advertisedPort from 1 to 65535, or {@code null} if the port is not
+	 * translated
+	 * @return this builder
+	 */
+	public GossipClusterBuilder advertisedPort(@Nullable Integer advertisedPort) {
+		this.options.advertisedPort = advertisedPort;
+		return this;
+	}
+
+	/**
 	 * Set the maximum number of tracked nodes.
 	 * @param maxNodes from 1 to 1,000,000
 	 * @return this builder

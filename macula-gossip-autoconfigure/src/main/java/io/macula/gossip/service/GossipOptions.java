@@ -17,12 +17,14 @@ import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.LinkSettings;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.announcement.Secret;
 import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
+import io.macula.gossip.service.config.AdvertisedAddress;
 import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.SettingChecks;
@@ -75,6 +77,12 @@ final class GossipOptions {
 
 	List<GossipPeerSource> peerSources = List.of();
 
+	boolean peerExchange = true;
+
+	@Nullable String advertisedHost;
+
+	@Nullable Integer advertisedPort;
+
 	int maxNodes = DEFAULT_MAX_NODES;
 
 	FailureDetectionSettings failureDetection = new FailureDetectionSettings();
@@ -125,10 +133,12 @@ final class GossipOptions {
 			this.links.useThreads(this.threads);
 		}
 		String group = (this.addr != null) ? this.addr : this.protocol.defaultAddr();
-		return new GossipSettings(this.cluster, this.autoStartup, SettingChecks.nodeName(this.nodeName),
-				this.applicationName, SettingChecks.group(group, this.port, this.ttl), this.ttl,
+		NodeName name = SettingChecks.nodeName(this.nodeName);
+		return new GossipSettings(this.cluster, this.autoStartup, name, this.applicationName,
+				SettingChecks.group(group, this.port, this.ttl), this.ttl,
 				SettingChecks.interfaces(group, this.interfaces),
-				SettingChecks.peerSources(this.peers, this.port, this.peerSources), this.protocol,
+				SettingChecks.peerSources(this.peers, this.port, this.peerSources), this.peerExchange,
+				AdvertisedAddress.of(this.advertisedHost, this.advertisedPort, name), this.protocol,
 				SettingChecks.format(this.protocol, secrets, 2 * this.maxNodes), !secrets.isEmpty(),
 				SettingChecks.membership(this.connectionMode, this.interval, this.failureDetection, this.protocol,
 						this.maxNodes, !secrets.isEmpty()),

@@ -2,6 +2,7 @@ package io.macula.gossip.service;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 import io.macula.gossip.testing.Beam;
@@ -34,6 +35,22 @@ final class BeamPeer extends ChildProcess {
 		return new BeamPeer(directory, settings, "erl", "-noshell", "-name", name, "-setcookie", settings.cookie,
 				"-start_epmd", "false", "-epmd_port", String.valueOf(settings.epmdPort), "-kernel",
 				"inet_dist_use_interface", "{127,0,0,1}", "-pa", ".", "-eval", program);
+	}
+
+	/**
+	 * Start a node with the secret {@code hush} on a host of a LAN. The host's names
+	 * resolve only through the {@code inetrc} file of the directory.
+	 */
+	static BeamPeer onHost(Path directory, HostLan lan, int host, String... options) {
+		List<String> command = new ArrayList<>(lan.command(host));
+		command.set(1, Path.of(command.get(1)).toAbsolutePath().toString());
+		command.addAll(List.of("env", "ERL_INETRC=inetrc", "erl", "-noshell", "-setcookie", "cookie", "-start_epmd",
+				"false", "-pa", "."));
+		command.addAll(List.of(options));
+		command.addAll(List.of("-eval",
+				"gossip_peer:start(macula, {230,1,1,251}, 45892, <<\"hush\">>, {10,77,0," + host + "}, 1)."));
+		return new BeamPeer(directory, new Settings("macula", "230.1.1.251", 45892, "hush", "cookie", 4369),
+				command.toArray(String[]::new));
 	}
 
 	static BeamPeer elixir(Path directory, String name, Settings settings) {

@@ -105,7 +105,8 @@ final class JvmPeer implements AutoCloseable {
 			.atMost(Duration.ofSeconds(40))
 			.pollInterval(Duration.ofMillis(200))
 			.untilAsserted(() -> assertThat(status()).anySatisfy((line) -> {
-				assertThat(line).startsWith(prefix).contains(texts);
+				assertThat(line).startsWith(prefix);
+				assertThat(texts).allMatch(line::contains);
 				found.set(line);
 			}));
 		return found.get();
@@ -190,7 +191,7 @@ final class JvmPeer implements AutoCloseable {
 			.atMost(Duration.ofSeconds(20))
 			.until(() -> answer(cluster, start).anyMatch((line) -> line.what.equals("end")));
 		return answer(cluster, start).takeWhile((line) -> !line.what.equals("end"))
-			.filter((line) -> line.what.matches("health|problem|count|interface|member|trusted"))
+			.filter((line) -> line.what.matches("health|problem|count|interface|member|trusted|address|learned"))
 			.map((line) -> line.what + " " + line.about)
 			.toList();
 	}

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -191,6 +192,12 @@ public final class PeerProgram implements GossipListener {
 			case "hidden" -> builder.links((links) -> links.setHidden(Boolean.parseBoolean(value)));
 			case "epmd" -> builder.links((links) -> links.setEpmdPort(Integer.parseInt(value)));
 			case "link-port" -> builder.links((links) -> links.setPort(Integer.parseInt(value)));
+			case "advertised-host" -> builder.advertisedHost(value);
+			case "advertised-port" -> builder.advertisedPort(Integer.valueOf(value));
+			case "advertised-link-port" -> builder.links((links) -> links.setAdvertisedPort(Integer.valueOf(value)));
+			case "tick-time" -> builder.links((links) -> links.setTickTime(Duration.ofMillis(Long.parseLong(value))));
+			case "metadata-bytes" -> builder.metadata(() -> Map.of("a", "x".repeat(Integer.parseInt(value) / 2), "b",
+					"x".repeat(Integer.parseInt(value) / 2)));
 			case "slow-listener" -> slowListener(Long.parseLong(value));
 			case "load" -> useLoad(Integer.parseInt(value));
 			default -> throw new IllegalArgumentException(key);
@@ -246,8 +253,12 @@ public final class PeerProgram implements GossipListener {
 		for (GossipNode node : this.service.getNodes()) {
 			print("member " + node.name() + " " + node.state() + ((node.lastError() != null) ? " " : "")
 					+ Objects.requireNonNullElse(node.lastError(), ""));
+			print("address " + node.name() + " " + node.address().getHostAddress());
 		}
-		this.service.getTrustedNodes().forEach((node) -> print("trusted " + node.name()));
+		for (GossipNode node : this.service.getTrustedNodes()) {
+			print("trusted " + node.name());
+			print("address trusted " + node.name() + " " + node.address().getHostAddress());
+		}
 		print("end");
 	}
 

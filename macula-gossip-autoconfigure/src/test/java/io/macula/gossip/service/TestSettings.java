@@ -19,6 +19,7 @@ import io.macula.gossip.membership.MembershipSettings;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.net.IpLiteral;
+import io.macula.gossip.service.config.AdvertisedAddress;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,8 @@ public final class TestSettings {
 	static GossipSettings of(String group, @Nullable NodeName nodeName, List<GossipPeerSource> peers,
 			Transport transport) {
 		return new GossipSettings("test", true, nodeName, "orders", new InetSocketAddress(IpLiteral.parse(group), PORT),
-				1, List.of(), peers, Protocol.MACULA, new MaculaFormat(List.of(), 10), false,
+				1, List.of(), peers, true, AdvertisedAddress.NONE, Protocol.MACULA, new MaculaFormat(List.of(), 10),
+				false,
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 10),
 				new LinkSettings(), null, transport, new MessageCodec(null), MessageObserver.NONE, Map::of, Map::of,
 				true, false, new ThreadPoolTaskScheduler(), new DaemonThreads(Thread::new), Clock.systemUTC(),

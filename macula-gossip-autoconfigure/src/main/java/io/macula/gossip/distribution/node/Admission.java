@@ -132,10 +132,11 @@ final class Admission {
 			Link old = acceptance.replaces;
 			if (old != null && this.prober.isAlive(old, connection)) {
 				throw new HandshakeException(Reason.ALREADY_CONNECTED,
-						"the link that there is answers: it is not replaced");
+						"the existing link is alive, so it is not replaced");
 			}
 			if (!done.getAsBoolean()) {
-				throw new HandshakeException(Reason.CLOSED, "it took long, and a newer connection has its place");
+				throw new HandshakeException(Reason.CLOSED,
+						"the handshake was slow, and a newer connection replaced it");
 			}
 			link = new Link(peer, proof.cookie(), connection, this.settings, this.receiver);
 			this.table.claim(link, acceptance);
@@ -180,7 +181,7 @@ final class Admission {
 		Link twin = this.table.link(peer.name());
 		if (objection == null && twin != null && twin.peer().creation() != peer.creation()
 				&& this.prober.isAlive(twin, connection)) {
-			return "another live node of this name is linked from %s: give one of the two another name"
+			return "another live node of this name is linked from %s: make macula.gossip.node-name unique"
 				.formatted(twin.remote().getHostAddress());
 		}
 		return objection;

@@ -38,6 +38,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Connector {
 
+	private static final String TRANSLATED = "its port or address is translated: set macula.gossip.distribution.advertised-port and macula.gossip.advertised-host on that node";
+
+	static final String NO_ANSWER = "Likely causes: 1) a firewall drops TCP: set macula.gossip.distribution.port on that node and open it; 2) "
+			+ TRANSLATED
+			+ "; 3) the node is paused or its host is down; 4) with TLS, the path drops large packets: check the MTU";
+
 	private final DistributionSettings settings;
 
 	private final LinkTable table;
@@ -68,24 +74,29 @@ final class Connector {
 				return;
 			}
 			catch (HandshakeException ex) {
-				refusal = new HandshakeException(ex.getReason(), place + ex.words(), ex);
+				String hint = (ex.getReason() == Reason.NAME_MISMATCH)
+						? ". Likely causes: 1) " + TRANSLATED + "; 2) the node has restarted" : "";
+				refusal = new HandshakeException(ex.getReason(), place + ex.words() + hint, ex);
 				if (ex.getReason() != Reason.WRONG_COOKIE) {
 					throw refusal;
 				}
 				this.table.pause(dial);
 			}
 			catch (ConnectException ex) {
-				throw new IOException(place + "nothing listens there, though %s says so: is it just ending?"
-					.formatted((dial.isPortTold()) ? "it" : "EPMD"), ex);
+				throw new IOException(place
+						+ "connection refused at the port that %s gave. Likely causes: 1) "
+							.formatted(dial.isPortTold() ? "the node" : "EPMD")
+						+ TRANSLATED + "; 2) a firewall rejects it; 3) the node is stopping", ex);
 			}
 			catch (SocketException ex) {
-				throw new IOException(place + "it cannot be reached: " + SocketErrors.describe(ex), ex);
+				throw new IOException(place + "connection failed: " + SocketErrors.describe(ex), ex);
 			}
 			catch (SocketTimeoutException ex) {
-				throw new IOException(place + "no connection in time: is a firewall between?", ex);
+				throw new IOException(place + "connection timed out. " + NO_ANSWER, ex);
 			}
 			catch (SSLException ex) {
-				throw new IOException(place + "no TLS session, check that both nodes use TLS and trust each other: "
+				throw new IOException(place
+						+ "TLS handshake failed; check that both nodes set macula.gossip.distribution.ssl.bundle and trust each other: "
 						+ ex.getMessage(), ex);
 			}
 		}
@@ -110,7 +121,7 @@ final class Connector {
 				HandshakeNode peer = handshake(dial, self, connection, cookie);
 				Link link = new Link(peer, cookie, connection, this.settings, this.receiver);
 				this.table.claim(link, dial);
-				unused = () -> link.close("it could not be started");
+				unused = () -> link.close("the link could not be started");
 				this.table.announce(link);
 				link.start(this.settings.threads());
 				unused = null;

@@ -14,6 +14,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.DistributionSettings;
+import io.macula.gossip.distribution.epmd.EpmdException;
 import io.macula.gossip.distribution.epmd.NodePorts;
 import io.macula.gossip.distribution.handshake.Deadline;
 import io.macula.gossip.distribution.handshake.HandshakeException;
@@ -95,7 +96,7 @@ final class Dialer {
 		}
 		if (node.equals(this.settings.name()) || !HandshakeMessages.canEncode(node)) {
 			this.table.fail(dial, (node.equals(this.settings.name())) ? "it is this node itself"
-					: "Erlang's distribution has names in ISO 8859-1 only");
+					: "the Erlang distribution protocol allows only ISO 8859-1 in node names");
 			return;
 		}
 		try {
@@ -155,7 +156,7 @@ final class Dialer {
 			@Override
 			public void dropped(String reason) {
 				dial.end();
-				Dialer.this.table.fail(dial, "it was not connected to: " + reason);
+				Dialer.this.table.fail(dial, "the connection was not attempted: " + reason);
 			}
 
 		};
@@ -186,7 +187,7 @@ final class Dialer {
 		}
 		catch (HandshakeException ex) {
 			if (ex.getReason() == Reason.SIMULTANEOUS) {
-				giveWay(dial, "it was connecting to us at the same time, and that came to nothing");
+				giveWay(dial, "both nodes connected at the same time, and its connection failed");
 			}
 			else if (this.table.isAccepting(dial.peer())) {
 				giveWay(dial, ex.words());
@@ -194,8 +195,8 @@ final class Dialer {
 			this.table.fail(dial, ex.words());
 		}
 		catch (UnknownHostException ex) {
-			this.table.fail(dial, "its host '%s' has no address here: correct the name or the name service"
-				.formatted(dial.peer().host()));
+			this.table.fail(dial,
+					"its host '%s' does not resolve: add it to DNS or the hosts file".formatted(dial.peer().host()));
 		}
 		catch (IOException ex) {
 			this.table.fail(dial, String.valueOf(ex.getMessage()));
@@ -212,8 +213,7 @@ final class Dialer {
 	}
 
 	private void tookTooLong(Dial dial, Deadline deadline) {
-		this.table.expire(dial, "no link within %d ms: its host, its EPMD or the node itself does not answer"
-			.formatted(deadline.limit().toMillis()));
+		this.table.expire(dial, "no link within %d ms. %s".formatted(deadline.limit().toMillis(), Connector.NO_ANSWER));
 	}
 
 	private void giveWay(Dial dial, String reason) {
@@ -231,8 +231,7 @@ final class Dialer {
 		InetAddress[] addresses = addresses(dial);
 		for (int i = 0; i < Math.min(addresses.length, MAX_ADDRESSES) && !dial.isCancelled(); i++) {
 			try {
-				InetSocketAddress address = new InetSocketAddress(addresses[i], port(dial, addresses[i]));
-				this.connector.connect(dial, self, address, deadline);
+				connect(dial, self, addresses[i], deadline);
 				return;
 			}
 			catch (HandshakeException ex) {
@@ -244,6 +243,40 @@ final class Dialer {
 		}
 		if (failure != null) {
 			throw failure;
+		}
+	}
+
+	private void connect(Dial dial, HandshakeNode self, InetAddress host, Deadline deadline)
+			throws IOException, InterruptedException {
+		int port;
+		try {
+			port = port(dial, host);
+		}
+		catch (EpmdException ex) {
+			if (ex.getReason() != EpmdException.Reason.UNREACHABLE || this.settings.links().getPort() == 0) {
+				throw ex;
+			}
+			connectWithoutEpmd(dial, self, host, deadline, ex);
+			return;
+		}
+		this.connector.connect(dial, self, new InetSocketAddress(host, port), deadline);
+	}
+
+	/**
+	 * In a cluster without EPMD, all nodes listen on one port, as with OTP's
+	 * {@code -erl_epmd_port}.
+	 */
+	private void connectWithoutEpmd(Dial dial, HandshakeNode self, InetAddress host, Deadline deadline,
+			EpmdException noEpmd) throws IOException, InterruptedException {
+		try {
+			this.connector.connect(dial, self, new InetSocketAddress(host, this.settings.links().getPort()), deadline);
+		}
+		catch (HandshakeException ex) {
+			throw ex;
+		}
+		catch (IOException ex) {
+			noEpmd.addSuppressed(ex);
+			throw noEpmd;
 		}
 	}
 

@@ -3,6 +3,7 @@ package io.macula.gossip.distribution.node;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
@@ -140,7 +141,7 @@ public final class DistributionNode implements LinkLayer {
 		this.acceptor = acceptor;
 		this.answers.start();
 		this.listener.start(this.threads, "gossip-links-" + this.settings.name());
-		register(acceptor.port());
+		register(advertised(acceptor));
 		acceptor.start();
 	}
 
@@ -156,7 +157,11 @@ public final class DistributionNode implements LinkLayer {
 	@Override
 	public int port() {
 		LinkAcceptor acceptor = this.acceptor;
-		return (acceptor != null && this.state.get() == State.STARTED) ? acceptor.port() : 0;
+		return (acceptor != null && this.state.get() == State.STARTED) ? advertised(acceptor) : 0;
+	}
+
+	private int advertised(LinkAcceptor acceptor) {
+		return Objects.requireNonNullElse(this.settings.links().getAdvertisedPort(), acceptor.port());
 	}
 
 	@Override

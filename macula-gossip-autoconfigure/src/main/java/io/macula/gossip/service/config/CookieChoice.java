@@ -3,6 +3,7 @@ package io.macula.gossip.service.config;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -79,7 +80,9 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 			else {
 				source = "the open cluster";
 				proven.add(OPEN_CLUSTER);
-				readFile(home.resolve(".erlang.cookie"), acceptedOnly);
+				cookieFiles(environment, home).filter(Files::exists)
+					.findFirst()
+					.ifPresent((file) -> readFile(file, acceptedOnly));
 			}
 		}
 		boolean open = secret == null && proven.contains(OPEN_CLUSTER);
@@ -153,7 +156,29 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 		}
 		catch (IllegalArgumentException ex) {
 			throw new GossipConfigurationException(setting, ex.getMessage() + ". It comes from " + source + ".",
-					"Set the same long random text of plain letters and digits on every node.", ex);
+					"Set the same long random value of letters and digits on every node.", ex);
+		}
+	}
+
+	/**
+	 * Return where OTP looks for its cookie, in order: the home directory, and the user's
+	 * configuration directory on Linux, macOS and Windows.
+	 */
+	private static Stream<Path> cookieFiles(UnaryOperator<@Nullable String> environment, Path home) {
+		Path linux = directory(environment.apply("XDG_CONFIG_HOME"), home.resolve(".config"));
+		Path windows = directory(environment.apply("APPDATA"), home.resolve("AppData/Roaming"));
+		return Stream
+			.of(home, linux.resolve("erlang"), home.resolve("Library/Application Support/erlang"),
+					windows.resolve("erlang"))
+			.map((directory) -> directory.resolve(".erlang.cookie"));
+	}
+
+	private static Path directory(@Nullable String variable, Path fallback) {
+		try {
+			return (variable != null && !variable.isEmpty()) ? Path.of(variable) : fallback;
+		}
+		catch (InvalidPathException ex) {
+			return fallback;
 		}
 	}
 

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class DialRule {
 
+	private final NodeName self;
+
 	private final LinkLayer node;
 
 	private final HostCheck hosts;
@@ -43,11 +45,13 @@ final class DialRule {
 	/**
 	 * Create a rule.
 	 * @param settings the settings
+	 * @param self name of this node
 	 * @param node connects
 	 * @param asks asks for proofs; {@code null} where there is no key
 	 * @param keys what can be proven, in the order of the proofs' numbers
 	 */
-	DialRule(GossipSettings settings, LinkLayer node, @Nullable Asks asks, List<CookieChoice.Key> keys) {
+	DialRule(GossipSettings settings, NodeName self, LinkLayer node, @Nullable Asks asks, List<CookieChoice.Key> keys) {
+		this.self = self;
 		this.node = node;
 		this.hosts = new HostCheck(settings.transport(), settings.threads());
 		this.connectTo = settings.links().getConnectTo();
@@ -89,7 +93,10 @@ final class DialRule {
 
 				@Override
 				public void wrong(ConnectRefusal reason, String problem) {
-					refused.accept(reason, problem);
+					String shortName = (reason != ConnectRefusal.LIMITED)
+							? UnansweredChallenge.shortNameCause(name, DialRule.this.self) : null;
+					refused.accept(reason,
+							(shortName != null) ? problem + ". Another possible cause: " + shortName : problem);
 				}
 
 			});
@@ -139,7 +146,7 @@ final class DialRule {
 		}
 		else if (!asks.ask(member.name(), member.address(), member.source(),
 				new ProofAnswer(asks, member, address, refused))) {
-			refused.accept(ConnectRefusal.LIMITED, "too many nodes are being asked to prove the key");
+			refused.accept(ConnectRefusal.LIMITED, "too many challenges are outstanding");
 		}
 	}
 
@@ -206,8 +213,7 @@ final class DialRule {
 				return;
 			}
 			this.refused.accept(ConnectRefusal.UNPROVEN,
-					"%s has not proven that it has this cluster's key: its secret or its cookie is another one, or it is a BEAM node, which has to connect to this one first (macula_cluster_gossip connects a second time to one name only if this node has distribution.hidden=false)"
-						.formatted(this.member.name()));
+					UnansweredChallenge.explain(this.member.name(), DialRule.this.self));
 		}
 
 	}

@@ -97,8 +97,9 @@ final class HostCheck {
 			address = NamedHost.choose(addresses, source);
 		}
 		catch (UnknownHostException ex) {
-			answer.wrong(ConnectRefusal.UNKNOWN_HOST, "its host '" + node.host()
-					+ "' is not known here: add it to DNS or the hosts file, or name the node by its address");
+			answer.wrong(ConnectRefusal.UNKNOWN_HOST,
+					"its host '%s' does not resolve: add it to DNS or the hosts file, or name the node by its address"
+						.formatted(node.host()));
 			return;
 		}
 		catch (RuntimeException | Error ex) {
@@ -111,7 +112,7 @@ final class HostCheck {
 		}
 		else {
 			answer.wrong(ConnectRefusal.WRONG_HOST,
-					"it was heard at %s, but its host '%s' is %s: name the node by the address that it sends from"
+					"its announcement came from %s, but its host '%s' is %s. Likely causes: 1) it is named by the wrong interface: set macula.gossip.interfaces on that node; 2) it is behind NAT: set macula.gossip.advertised-host on it, and list its published UDP port in macula.gossip.peers"
 						.formatted(source.getHostAddress(), node.host(), addresses[0].getHostAddress()));
 		}
 	}

@@ -108,7 +108,7 @@ public final class Links {
 				settings.threads().timer("gossip-" + settings.cluster() + "-ask"), reporting.warnings()) : null;
 		this.proofs = (format != null) ? new ProofAnswers(format, self, this::port, this.node, channel, this.asks,
 				settings.transport()::nanoTime) : null;
-		this.rule = new DialRule(settings, this.node, this.asks, cookies.keys());
+		this.rule = new DialRule(settings, self, this.node, this.asks, cookies.keys());
 		this.introductions = new Introductions(
 				settings.threads().pool("gossip-" + settings.cluster() + "-metadata", 1, Integer.MAX_VALUE),
 				settings.applicationName(), local::metadata, this::introduce,

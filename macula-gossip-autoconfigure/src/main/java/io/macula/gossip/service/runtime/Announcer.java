@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.util.Collection;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.NodeName;
@@ -34,6 +35,8 @@ final class Announcer {
 	private final NodeName self;
 
 	private final Transport transport;
+
+	private final Predicate<InetSocketAddress> isSelf;
 
 	private final IntSupplier linkPort;
 
@@ -65,6 +68,7 @@ final class Announcer {
 		this.format = settings.format();
 		this.self = self;
 		this.transport = settings.transport();
+		this.isSelf = (peer) -> settings.advertised().isSelf(peer, settings.group().getPort());
 		this.linkPort = linkPort;
 		this.diagnosis = diagnosis;
 		this.reporting = reporting;
@@ -112,6 +116,7 @@ final class Announcer {
 		}
 		Collection<InetSocketAddress> targets = farewell ? this.peers.farewellTargets(this.transport.nanoTime())
 				: this.peers.targets();
+		targets.removeIf(this.isSelf);
 		for (InetSocketAddress target : targets) {
 			String failure = send(() -> this.channel.send(target, datagram), farewell,
 					(problem) -> this.peers.sent(target, problem));

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.net.IpLiteral;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,11 @@ final class DefaultNodeNames {
 	 * Leaves room for the process id, a number and the longest address.
 	 */
 	private static final int MAX_APPLICATION_LENGTH = NodeName.MAX_LENGTH - 75;
+
+	/**
+	 * Room for the {@code @} and a number.
+	 */
+	private static final int COUNT_LENGTH = 8;
 
 	/**
 	 * In a container the first processes of each have the same ids, and with the host's
@@ -65,12 +71,19 @@ final class DefaultNodeNames {
 	 * Take a name that no other node of this process has, in whatever cluster and at
 	 * whatever address: one EPMD knows them all by what is before the address.
 	 */
-	synchronized NodeName acquire(String base, InetAddress address) {
-		String process = base;
+	NodeName acquire(String base, InetAddress address) {
+		return acquire(base, IpLiteral.withoutScope(address.getHostAddress()));
+	}
+
+	synchronized NodeName acquire(String base, String host) {
+		// A host name can be longer than the address that the base leaves room for
+		String fitting = base
+			.substring(Math.max(0, base.length() + host.length() + COUNT_LENGTH - NodeName.MAX_LENGTH));
+		String process = fitting;
 		for (int count = 2; !this.inUse.add(process); count++) {
-			process = base + "-" + count;
+			process = fitting + "-" + count;
 		}
-		return new NodeName(process + "@" + address.getHostAddress().replaceAll("%.*", ""));
+		return new NodeName(process + "@" + host);
 	}
 
 	synchronized void release(NodeName name) {

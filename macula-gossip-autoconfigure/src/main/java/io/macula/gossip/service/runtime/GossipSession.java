@@ -252,7 +252,9 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		if (this.links != null) {
 			this.links.linked(link);
 		}
-		this.loop.input((membership, now) -> membership.linkUp(node, link.remote(), link.introducesItself(), now));
+		boolean local = this.trusted.mayBeProxied(link.remote());
+		this.loop
+			.input((membership, now) -> membership.linkUp(node, link.remote(), link.introducesItself(), local, now));
 	}
 
 	@Override

@@ -69,7 +69,9 @@ public final class OwnName {
 			if (this.base == null) {
 				this.base = DefaultNodeNames.base(this.settings.applicationName(), ProcessHandle.current().pid());
 			}
-			taken = defaultNames.acquire(this.base, this.address);
+			String host = this.settings.advertised().host();
+			taken = (host != null) ? defaultNames.acquire(this.base, host)
+					: defaultNames.acquire(this.base, this.address);
 		}
 		this.name = taken;
 		return taken;
@@ -80,7 +82,8 @@ public final class OwnName {
 	 */
 	boolean fits(NetworkState network) {
 		InetAddress current = this.address;
-		return current == null || network.interfaces().stream().anyMatch((used) -> used.address().equals(current));
+		return current == null || this.settings.advertised().host() != null
+				|| network.interfaces().stream().anyMatch((used) -> used.address().equals(current));
 	}
 
 	/**

@@ -72,7 +72,21 @@ final class TrustedNodes {
 	 * forged.
 	 */
 	void linked(NodeName node, InetAddress address) {
-		this.linkAddresses.put(node, address);
+		// Behind a sidecar proxy, only the authenticated name says where the node is
+		InetAddress named = mayBeProxied(address) ? IpLiteral.parse(node.host()) : null;
+		this.linkAddresses.put(node, (named != null && !named.isLoopbackAddress()) ? named : address);
+	}
+
+	/**
+	 * Return whether a link from this address may have come through a local proxy. An
+	 * open cluster refuses such links.
+	 */
+	boolean mayBeProxied(InetAddress address) {
+		return !this.settings.open() && isLocal(address);
+	}
+
+	private boolean isLocal(InetAddress address) {
+		return address.isLoopbackAddress() || this.localAddresses.contains(address);
 	}
 
 	void unlinked(NodeName node) {
@@ -139,8 +153,7 @@ final class TrustedNodes {
 	}
 
 	private boolean isTrusted(InetAddress address) {
-		return !this.settings.open() || this.settings.trustOpenCluster() || address.isLoopbackAddress()
-				|| this.localAddresses.contains(address);
+		return !this.settings.open() || this.settings.trustOpenCluster() || isLocal(address);
 	}
 
 	private GossipNode localNode() {

@@ -97,6 +97,22 @@ class CookieChoiceTests {
 			.withMessageContaining("It comes from the environment variable ERLANG_COOKIE.");
 	}
 
+	@Test
+	void theCookieFileIsAlsoReadFromTheConfigurationDirectory() throws Exception {
+		Files.deleteIfExists(this.home.resolve(".erlang.cookie"));
+		Path elsewhere = this.home.resolve("elsewhere");
+		Files.writeString(Files.createDirectories(this.home.resolve(".config/erlang")).resolve(".erlang.cookie"),
+				"config");
+		Files.writeString(Files.createDirectories(elsewhere.resolve("erlang")).resolve(".erlang.cookie"), "xdg");
+		assertThat(choose(null, List.of(), List.of(), Map.of()).cookies().acceptedOnly())
+			.containsExactly(Cookie.of("config"));
+		assertThat(choose(null, List.of(), List.of(), Map.of("XDG_CONFIG_HOME", elsewhere.toString())).cookies()
+			.acceptedOnly()).containsExactly(Cookie.of("xdg"));
+		Files.writeString(this.home.resolve(".erlang.cookie"), "home");
+		assertThat(choose(null, List.of(), List.of(), Map.of()).cookies().acceptedOnly())
+			.containsExactly(Cookie.of("home"));
+	}
+
 	private CookieChoice choose(@Nullable String configured, List<String> accepted, List<String> secrets,
 			Map<String, String> environment) {
 		return CookieChoice.choose(configured, accepted, secrets.isEmpty() ? null : secrets.get(0),

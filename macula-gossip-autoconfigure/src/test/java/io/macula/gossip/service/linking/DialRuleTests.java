@@ -58,8 +58,8 @@ class DialRuleTests {
 
 	private final Asks asks = new Asks(this.format, this.channel, 9, this.timer, AsksFixture.WARNINGS);
 
-	private final DialRule rule = new DialRule(TestSettings.of("230.1.1.251", null), this.links, this.asks,
-			List.of(new CookieChoice.Key(ProofFormat.key("", "cookie"), Cookie.of("cookie"))));
+	private final DialRule rule = new DialRule(TestSettings.of("230.1.1.251", null), NodeName.of("self@127.0.0.1"),
+			this.links, this.asks, List.of(new CookieChoice.Key(ProofFormat.key("", "cookie"), Cookie.of("cookie"))));
 
 	private final BlockingQueue<Decoded.Ask> questions = new LinkedBlockingQueue<>();
 
@@ -187,7 +187,8 @@ class DialRuleTests {
 	@ParameterizedTest
 	@CsvSource({ "4711", "0" })
 	void whereNobodyHasAKeyIsConnectedToAtTheAnnouncedPort(int port) throws Exception {
-		DialRule open = new DialRule(TestSettings.of("230.1.1.251", null), this.links, null, List.of());
+		DialRule open = new DialRule(TestSettings.of("230.1.1.251", null), NodeName.of("self@127.0.0.1"), this.links,
+				null, List.of());
 		open.connect(member(NODE, ANNOUNCING), port, (reason, words) -> this.refused.add(words));
 		assertThat(this.dialled.poll(20, TimeUnit.SECONDS)).isEqualTo(Destination.at(ANNOUNCING.getAddress(), port, 0));
 		open.close();

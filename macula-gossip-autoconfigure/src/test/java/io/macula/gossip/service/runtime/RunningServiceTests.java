@@ -84,10 +84,10 @@ class RunningServiceTests {
 		GossipSettings loopback = TestSettings.of("230.1.1.251", null);
 		return new GossipSettings(loopback.cluster(), true, null, "orders",
 				new InetSocketAddress(loopback.group().getAddress(), Loopback.freePort()), 0, Loopback.INTERFACES,
-				List.of(), loopback.protocol(), new FailingFormat(loopback.format()), false, loopback.membership(),
-				loopback.links(), null, loopback.transport(), loopback.codec(), loopback.observer(),
-				loopback.metadata(), Map::of, true, false, loopback.taskScheduler(), loopback.threads(),
-				loopback.clock(), List.of(), List.of());
+				List.of(), true, loopback.advertised(), loopback.protocol(), new FailingFormat(loopback.format()),
+				false, loopback.membership(), loopback.links(), null, loopback.transport(), loopback.codec(),
+				loopback.observer(), loopback.metadata(), Map::of, true, false, loopback.taskScheduler(),
+				loopback.threads(), loopback.clock(), List.of(), List.of());
 	}
 
 	/**
