@@ -19,7 +19,7 @@ export function show(node) {
 export function explain(node, sentences) {
 	const here = ['self', 'connected', 'suspected'].includes(node.state);
 	byId('details-why').hidden = false;
-	setText(byId('why-title'), here ? 'How it is' : 'Why is it not here?');
+	setText(byId('why-title'), here ? 'Status' : 'Why is this node missing?');
 	byId('why').replaceChildren(...sentences.map((sentence) => html('li', {}, sentence)));
 }
 
@@ -33,22 +33,22 @@ function facts(node) {
 	add('Group', node.group);
 	add('Mode', node.mode);
 	if (node.problems) {
-		add('Announcements', node.authenticated ? 'signed' : 'not signed: anybody on this network can make them');
+		add('Announcements', node.authenticated ? 'signed' : 'not signed: any host on this network can forge them');
 		node.problems.forEach((problem) => add('Problem', problem));
 	}
 	add('Address', node.address);
-	addTime('First heard', node.discoveredAt);
+	addTime('Discovered', node.discoveredAt);
 	addTime('Up since', node.connectedAt);
-	addTime('Last heard', node.lastHeardAt);
-	add('What is wrong', node.lastError);
+	addTime('Last seen', node.lastHeardAt);
+	add('Last error', node.lastError);
 	for (const [key, value] of Object.entries(node.metadata ?? {}).sort()) {
 		facts.push([`Metadata ${key}`, value]);
 	}
 	if (node.sees) {
-		facts.push(['Sees', ...(node.sees.length ? node.sees : ['nobody'])]);
+		facts.push(['Sees', ...(node.sees.length ? node.sees : ['no other nodes'])]);
 	}
 	else if (node.sees === null) {
-		add('Sees', 'it does not tell');
+		add('Sees', 'not reported');
 	}
 	return facts;
 }

@@ -65,7 +65,7 @@ async function explain(node) {
 	}
 	explained = about;
 	const sentences = await ask(`cluster/explanation?node=${encodeURIComponent(node.name)}`).catch(
-		() => ['This node cannot say.']);
+		() => ['Failed to load the explanation from this node.']);
 	if (about === explained) {
 		details.explain(node, sentences);
 	}
@@ -95,7 +95,7 @@ async function look() {
 	}
 	catch {
 		if (number > answered) {
-			say('away', 'This node does not answer. Trying again …');
+			say('away', 'This node is not responding. Retrying …');
 		}
 	}
 }

@@ -36,7 +36,7 @@ export function draw(nodes, views, selected, onSelect) {
 	lines.replaceChildren(...linesBetween(drawn, places, views));
 	const hidden = nodes.length - drawn.length;
 	byId('more').hidden = hidden === 0;
-	setText(byId('more'), `and ${hidden} more that are not drawn`);
+	setText(byId('more'), `and ${hidden} more not shown`);
 }
 
 function placeOf(index, others) {

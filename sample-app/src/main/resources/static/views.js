@@ -20,8 +20,8 @@ export function show(answer) {
 }
 
 function view(view) {
-	const seen = view.sees === null ? 'does not tell'
-		: view.sees.length === 0 ? 'sees nobody'
+	const seen = view.sees === null ? 'does not report its view'
+		: view.sees.length === 0 ? 'sees no other nodes'
 		: `sees ${view.sees.length}: ${view.sees.join(', ')}`;
 	return html('li', { 'data-node': view.node }, html('b', {}, view.node), ` ${seen}`);
 }
@@ -33,6 +33,6 @@ function disagreement({ node, seenBy, missedBy }) {
 
 function agreement(views) {
 	const telling = views.filter((each) => each.sees !== null).length;
-	return html('li', { class: 'agreement' }, telling > 1 ? `The ${telling} nodes that tell agree.`
-		: 'No other node tells what it sees.');
+	return html('li', { class: 'agreement' }, telling > 1 ? `All ${telling} reporting nodes agree.`
+		: 'No other node reports its view.');
 }

@@ -59,7 +59,7 @@ class PageController {
 	@GetMapping("/explanation")
 	List<String> explanation(@RequestParam String node) {
 		if (!NodeName.isValid(node)) {
-			throw new ResponseStatusException(HttpStatus.BAD_REQUEST, "A node is named name@host");
+			throw new ResponseStatusException(HttpStatus.BAD_REQUEST, "A node name must have the form name@host");
 		}
 		return this.cluster.explain(NodeName.of(node));
 	}
@@ -68,7 +68,7 @@ class PageController {
 	@ResponseStatus(HttpStatus.NO_CONTENT)
 	void announce() {
 		if (!this.cluster.isRunning()) {
-			throw new ResponseStatusException(HttpStatus.CONFLICT, "This node takes no part in the cluster");
+			throw new ResponseStatusException(HttpStatus.CONFLICT, "This node is not part of the cluster");
 		}
 		this.cluster.broadcastNow();
 	}

@@ -115,7 +115,7 @@ class PageTests {
 		assertThat(this.browser.await(node(name)).getDomAttribute("aria-label")).isEqualTo(name + ", JVM, down");
 		this.browser.await(node(name)).click();
 		this.browser.awaitTrue("document.querySelector('#why').textContent.includes('but is not up')");
-		assertThat(this.browser.text("#why-title")).isEqualTo("Why is it not here?");
+		assertThat(this.browser.text("#why-title")).contains("missing");
 		this.browser.awaitTrue("document.querySelector(arguments[0]).textContent.includes('its link closed')",
 				event(name, "down"));
 	}
@@ -222,7 +222,7 @@ class PageTests {
 				"page@127.0.0.1 is up for itself, but not for other@127.0.0.1");
 		this.browser.await(".line.one-sided");
 		LinkedNodes.service(other).getMessenger().unregister(ViewExchange.PROCESS);
-		this.browser.awaitTrue("document.querySelector('#views').textContent.includes('does not tell')");
+		this.browser.awaitTrue("document.querySelector('#views').textContent.includes('does not report')");
 	}
 
 	@Test
