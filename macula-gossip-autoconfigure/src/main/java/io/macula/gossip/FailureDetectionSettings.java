@@ -12,32 +12,32 @@ import org.jspecify.annotations.Nullable;
 public class FailureDetectionSettings {
 
 	/**
-	 * Silence after which a node is suspected. 2.1 intervals if not set. Its link is
-	 * probed shortly before. Shorter finds a dead node sooner, and takes nodes down that
-	 * pause for less.
+	 * Time without announcements after which a node is suspected. Its link is probed
+	 * shortly before. 2.1 intervals if not set. A shorter time detects a crash sooner,
+	 * but tolerates only shorter pauses.
 	 */
 	private @Nullable Duration suspectAfter;
 
 	/**
-	 * Silence after which a node is down in connection mode heartbeat. 3.2 intervals if
-	 * not set, of 5 s at least with the protocol libcluster. Longer survives longer
-	 * pauses and more lost announcements, shorter sees a dead node sooner. It counts
-	 * anew, for up to 10 intervals, whenever datagrams came faster than this node read
-	 * them.
+	 * Time without announcements after which a node is down in connection mode heartbeat.
+	 * 3.2 intervals if not set; with the libcluster protocol, an interval counts as at
+	 * least 5 s. A longer time tolerates longer pauses and more lost announcements, but
+	 * detects a crash later. The timer restarts, for up to 10 intervals, whenever
+	 * datagrams arrive faster than this node can read them.
 	 */
 	private @Nullable Duration downAfter;
 
 	/**
-	 * Time for which a node stays listed that is down, or was heard and never up. 20
-	 * intervals if not set. Longer keeps the trace of dead nodes, and their places in the
-	 * table.
+	 * Time for which a node stays listed after it went down, or after it was discovered
+	 * without coming up. 20 intervals if not set. A longer time keeps such nodes visible,
+	 * but they occupy entries in the node table.
 	 */
 	private @Nullable Duration forgetAfter;
 
 	/**
-	 * Time that a suspected node has left to answer a probe, of its link or by datagram,
-	 * before it is down. 1.2 intervals if not set. Shorter sees a dead node sooner, and
-	 * takes nodes down that pause for less.
+	 * Time that a suspected node has to respond to a probe, over its link or by datagram,
+	 * before it is down. 1.2 intervals if not set. A shorter time detects a crash sooner,
+	 * but tolerates only shorter pauses.
 	 */
 	private @Nullable Duration probeTimeout;
 

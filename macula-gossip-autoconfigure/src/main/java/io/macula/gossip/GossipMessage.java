@@ -69,7 +69,7 @@ public final class GossipMessage {
 		Class<?> raw = ClassUtils.resolvePrimitiveIfNecessary(ResolvableType.forType(type).resolve(Object.class));
 		if (body != null && !raw.isInstance(body)) {
 			throw new UnreadableMessageException(
-					"It is a %s, and no %s".formatted(body.getClass().getTypeName(), type.getTypeName()));
+					"The message body is a %s, not a %s".formatted(body.getClass().getTypeName(), type.getTypeName()));
 		}
 		return body;
 	}

@@ -19,19 +19,21 @@ public class LinkSettings extends LinkResources {
 	private static final DataSize GREATEST_MESSAGE_SIZE = DataSize.ofMegabytes(128);
 
 	/**
-	 * Key that two nodes must share to link, Erlang's magic cookie. If not set, the
-	 * environment's MACULA_COOKIE, RELEASE_COOKIE or ERLANG_COOKIE, else one derived from
-	 * the secret, else the one of open clusters.
+	 * Key that two nodes must share to link (Erlang's magic cookie). If not set, it is
+	 * read from the environment variable MACULA_COOKIE, RELEASE_COOKIE or ERLANG_COOKIE,
+	 * or else derived from the secret. Without either, the default cookie for open
+	 * clusters is used.
 	 */
 	private @Nullable String cookie;
 
 	/**
-	 * Further cookies that are accepted, to change the cookie node by node.
+	 * Additional cookies that are accepted. Use them to rotate the cookie one node at a
+	 * time.
 	 */
 	private List<String> acceptedCookies = new ArrayList<>();
 
 	/**
-	 * TCP port that links are accepted on; 0 to have one chosen.
+	 * TCP port on which links are accepted, or 0 to let the system choose.
 	 */
 	private int port;
 
@@ -41,48 +43,49 @@ public class LinkSettings extends LinkResources {
 	private @Nullable Integer advertisedPort;
 
 	/**
-	 * TCP port of EPMD, here and on the hosts of the other nodes.
+	 * TCP port of EPMD, on this host and on the hosts of the other nodes.
 	 */
 	private int epmdPort = 4369;
 
 	/**
-	 * Whether this process may serve the port of EPMD where no EPMD answers.
+	 * Whether to start an embedded EPMD if none is running on this host.
 	 */
 	private boolean embeddedEpmd = true;
 
 	/**
-	 * Silence on a link after which the node is taken for gone, Erlang's net_ticktime.
-	 * All nodes of a cluster should have the same. Longer notices a host that vanished
-	 * later; shorter demands that a quarter of it is longer than any pause of a node.
+	 * Time without traffic after which a link is closed (Erlang's net_ticktime). Use the
+	 * same value on every node. A longer time detects an unreachable host later. A
+	 * quarter of the time must exceed the longest pause of any node.
 	 */
 	private Duration tickTime = Duration.ofSeconds(60);
 
 	/**
-	 * Most time that an attempt to connect may take, from the look-up of the host to the
-	 * end of the handshake.
+	 * Maximum duration of a connection attempt, from the host name lookup to the end of
+	 * the handshake.
 	 */
 	private Duration connectTimeout = Duration.ofSeconds(5);
 
 	/**
-	 * Whether this node keeps out of the others' lists of visible nodes.
+	 * Whether this node is hidden, so that Erlang nodes do not list it among their
+	 * visible nodes.
 	 */
 	private boolean hidden = true;
 
 	/**
-	 * Whom this node connects to. Those who connect to it are let in by their cookie
-	 * alone.
+	 * Nodes that this node dials. Inbound connections are authenticated by their cookie
+	 * only.
 	 */
 	private ConnectTo connectTo = ConnectTo.PROVEN;
 
 	/**
-	 * Where this node listens for links, and for EPMD where it serves that.
+	 * Interfaces on which this node listens for links and, if embedded, for EPMD.
 	 */
 	private ListenOn listenOn = ListenOn.CHOSEN;
 
 	/**
-	 * Largest message that is sent and taken, with all that goes with it. Turned up,
-	 * members can take more heap at once, of the quarter that all messages that come in
-	 * share; turned down, large messages are refused.
+	 * Maximum size of a sent or received message, including protocol overhead. Larger
+	 * messages are rejected. A higher limit lets other nodes use more heap at once; all
+	 * incoming messages share a quarter of the heap.
 	 */
 	private DataSize maxMessageSize = DataSize.ofMegabytes(16);
 
@@ -117,12 +120,12 @@ public class LinkSettings extends LinkResources {
 	 * @throws GossipConfigurationException if a value is invalid
 	 */
 	public void check() {
-		require(this.port >= 0 && this.port <= 65535, "port", this.port, "is not a TCP port.",
-				"Use one from 1 to 65535, or 0 to have one chosen.");
-		require(this.epmdPort >= 1 && this.epmdPort <= 65535, "epmd-port", this.epmdPort, "is not a TCP port.",
-				"Use one from 1 to 65535; Erlang's is 4369.");
-		require(this.port != this.epmdPort, "port", this.port, "is the port of EPMD as well.",
-				"Use another one, or 0 to have one chosen.");
+		require(this.port >= 0 && this.port <= 65535, "port", this.port, "is not a valid TCP port.",
+				"Use a port from 1 to 65535, or 0 to let the system choose.");
+		require(this.epmdPort >= 1 && this.epmdPort <= 65535, "epmd-port", this.epmdPort, "is not a valid TCP port.",
+				"Use a port from 1 to 65535. Erlang's default is 4369.");
+		require(this.port != this.epmdPort, "port", this.port, "is also the EPMD port.",
+				"Use a different port, or 0 to let the system choose.");
 		if (this.advertisedPort != null) {
 			require(this.advertisedPort >= 1 && this.advertisedPort <= 65535, "advertised-port", this.advertisedPort,
 					"is not a TCP port.", "Use one from 1 to 65535, or leave the property out.");

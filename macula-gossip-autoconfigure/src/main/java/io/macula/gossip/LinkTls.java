@@ -30,7 +30,7 @@ public record LinkTls(SSLContext context, boolean clientCertificates, List<Strin
 	 */
 	public LinkTls {
 		if (verifyHost && !clientCertificates) {
-			throw new IllegalArgumentException("Hosts cannot be verified without certificates of both sides");
+			throw new IllegalArgumentException("Host verification requires client certificates");
 		}
 		protocols = List.copyOf(protocols);
 		ciphers = List.copyOf(ciphers);

@@ -19,7 +19,7 @@ public final class MessageTooLargeException extends IllegalArgumentException {
 	 * @param limit the maximum size in bytes
 	 */
 	public MessageTooLargeException(NodeName node, long size, long limit) {
-		super("A message to %s takes %d bytes, above the limit of %d: send it in parts, or send where to fetch it"
+		super("Message to %s is %d bytes, above the limit of %d; split it, or send a reference to the data"
 			.formatted(node, size, limit));
 		this.size = size;
 		this.limit = limit;

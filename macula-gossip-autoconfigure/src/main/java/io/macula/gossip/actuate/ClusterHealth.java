@@ -29,8 +29,8 @@ public final class ClusterHealth {
 	 */
 	public ClusterHealth(GossipClusterService service, int minimumNodes) {
 		if (minimumNodes < 0) {
-			throw new GossipConfigurationException("health.minimum-nodes", minimumNodes + " is not a number of nodes.",
-					"Use 0 or more.");
+			throw new GossipConfigurationException("health.minimum-nodes",
+					minimumNodes + " is not a valid number of nodes.", "Use 0 or more.");
 		}
 		this.service = service;
 		this.minimumNodes = minimumNodes;
@@ -49,7 +49,7 @@ public final class ClusterHealth {
 		int connected = this.service.getConnected().size();
 		List<String> problems = new ArrayList<>(status.problems());
 		if (connected < this.minimumNodes) {
-			problems.add("%d other nodes are up, and macula.gossip.health.minimum-nodes asks for %d."
+			problems.add("%d other nodes are up, but macula.gossip.health.minimum-nodes requires %d."
 				.formatted(connected, this.minimumNodes));
 		}
 		Map<String, Object> details = new LinkedHashMap<>();
@@ -63,8 +63,8 @@ public final class ClusterHealth {
 
 	private Result notRunning(boolean stopped) {
 		Map<String, Object> details = new LinkedHashMap<>();
-		details.put("reason", stopped ? "The service was stopped: start() takes part again."
-				: "The service was not started: macula.gossip.auto-startup is false, or it has not come to it yet.");
+		details.put("reason", stopped ? "The service was stopped. Call start() to rejoin the cluster."
+				: "The service was not started: macula.gossip.auto-startup is false, or the application is still starting.");
 		if (!Mocks.isUntold(this.service)) {
 			details.put("cluster", this.service.getCluster());
 		}

@@ -30,7 +30,7 @@ final class HeartbeatCipher {
 			this.cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
 		}
 		catch (GeneralSecurityException ex) {
-			throw new IllegalStateException("This Java runtime has no AES", ex);
+			throw new IllegalStateException("AES is not available in this Java runtime", ex);
 		}
 	}
 

@@ -20,7 +20,7 @@ public final class Secret {
 
 	private Secret(byte[] key) {
 		if (key.length == 0) {
-			throw new IllegalArgumentException("A secret is not empty");
+			throw new IllegalArgumentException("The secret must not be empty");
 		}
 		this.key = key;
 	}
@@ -76,7 +76,7 @@ public final class Secret {
 			return MessageDigest.getInstance("SHA-256").digest(this.key);
 		}
 		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("This Java runtime has no SHA-256", ex);
+			throw new IllegalStateException("SHA-256 is not available in this Java runtime", ex);
 		}
 	}
 

@@ -58,7 +58,7 @@ final class BundleTls implements Supplier<LinkTls> {
 		catch (NoSuchSslBundleException ex) {
 			throw new GossipConfigurationException("distribution.ssl.bundle",
 					"There is no SSL bundle named '%s'.".formatted(name),
-					"Define it under spring.ssl.bundle, or leave the property out for links without TLS.", ex);
+					"Define the bundle under spring.ssl.bundle, or remove the property to use links without TLS.", ex);
 		}
 	}
 
@@ -73,7 +73,7 @@ final class BundleTls implements Supplier<LinkTls> {
 			logger.info("New links use the updated SSL bundle '%s'".formatted(this.name));
 		}
 		catch (RuntimeException ex) {
-			logger.error("New links still use SSL bundle '%s' as it was before its update, which cannot be used"
+			logger.error("Failed to load the updated SSL bundle '%s'; new links still use the previous version"
 				.formatted(this.name), ex);
 		}
 	}
@@ -81,9 +81,9 @@ final class BundleTls implements Supplier<LinkTls> {
 	private LinkTls tls(SslBundle bundle) {
 		if (bundle.getStores().getTrustStore() == null && trustsPublicAuthorities(bundle)) {
 			throw new GossipConfigurationException("distribution.ssl.bundle",
-					"The SSL bundle '%s' has no truststore: every certificate of a public authority would be trusted."
+					"The SSL bundle '%s' has no truststore, so any certificate from a public certificate authority would be trusted."
 						.formatted(this.name),
-					"Set its truststore to the authority that signs the nodes' certificates and no other: spring.ssl.bundle.jks.%1$s.truststore.location or spring.ssl.bundle.pem.%1$s.truststore.certificate."
+					"Set a truststore that contains only the authority that signs the nodes' certificates: spring.ssl.bundle.jks.%1$s.truststore.location or spring.ssl.bundle.pem.%1$s.truststore.certificate."
 						.formatted(this.name));
 		}
 		SslOptions options = bundle.getOptions();
@@ -101,7 +101,7 @@ final class BundleTls implements Supplier<LinkTls> {
 			return trusted(bundle.getManagers().getTrustManagers()).equals(trusted(factory.getTrustManagers()));
 		}
 		catch (GeneralSecurityException ex) {
-			throw new IllegalStateException("The JDK's own authorities cannot be told", ex);
+			throw new IllegalStateException("Failed to read the JDK's default truststore", ex);
 		}
 	}
 

@@ -34,10 +34,10 @@ class GossipDisabledFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoS
 			return null;
 		}
 		return new FailureAnalysis(
-				"%s needs a %s, and macula.gossip.enabled=false removes it."
+				"%s needs a %s, but macula.gossip.enabled=false removes that bean."
 					.formatted((description != null) ? description : "The application", wanted.getSimpleName()),
-				"Set macula.gossip.auto-startup=false in its place: every bean is there then, and nothing is started. "
-						+ "To do without the beans, inject an ObjectProvider<%s>.".formatted(wanted.getSimpleName()),
+				"Set macula.gossip.auto-startup=false instead, which creates all beans but starts nothing. To make the bean optional, inject an ObjectProvider<%s>."
+					.formatted(wanted.getSimpleName()),
 				cause);
 	}
 

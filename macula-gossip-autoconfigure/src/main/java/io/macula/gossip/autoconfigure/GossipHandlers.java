@@ -100,8 +100,8 @@ class GossipHandlers implements SmartInitializingSingleton, DisposableBean {
 			throw new InvalidGossipHandlerException(
 					"The method '%s' cannot be a @GossipHandler: it cannot be called on the proxy of the bean '%s'."
 						.formatted(method.toGenericString(), bean),
-					"Make it public and not final, and if the bean has interfaces, declare it in one of them"
-							+ " or have the class proxied.");
+					"Make the method public and not final. If the bean has interfaces, declare the method in one of "
+							+ "them or use a class-based proxy.");
 		}
 	}
 
@@ -128,8 +128,9 @@ class GossipHandlers implements SmartInitializingSingleton, DisposableBean {
 			HandlerMethod other = taken.computeIfAbsent(service, (key) -> new HashMap<>())
 				.put(handler.name(), handler.method());
 			if (other != null) {
-				throw new InvalidGossipHandlerException("Two methods handle the messages to '%s': %s and %s.".formatted(
-						handler.name(), other, handler.method()), "Give one of them another name, or another cluster.");
+				throw new InvalidGossipHandlerException("Two methods handle messages to '%s': %s and %s."
+					.formatted(handler.name(), other, handler.method()),
+						"Change the name or the cluster of one @GossipHandler.");
 			}
 			register(service, handler);
 		}
@@ -139,8 +140,8 @@ class GossipHandlers implements SmartInitializingSingleton, DisposableBean {
 		String name = handler.name();
 		if (name.isEmpty() || name.codePointCount(0, name.length()) > AtomTerm.MAX_LENGTH) {
 			throw new InvalidGossipHandlerException(
-					"The method %s handles the messages to '%s', which is no name.".formatted(handler.method(), name),
-					"Give it a name of 1 to %d characters.".formatted(AtomTerm.MAX_LENGTH));
+					"The method %s has the invalid handler name '%s'.".formatted(handler.method(), name),
+					"Use a name of 1 to %d characters.".formatted(AtomTerm.MAX_LENGTH));
 		}
 		@Nullable GossipMessenger messenger = service.getMessenger();
 		// A mock that was told nothing
@@ -152,8 +153,8 @@ class GossipHandlers implements SmartInitializingSingleton, DisposableBean {
 			this.registrations.add(() -> messenger.unregister(name));
 		}
 		catch (IllegalArgumentException ex) {
-			throw new InvalidGossipHandlerException("The method %s cannot handle the messages to '%s': %s."
-				.formatted(handler.method(), name, ex.getMessage()), "Give it another name.");
+			throw new InvalidGossipHandlerException("The method %s cannot handle messages to '%s': %s."
+				.formatted(handler.method(), name, ex.getMessage()), "Use a different handler name.");
 		}
 	}
 
@@ -175,9 +176,9 @@ class GossipHandlers implements SmartInitializingSingleton, DisposableBean {
 			Collection<GossipClusterService> services) {
 		List<String> names = services.stream().map(GossipClusterService::getCluster).sorted().toList();
 		return new InvalidGossipHandlerException(
-				"The method %s handles messages of the cluster '%s', and this application takes part in %s."
+				"The method %s handles messages of the cluster '%s', but this application's clusters are %s."
 					.formatted(handler.method(), handler.cluster(), names),
-				"Name one of these as the cluster of the @GossipHandler.");
+				"Set the cluster of the @GossipHandler to one of these.");
 	}
 
 	@Override

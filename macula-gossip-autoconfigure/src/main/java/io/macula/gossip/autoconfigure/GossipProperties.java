@@ -437,7 +437,7 @@ public class GossipProperties {
 
 		@Deprecated(since = "0.1.0", forRemoval = true)
 		@DeprecatedConfigurationProperty(replacement = "macula.gossip.health.minimum-nodes", since = "0.1.0",
-				reason = "A peer is a host that gets announcements by unicast, and nothing else.")
+				reason = "Renamed because 'peer' now means only a host that receives announcements by unicast.")
 		public int getMinimumPeers() {
 			return this.minimumNodes;
 		}

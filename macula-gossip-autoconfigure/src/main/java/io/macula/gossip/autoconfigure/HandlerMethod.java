@@ -64,19 +64,17 @@ final class HandlerMethod implements GossipMessageHandler {
 		boolean fits = payloads <= 1 && senders <= 1;
 		if (!fits || Modifier.isStatic(method.getModifiers())) {
 			throw new InvalidGossipHandlerException(
-					"The method '%s' of the bean '%s' cannot be a @GossipHandler: it %s.".formatted(
-							method.toGenericString(), bean,
-							(fits) ? "is static" : "has more parameters than can be filled"),
-					"Give it one parameter for what is sent, and if need be a NodeName for the sender,"
-							+ " on an instance of the bean.");
+					"The method '%s' of the bean '%s' cannot be a @GossipHandler: it %s."
+						.formatted(method.toGenericString(), bean, (fits) ? "is static" : "has too many parameters"),
+					"Use an instance method with at most one payload parameter and, optionally, a NodeName parameter for the sender.");
 		}
 		Class<?> returned = method.getReturnType();
 		if (KotlinDetector.isSuspendingFunction(method) || (!CompletionStage.class.isAssignableFrom(returned)
 				&& ReactiveAdapterRegistry.getSharedInstance().getAdapter(returned) != null)) {
 			throw new InvalidGossipHandlerException(
-					"The method '%s' of the bean '%s' cannot be a @GossipHandler: nobody would subscribe to what it returns."
+					"The method '%s' of the bean '%s' cannot be a @GossipHandler: reactive return types are not supported."
 						.formatted(method.toGenericString(), bean),
-					"Return the value, which may block, or a CompletionStage, such as that of Mono.toFuture().");
+					"Return the value directly (the method may block), or return a CompletionStage, for example from Mono.toFuture().");
 		}
 		ReflectionUtils.makeAccessible(method);
 		return new HandlerMethod(beans, bean, method, parameters);

@@ -30,9 +30,8 @@ class KeepAliveAdvice implements ApplicationListener<ApplicationReadyEvent> {
 		boolean kept = environment.getProperty("spring.main.keep-alive", Boolean.class, false)
 				|| environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME);
 		if (!kept && isAnyRunning() && !isAnotherThreadAlive()) {
-			logger
-				.warn("Nothing keeps this application running: it leaves its cluster and ends as soon as main() does. "
-						+ "Set spring.main.keep-alive=true if it is to stay");
+			logger.warn("Nothing keeps this application running: it will leave the cluster and exit when main() "
+					+ "returns. Set spring.main.keep-alive=true to keep it running");
 		}
 	}
 

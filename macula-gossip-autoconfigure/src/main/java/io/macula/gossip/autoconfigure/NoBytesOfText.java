@@ -46,7 +46,7 @@ class NoBytesOfText extends ValueDeserializerModifier {
 		@Override
 		public Object deserialize(JsonParser parser, DeserializationContext context) {
 			return (parser.hasToken(JsonToken.VALUE_STRING))
-					? context.reportInputMismatch(handledType(), "Text is read as no bytes")
+					? context.reportInputMismatch(handledType(), "Expected bytes but found text")
 					: super.deserialize(parser, context);
 		}
 

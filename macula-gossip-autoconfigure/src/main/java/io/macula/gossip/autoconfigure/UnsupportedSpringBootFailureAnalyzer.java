@@ -13,8 +13,7 @@ class UnsupportedSpringBootFailureAnalyzer extends AbstractFailureAnalyzer<Unsup
 		return new FailureAnalysis(
 				"macula-gossip-spring-boot-starter needs Spring Boot 3.5 or later, and this application runs on %s."
 					.formatted(cause.getVersion()),
-				"Move the application to Spring Boot 3.5 or later, or leave macula-gossip-spring-boot-starter out.",
-				cause);
+				"Upgrade to Spring Boot 3.5 or later, or remove macula-gossip-spring-boot-starter.", cause);
 	}
 
 }

@@ -35,11 +35,11 @@ final class WebServerMetadata implements Supplier<Map<String, String>> {
 		if (properties.getHost() != null && !ServiceAddresses.isHost(properties.getHost())) {
 			throw new GossipConfigurationException("discovery.host",
 					"'%s' is not a host name or IP address.".formatted(this.host),
-					"Give the host alone, without scheme, port or path.");
+					"Use only the host, without scheme, port or path.");
 		}
 		if (this.port != null && (this.port < 1 || this.port > 65535)) {
-			throw new GossipConfigurationException("discovery.port", this.port + " is not a TCP port.",
-					"Use one from 1 to 65535, or leave the property out.");
+			throw new GossipConfigurationException("discovery.port", this.port + " is not a valid TCP port.",
+					"Use a port from 1 to 65535, or remove the property.");
 		}
 	}
 

@@ -24,7 +24,7 @@ public record Cookies(List<Cookie> proven, List<Cookie> acceptedOnly) {
 		proven = List.copyOf(proven);
 		acceptedOnly = List.copyOf(acceptedOnly);
 		if (proven.isEmpty()) {
-			throw new IllegalArgumentException("There is no cookie to prove: give one at least");
+			throw new IllegalArgumentException("At least one cookie is required");
 		}
 	}
 

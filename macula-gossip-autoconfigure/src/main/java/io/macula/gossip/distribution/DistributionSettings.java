@@ -41,7 +41,8 @@ public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings 
 	public DistributionSettings {
 		if (!HandshakeMessages.canEncode(name)) {
 			throw new GossipConfigurationException("node-name",
-					"'%s' cannot link: Erlang's distribution has names in ISO 8859-1 only.".formatted(name),
+					"The node name '%s' cannot be used for links: Erlang's distribution protocol allows only ISO 8859-1 characters."
+						.formatted(name),
 					"Use plain letters and digits, or set macula.gossip.connection-mode=heartbeat.");
 		}
 		links = new LinkSettings(links);

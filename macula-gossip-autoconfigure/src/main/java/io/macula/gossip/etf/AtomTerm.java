@@ -44,7 +44,7 @@ public record AtomTerm(String name) implements Term {
 		for (int index = 0; index < name.length(); length++) {
 			int character = name.codePointAt(index);
 			if (character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE) {
-				throw new IllegalArgumentException("The name of an atom cannot have half of a surrogate pair");
+				throw new IllegalArgumentException("An atom name must not contain an unpaired surrogate");
 			}
 			index += Character.charCount(character);
 		}

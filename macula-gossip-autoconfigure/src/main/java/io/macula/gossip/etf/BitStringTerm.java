@@ -32,7 +32,7 @@ public final class BitStringTerm implements Term {
 	 */
 	public static BitStringTerm of(byte[] bytes, int lastBits) {
 		if (bytes.length == 0) {
-			throw new IllegalArgumentException("A bit string without a byte is an empty binary");
+			throw new IllegalArgumentException("A bit string must have at least one byte; use an empty binary instead");
 		}
 		if (lastBits < 1 || lastBits > 7) {
 			throw new IllegalArgumentException("The last byte of a bit string has 1 to 7 bits, not " + lastBits);

@@ -16,7 +16,7 @@ public record FloatTerm(double value) implements Term {
 	 */
 	public FloatTerm {
 		if (!Double.isFinite(value)) {
-			throw new IllegalArgumentException("Erlang has no float " + value);
+			throw new IllegalArgumentException("Erlang cannot represent the float " + value);
 		}
 	}
 

@@ -66,7 +66,7 @@ public final class IntegerTerm implements Term, Comparable<IntegerTerm> {
 	 */
 	public long longValue() {
 		if (this.big != null) {
-			throw new ArithmeticException("An integer of " + this.big.bitLength() + " bits does not fit a long");
+			throw new ArithmeticException("An integer of " + this.big.bitLength() + " bits does not fit in a long");
 		}
 		return this.value;
 	}

@@ -56,7 +56,7 @@ public final class ListTerm implements Term {
 	 */
 	public static ListTerm withTail(List<? extends Term> elements, Term tail) {
 		if (elements.isEmpty()) {
-			throw new IllegalArgumentException("A list with a tail needs a value before it");
+			throw new IllegalArgumentException("A list with a tail must have at least one element");
 		}
 		if (tail instanceof ListTerm list) {
 			List<Term> all = new ArrayList<>(elements);

@@ -55,7 +55,7 @@ public final class MapTerm implements Term {
 		Builder builder = new Builder(pairs.size());
 		pairs.forEach((key, value) -> {
 			if (!builder.add(key, value)) {
-				throw new IllegalArgumentException("The key " + key + " comes twice");
+				throw new IllegalArgumentException("Duplicate key " + key + " in a map");
 			}
 		});
 		return builder.build();

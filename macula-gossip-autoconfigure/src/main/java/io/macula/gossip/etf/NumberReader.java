@@ -66,7 +66,7 @@ final class NumberReader {
 		double value = (tag == Tag.NEW_FLOAT_EXT) ? Double.longBitsToDouble(this.input.readLong("A float"))
 				: readOldFloat(offset);
 		if (!Double.isFinite(value)) {
-			throw this.input.malformed(offset, "a float is " + value + ", which Erlang does not have");
+			throw this.input.malformed(offset, "a float is " + value + ", which Erlang cannot represent");
 		}
 		return FloatTerm.of(value);
 	}

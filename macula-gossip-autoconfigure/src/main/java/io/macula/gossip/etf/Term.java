@@ -150,9 +150,8 @@ public sealed interface Term permits AtomTerm, IntegerTerm, FloatTerm, BinaryTer
 		if (value instanceof Map<?, ?> map) {
 			return ofMap(map);
 		}
-		throw new IllegalArgumentException("No term for " + value.getClass().getName()
-				+ "; there is one for Term, String, Boolean, Byte, Short, Integer, Long, BigInteger, Float, Double,"
-				+ " byte[], List and Map");
+		throw new IllegalArgumentException("Cannot convert " + value.getClass().getName()
+				+ " to a term; supported types are Term, String, Boolean, Byte, Short, Integer, Long, BigInteger, Float, Double, byte[], List and Map");
 	}
 
 	private static Term ofList(List<?> list) {
@@ -168,7 +167,7 @@ public sealed interface Term permits AtomTerm, IntegerTerm, FloatTerm, BinaryTer
 		for (Map.Entry<?, ?> entry : map.entrySet()) {
 			Term key = of(entry.getKey());
 			if (!builder.add(key, of(entry.getValue()))) {
-				throw new IllegalArgumentException("Two keys of a map become the same term " + key);
+				throw new IllegalArgumentException("Two map keys convert to the same term " + key);
 			}
 		}
 		return builder.build();

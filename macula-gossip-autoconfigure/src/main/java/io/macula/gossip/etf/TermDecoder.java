@@ -63,7 +63,7 @@ public final class TermDecoder {
 		Term term = decode(source);
 		if (source.hasRemaining()) {
 			throw new MalformedTermException(source.position(), "",
-					"the term ends here; bytes after it: " + source.remaining());
+					"unexpected bytes after the term: " + source.remaining());
 		}
 		return term;
 	}
@@ -99,8 +99,7 @@ public final class TermDecoder {
 		TermInput inflated = TermInput.ofInflated(Inflation.inflate(input, offset, this.limits), this.limits);
 		Term term = TermReader.read(inflated, this.limits);
 		if (inflated.remaining() > 0) {
-			throw inflated.malformed(inflated.position(),
-					"the term ends here; bytes after it: " + inflated.remaining());
+			throw inflated.malformed(inflated.position(), "unexpected bytes after the term: " + inflated.remaining());
 		}
 		return term;
 	}

@@ -31,7 +31,7 @@ final class TermReader {
 
 	static Term read(TermInput input, TermLimits limits) throws MalformedTermException {
 		if (input.remaining() == 0) {
-			throw input.malformed(input.position(), "there is no term, only the end of the bytes");
+			throw input.malformed(input.position(), "expected a term but reached the end of the input");
 		}
 		input.announce(1, input.position(), "The term");
 		return new TermReader(input, limits).read(0);
@@ -77,10 +77,10 @@ final class TermReader {
 	private static String refusal(int tag) {
 		return switch (tag) {
 			case Tag.COMPRESSED -> "a compressed term cannot be inside another term";
-			case Tag.ATOM_CACHE_REF -> "a reference to the atom cache, which this node never agreed to";
-			case Tag.FUN_EXT -> "a function in the encoding that OTP 23 gave up (FUN_EXT)";
-			case Tag.LOCAL_EXT -> "a term for the node alone that encoded it (LOCAL_EXT)";
-			default -> "there is no tag " + tag;
+			case Tag.ATOM_CACHE_REF -> "atom cache references are not supported";
+			case Tag.FUN_EXT -> "the function encoding removed in OTP 23 (FUN_EXT) is not supported";
+			case Tag.LOCAL_EXT -> "node-local terms (LOCAL_EXT) are not supported";
+			default -> "unknown tag " + tag;
 		};
 	}
 
@@ -154,7 +154,7 @@ final class TermReader {
 			int keyOffset = this.input.position();
 			Term key = read(depth + 1);
 			if (!builder.add(key, read(depth + 1))) {
-				throw this.input.malformed(keyOffset, "a key comes twice in one map");
+				throw this.input.malformed(keyOffset, "duplicate key in a map");
 			}
 		}
 		return builder.build();

@@ -39,7 +39,7 @@ final class Utf8 {
 			return bytes;
 		}
 		catch (CharacterCodingException ex) {
-			throw new IllegalArgumentException("A text with half of a surrogate pair has no UTF-8 form", ex);
+			throw new IllegalArgumentException("Text with an unpaired surrogate cannot be encoded as UTF-8", ex);
 		}
 	}
 

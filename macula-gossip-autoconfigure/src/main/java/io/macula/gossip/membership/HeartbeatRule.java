@@ -121,9 +121,9 @@ final class HeartbeatRule implements ConnectionRule {
 		long grace = grace(entry);
 		if (silence >= downAfter(entry) + grace && mayTakeDown) {
 			entry.keepUntil = now + this.forgetAfter;
-			this.transitions.down(entry, NodeDownReason.SILENT,
-					"no announcement for " + Duration.ofNanos(silence).toMillis() + " ms"
-							+ ((grace > 0) ? ", in which datagrams came faster than this node read them" : ""));
+			this.transitions.down(entry, NodeDownReason.SILENT, "no announcement for "
+					+ Duration.ofNanos(silence).toMillis() + " ms"
+					+ ((grace > 0) ? ", during which datagrams arrived faster than this node could read them" : ""));
 		}
 		else if (silence >= suspectAfter(entry)) {
 			entry.suspected();

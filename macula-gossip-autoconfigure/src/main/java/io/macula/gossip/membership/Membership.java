@@ -140,7 +140,7 @@ public final class Membership {
 			case NEW -> {
 				if (this.rule.saidFarewell(entry)) {
 					this.table.remove(entry);
-					this.transitions.down(entry, NodeDownReason.LEFT, "it said farewell");
+					this.transitions.down(entry, NodeDownReason.LEFT, "the node sent a leave message");
 				}
 				yield Hearing.KNOWN;
 			}

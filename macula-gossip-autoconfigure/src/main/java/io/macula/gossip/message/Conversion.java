@@ -81,7 +81,7 @@ final class Conversion {
 		Class<?> raw = raw(type);
 		if (value == null) {
 			if (type.toClass().isPrimitive()) {
-				throw new UnreadableMessageException("It is null, which is no " + type);
+				throw new UnreadableMessageException("Cannot convert null to " + type);
 			}
 			return null;
 		}
@@ -211,7 +211,7 @@ final class Conversion {
 		requireFew(values);
 		Set<@Nullable Object> set = new LinkedHashSet<>(values);
 		if (set.size() != values.size()) {
-			throw new UnreadableMessageException("A value of a set comes twice");
+			throw new UnreadableMessageException("The message has a duplicate value in a set");
 		}
 		return set;
 	}
@@ -227,7 +227,7 @@ final class Conversion {
 		Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
 		entries.forEach((entry) -> map.put(entry.getKey(), entry.getValue()));
 		if (map.size() != entries.size()) {
-			throw new UnreadableMessageException("A key of a map comes twice");
+			throw new UnreadableMessageException("The message has a duplicate key in a map");
 		}
 		Class<?> raw = raw(type);
 		if (raw.isAssignableFrom(Map.class)) {
@@ -239,7 +239,7 @@ final class Conversion {
 	private static void requireFew(List<@Nullable Object> keys) {
 		if (!Keys.areFew(keys)) {
 			throw new UnreadableMessageException(
-					"It has a map or set with %d keys that are not of one comparable class, more than %d"
+					"The message has a map or set with %d keys that are not of one comparable class; the limit is %d"
 						.formatted(keys.size(), Keys.MOST_UNSORTED));
 		}
 	}
@@ -249,14 +249,14 @@ final class Conversion {
 	 */
 	@Nullable Object json(byte[] json, ResolvableType type) {
 		if (this.converter == null) {
-			throw new UnreadableMessageException("It is JSON: add spring-boot-starter-jackson, which reads it,"
-					+ " or define a bean that is a GossipMessageConverter");
+			throw new UnreadableMessageException(
+					"The message is JSON, but no converter is available; add spring-boot-starter-jackson or define a GossipMessageConverter bean");
 		}
 		try {
 			return this.converter.read(json, type.getType());
 		}
 		catch (RuntimeException | StackOverflowError ex) {
-			throw new UnreadableMessageException("It is JSON that is no %s: %s".formatted(type, ex), ex);
+			throw new UnreadableMessageException("Cannot convert the JSON message to %s: %s".formatted(type, ex), ex);
 		}
 	}
 
@@ -302,7 +302,7 @@ final class Conversion {
 
 	private static UnreadableMessageException mismatch(Object value, ResolvableType type) {
 		return new UnreadableMessageException(
-				"It is a %s, and no %s".formatted(ClassUtils.getDescriptiveType(value), type));
+				"Cannot convert a %s to %s".formatted(ClassUtils.getDescriptiveType(value), type));
 	}
 
 }

@@ -118,7 +118,7 @@ enum Kind {
 	static Kind ofCode(byte code) {
 		Kind kind = (code >= 0) ? BY_CODE[code] : null;
 		if (kind == null) {
-			throw new UnreadableMessageException("It holds a value of the unknown kind %d".formatted(code));
+			throw new UnreadableMessageException("The message has a value of unknown type code %d".formatted(code));
 		}
 		return kind;
 	}
@@ -135,7 +135,7 @@ enum Kind {
 		}
 		if (value instanceof BigDecimal number) {
 			if (Math.abs((long) number.scale()) > MAX_SCALE) {
-				throw new IllegalArgumentException("A BigDecimal of the scale %d cannot be sent; %d is the most"
+				throw new IllegalArgumentException("A BigDecimal with scale %d cannot be sent; the limit is %d"
 					.formatted(number.scale(), MAX_SCALE));
 			}
 			return TupleTerm.of(IntegerTerm.of(number.unscaledValue()), IntegerTerm.of(number.scale()));
@@ -172,7 +172,7 @@ enum Kind {
 			case STRING -> text(as(BinaryTerm.class, term));
 			case BYTES, JSON -> as(BinaryTerm.class, term).bytes();
 			case TERM -> term;
-			case LIST, SET, MAP -> throw new IllegalArgumentException("%s holds other values".formatted(this));
+			case LIST, SET, MAP -> throw new IllegalArgumentException("%s is not a scalar type".formatted(this));
 		};
 	}
 
@@ -212,7 +212,7 @@ enum Kind {
 
 	private UnreadableMessageException mismatch(Term term) {
 		return new UnreadableMessageException(
-				"It says that %s is a value of the kind %s, which it is not".formatted(term.toString(100), this));
+				"The value %s does not match its declared type %s".formatted(term.toString(100), this));
 	}
 
 }

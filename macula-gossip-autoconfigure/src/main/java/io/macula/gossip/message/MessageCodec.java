@@ -65,7 +65,7 @@ public final class MessageCodec {
 			map.forEach((key, element) -> {
 				Term term = plain(key);
 				if (terms.put(term, plain(element)) != null) {
-					throw new IllegalArgumentException("Two keys of a map become the same term " + term);
+					throw new IllegalArgumentException("Two map keys convert to the same term " + term);
 				}
 			});
 			return MapTerm.of(terms);

@@ -50,14 +50,14 @@ final class TypedReader {
 		Object value = reader.read(tuple.get(2), type);
 		if (reader.kinds.hasRemaining()) {
 			throw new UnreadableMessageException(
-					"It tells the kinds of %d values more than it has".formatted(reader.kinds.remaining()));
+					"The message has %d more type codes than values".formatted(reader.kinds.remaining()));
 		}
 		return value;
 	}
 
 	private @Nullable Object read(Term term, ResolvableType type) {
 		if (!this.kinds.hasRemaining()) {
-			throw new UnreadableMessageException("It does not tell the kinds of all its values");
+			throw new UnreadableMessageException("The message has fewer type codes than values");
 		}
 		Kind kind = Kind.ofCode(this.kinds.get());
 		return switch (kind) {
@@ -73,7 +73,7 @@ final class TypedReader {
 	private @Nullable Object json(byte[] json, ResolvableType type) {
 		if (!this.budget.add(json)) {
 			throw new UnreadableMessageException(
-					"It is JSON of more than %d values, or not in UTF-8".formatted(JsonBudget.MOST_VALUES));
+					"The JSON message has more than %d values, or is not UTF-8".formatted(JsonBudget.MOST_VALUES));
 		}
 		return this.conversion.json(json, type);
 	}
@@ -81,7 +81,7 @@ final class TypedReader {
 	private List<@Nullable Object> values(Kind kind, Term term, ResolvableType type) {
 		ListTerm list = kind.as(ListTerm.class, term);
 		if (!list.isProper()) {
-			throw new UnreadableMessageException("It says that an improper list is one of Java");
+			throw new UnreadableMessageException("An improper list cannot be converted to a Java collection");
 		}
 		ResolvableType elementType = Conversion.elementType(type);
 		List<@Nullable Object> values = new ArrayList<>(list.elements().size());

@@ -78,7 +78,7 @@ final class TypedWriter {
 		this.values += more;
 		if (this.values > MOST_VALUES) {
 			throw new IllegalArgumentException(
-					"A message cannot have more than %d values: send several, or a record, which is JSON"
+					"A message cannot have more than %d values; split it, or send a record, which is encoded as JSON"
 						.formatted(MOST_VALUES));
 		}
 	}
@@ -122,7 +122,7 @@ final class TypedWriter {
 		map.forEach((key, value) -> {
 			Term term = write(key, depth + 1);
 			if (terms.put(term, write(value, depth + 1)) != null) {
-				throw new IllegalArgumentException("Two keys of a map become the same term " + term.toString(100));
+				throw new IllegalArgumentException("Two map keys convert to the same term " + term.toString(100));
 			}
 		});
 		return MapTerm.of(terms);
@@ -131,7 +131,7 @@ final class TypedWriter {
 	private static <T extends Collection<?>> T checked(T keys) {
 		if (!Keys.areFew(keys)) {
 			throw new IllegalArgumentException(
-					"%d keys of a map or values of a set are not of one comparable class: only %d can be sent"
+					"A map or set has %d keys that are not of one comparable class; the limit is %d"
 						.formatted(keys.size(), Keys.MOST_UNSORTED));
 		}
 		return keys;
@@ -139,13 +139,13 @@ final class TypedWriter {
 
 	private byte[] json(Object value) {
 		if (this.converter == null) {
-			throw new IllegalArgumentException(("%s cannot be sent: add spring-boot-starter-jackson, with which it goes"
-					+ " as JSON, or define a bean that is a GossipMessageConverter")
-				.formatted(value.getClass().getTypeName()));
+			throw new IllegalArgumentException(
+					"%s cannot be sent: no JSON converter is available; add spring-boot-starter-jackson or define a GossipMessageConverter bean"
+						.formatted(value.getClass().getTypeName()));
 		}
 		byte[] json = json(this.converter, value);
 		if (!this.budget.add(json)) {
-			throw new IllegalArgumentException("%s cannot be sent: it is JSON of more than %d values, or not in UTF-8"
+			throw new IllegalArgumentException("%s cannot be sent: its JSON has more than %d values, or is not UTF-8"
 				.formatted(value.getClass().getTypeName(), JsonBudget.MOST_VALUES));
 		}
 		return json;
@@ -157,7 +157,7 @@ final class TypedWriter {
 		}
 		catch (RuntimeException | StackOverflowError ex) {
 			throw new IllegalArgumentException(
-					"%s cannot be sent: it cannot be written as JSON: %s".formatted(value.getClass().getTypeName(), ex),
+					"%s cannot be sent: JSON serialization failed: %s".formatted(value.getClass().getTypeName(), ex),
 					ex);
 		}
 	}

@@ -73,7 +73,7 @@ public final class GroupChannel implements AnnouncementChannel {
 			throw new GossipConfigurationException("addr",
 					"The sockets for %s port %d cannot be opened: %s.".formatted(group.getAddress().getHostAddress(),
 							group.getPort(), ex),
-					"Set macula.gossip.addr to a group of the family that this machine has, on every node.", ex);
+					"Set macula.gossip.addr on every node to a group of an IP version that this machine supports.", ex);
 		}
 	}
 

@@ -116,7 +116,7 @@ final class Inboxes implements Closeable {
 	Answers replyPath() {
 		Inbox inbox = this.handingOver;
 		if (inbox == null) {
-			throw new IllegalStateException("No datagram is being handed over");
+			throw new IllegalStateException("No datagram is being processed");
 		}
 		return inbox.answers();
 	}

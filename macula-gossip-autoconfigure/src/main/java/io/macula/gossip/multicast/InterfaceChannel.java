@@ -49,7 +49,7 @@ public final class InterfaceChannel implements Closeable, AnnouncementChannel.Se
 	static InterfaceChannel open(Group group, InterfaceBinding binding) throws IOException {
 		NetworkInterface networkInterface = NetworkInterface.getByName(binding.name());
 		if (networkInterface == null || networkInterface.getIndex() != binding.index()) {
-			throw new IOException("it has gone");
+			throw new IOException("the interface no longer exists");
 		}
 		InetSocketAddress destination = group.on(networkInterface);
 		DatagramChannel receiver = group.isBroadcast() ? null : openReceiver(group, destination, networkInterface);

@@ -140,7 +140,7 @@ final class InterfaceChannels implements Closeable {
 				this.failures.put(binding.place(), failure);
 			}
 		}
-		problems.add("Interface '%s' with %s cannot be used: %s. It is tried again.".formatted(binding.name(),
+		problems.add("Interface '%s' with %s cannot be used: %s. Retrying.".formatted(binding.name(),
 				binding.address().getHostAddress(), failure.cause()));
 		return null;
 	}

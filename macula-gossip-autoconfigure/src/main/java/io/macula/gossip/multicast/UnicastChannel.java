@@ -216,7 +216,8 @@ final class UnicastChannel implements Closeable {
 			this.bindFailure = "UDP port %d cannot be bound: %s.".formatted(this.port, ex.getMessage());
 			if (group.isBroadcast() || !group.canBind()) {
 				throw new GossipConfigurationException("port", this.bindFailure,
-						"Another program may hold it without sharing it (SO_REUSEADDR): find and end that one, or give all nodes of the cluster another port.",
+						"Another program may be using the port without SO_REUSEADDR. Stop that program, or set a "
+								+ "different macula.gossip.port on every node.",
 						ex);
 			}
 		}

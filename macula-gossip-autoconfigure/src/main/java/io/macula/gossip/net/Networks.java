@@ -33,7 +33,7 @@ public final class Networks {
 			return InetAddress.getByAddress(prefix);
 		}
 		catch (UnknownHostException ex) {
-			throw new IllegalStateException("16 bytes are an address", ex);
+			throw new IllegalStateException("Failed to create an IPv6 address from 16 bytes", ex);
 		}
 	}
 

@@ -108,7 +108,7 @@ public final class SourceTurns {
 			}
 		}
 		if (dropped != null) {
-			dropped.dropped("%d others wait already".formatted(this.capacity));
+			dropped.dropped("the queue is full (%d waiting)".formatted(this.capacity));
 		}
 		start();
 	}
@@ -139,7 +139,7 @@ public final class SourceTurns {
 			catch (RuntimeException | Error ex) {
 				ThreadFaults.survived(ex);
 				end(next, true);
-				next.turn.dropped("there is no thread for it");
+				next.turn.dropped("no thread is available");
 			}
 		}
 	}

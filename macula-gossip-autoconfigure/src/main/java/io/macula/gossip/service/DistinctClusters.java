@@ -54,16 +54,16 @@ public final class DistinctClusters {
 	private static void check(Named first, Named second) {
 		if (first.settings.cluster().equals(second.settings.cluster())) {
 			throw new GossipConfigurationException(
-					"cluster", "The beans '%s' and '%s' are both of the cluster '%s'.".formatted(first.bean,
+					"cluster", "The beans '%s' and '%s' both use the cluster name '%s'.".formatted(first.bean,
 							second.bean, first.settings.cluster()),
 					"Give each GossipClusterBuilder its own cluster(name).");
 		}
 		if (isOnOneWire(first.settings, second.settings)) {
 			throw new GossipConfigurationException("port",
-					"The clusters '%s' and '%s' share the group %s, UDP port %d and a key: they would be one, and this application would link to itself."
+					"The clusters '%s' and '%s' share the group %s, UDP port %d and a key, so they would merge and this application would link to itself."
 						.formatted(first.settings.cluster(), second.settings.cluster(),
 								first.settings.group().getAddress().getHostAddress(), first.settings.group().getPort()),
-					"Give one of them another port, addr or secret.");
+					"Give one of them a different port, addr or secret.");
 		}
 		checkReached(first.settings, second.settings);
 	}
@@ -78,7 +78,7 @@ public final class DistinctClusters {
 		boolean peers = !first.peerSources().isEmpty() || !second.peerSources().isEmpty();
 		if (peers && first.group().getPort() == second.group().getPort()) {
 			logger.warn(both
-					+ "share UDP port %d, and have peers: what another host sends to this one reaches one of the two alone. Give one of them another port, unless each node that is to be found answers this one"
+					+ "share UDP port %d and have peers, so a unicast datagram from another host reaches only one of them. Give one of them a different port, unless every node to be discovered replies to this node's announcements"
 						.formatted(first.group().getPort()));
 		}
 		if (first.cookies() == null || second.cookies() == null) {
@@ -88,15 +88,15 @@ public final class DistinctClusters {
 		NodeName other = second.nodeName();
 		if (name != null && other != null && name.localPart().equals(other.localPart())
 				&& first.links().getEpmdPort() == second.links().getEpmdPort()) {
-			throw new GossipConfigurationException("node-name",
-					both + "both link as '%s': EPMD would know one of them alone.".formatted(name.localPart()),
-					"Give one of their builders a nodeName(name) of its own.");
+			throw new GossipConfigurationException("node-name", both
+					+ "both use the node name '%s', which EPMD can register only once.".formatted(name.localPart()),
+					"Set a different nodeName(name) on one of the builders.");
 		}
 		int port = first.links().getPort();
 		if (port != 0 && port == second.links().getPort()) {
 			throw new GossipConfigurationException("distribution.port",
 					both + "both accept links on TCP port %d.".formatted(port),
-					"Give one of their builders another: links((links) -> links.setPort(0)) has one chosen.");
+					"Set a different port on one of the builders. links((links) -> links.setPort(0)) lets the system choose.");
 		}
 	}
 

@@ -157,10 +157,10 @@ final class MulticastGossipClusterService implements GossipClusterService {
 		}
 		// Those that wait for another node go on once there are none
 		if (!ended && !RegisteredHandler.awaitEnd(handlers, HANDLING_WITHOUT_LINKS_TIMEOUT)) {
-			this.logger.debug("Not all messages are handled yet");
+			this.logger.debug("Some messages have not been handled yet");
 		}
 		if (!this.dispatcher.awaitDelivery(DELIVERY_TIMEOUT)) {
-			this.logger.debug("Not all events are delivered yet");
+			this.logger.debug("Some events have not been delivered yet");
 		}
 	}
 

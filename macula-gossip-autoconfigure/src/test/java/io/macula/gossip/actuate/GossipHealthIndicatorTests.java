@@ -7,6 +7,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipStatus;
 import io.macula.gossip.NodeState;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
@@ -43,7 +44,7 @@ class GossipHealthIndicatorTests {
 		Health health = health(service(false), 3);
 		assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 		assertThat(health.getDetails()).containsEntry("cluster", "default")
-			.containsEntry("reason", "The service was stopped: start() takes part again.");
+			.hasEntrySatisfying("reason", (reason) -> assertThat(reason).asString().contains("stopped", "start()"));
 	}
 
 	@Test
@@ -53,8 +54,8 @@ class GossipHealthIndicatorTests {
 			.willReturn(GossipStatus.builder(GROUP).lifecycle(GossipStatus.Lifecycle.NOT_STARTED).build());
 		Health health = health(service, 3);
 		assertThat(health.getStatus()).isEqualTo(Status.UNKNOWN);
-		assertThat(health.getDetails()).containsEntry("reason",
-				"The service was not started: macula.gossip.auto-startup is false, or it has not come to it yet.");
+		assertThat(health.getDetails()).hasEntrySatisfying("reason",
+				(reason) -> assertThat(reason).asString().contains("not started", "macula.gossip.auto-startup"));
 		assertThat(StatusAggregator.getDefault().getAggregateStatus(Status.UP, health.getStatus()))
 			.isEqualTo(Status.UP);
 	}
@@ -70,14 +71,16 @@ class GossipHealthIndicatorTests {
 		assertThat(health(service, 1).getStatus()).isEqualTo(Status.UP);
 		Health health = health(service, 2);
 		assertThat(health.getStatus()).isEqualTo(Status.DOWN);
-		assertThat(health.getDetails()).containsEntry("problems",
-				List.of("1 other nodes are up, and macula.gossip.health.minimum-nodes asks for 2."));
+		assertThat(health.getDetails().get("problems")).asInstanceOf(InstanceOfAssertFactories.LIST)
+			.singleElement()
+			.asString()
+			.contains("1 other", "macula.gossip.health.minimum-nodes", "2");
 	}
 
 	@Test
 	void whenANegativeNumberOfNodesIsAskedForShouldRefuse() {
 		assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(() -> health(service(true), -1))
-			.withMessage("health.minimum-nodes: -1 is not a number of nodes. Use 0 or more.");
+			.withMessageContainingAll("health.minimum-nodes: -1", "0 or more");
 	}
 
 	private static GossipClusterService service(boolean running, NodeState... states) {

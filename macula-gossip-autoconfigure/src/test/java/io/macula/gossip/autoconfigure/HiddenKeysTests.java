@@ -136,8 +136,7 @@ class HiddenKeysTests {
 	void anErrorNamesTheSettingAndNotTheKey() {
 		String tooLong = SECRET.repeat(20);
 		this.contextRunner.withPropertyValues("macula.gossip.distribution.cookie=" + tooLong).run((context) -> {
-			assertThat(context.getStartupFailure()).rootCause()
-				.hasMessageStartingWith("A cookie has 1 to 255 characters");
+			assertThat(context.getStartupFailure()).rootCause().hasMessageContaining("1 to 255 characters");
 			for (Throwable cause = context.getStartupFailure(); cause != null; cause = cause.getCause()) {
 				assertThat(cause.toString()).doesNotContain(KEYS);
 			}

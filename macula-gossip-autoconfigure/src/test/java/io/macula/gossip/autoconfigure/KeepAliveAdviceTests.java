@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class KeepAliveAdviceTests {
 
-	private static final String ADVICE = "Set spring.main.keep-alive=true if it is to stay";
+	private static final String ADVICE = "Set spring.main.keep-alive=true";
 
 	@Test
 	void anApplicationThatEndsAtOnceIsToldHowToStay() {

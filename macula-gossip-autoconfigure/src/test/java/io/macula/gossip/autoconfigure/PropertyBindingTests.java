@@ -102,7 +102,7 @@ class PropertyBindingTests {
 		bind("failure-detection.down-after", "3s", limit("downAfter"), Duration.ofSeconds(3));
 		bind("failure-detection.forget-after", "4s", limit("forgetAfter"), Duration.ofSeconds(4));
 		bind("failure-detection.probe-timeout", "5s", limit("probeTimeout"), Duration.ofSeconds(5));
-		bind("health.minimum-nodes", "6", (context) -> problemsOfHealth(context).contains("asks for 6."), true);
+		bind("health.minimum-nodes", "6", (context) -> problemsOfHealth(context).contains("requires 6"), true);
 	}
 
 	@Test
@@ -138,7 +138,7 @@ class PropertyBindingTests {
 		this.contextRunner
 			.withPropertyValues("macula.gossip.health.minimum-peers=3", "macula.gossip.connection-mode=heartbeat",
 					"macula.gossip.port=" + PORT, "macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0")
-			.run((context) -> assertThat(problemsOfHealth(context)).contains("asks for 3."));
+			.run((context) -> assertThat(problemsOfHealth(context)).contains("requires 3"));
 	}
 
 	private void bind(String name, Object value, Function<ApplicationContext, Object> read, Object expected) {

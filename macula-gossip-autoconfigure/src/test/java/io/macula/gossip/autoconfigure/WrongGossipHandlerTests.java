@@ -44,23 +44,19 @@ class WrongGossipHandlerTests {
 	static Stream<Arguments> wrongHandlers() {
 		return Stream.of(
 				Arguments.of(TwoPayloads.class,
-						"TwoPayloads.quote(java.lang.String,int)' of the bean 'wrong' cannot be"
-								+ " a @GossipHandler: it has more parameters than can be filled.",
-						"one parameter for what is sent"),
-				Arguments.of(StaticMethod.class, "it is static", "on an instance of the bean"),
-				Arguments.of(Reactive.class, "nobody would subscribe to what it returns", "Mono.toFuture()"),
-				Arguments.of(TwoOfOneName.class, "Two methods handle the messages to 'prices': ",
-						"Give one of them another name"),
-				Arguments.of(Nameless.class, "handles the messages to '', which is no name", "1 to 255 characters"),
+						"TwoPayloads.quote(java.lang.String,int)' of the bean 'wrong' cannot be a @GossipHandler",
+						"one payload parameter"),
+				Arguments.of(StaticMethod.class, "it is static", "instance method"),
+				Arguments.of(Reactive.class, "reactive return types", "Mono.toFuture()"),
+				Arguments.of(TwoOfOneName.class, "messages to 'prices': ", "name or the cluster"),
+				Arguments.of(Nameless.class, "handler name ''", "1 to 255 characters"),
 				Arguments.of(Hidden.class,
 						"HiddenHandler.handle()' cannot be a @GossipHandler: it cannot be called on the proxy of"
 								+ " the bean 'hidden'",
-						"declare it in one of them or have the class proxied"),
-				Arguments.of(Taken.class, "cannot handle the messages to 'taken': The name is taken",
-						"Give it another name"),
-				Arguments.of(Elsewhere.class,
-						"handles messages of the cluster 'elsewhere', and this application takes part in [default]",
-						"Name one of these as the cluster"));
+						"class-based proxy"),
+				Arguments.of(Taken.class, "'taken': The name is taken", "different handler name"),
+				Arguments.of(Elsewhere.class, "'elsewhere', but this application's clusters are [default]",
+						"Set the cluster"));
 	}
 
 	static class TwoPayloads {

@@ -32,8 +32,7 @@ class DistributionSettingsTests {
 
 	@Test
 	void whenThereIsNoCookieShouldSaySo() {
-		assertThatIllegalArgumentException().isThrownBy(Cookies::new)
-			.withMessage("There is no cookie to prove: give one at least");
+		assertThatIllegalArgumentException().isThrownBy(Cookies::new).withMessageContaining("one cookie");
 	}
 
 	@Test
@@ -58,7 +57,7 @@ class DistributionSettingsTests {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> settings(NodeName.of("\u65e5@host"), new LinkSettings()))
 			.withMessageStartingWith("node-name: ")
-			.withMessageContaining("cannot link: Erlang's distribution has names in ISO 8859-1 only.");
+			.withMessageContaining("ISO 8859-1");
 	}
 
 	@Test

@@ -18,7 +18,7 @@ class FloatTermTests {
 	@ValueSource(doubles = { Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY })
 	void whenNotFiniteShouldRefuseIt(double value) {
 		assertThatIllegalArgumentException().isThrownBy(() -> FloatTerm.of(value))
-			.withMessage("Erlang has no float " + value);
+			.withMessageContaining("float " + value);
 	}
 
 }

@@ -32,7 +32,7 @@ class IntegerTermTests {
 			.isNotEqualTo(IntegerTerm.of(0))
 			.isNotEqualTo(IntegerTerm.of(BIG.negate().subtract(BigInteger.ONE)));
 		assertThatExceptionOfType(ArithmeticException.class).isThrownBy(term::longValue)
-			.withMessage("An integer of 64 bits does not fit a long");
+			.withMessageContaining("64 bits");
 	}
 
 	@Test

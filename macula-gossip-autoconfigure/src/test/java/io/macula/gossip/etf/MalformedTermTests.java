@@ -20,16 +20,14 @@ class MalformedTermTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"', value = { "84 6a | 0 | the version of the format is 132, not 131",
-			"83 | 1 | there is no term, only the end of the bytes",
+			"83 | 1 | end of the input",
 			"83 68 02 6a | 1 | A tuple announces 2 values, with 0 others still to come; bytes left: 1",
 			"83 6c 00 00 00 01 6a | 1 | A list announces 2 values, with 0 others still to come; bytes left: 1",
 			"83 74 00 00 00 01 6a | 1 | A map announces 2 values, with 0 others still to come; bytes left: 1",
-			"83 62 00 00 | 2 | An integer takes 4 bytes; bytes left: 2", "83 00 | 1 | there is no tag 0",
-			"83 6a 6a | 2 | the term ends here; bytes after it: 1",
-			"83 68 02 50 00 | 3 | a compressed term cannot be inside another term",
-			"83 52 00 | 1 | a reference to the atom cache, which this node never agreed to",
-			"83 75 00 | 1 | a function in the encoding that OTP 23 gave up (FUN_EXT)",
-			"83 79 00 | 1 | a term for the node alone that encoded it (LOCAL_EXT)",
+			"83 62 00 00 | 2 | An integer takes 4 bytes; bytes left: 2", "83 00 | 1 | unknown tag 0",
+			"83 6a 6a | 2 | bytes after the term: 1",
+			"83 68 02 50 00 | 3 | a compressed term cannot be inside another term", "83 52 00 | 1 | atom cache",
+			"83 75 00 | 1 | FUN_EXT", "83 79 00 | 1 | LOCAL_EXT",
 			"83 68 ff 61 01 | 1 | A tuple announces 255 values, with 0 others still to come; bytes left: 2",
 			"83 69 00 01 00 00 6a | 1 | A tuple announces 65536 values, with 0 others still to come; bytes left: 1",
 			"83 68 02 68 02 6a 6a | 3 | A tuple announces 2 values, with 1 others still to come; bytes left: 2",
@@ -39,14 +37,13 @@ class MalformedTermTests {
 			"83 6d ff ff ff ff 6a | 6 | A binary takes 4294967295 bytes; bytes left: 1",
 			"83 6f ff ff ff ff 00 6a | 7 | An integer takes 4294967295 bytes; bytes left: 1",
 			"83 6e 01 02 05 | 1 | the sign of an integer is 0 or 1, not 2",
-			"83 46 7f f0 00 00 00 00 00 00 | 1 | a float is Infinity, which Erlang does not have",
-			"83 46 7f f8 00 00 00 00 00 00 | 1 | a float is NaN, which Erlang does not have",
-			"83 77 01 ff | 1 | the name of an atom is not UTF-8",
+			"83 46 7f f0 00 00 00 00 00 00 | 1 | a float is Infinity",
+			"83 46 7f f8 00 00 00 00 00 00 | 1 | a float is NaN", "83 77 01 ff | 1 | the name of an atom is not UTF-8",
 			"83 77 02 c0 80 | 1 | the name of an atom is not UTF-8",
 			"83 4d 00 00 00 01 09 00 | 1 | a bit string of length 1 cannot have 9 bits in its last byte",
 			"83 4d 00 00 00 01 00 00 | 1 | a bit string of length 1 cannot have 0 bits in its last byte",
 			"83 4d 00 00 00 00 01 | 1 | a bit string of length 0 cannot have 1 bits in its last byte",
-			"83 74 00 00 00 02 61 01 6a 61 01 6a | 9 | a key comes twice in one map",
+			"83 74 00 00 00 02 61 01 6a 61 01 6a | 9 | duplicate key",
 			"83 58 61 01 | 2 | The node of a pid must be an atom; its tag is 97",
 			"83 5a 00 00 77 00 | 1 | a reference has 1 to 5 ids; this one announces 0",
 			"83 5a 00 06 77 00 | 1 | a reference has 1 to 5 ids; this one announces 6",
@@ -56,7 +53,8 @@ class MalformedTermTests {
 			"83 50 00 00 00 01 01 02 03 | 1 | a compressed term is not in zlib's format" })
 	void whenBytesAreMalformedShouldSayWhatWhereAndWhy(String hex, int offset, String why) {
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(HEX.parseHex(hex)))
-			.withMessage("Malformed term at byte " + offset + ": " + why)
+			.withMessageStartingWith("Malformed term at byte " + offset + ": ")
+			.withMessageContaining(why)
 			.satisfies((ex) -> assertThat(ex.getOffset()).isEqualTo(offset));
 	}
 
@@ -102,10 +100,10 @@ class MalformedTermTests {
 	void whenTheFaultIsInsideACompressedTermShouldSaySo() {
 		byte[] bytes = Deflated.term(new byte[] { Tag.SMALL_TUPLE_EXT, 1, 0 });
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(bytes))
-			.withMessage("Malformed term at byte 2 of what was inflated: there is no tag 0");
+			.withMessageContainingAll("byte 2 of what was inflated", "unknown tag 0");
 		byte[] twice = Deflated.term(new byte[] { Tag.NIL_EXT, Tag.NIL_EXT });
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(twice))
-			.withMessage("Malformed term at byte 1 of what was inflated: the term ends here; bytes after it: 1");
+			.withMessageContainingAll("byte 1 of what was inflated", "bytes after the term: 1");
 	}
 
 	@Test

@@ -82,7 +82,8 @@ class MapTermTests {
 		for (String name : List.of("a", "b", "a")) {
 			pairs.put(new AtomTerm(name), ONE);
 		}
-		assertThatIllegalArgumentException().isThrownBy(() -> MapTerm.of(pairs)).withMessage("The key a comes twice");
+		assertThatIllegalArgumentException().isThrownBy(() -> MapTerm.of(pairs))
+			.withMessageContaining("Duplicate key a");
 	}
 
 	private static MapTerm map(Term key, Term value, Term otherKey, Term otherValue) {

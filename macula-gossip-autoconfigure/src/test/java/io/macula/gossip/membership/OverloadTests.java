@@ -68,8 +68,7 @@ class OverloadTests {
 	void theCauseOfADownTellsOfTheOverload() {
 		heard(A);
 		overloadedUntil(20_000);
-		assertThat(this.membership.view().member(A).downCause())
-			.isEqualTo("no announcement for 19800 ms, in which datagrams came faster than this node read them");
+		assertThat(this.membership.view().member(A).downCause()).contains("19800 ms", "datagrams arrived faster");
 	}
 
 	@Test

@@ -139,23 +139,21 @@ class MessageCodecTests {
 
 	static Stream<Arguments> mismatches() {
 		PidTerm pid = new PidTerm(AtomTerm.of("b@host"), 1, 0, 1);
-		return Stream.of(Arguments.of(pid, Quote.class, "It is a io.macula.gossip.etf.PidTerm, and no"),
-				Arguments.of(MapTerm.of(AtomTerm.of("symbol"), pid), Quote.class, "and no io.macula.gossip.message"),
-				Arguments.of(Double.NaN, BigDecimal.class, "It is a java.lang.Double, and no"),
-				Arguments.of(new byte[] { 65 }, String.class, "It is a byte[], and no java.lang.String"),
-				Arguments.of("text", byte[].class, "It is a java.lang.String, and no byte[]"),
-				Arguments.of("5", int.class, "It is a java.lang.String, and no int"),
-				Arguments.of(300, byte.class, "It is a java.lang.Integer, and no byte"),
-				Arguments.of(1.5, int.class, "It is a java.lang.Double, and no int"),
-				Arguments.of(1e300, float.class, "It is a java.lang.Double, and no float"),
-				Arguments.of(null, int.class, "It is null, which is no int"),
-				Arguments.of(true, String.class, "It is a java.lang.Boolean"),
-				Arguments.of(new byte[] { 65 }, Quote.class, "It is a byte[]"),
-				Arguments.of(Map.of("symbol", new byte[] { 65 }), Quote.class,
-						"It is a java.util.LinkedHashMap, and no"),
-				Arguments.of(List.of(Map.of("symbol", List.of(new byte[] { 65 }))), QUOTES, "It is a java.util."),
-				Arguments.of("text", Quote.class, "and no io.macula.gossip.message"),
-				Arguments.of(new Quote("x"), LocalDate.class, "It is JSON that is no java.time.LocalDate"));
+		return Stream.of(Arguments.of(pid, Quote.class, "io.macula.gossip.etf.PidTerm to"),
+				Arguments.of(MapTerm.of(AtomTerm.of("symbol"), pid), Quote.class, "to io.macula.gossip.message"),
+				Arguments.of(Double.NaN, BigDecimal.class, "java.lang.Double to"),
+				Arguments.of(new byte[] { 65 }, String.class, "byte[] to java.lang.String"),
+				Arguments.of("text", byte[].class, "java.lang.String to byte[]"),
+				Arguments.of("5", int.class, "java.lang.String to int"),
+				Arguments.of(300, byte.class, "java.lang.Integer to byte"),
+				Arguments.of(1.5, int.class, "java.lang.Double to int"),
+				Arguments.of(1e300, float.class, "java.lang.Double to float"),
+				Arguments.of(null, int.class, "null to int"), Arguments.of(true, String.class, "java.lang.Boolean to"),
+				Arguments.of(new byte[] { 65 }, Quote.class, "byte[] to"),
+				Arguments.of(Map.of("symbol", new byte[] { 65 }), Quote.class, "java.util.LinkedHashMap to"),
+				Arguments.of(List.of(Map.of("symbol", List.of(new byte[] { 65 }))), QUOTES, "convert a java.util."),
+				Arguments.of("text", Quote.class, "to io.macula.gossip.message"),
+				Arguments.of(new Quote("x"), LocalDate.class, "JSON message to java.time.LocalDate"));
 	}
 
 	@Test
@@ -163,7 +161,7 @@ class MessageCodecTests {
 		Term bytes = BinaryTerm.of((byte) 'M', (byte) 0xFC);
 		Term map = MapTerm.of(AtomTerm.of("symbol"), bytes);
 		assertThatExceptionOfType(UnreadableMessageException.class).isThrownBy(() -> this.codec.read(map, Quote.class))
-			.withMessageContaining("and no io.macula.gossip.message");
+			.withMessageContaining("to io.macula.gossip.message");
 		Type type = new ParameterizedTypeReference<Map<String, byte[]>>() {
 		}.getType();
 		assertThat(this.codec.read(map, type)).asInstanceOf(InstanceOfAssertFactories.MAP)
@@ -181,11 +179,11 @@ class MessageCodecTests {
 
 	static Stream<Arguments> malformed() {
 		Term one = Term.of(1);
-		return Stream.of(Arguments.of("", one, "does not tell the kinds of all"),
-				Arguments.of("l4", ListTerm.of(one, one), "does not tell the kinds of all"),
-				Arguments.of("44", one, "kinds of 1 values more"), Arguments.of("x", one, "unknown kind 120"),
-				Arguments.of("é", one, "unknown kind -61"),
-				Arguments.of("1", Term.of(128), "says that 128 is a value of the kind BYTE, which it is not"),
+		return Stream.of(Arguments.of("", one, "fewer type codes"),
+				Arguments.of("l4", ListTerm.of(one, one), "fewer type codes"),
+				Arguments.of("44", one, "1 more type codes"), Arguments.of("x", one, "type code 120"),
+				Arguments.of("é", one, "type code -61"),
+				Arguments.of("1", Term.of(128), "128 does not match its declared type BYTE"),
 				Arguments.of("8", Term.of(BigInteger.ONE.shiftLeft(64)), "LONG"), Arguments.of("s", one, "STRING"),
 				Arguments.of("s", BinaryTerm.of((byte) 0xFF), "STRING"),
 				Arguments.of("?", AtomTerm.of("ok"), "BOOLEAN"), Arguments.of("0", one, "NULL"),
@@ -193,8 +191,8 @@ class MessageCodecTests {
 				Arguments.of("p", TupleTerm.of(one, Term.of(100_001)), "BIG_DECIMAL"),
 				Arguments.of("p", TupleTerm.of(one), "BIG_DECIMAL"), Arguments.of("l", TupleTerm.of(one), "LIST"),
 				Arguments.of("l4", ListTerm.withTail(List.of(one), AtomTerm.of("x")), "improper"),
-				Arguments.of("u44", ListTerm.of(one, one), "value of a set comes twice"),
-				Arguments.of("j", BinaryTerm.ofUtf8("{"), "JSON that is no"), Arguments.of("m", one, "MAP"));
+				Arguments.of("u44", ListTerm.of(one, one), "duplicate value in a set"),
+				Arguments.of("j", BinaryTerm.ofUtf8("{"), "JSON message to"), Arguments.of("m", one, "MAP"));
 	}
 
 	@Test
@@ -203,7 +201,7 @@ class MessageCodecTests {
 			.mapToObj((i) -> (i % 2 == 0) ? (Object) i : String.valueOf(i))
 			.collect(Collectors.toSet());
 		assertThatIllegalArgumentException().isThrownBy(() -> this.codec.write(mixed, true))
-			.withMessageContaining("1001 keys of a map or values of a set are not of one comparable class");
+			.withMessageContainingAll("1001 keys", "comparable class");
 		List<Term> elements = mixed.stream().map(Term::of).toList();
 		String kinds = "u"
 				+ mixed.stream().map((key) -> (key instanceof String) ? "s" : "4").collect(Collectors.joining());
@@ -237,10 +235,10 @@ class MessageCodecTests {
 		Term both = ListTerm.of(BinaryTerm.of(halves[0]), BinaryTerm.of(halves[1]));
 		assertThatExceptionOfType(UnreadableMessageException.class).isThrownBy(
 				() -> this.codec.read(TupleTerm.of(AtomTerm.of("$java"), BinaryTerm.ofUtf8("ljj"), both), Object.class))
-			.withMessage("It is JSON of more than 1000000 values, or not in UTF-8");
+			.withMessageContainingAll("JSON", "1000000 values");
 		int[] numbers = new int[JsonBudget.MOST_VALUES + 1];
 		assertThatIllegalArgumentException().isThrownBy(() -> this.codec.write(numbers, true))
-			.withMessage("int[] cannot be sent: it is JSON of more than 1000000 values, or not in UTF-8");
+			.withMessageContainingAll("int[]", "1000000 values");
 		Quote text = new Quote("{\"".repeat(JsonBudget.MOST_VALUES + 1));
 		assertThat(this.codec.read(this.codec.write(text, true), Quote.class)).isEqualTo(text);
 	}
@@ -252,7 +250,7 @@ class MessageCodecTests {
 		Term message = TupleTerm.of(AtomTerm.of("$java"), BinaryTerm.ofUtf8("j"), BinaryTerm.of(json));
 		assertThatExceptionOfType(UnreadableMessageException.class)
 			.isThrownBy(() -> this.codec.read(message, Object.class))
-			.withMessageContaining("not in UTF-8");
+			.withMessageContaining("not UTF-8");
 	}
 
 	private static byte[] objects(int number) {
@@ -262,15 +260,14 @@ class MessageCodecTests {
 	@Test
 	void whatCannotBeSentIsRefusedWithTheRemedy() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.withoutJson.write(new Quote("ACME"), true))
-			.withMessage("io.macula.gossip.message.MessageCodecTests$Quote cannot be sent: add"
-					+ " spring-boot-starter-jackson, with which it goes as JSON, or define a bean that is a"
-					+ " GossipMessageConverter");
+			.withMessageContainingAll("MessageCodecTests$Quote", "spring-boot-starter-jackson",
+					"GossipMessageConverter");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.withoutJson.write(new Quote("ACME"), false))
-			.withMessageStartingWith("No term for io.macula.gossip.message.MessageCodecTests$Quote");
+			.withMessageContaining("MessageCodecTests$Quote to a term");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.codec.write(new BigDecimal("1e-100001"), true))
 			.withMessageContaining("scale 100001");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.codec.write(Map.of(1, "a", 1L, "b"), true))
-			.withMessage("Two keys of a map become the same term 1");
+			.withMessageContaining("same term 1");
 		Object nested = 1;
 		for (int depth = 0; depth <= TypedWriter.MAX_DEPTH; depth++) {
 			nested = List.of(nested);

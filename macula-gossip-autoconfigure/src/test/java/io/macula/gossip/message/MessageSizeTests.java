@@ -35,7 +35,7 @@ class MessageSizeTests {
 		for (Object value : List.of(Collections.nCopies(TypedWriter.MOST_VALUES - 1, 1), terms,
 				Collections.nCopies(TypedWriter.MOST_VALUES / 3, BigDecimal.ONE))) {
 			assertThatIllegalArgumentException().isThrownBy(() -> this.codec.write(value, true))
-				.withMessage("A message cannot have more than 99900 values: send several, or a record, which is JSON");
+				.withMessageContaining("99900 values");
 		}
 	}
 

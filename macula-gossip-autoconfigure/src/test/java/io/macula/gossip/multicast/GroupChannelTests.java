@@ -211,7 +211,7 @@ class GroupChannelTests {
 			other.bind(new InetSocketAddress(this.group.getPort()));
 			assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(this::open)
 				.withMessageStartingWith("port: UDP port %d cannot be bound: ".formatted(this.group.getPort()))
-				.withMessageContaining("Another program may hold it without sharing it")
+				.withMessageContaining("SO_REUSEADDR")
 				.satisfies((ex) -> assertThat(ex.getSetting()).isEqualTo("port"));
 		}
 	}

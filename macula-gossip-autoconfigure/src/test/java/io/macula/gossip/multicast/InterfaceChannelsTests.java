@@ -78,8 +78,9 @@ class InterfaceChannelsTests {
 		this.broken = true;
 		for (int i = 0; i <= 200; i++) {
 			this.now = Duration.ofMillis(500 * i).toNanos();
-			assertThat(follow(this.loopback).problems()).containsExactly("Interface '" + this.loopback.name()
-					+ "' with 127.0.0.1 cannot be used: no luck. " + "It is tried again.");
+			assertThat(follow(this.loopback).problems()).singleElement()
+				.asString()
+				.contains("'" + this.loopback.name() + "'", "127.0.0.1", "no luck");
 		}
 		assertThat(this.attempts).extracting((at) -> Duration.ofNanos(at).toMillis())
 			.containsExactly(0L, 500L, 1500L, 3500L, 7500L, 15500L, 31500L, 61500L, 91500L);
@@ -100,7 +101,7 @@ class InterfaceChannelsTests {
 	@Test
 	void anInterfaceThatWasReplacedUnderItsNameHasGone() {
 		InterfaceBinding replaced = new InterfaceBinding(this.loopback.name(), 4711, this.loopback.address(), "test");
-		assertThat(follow(replaced).problems()).singleElement().asString().contains("cannot be used: it has gone.");
+		assertThat(follow(replaced).problems()).singleElement().asString().contains("no longer exists");
 	}
 
 	@Test

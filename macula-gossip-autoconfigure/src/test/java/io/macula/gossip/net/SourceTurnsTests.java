@@ -103,11 +103,11 @@ class SourceTurnsTests {
 			submit("quiet" + i, "quiet" + i, false, true);
 		}
 		assertThat(this.turns.waiting()).isEqualTo(10);
-		assertThat(this.dropped).containsExactly("noisy7: 10 others wait already");
+		assertThat(this.dropped).containsExactly("noisy7: the queue is full (10 waiting)");
 		submit("noisy8", "noisy", false, true);
-		assertThat(this.dropped).endsWith("noisy8: 10 others wait already");
+		assertThat(this.dropped).endsWith("noisy8: the queue is full (10 waiting)");
 		submit("known", "noisy", true, true);
-		assertThat(this.dropped).endsWith("noisy6: 10 others wait already");
+		assertThat(this.dropped).endsWith("noisy6: the queue is full (10 waiting)");
 	}
 
 	@Test
@@ -140,7 +140,7 @@ class SourceTurnsTests {
 		submit("a7", InetAddress.getByName("2001:db8::6"));
 		assertThat(this.dropped).isEmpty();
 		submit("a8", InetAddress.getByName("2001:db8::6"));
-		assertThat(this.dropped).containsExactly("a8: 10 others wait already");
+		assertThat(this.dropped).containsExactly("a8: the queue is full (10 waiting)");
 	}
 
 	@Test
@@ -150,7 +150,7 @@ class SourceTurnsTests {
 		}, 1, 1, this.now::get);
 		none.submit("a", false, turn("a", true));
 		none.submit("b", false, turn("b", true));
-		assertThat(this.dropped).hasSize(2).allMatch((words) -> words.contains("there is no thread for it"));
+		assertThat(this.dropped).hasSize(2).allMatch((words) -> words.contains("no thread"));
 	}
 
 	@Test

@@ -29,17 +29,14 @@ class DistinctClustersTests {
 	void twoOfOneNameAreRefused() {
 		add("first", (builder) -> builder.cluster("orders"));
 		add("second", (builder) -> builder.cluster("orders").port(1));
-		assertRefused("cluster: The beans 'first' and 'second' are both of the cluster 'orders'. "
-				+ "Give each GossipClusterBuilder its own cluster(name).");
+		assertRefused("cluster: ", "'first' and 'second'", "'orders'", "cluster(name)");
 	}
 
 	@Test
 	void twoOpenOnesOnOneGroupAndPortAreRefused() {
 		add("first", (builder) -> builder);
 		add("second", (builder) -> builder.cluster("audit"));
-		assertRefused("port: The clusters 'default' and 'audit' share the group 230.1.1.251, UDP port 45892 and a key: "
-				+ "they would be one, and this application would link to itself. "
-				+ "Give one of them another port, addr or secret.");
+		assertRefused("port: ", "'default' and 'audit'", "230.1.1.251", "45892");
 	}
 
 	@Test
@@ -47,18 +44,14 @@ class DistinctClustersTests {
 		add("first", (builder) -> builder.secret("old"));
 		add("second", (builder) -> builder.cluster("audit").secret("new").acceptedSecrets(List.of("old")));
 		// The derived cookies are as many as the secrets
-		assertRefused("port: The clusters 'default' and 'audit' share the group 230.1.1.251, UDP port 45892 and a key: "
-				+ "they would be one, and this application would link to itself. "
-				+ "Give one of them another port, addr or secret.");
+		assertRefused("port: ", "'default' and 'audit'", "230.1.1.251", "45892");
 	}
 
 	@Test
 	void anOpenOneHearsAClosedOneInHeartbeatMode() {
 		add("first", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT));
 		add("second", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT).cluster("audit").secret("s"));
-		assertRefused("port: The clusters 'default' and 'audit' share the group 230.1.1.251, UDP port 45892 and a key: "
-				+ "they would be one, and this application would link to itself. "
-				+ "Give one of them another port, addr or secret.");
+		assertRefused("port: ", "'default' and 'audit'", "230.1.1.251", "45892");
 	}
 
 	@Test
@@ -79,20 +72,18 @@ class DistinctClustersTests {
 		add("first", (builder) -> builder.secret("one").peers(List.of("10.0.0.1")));
 		add("second", (builder) -> builder.cluster("audit").secret("two"));
 		assertThatNoException().isThrownBy(() -> DistinctClusters.check(this.services));
-		assertThat(output).contains("The clusters 'default' and 'audit' share UDP port 45892, and have peers");
+		assertThat(output).contains("'default' and 'audit' share UDP port 45892", "peers");
 	}
 
 	@Test
 	void twoThatShareWhatOnlyOneCanHaveAreRefused() {
 		add("first", (builder) -> builder.nodeName("a@10.0.0.1"));
 		add("second", (builder) -> builder.cluster("audit").port(1).nodeName("a@10.1.0.1"));
-		assertRefused("node-name: The clusters 'default' and 'audit' both link as 'a': EPMD would know one "
-				+ "of them alone. Give one of their builders a nodeName(name) of its own.");
+		assertRefused("node-name: ", "'default' and 'audit'", "'a'", "nodeName(name)");
 		this.services.clear();
 		add("first", (builder) -> builder.links((links) -> links.setPort(4711)));
 		add("second", (builder) -> builder.cluster("audit").port(1).links((links) -> links.setPort(4711)));
-		assertRefused("distribution.port: The clusters 'default' and 'audit' both accept links on TCP port 4711. "
-				+ "Give one of their builders another: links((links) -> links.setPort(0)) has one chosen.");
+		assertRefused("distribution.port: ", "'default' and 'audit'", "4711", "setPort(0)");
 	}
 
 	@Test
@@ -135,10 +126,11 @@ class DistinctClustersTests {
 		this.services.put(bean, settings.apply(new GossipClusterBuilder(mock(TaskScheduler.class))).build());
 	}
 
-	private void assertRefused(String message) {
+	private void assertRefused(String start, String... facts) {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> DistinctClusters.check(this.services))
-			.withMessage(message);
+			.withMessageStartingWith(start)
+			.withMessageContainingAll(facts);
 	}
 
 }

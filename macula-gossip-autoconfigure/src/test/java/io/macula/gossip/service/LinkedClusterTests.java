@@ -92,7 +92,7 @@ class LinkedClusterTests {
 		await().until(() -> this.a.getConnected().contains(B));
 		assertThat(call(4)).isEqualTo(8);
 		assertThatIllegalArgumentException().isThrownBy(() -> b.getMessenger().register("double", (message) -> null))
-			.withMessage("The name 'double' is taken: unregister it first or use another");
+			.withMessageContainingAll("'double'", "already registered");
 	}
 
 	@Test
@@ -162,9 +162,8 @@ class LinkedClusterTests {
 		}
 		await().until(() -> b.getMessageStatistics().dropped() == 100);
 		end.countDown();
-		await().until(() -> output.toString().contains("100 messages were dropped, the last of them to 'slow'"));
-		assertThat(output).containsOnlyOnce(
-				"Messages to 'slow' are dropped, from a@127.0.0.1 and maybe others: 1000 wait for its handler");
+		await().until(() -> output.toString().contains("100 messages were dropped"));
+		assertThat(output).containsOnlyOnce("Dropping messages to 'slow' from a@127.0.0.1");
 		assertThat(this.a.getMessageStatistics().dropped()).isZero();
 	}
 

@@ -55,8 +55,8 @@ class MessageSizeTests {
 		assertThatExceptionOfType(MessageTooLargeException.class).isThrownBy(sending).satisfies((refusal) -> {
 			assertThat(refusal.getSize()).isBetween(limit + 1L, (long) limit + ADDRESS);
 			assertThat(refusal.getLimit()).isEqualTo(limit);
-			assertThat(refusal).hasMessageStartingWith(
-					"A message to b@127.0.0.1 takes %d bytes, above the limit of %d:", refusal.getSize(), limit);
+			assertThat(refusal).hasMessageStartingWith("Message to b@127.0.0.1 is %d bytes, above the limit of %d;",
+					refusal.getSize(), limit);
 		});
 	}
 

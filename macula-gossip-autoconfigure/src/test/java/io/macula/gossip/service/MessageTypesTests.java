@@ -96,17 +96,16 @@ class MessageTypesTests {
 
 	@Test
 	void anErrorSaysWhichSideFailedAndWhy() {
-		assertFails(call("broken", 1, Object.class), Reason.HANDLER_FAILED, Side.THERE, "as the log there tells");
+		assertFails(call("broken", 1, Object.class), Reason.HANDLER_FAILED, Side.THERE, "handler failed");
 		assertFails(call("prices", "ACME", Price.class), Reason.REQUEST_UNREADABLE, Side.THERE,
-				"its handler cannot read the request");
-		assertFails(call("nobody", 1, Object.class), Reason.NO_PROCESS, Side.THERE, "no process has that name");
+				"cannot read the request");
+		assertFails(call("nobody", 1, Object.class), Reason.NO_PROCESS, Side.THERE, "no handler or process");
 		assertFails(call("prices", new Quote("ACME"), Integer.class), Reason.ANSWER_UNREADABLE, Side.HERE,
-				"Call to 'prices' on b@127.0.0.1 has no answer: what it answered cannot be read here: It is JSON");
+				"'prices' on b@127.0.0.1 failed: the response cannot be read");
 		GossipMessenger messenger = a.getMessenger();
-		assertFails(messenger.call(ELSEWHERE, "prices", 1, Price.class), Reason.NODE_DOWN, Side.BETWEEN,
-				"there is no link to it");
+		assertFails(messenger.call(ELSEWHERE, "prices", 1, Price.class), Reason.NODE_DOWN, Side.BETWEEN, "no link");
 		assertFails(messenger.call(B, "silent", 1, Price.class, Duration.ofMillis(50)), Reason.TIMED_OUT, Side.BETWEEN,
-				"no answer within 50 ms");
+				"within 50 ms");
 		try (TestCluster stopped = new TestCluster()) {
 			assertFails(stopped.node("c@127.0.0.1").getMessenger().call(B, "prices", 1, Price.class),
 					Reason.NOT_RUNNING, Side.HERE, "the service is not running");

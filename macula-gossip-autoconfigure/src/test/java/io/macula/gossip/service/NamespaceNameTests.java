@@ -42,8 +42,8 @@ class NamespaceNameTests extends NamespaceFixture {
 			assertThat(owner.status("links")).contains("health UP");
 			assertThat(owner.status("heartbeat")).contains("health UP");
 			assertThat(witness.status("links")).contains("health UP");
-			assertThat(twin.status("links")).anyMatch((line) -> line
-				.matches("member .* DISCOVERED .* does not allow the node .*: .*another live node has it"));
+			assertThat(twin.status("links"))
+				.anyMatch((line) -> line.matches("member .* DISCOVERED .*not_allowed.*another live node.*"));
 			twin.stop();
 			// Its farewell does not come from where the name is
 			ClusterView.assertNothingSeenFor(Duration.ofSeconds(2), this.links, this.heartbeat);

@@ -73,9 +73,9 @@ class NamespaceTrustTests {
 	@Test
 	void withoutAKeyNobodyIsConnectedToOrLetInUnderANameOfAnotherHost() {
 		awaitErrors("open", "local@127.0.0.1 DISCOVERED it was heard at 10.77.0.2, but its host '127.0.0.1' is",
-				"local@127.0.0.1 DISCOVERED it connects from 10.77.0.2, but its host '127.0.0.1' is",
+				"local@127.0.0.1 DISCOVERED the node connects from 10.77.0.2, but its host '127.0.0.1'",
 				"billing@10.77.0.9 DISCOVERED it was heard at 10.77.0.2, but its host '10.77.0.9' is",
-				"billing@10.77.0.9 DISCOVERED it connects from 10.77.0.2, but its host '10.77.0.9' is");
+				"billing@10.77.0.9 DISCOVERED the node connects from 10.77.0.2, but its host '10.77.0.9'");
 		assertThat(victim.up("open")).containsExactly("good@10.77.0.2");
 	}
 
@@ -111,9 +111,10 @@ class NamespaceTrustTests {
 		assertThat(begin("10.78.0", port("victim", 4369))).as("closed without an answer").isEmpty();
 		assertThat(names(1, "10.78.0.1", 4369)).as("from this host").contains("name victim at port ");
 		Awaitility.await("it is told")
-			.until(() -> victim.log(), (log) -> log.stream()
-				.anyMatch((line) -> line.contains(
-						"Node 'victim@10.77.0.1' refused a connection from 10.78.0.2 to 10.78.0.1, an address of")));
+			.until(() -> victim.log(),
+					(log) -> log.stream()
+						.anyMatch((line) -> line
+							.contains("Node 'victim@10.77.0.1' refused a connection from 10.78.0.2 to 10.78.0.1")));
 	}
 
 	private static String names(int host, String address, int port) {

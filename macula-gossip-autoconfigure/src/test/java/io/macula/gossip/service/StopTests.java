@@ -87,7 +87,7 @@ class StopTests {
 			.havingCause()
 			.isInstanceOfSatisfying(CallException.class,
 					(ex) -> assertThat(ex.getReason()).isEqualTo(CallException.Reason.PROCESS_ENDED))
-			.withMessageEndingWith("it ended: shutdown");
+			.withMessageEndingWith("exited: shutdown");
 		stop.join();
 		this.b.start();
 		Awaitility.await("it is linked again").until(() -> this.a.getConnected().contains(B));

@@ -244,7 +244,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 
 	void leave(GossipTestNode node) {
 		boolean linked = !this.table.peers(node).isEmpty();
-		this.table.remove(node, "it has left");
+		this.table.remove(node, "the node left the cluster");
 		// Where nodes link, the end of the link is farewell enough
 		if (!linked) {
 			this.channels.forEach((channel) -> channel.farewell(node.name(), node.address()));

@@ -217,7 +217,7 @@ public final class GossipTestNode implements Endpoint {
 		Endpoint peer = peer(service);
 		if (peer == null) {
 			return CompletableFuture.failedFuture(new CallException(CallException.Reason.NODE_DOWN,
-					"Call to '%s' on '%s' failed: there is no link to it".formatted(process, service)));
+					"Call to '%s' on '%s' failed: there is no link to the node".formatted(process, service)));
 		}
 		CompletableFuture<Term> answer = peer.receive(process, message(Message.Kind.CALL, request))
 			.orTimeout(CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -227,7 +227,7 @@ public final class GossipTestNode implements Endpoint {
 			if (failure != null) {
 				result.completeExceptionally((failure instanceof TimeoutException) ? new CallException(
 						CallException.Reason.TIMED_OUT,
-						"Call to '%s' on '%s' failed: no answer within %s".formatted(process, service, CALL_TIMEOUT),
+						"Call to '%s' on '%s' failed: no response within %s".formatted(process, service, CALL_TIMEOUT),
 						failure) : failure);
 				return;
 			}
@@ -236,7 +236,7 @@ public final class GossipTestNode implements Endpoint {
 			}
 			catch (UnreadableMessageException ex) {
 				result.completeExceptionally(new CallException(CallException.Reason.ANSWER_UNREADABLE,
-						"The answer of '%s' on '%s' cannot be read".formatted(process, service), ex));
+						"The response from '%s' on '%s' cannot be read".formatted(process, service), ex));
 			}
 		});
 		return result;
@@ -320,7 +320,8 @@ public final class GossipTestNode implements Endpoint {
 		GossipMessageHandler handler = this.handlers.get(process);
 		if (handler == null) {
 			answer.completeExceptionally(new CallException(CallException.Reason.NO_PROCESS,
-					"Call to '%s' on '%s' failed: no process has that name".formatted(process, this.name)));
+					"Call to '%s' on '%s' failed: no handler with that name is registered on the node"
+						.formatted(process, this.name)));
 			return;
 		}
 		try {

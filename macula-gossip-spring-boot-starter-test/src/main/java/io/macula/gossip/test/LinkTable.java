@@ -68,10 +68,10 @@ final class LinkTable {
 			.findFirst()
 			.orElse(null);
 		if (other == null || !other.isAlive()) {
-			this.teller.execute(() -> failed.accept("it is not on this network in memory, or does not answer"));
+			this.teller.execute(() -> failed.accept("the node is not on this in-memory network, or does not respond"));
 		}
 		else if (!other.accepts(from)) {
-			this.teller.execute(() -> failed.accept("it has another cookie"));
+			this.teller.execute(() -> failed.accept("the cookies differ"));
 		}
 		else {
 			link(from, other);

@@ -51,8 +51,7 @@ final class MemoryChannel implements AnnouncementChannel {
 		this.group = group;
 		this.format = format;
 		this.source = source;
-		this.binding = new Interface(
-				new InterfaceBinding("memory", 1, source.getAddress(), "a network in memory, for tests"));
+		this.binding = new Interface(new InterfaceBinding("memory", 1, source.getAddress(), "in-memory test network"));
 		this.own = new Origin(true, this.binding.binding());
 	}
 

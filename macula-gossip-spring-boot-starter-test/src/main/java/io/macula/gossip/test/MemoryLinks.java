@@ -132,19 +132,19 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 		Endpoint peer = this.table.peer(this, node);
 		if (peer == null) {
 			return CompletableFuture.failedFuture(new CallException(CallException.Reason.NODE_DOWN,
-					"Call to '%s' on '%s' failed: there is no link to it".formatted(name, node)));
+					"Call to '%s' on '%s' failed: there is no link to the node".formatted(name, node)));
 		}
 		CompletableFuture<Term> answer = peer.receive(name,
 				new Message(name(), Message.Kind.CALL, Wire.carry(request.as(true)), true));
 		this.calls.put(answer, node);
 		answer.whenComplete((value, failure) -> this.calls.remove(answer));
 		if (this.table.peer(this, node) == null) {
-			endCalls(node, "its link has ended");
+			endCalls(node, "the link to the node closed");
 		}
 		Duration limit = (timeout.compareTo(LONGEST_TIMEOUT) < 0) ? timeout : LONGEST_TIMEOUT;
 		CompletableFuture.delayedExecutor(limit.toNanos(), TimeUnit.NANOSECONDS)
 			.execute(() -> answer.completeExceptionally(new CallException(CallException.Reason.TIMED_OUT,
-					"Call to '%s' on '%s' failed: no answer within %s".formatted(name, node, timeout))));
+					"Call to '%s' on '%s' failed: no response within %s".formatted(name, node, timeout))));
 		CompletableFuture<T> result = new CompletableFuture<>();
 		result.whenComplete((value, failure) -> answer.cancel(false));
 		answer.whenComplete((response, failure) -> reader.complete(result, response, failure));
@@ -154,7 +154,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	@Override
 	public void register(String name, MessageHandler handler) {
 		if (this.mailboxes.putIfAbsent(name, new Mailbox(handler, this.handlers)) != null) {
-			throw new IllegalArgumentException("The name '" + name + "' is taken");
+			throw new IllegalArgumentException("The name '" + name + "' is already registered");
 		}
 	}
 
@@ -184,10 +184,10 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	@Override
 	public void close() {
 		this.alive = false;
-		this.table.remove(this, "this node has left");
+		this.table.remove(this, "this node left the cluster");
 		this.mailboxes.values()
 			.forEach((mailbox) -> mailbox.end(CallException.Reason.NODE_DOWN,
-					"the node '%s' has left".formatted(name())));
+					"the node '%s' left the cluster".formatted(name())));
 	}
 
 	@Override
@@ -225,7 +225,8 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 		Mailbox mailbox = this.mailboxes.get(process);
 		return (mailbox != null) ? mailbox.put(message)
 				: CompletableFuture.failedFuture(new CallException(CallException.Reason.NO_PROCESS,
-						"Call to '%s' on '%s' failed: no process has that name".formatted(process, name())));
+						"Call to '%s' on '%s' failed: no handler with that name is registered on the node"
+							.formatted(process, name())));
 	}
 
 	/**

@@ -85,27 +85,27 @@ final class MemoryTime implements TaskScheduler {
 
 	@Override
 	public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
-		throw new UnsupportedOperationException("Only single tasks are scheduled here");
+		throw new UnsupportedOperationException("Only one-shot tasks are supported");
 	}
 
 	@Override
 	public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Instant startTime, Duration period) {
-		throw new UnsupportedOperationException("Only single tasks are scheduled here");
+		throw new UnsupportedOperationException("Only one-shot tasks are supported");
 	}
 
 	@Override
 	public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Duration period) {
-		throw new UnsupportedOperationException("Only single tasks are scheduled here");
+		throw new UnsupportedOperationException("Only one-shot tasks are supported");
 	}
 
 	@Override
 	public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Instant startTime, Duration delay) {
-		throw new UnsupportedOperationException("Only single tasks are scheduled here");
+		throw new UnsupportedOperationException("Only one-shot tasks are supported");
 	}
 
 	@Override
 	public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Duration delay) {
-		throw new UnsupportedOperationException("Only single tasks are scheduled here");
+		throw new UnsupportedOperationException("Only one-shot tasks are supported");
 	}
 
 	/**

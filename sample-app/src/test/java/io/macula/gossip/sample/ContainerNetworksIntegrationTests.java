@@ -111,7 +111,7 @@ class ContainerNetworksIntegrationTests {
 				+ ": ";
 		this.cluster.await(() -> this.cluster.sees(this.onLeft, this.onBoth)
 				&& this.cluster.sees(this.onBoth, this.onLeft) && this.onRight.getLogs().contains(refusal));
-		assertThat(this.onRight.getLogs()).contains("or close the cluster with macula.gossip.secret");
+		assertThat(this.onRight.getLogs()).contains("or set macula.gossip.secret");
 		assertThat(this.onRight.up()).isEmpty();
 	}
 

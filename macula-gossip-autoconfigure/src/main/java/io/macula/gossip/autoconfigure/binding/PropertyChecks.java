@@ -133,7 +133,7 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 			}
 			if (PropertyChecks.this.placeholdersRequired) {
 				throw new GossipConfigurationException(setting.shortName(),
-						"It refers to the variable '%s', which is not set.".formatted(variable),
+						"The value refers to the variable '%s', which is not set.".formatted(variable),
 						"Set %1$s in the environment, or give a default as in ${%1$s:default}. To keep the text as it is, write \\${%1$s}."
 							.formatted(variable));
 			}

@@ -99,7 +99,7 @@ public final class EmbeddedEpmd implements AutoCloseable {
 		}
 		catch (IOException ex) {
 			throw new EpmdException(Reason.PORT_UNAVAILABLE,
-					"Cannot serve EPMD on port %d of %s: %s; stop the program that has the port, or configure another port or address"
+					"Cannot start the embedded EPMD on port %d of %s: %s; stop the program that uses the port, or configure another port or address"
 						.formatted(port, (addresses.isEmpty()) ? "all addresses" : addresses, ex.getMessage()),
 					ex);
 		}

@@ -61,7 +61,7 @@ public final class EpmdClient {
 	public Optional<EpmdNode> lookUp(String name) throws EpmdException {
 		if (!EpmdProtocol.isName(name)) {
 			throw new IllegalArgumentException(
-					"'%s' cannot be looked up: give the part of the node name before the '@'".formatted(name));
+					"Cannot look up '%s': use the part of the node name before the '@'".formatted(name));
 		}
 		try (EpmdExchange exchange = open()) {
 			return lookUp(name, exchange);
@@ -94,7 +94,7 @@ public final class EpmdClient {
 					nodePort, protocol, lowest, highest));
 		}
 		if (nameLength != encodedName.length || !exchange.read(nameLength).equals(ByteBuffer.wrap(encodedName))) {
-			throw exchange.malformed("it answered for another name than '%s'".formatted(name));
+			throw exchange.malformed("the response is for a name other than '%s'".formatted(name));
 		}
 		int extraLength = unsigned(exchange.read(2).getShort());
 		if (extraLength > EpmdProtocol.MAX_EXTRA_BYTES) {
@@ -205,7 +205,7 @@ public final class EpmdClient {
 	// or not UTF-8) cannot come of an EpmdNode
 	private static EpmdException refused(EpmdNode node, String peer, int result) {
 		return new EpmdException(Reason.REFUSED,
-				"EPMD at %s refused: name '%s' is already registered on this host (result %d); choose another name or stop the node that has it"
+				"EPMD at %s refused the registration: name '%s' is already registered on this host (result %d); choose another name or stop the node that uses it"
 					.formatted(peer, node.name(), result),
 				null);
 	}

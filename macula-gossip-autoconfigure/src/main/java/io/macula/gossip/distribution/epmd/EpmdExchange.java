@@ -50,7 +50,7 @@ final class EpmdExchange implements AutoCloseable {
 					connect(new InetSocketAddress(InetAddress.getByName(host), port), connectTimeout), readTimeout);
 		}
 		catch (UnknownHostException ex) {
-			throw unreachable(peer, "the host name has no address", ex);
+			throw unreachable(peer, "the host name does not resolve", ex);
 		}
 		catch (SocketTimeoutException ex) {
 			throw unreachable(peer, "no connection within %d ms".formatted(connectTimeout.toMillis()), ex);
@@ -74,7 +74,7 @@ final class EpmdExchange implements AutoCloseable {
 
 	private static EpmdException unreachable(String peer, String cause, IOException ex) {
 		return new EpmdException(Reason.UNREACHABLE,
-				"Cannot reach EPMD at %s: %s; start one there, or check host and port".formatted(peer, cause), ex);
+				"Cannot reach EPMD at %s: %s; start EPMD there, or check the host and port".formatted(peer, cause), ex);
 	}
 
 	String peer() {
@@ -108,7 +108,7 @@ final class EpmdExchange implements AutoCloseable {
 		while (count < length) {
 			int read = read(bytes, count);
 			if (read < 0) {
-				throw closed("it ended the connection before its answer was complete", null);
+				throw closed("EPMD closed the connection before its response was complete", null);
 			}
 			count += read;
 		}
@@ -146,7 +146,7 @@ final class EpmdExchange implements AutoCloseable {
 		}
 		catch (SocketTimeoutException ex) {
 			throw new EpmdException(Reason.TIMED_OUT,
-					"EPMD at %s did not complete its answer within %d ms; if it runs, it hangs: restart it"
+					"EPMD at %s did not send a complete response within %d ms; restart it if it hangs"
 						.formatted(this.peer, this.readTimeout.toMillis()),
 					ex);
 		}
@@ -165,8 +165,8 @@ final class EpmdExchange implements AutoCloseable {
 		try {
 			this.socket.setSoTimeout(0);
 			InputStream input = this.socket.getInputStream();
-			loss = (input.read() < 0) ? closed("it ended the connection", null)
-					: malformed("it sent bytes on the connection of a registration");
+			loss = (input.read() < 0) ? closed("EPMD closed the connection", null)
+					: malformed("unexpected data on the registration connection");
 		}
 		catch (IOException ex) {
 			loss = closed(SocketErrors.describe(ex), ex);
@@ -186,14 +186,13 @@ final class EpmdExchange implements AutoCloseable {
 
 	EpmdException malformed(String cause) {
 		return new EpmdException(Reason.MALFORMED,
-				"What answers at %s is not an EPMD that can be understood: %s; check which program holds that port"
-					.formatted(this.peer, cause),
+				"Invalid EPMD response from %s: %s; check which program uses that port".formatted(this.peer, cause),
 				null);
 	}
 
 	private EpmdException closed(String cause, @Nullable IOException ex) {
-		return new EpmdException(Reason.CLOSED, "Lost EPMD at %s: %s; check that it runs".formatted(this.peer, cause),
-				ex);
+		return new EpmdException(Reason.CLOSED,
+				"Lost the connection to EPMD at %s: %s; check that EPMD is running".formatted(this.peer, cause), ex);
 	}
 
 }

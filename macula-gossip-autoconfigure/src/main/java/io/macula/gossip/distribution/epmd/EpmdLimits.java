@@ -37,7 +37,8 @@ public record EpmdLimits(int connections, int registrations, Duration requestTim
 
 	private static void check(String name, int value) {
 		if (value < 1 || value > 65536) {
-			throw new IllegalArgumentException("Limit of %d EPMD %s: give one of 1 to 65536".formatted(value, name));
+			throw new IllegalArgumentException(
+					"Invalid limit of %d EPMD %s: use a value from 1 to 65536".formatted(value, name));
 		}
 	}
 

@@ -30,15 +30,15 @@ public record EpmdNode(String name, int port, boolean hidden, int lowestVersion,
 	public EpmdNode {
 		if (!EpmdProtocol.isName(name)) {
 			throw new IllegalArgumentException(
-					"'%s' cannot be registered with EPMD: give the part of the node name before the '@', 1 to %d characters without spaces"
+					"Cannot register '%s' with EPMD: use the part of the node name before the '@', 1 to %d characters without spaces"
 						.formatted(name, EpmdProtocol.MAX_NAME_LENGTH));
 		}
 		if (port < 1 || port > 65535) {
 			throw new IllegalArgumentException(
-					"Port %d of '%s' is no TCP port: give one of 1 to 65535".formatted(port, name));
+					"Port %d of '%s' is not a valid TCP port: use a port from 1 to 65535".formatted(port, name));
 		}
 		if (lowestVersion < 0 || highestVersion > 65535 || lowestVersion > highestVersion) {
-			throw new IllegalArgumentException("Versions %d to %d of '%s' are no range within 0 to 65535"
+			throw new IllegalArgumentException("Versions %d to %d of '%s' are not a valid range within 0 to 65535"
 				.formatted(lowestVersion, highestVersion, name));
 		}
 	}

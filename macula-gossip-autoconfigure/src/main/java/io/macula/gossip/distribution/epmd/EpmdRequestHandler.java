@@ -73,14 +73,14 @@ final class EpmdRequestHandler {
 		}
 		String name = EpmdProtocol.decode(request.slice(10, nameLength));
 		if (name == null || !EpmdProtocol.isName(name) || nodePort == 0 || extraLength > EpmdProtocol.MAX_EXTRA_BYTES) {
-			logger.debug("Refused to register a node without a valid name and port, or with too much beside them");
+			logger.debug("Refused to register a node: invalid name or port, or too much extra data");
 			return EpmdAnswer.last(alive2Response(highestVersion, EpmdProtocol.REFUSED, NO_CREATION));
 		}
 		byte[] description = new byte[length];
 		request.get(0, description);
 		OptionalLong creation = this.registry.register(name, nodePort, description);
 		if (creation.isEmpty()) {
-			logger.debug("Refused to register '%s': the name is taken or the registry full".formatted(name));
+			logger.debug("Refused to register '%s': the name is in use or the registry is full".formatted(name));
 			return EpmdAnswer.last(alive2Response(highestVersion, EpmdProtocol.REFUSED, NO_CREATION));
 		}
 		return new EpmdAnswer(alive2Response(highestVersion, EpmdProtocol.OK, creation.getAsLong()), name);

@@ -90,7 +90,8 @@ final class EpmdServerConnection {
 		}
 		int length = Short.toUnsignedInt(this.input.getShort(0));
 		if (length == 0 || length > EpmdProtocol.MAX_REQUEST_BYTES || received > 2 + length) {
-			throw new ProtocolException("No request has %d bytes in %d".formatted(length, received - 2));
+			throw new ProtocolException(
+					"Invalid request: declared length is %d bytes, received %d".formatted(length, received - 2));
 		}
 		if (2 + length > this.input.capacity()) {
 			this.input = ByteBuffer.allocate(2 + length).put(this.input.flip());

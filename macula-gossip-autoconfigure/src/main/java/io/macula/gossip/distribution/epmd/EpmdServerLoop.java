@@ -126,7 +126,7 @@ final class EpmdServerLoop implements Runnable {
 	private static void failed(Throwable failure) {
 		ThreadFaults.survived(failure);
 		try {
-			logger.error("The embedded EPMD failed and is closed", failure);
+			logger.error("The embedded EPMD failed and has stopped", failure);
 		}
 		catch (RuntimeException | Error ex) {
 			// There is nobody left to tell
@@ -244,8 +244,7 @@ final class EpmdServerLoop implements Runnable {
 		this.hasWarned = true;
 		this.warned = now;
 		try {
-			logger.warn("The embedded EPMD cannot accept a connection; raise the limit of open files if it is reached",
-					failure);
+			logger.warn("The embedded EPMD failed to accept a connection; check the open file limit", failure);
 		}
 		catch (RuntimeException | Error ex) {
 			// Without a descriptor, a logger may fail to load what it needs. EPMD is
@@ -317,7 +316,7 @@ final class EpmdServerLoop implements Runnable {
 			this.selector.selectNow();
 		}
 		catch (IOException ex) {
-			logger.debug("Cannot free the port at once", ex);
+			logger.debug("Failed to release the port immediately", ex);
 		}
 		for (SelectionKey key : this.selector.keys()) {
 			if (key.attachment() instanceof EpmdServerConnection connection) {

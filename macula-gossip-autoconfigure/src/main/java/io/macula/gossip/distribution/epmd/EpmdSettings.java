@@ -68,7 +68,7 @@ public record EpmdSettings(int port, boolean embedded, List<InetAddress> bindAdd
 	static Duration checkTimeout(String name, Duration timeout) {
 		if (timeout.compareTo(Duration.ofMillis(1)) < 0 || timeout.compareTo(Duration.ofHours(1)) > 0) {
 			throw new IllegalArgumentException(
-					"%s %s for EPMD: give a duration from 1 ms to 1 h".formatted(name, timeout));
+					"%s %s for EPMD is out of range: use a duration from 1 ms to 1 h".formatted(name, timeout));
 		}
 		return timeout;
 	}

@@ -63,8 +63,10 @@ public final class NodePorts {
 			port = client.lookUp(name).map(EpmdNode::port).orElse(null);
 		}
 		if (port == null) {
-			throw new EpmdException(Reason.REFUSED, "EPMD at %s, port %d, knows no node '%s': is it running there?"
-				.formatted(host, this.settings.port(), name), null);
+			throw new EpmdException(Reason.REFUSED,
+					"EPMD at %s, port %d, has no node named '%s'; check that the node is running".formatted(host,
+							this.settings.port(), name),
+					null);
 		}
 		return port;
 	}

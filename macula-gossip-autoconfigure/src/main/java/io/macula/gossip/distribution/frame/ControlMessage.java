@@ -58,11 +58,11 @@ public record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuf
 	public static ControlMessage read(ByteBuffer bytes, TermDecoder decoder) throws IOException {
 		int type = bytes.get() & 0xFF;
 		if (type != PASS_THROUGH) {
-			throw new ProtocolException("its type is %d, not %d".formatted(type, PASS_THROUGH));
+			throw new ProtocolException("the message type is %d, expected %d".formatted(type, PASS_THROUGH));
 		}
 		if (!(decoder.decode(bytes) instanceof TupleTerm control) || control.size() == 0
 				|| !(control.get(0) instanceof IntegerTerm operation) || !operation.isLong()) {
-			throw new ProtocolException("it does not begin with a control tuple");
+			throw new ProtocolException("the message does not begin with a control tuple");
 		}
 		return new ControlMessage((int) operation.longValue(), control, (bytes.hasRemaining()) ? bytes.slice() : null);
 	}
@@ -96,8 +96,8 @@ public record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuf
 
 	public Term get(int index) throws ProtocolException {
 		if (index >= this.control.size()) {
-			throw new ProtocolException("its control tuple with operation %d has %d elements".formatted(this.operation,
-					this.control.size()));
+			throw new ProtocolException(
+					"the control tuple of operation %d has %d elements".formatted(this.operation, this.control.size()));
 		}
 		return this.control.get(index);
 	}
@@ -118,7 +118,7 @@ public record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuf
 		IntegerTerm number = element(index, IntegerTerm.class);
 		if (!number.isLong()) {
 			throw new ProtocolException(
-					"element %d of its control tuple with operation %d is too large".formatted(index, this.operation));
+					"element %d of the control tuple of operation %d is too large".formatted(index, this.operation));
 		}
 		return number.longValue();
 	}
@@ -174,7 +174,7 @@ public record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuf
 
 	private ByteBuffer bytes() throws ProtocolException {
 		if (this.payload == null) {
-			throw new ProtocolException("operation %d lacks its message".formatted(this.operation));
+			throw new ProtocolException("operation %d has no payload".formatted(this.operation));
 		}
 		return this.payload;
 	}
@@ -182,8 +182,8 @@ public record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuf
 	private <T extends Term> T element(int index, Class<T> type) throws ProtocolException {
 		Term element = get(index);
 		if (!type.isInstance(element)) {
-			throw new ProtocolException("element %d of its control tuple with operation %d is no %s".formatted(index,
-					this.operation, type.getSimpleName()));
+			throw new ProtocolException("element %d of the control tuple of operation %d is not of type %s"
+				.formatted(index, this.operation, type.getSimpleName()));
 		}
 		return type.cast(element);
 	}

@@ -57,7 +57,7 @@ public final class Fragments {
 	 */
 	static Header read(DataInputStream input, long length) throws IOException {
 		if (length <= NEXT_HEADER) {
-			throw new ProtocolException("a fragment of it holds nothing");
+			throw new ProtocolException("a fragment is empty");
 		}
 		input.readByte();
 		int tag = input.readByte();
@@ -68,11 +68,11 @@ public final class Fragments {
 		}
 		int atoms = input.readByte();
 		if (tag != FIRST || sequence == 0 || id < 1 || atoms != 0) {
-			throw new ProtocolException("its first fragment has the tag %d, the sequence %d, the id %d and %d atoms"
-				.formatted(tag, sequence, id, atoms));
+			throw new ProtocolException(
+					"invalid first fragment: tag %d, sequence %d, id %d, %d atoms".formatted(tag, sequence, id, atoms));
 		}
 		if (length == FIRST_HEADER) {
-			throw new ProtocolException("a fragment of it holds nothing");
+			throw new ProtocolException("a fragment is empty");
 		}
 		return new Header(true, sequence, id, length - FIRST_HEADER);
 	}

@@ -139,11 +139,11 @@ public final class IncomingFrames implements AutoCloseable {
 
 	private Frame begin(Fragments.Header header) throws IOException {
 		if (this.frames.size() >= MOST) {
-			throw new ProtocolException("%d others are in fragments that have not all come".formatted(MOST));
+			throw new ProtocolException("%d other fragmented messages are still incomplete".formatted(MOST));
 		}
 		Frame frame = new Frame(header.id());
 		if (this.frames.putIfAbsent(header.sequence(), frame) != null) {
-			throw new ProtocolException("its sequence %d has begun before".formatted(header.sequence()));
+			throw new ProtocolException("fragment sequence %d was already started".formatted(header.sequence()));
 		}
 		return frame;
 	}
@@ -151,8 +151,8 @@ public final class IncomingFrames implements AutoCloseable {
 	private Frame unfinished(Fragments.Header header) throws ProtocolException {
 		Frame frame = this.frames.get(header.sequence());
 		if (frame == null || frame.left != header.id()) {
-			throw new ProtocolException("a fragment has the id %d of sequence %d, where %s is next"
-				.formatted(header.id(), header.sequence(), (frame != null) ? frame.left : "none"));
+			throw new ProtocolException("unexpected fragment id %d in sequence %d, expected %s".formatted(header.id(),
+					header.sequence(), (frame != null) ? frame.left : "none"));
 		}
 		return frame;
 	}
@@ -296,7 +296,7 @@ public final class IncomingFrames implements AutoCloseable {
 		private boolean hold(long size) throws InterruptedException {
 			if (!this.share.resize(size, IncomingFrames.this.patience)) {
 				IncomingFrames.this.patience = 0;
-				drop("no memory for messages was left when %d bytes of it had come".formatted(this.length));
+				drop("the memory limit for incoming messages was reached after %d bytes".formatted(this.length));
 				return false;
 			}
 			return true;
@@ -327,13 +327,13 @@ public final class IncomingFrames implements AutoCloseable {
 				this.length = this.bytes.length;
 			}
 			int limit = IncomingFrames.this.maxBytes;
-			drop((this.left == 1) ? "it has %d bytes, more than the limit of %d".formatted(end, limit)
-					: "it has more bytes than the limit of %d".formatted(limit));
+			drop((this.left == 1) ? "the message has %d bytes, more than the limit of %d".formatted(end, limit)
+					: "the message is larger than the limit of %d bytes".formatted(limit));
 		}
 
 		private void dropIfSlow() {
 			if (this.share.isMissed(IncomingFrames.this.slowNanos)) {
-				drop("it held memory that others lacked for longer than the tick time");
+				drop("the incomplete message held memory needed by other messages for longer than the tick time");
 			}
 		}
 

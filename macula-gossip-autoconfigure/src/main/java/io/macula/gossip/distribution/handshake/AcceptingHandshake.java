@@ -46,17 +46,19 @@ public final class AcceptingHandshake {
 	public HandshakeNode readName() throws HandshakeException {
 		ByteBuffer message = this.channel.read("name");
 		if (message.get(0) == HandshakeMessages.OLD_NAME) {
-			throw refuse(Reason.MISSING_FLAGS, "it speaks version 5 of the handshake, as nodes before OTP 23 do");
+			throw refuse(Reason.MISSING_FLAGS,
+					"the remote node uses handshake version 5 (before OTP 23), which is not supported");
 		}
 		if (message.get(0) == HandshakeMessages.NAME && message.remaining() > Long.BYTES
 				&& (message.getLong(1) & DistributionFlags.NAME_ME) != 0) {
-			throw refuse(Reason.NOT_ALLOWED, "it asks for a name, and this node gives none: start it with a name");
+			throw refuse(Reason.NOT_ALLOWED,
+					"the remote node requested a dynamic name, which is not supported; start it with a name");
 		}
 		HandshakeNode node = HandshakeMessages.readName(message);
 		List<String> missing = DistributionFlags.missing(node.flags());
 		if (!missing.isEmpty()) {
-			throw refuse(Reason.MISSING_FLAGS,
-					"it lacks what OTP 25 demands of every node: %s".formatted(String.join(", ", missing)));
+			throw refuse(Reason.MISSING_FLAGS, "the remote node lacks capabilities that are mandatory since OTP 25: %s"
+				.formatted(String.join(", ", missing)));
 		}
 		return node;
 	}
@@ -85,12 +87,13 @@ public final class AcceptingHandshake {
 	public void answer(HandshakeStatus status) throws HandshakeException {
 		this.channel.write(HandshakeMessages.status(status));
 		if (status == HandshakeStatus.NOK) {
-			throw new HandshakeException(Reason.SIMULTANEOUS, "we are connecting to it at the same time");
+			throw new HandshakeException(Reason.SIMULTANEOUS,
+					"this node is connecting to the remote node at the same time");
 		}
 		if (status == HandshakeStatus.ALIVE) {
-			String answer = HandshakeMessages.readStatus(this.channel.read("answer to the status alive"));
+			String answer = HandshakeMessages.readStatus(this.channel.read("response to the status 'alive'"));
 			if (HandshakeStatus.of(answer) != HandshakeStatus.TRUE) {
-				throw new HandshakeException(Reason.ALREADY_CONNECTED, "the two nodes are linked already");
+				throw new HandshakeException(Reason.ALREADY_CONNECTED, "the two nodes are already linked");
 			}
 		}
 	}
@@ -112,7 +115,7 @@ public final class AcceptingHandshake {
 
 	private Proof challenge(int ourChallenge) throws HandshakeException {
 		this.channel.write(HandshakeMessages.challenge(this.self, ourChallenge));
-		Reply reply = HandshakeMessages.readReply(this.channel.read("answer to our challenge"));
+		Reply reply = HandshakeMessages.readReply(this.channel.read("challenge response"));
 		this.challenges.check(reply.challenge());
 		for (Cookie cookie : this.cookies) {
 			if (cookie.answers(ourChallenge, reply.digest())) {
@@ -120,7 +123,7 @@ public final class AcceptingHandshake {
 			}
 		}
 		throw new HandshakeException(Reason.WRONG_COOKIE,
-				"the cookie is not the same: its answer to our challenge was made with another one");
+				"the cookies differ: the remote node's challenge response was made with another cookie");
 	}
 
 	/**

@@ -44,7 +44,7 @@ public final class Challenges {
 	synchronized void check(int challenge) throws HandshakeException {
 		if (this.outstanding.contains(challenge)) {
 			throw new HandshakeException(HandshakeException.Reason.RELAYED,
-					"it handed over a challenge of this node as its own: somebody without the cookie relays connections");
+					"the remote node sent back this node's own challenge, which indicates a relay attack by a host without the cookie");
 		}
 	}
 

@@ -52,16 +52,17 @@ public final class ConnectingHandshake {
 			return status;
 		}
 		if (status == HandshakeStatus.NOK) {
-			throw new HandshakeException(Reason.SIMULTANEOUS, "it is connecting to us at the same time");
+			throw new HandshakeException(Reason.SIMULTANEOUS,
+					"the remote node is connecting to this node at the same time");
 		}
 		if (status == HandshakeStatus.NOT_ALLOWED) {
 			throw new HandshakeException(Reason.NOT_ALLOWED,
-					"it does not allow the node %s (status not_allowed): its settings exclude this name, or another live node has it"
+					"the remote node rejected %s (status not_allowed): its settings exclude this name, or another live node uses it"
 						.formatted(this.self.name()));
 		}
 		throw new HandshakeException(Reason.MALFORMED,
-				(text.startsWith("named:")) ? "it gave us a name that we did not ask for"
-						: "its status has %d bytes and is none that the protocol knows".formatted(text.length()));
+				(text.startsWith("named:")) ? "the remote node assigned a dynamic name that was not requested"
+						: "the remote node sent an unknown status of %d bytes".formatted(text.length()));
 	}
 
 	/**
@@ -72,7 +73,7 @@ public final class ConnectingHandshake {
 	public void answerAlive(boolean dead) throws HandshakeException {
 		this.channel.write(HandshakeMessages.status((dead) ? HandshakeStatus.TRUE : HandshakeStatus.FALSE));
 		if (!dead) {
-			throw new HandshakeException(Reason.ALREADY_CONNECTED, "the two nodes are linked already");
+			throw new HandshakeException(Reason.ALREADY_CONNECTED, "the two nodes are already linked");
 		}
 	}
 
@@ -87,12 +88,13 @@ public final class ConnectingHandshake {
 		HandshakeNode node = challenge.node();
 		if (!node.name().equals(this.peer)) {
 			throw new HandshakeException(Reason.NAME_MISMATCH,
-					"the node that answers there has the name %s".formatted(node.name()));
+					"a different node responded at that address: %s".formatted(node.name()));
 		}
 		List<String> missing = DistributionFlags.missing(node.flags());
 		if (!missing.isEmpty()) {
 			throw new HandshakeException(Reason.MISSING_FLAGS,
-					"it lacks what OTP 25 demands of every node: %s".formatted(String.join(", ", missing)));
+					"the remote node lacks capabilities that are mandatory since OTP 25: %s"
+						.formatted(String.join(", ", missing)));
 		}
 		return challenge;
 	}
@@ -111,7 +113,7 @@ public final class ConnectingHandshake {
 			this.channel.write(HandshakeMessages.reply(ourChallenge, cookie.digest(challenge.number())));
 			if (!cookie.answers(ourChallenge, readAck())) {
 				throw new HandshakeException(Reason.WRONG_COOKIE,
-						"the cookie is not the same: its answer to our challenge was made with another one");
+						"the cookies differ: the remote node's challenge response was made with another cookie");
 			}
 		}
 		finally {
@@ -122,12 +124,13 @@ public final class ConnectingHandshake {
 	// A node that finds the digest wrong says nothing: it closes the connection
 	private byte[] readAck() throws HandshakeException {
 		try {
-			return HandshakeMessages.readAck(this.channel.read("answer to our challenge"));
+			return HandshakeMessages.readAck(this.channel.read("challenge acknowledgement"));
 		}
 		catch (HandshakeException ex) {
 			if (ex.getReason() == Reason.CLOSED) {
 				throw new HandshakeException(Reason.WRONG_COOKIE,
-						"the cookie is not the same, or it refuses this node and says why in its log: it closed the connection on our digest",
+						"the cookies differ, or the remote node rejected this node (see its log): it closed the "
+								+ "connection after the challenge response",
 						ex);
 			}
 			throw ex;

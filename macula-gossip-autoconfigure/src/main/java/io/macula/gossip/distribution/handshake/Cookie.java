@@ -52,11 +52,10 @@ public final class Cookie {
 	public static Cookie of(String text) {
 		if (text.isEmpty() || text.length() > MAX_LENGTH) {
 			throw new IllegalArgumentException(
-					"A cookie has 1 to %d characters; this one has %d".formatted(MAX_LENGTH, text.length()));
+					"A cookie must have 1 to %d characters; this one has %d".formatted(MAX_LENGTH, text.length()));
 		}
 		if (!StandardCharsets.ISO_8859_1.newEncoder().canEncode(text)) {
-			throw new IllegalArgumentException(
-					"A cookie has only characters of ISO 8859-1, best those of ASCII; this one has others");
+			throw new IllegalArgumentException("A cookie must contain only ISO 8859-1 characters, preferably ASCII");
 		}
 		return new Cookie(text.getBytes(StandardCharsets.ISO_8859_1));
 	}

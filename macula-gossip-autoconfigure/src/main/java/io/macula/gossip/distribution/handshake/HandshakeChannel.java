@@ -50,7 +50,7 @@ public final class HandshakeChannel {
 			this.output.flush();
 		}
 		catch (IOException ex) {
-			throw ended("the connection ended before the handshake was complete", ex);
+			throw ended("the connection closed before the handshake was complete", ex);
 		}
 	}
 
@@ -67,7 +67,7 @@ public final class HandshakeChannel {
 					: Short.toUnsignedInt(header.getShort());
 			if (length == 0 || length > MAX_LENGTH) {
 				throw new HandshakeException(Reason.MALFORMED,
-						"it sent a message of %d bytes where its %s was awaited, so it is no Erlang node, or one with%s TLS"
+						"received a message of %d bytes instead of the %s: the remote side is not an Erlang node, or runs with%s TLS"
 							.formatted(length, awaited, (this.headerLength == Integer.BYTES) ? "out" : ""));
 			}
 			return readFully((int) length);
@@ -76,7 +76,7 @@ public final class HandshakeChannel {
 			throw ex;
 		}
 		catch (IOException ex) {
-			throw ended("it closed the connection where its %s was awaited".formatted(awaited), ex);
+			throw ended("the remote node closed the connection before sending its %s".formatted(awaited), ex);
 		}
 	}
 
@@ -102,7 +102,7 @@ public final class HandshakeChannel {
 
 	private HandshakeException timedOut(@Nullable IOException ex) {
 		return new HandshakeException(Reason.TIMED_OUT,
-				"the handshake was not complete within %d ms".formatted(this.deadline.limit().toMillis()), ex);
+				"the handshake did not complete within %d ms".formatted(this.deadline.limit().toMillis()), ex);
 	}
 
 }

@@ -89,13 +89,13 @@ public final class HandshakeMessages {
 	}
 
 	static Reply readReply(ByteBuffer message) throws HandshakeException {
-		expect(message, REPLY, 5 + DIGEST_LENGTH, "answer to the challenge");
+		expect(message, REPLY, 5 + DIGEST_LENGTH, "challenge response");
 		int challenge = message.getInt();
 		return new Reply(challenge, readDigest(message));
 	}
 
 	static byte[] readAck(ByteBuffer message) throws HandshakeException {
-		expect(message, ACK, 1 + DIGEST_LENGTH, "answer to our challenge");
+		expect(message, ACK, 1 + DIGEST_LENGTH, "challenge acknowledgement");
 		return readDigest(message);
 	}
 
@@ -104,7 +104,7 @@ public final class HandshakeMessages {
 		byte actual = message.get();
 		if (actual != tag || length < least) {
 			throw new HandshakeException(Reason.MALFORMED,
-					"it sent %d bytes with the tag %d where its %s was awaited, so it is no Erlang node of OTP 25 or later"
+					"received %d bytes with tag %d instead of the %s: the remote side is not an Erlang node of OTP 25 or later"
 						.formatted(length, actual & 0xFF, what));
 		}
 	}
@@ -119,12 +119,12 @@ public final class HandshakeMessages {
 	private static NodeName readNodeName(ByteBuffer message) throws HandshakeException {
 		int length = Short.toUnsignedInt(message.getShort());
 		if (length > message.remaining()) {
-			throw new HandshakeException(Reason.MALFORMED, "it sent a name that is cut off");
+			throw new HandshakeException(Reason.MALFORMED, "the remote node sent a truncated name");
 		}
 		String name = StandardCharsets.ISO_8859_1.decode(message.limit(message.position() + length)).toString();
 		if (!NodeName.isValid(name)) {
 			throw new HandshakeException(Reason.MALFORMED,
-					"it sent a name of %d bytes that is no node name".formatted(length));
+					"the remote node sent an invalid node name of %d bytes".formatted(length));
 		}
 		return NodeName.of(name);
 	}

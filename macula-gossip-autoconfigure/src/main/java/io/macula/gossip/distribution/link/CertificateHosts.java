@@ -41,10 +41,10 @@ final class CertificateHosts {
 			Certificate certificate = session.getPeerCertificates()[0];
 			List<String> hosts = hosts((X509Certificate) certificate);
 			return (hosts.stream().anyMatch((each) -> matches(each, host))) ? null
-					: "its certificate is for %s and not for its host '%s'".formatted(hosts, host);
+					: "the remote node's certificate is for %s, not for its host '%s'".formatted(hosts, host);
 		}
 		catch (SSLPeerUnverifiedException | CertificateParsingException ex) {
-			return "it has no certificate for its host '%s': %s".formatted(host, ex.getMessage());
+			return "the remote node has no certificate for its host '%s': %s".formatted(host, ex.getMessage());
 		}
 	}
 

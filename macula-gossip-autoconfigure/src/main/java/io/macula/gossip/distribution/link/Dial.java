@@ -98,7 +98,7 @@ public final class Dial {
 		if (this.destination != null && this.destination.incarnation() != 0
 				&& this.destination.incarnation() != node.creation()) {
 			throw new HandshakeException(HandshakeException.Reason.NAME_MISMATCH,
-					"another incarnation of it answers there than the one that has proven the key");
+					"the node that responded is a different incarnation from the one that was authenticated");
 		}
 	}
 

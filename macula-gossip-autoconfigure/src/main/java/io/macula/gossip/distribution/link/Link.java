@@ -135,12 +135,12 @@ public final class Link {
 		boolean started = false;
 		try {
 			threads.start(name, this::read, end);
-			threads.start(name, this::write, () -> close("its writer has ended"));
+			threads.start(name, this::write, () -> close("the link's writer thread ended"));
 			started = true;
 		}
 		finally {
 			if (!started) {
-				this.closeReason.compareAndSet(null, "its threads could not be started");
+				this.closeReason.compareAndSet(null, "the link's threads could not be started");
 				ThreadFaults.insist(end);
 			}
 		}
@@ -194,7 +194,7 @@ public final class Link {
 	 */
 	public boolean sendControl(byte[] frame) {
 		if (isOpen() && !this.outgoing.offerControl(frame)) {
-			abort("it does not read the answers to what it sends: too much waits to be sent to it already");
+			abort("the send queue is full: the other node is not reading the responses to its requests");
 		}
 		return isOpen();
 	}
@@ -307,20 +307,20 @@ public final class Link {
 			close("the other node closed the connection");
 		}
 		catch (SocketTimeoutException ex) {
-			abort("nothing came from it for %d ms".formatted(this.tickTime.toMillis()));
+			abort("nothing was received for %d ms".formatted(this.tickTime.toMillis()));
 		}
 		catch (MalformedTermException | ProtocolException ex) {
-			close("it sent a message that cannot be read: " + ex.getMessage());
+			close("received an unreadable message: " + ex.getMessage());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			close("its thread was interrupted");
+			close("the link's thread was interrupted");
 		}
 		catch (IOException ex) {
-			close("the connection broke: " + ex.getMessage());
+			close("the connection failed: " + ex.getMessage());
 		}
 		catch (RuntimeException | Error ex) {
-			failed("a message from it could not be dealt with", ex);
+			failed("failed to process a received message", ex);
 		}
 	}
 
@@ -328,7 +328,7 @@ public final class Link {
 	 * Whoever closed it may have had no memory to tell so.
 	 */
 	private void readerEnded() {
-		close("its reader has ended");
+		close("the link's reader thread ended");
 		release();
 		this.outgoing.close();
 		this.receiver.closed(this, String.valueOf(this.closeReason.get()));
@@ -339,7 +339,7 @@ public final class Link {
 	 */
 	private void look() {
 		if (this.output.stalls() >= PatientInput.QUARTERS) {
-			abort("it took nothing of what it was sent for %d ms".formatted(this.tickTime.toMillis()));
+			abort("the other node read no data for %d ms".formatted(this.tickTime.toMillis()));
 		}
 		this.incoming.letSlowOnesGo();
 	}
@@ -349,21 +349,21 @@ public final class Link {
 			this.writer.run(this::isOpen);
 		}
 		catch (IOException ex) {
-			close("the connection broke: " + ex.getMessage());
+			close("the connection failed: " + ex.getMessage());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			close("its thread was interrupted");
+			close("the link's thread was interrupted");
 		}
 		catch (RuntimeException | Error ex) {
-			failed("a message to it could not be written", ex);
+			failed("failed to write a message", ex);
 		}
 	}
 
 	private void failed(String what, Throwable failure) {
 		ThreadFaults.survived(failure);
 		close(what + ": " + failure);
-		logger.error("The %s is closed: %s".formatted(this, what), failure);
+		logger.error("Closed the %s: %s".formatted(this, what), failure);
 	}
 
 	@Override

@@ -46,7 +46,7 @@ public final class LinkTable {
 	 */
 	private static final long MAX_CLOSE_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-	private static final String REPLACED = "replaced by a new connection of the same node";
+	private static final String REPLACED = "replaced by a new connection from the same node";
 
 	private final LinkSlots slots = new LinkSlots();
 
@@ -122,7 +122,8 @@ public final class LinkTable {
 	}
 
 	private static HandshakeException alreadyConnected() {
-		return new HandshakeException(Reason.ALREADY_CONNECTED, "the two nodes are linked already, or will be");
+		return new HandshakeException(Reason.ALREADY_CONNECTED,
+				"the two nodes are already linked, or are being linked");
 	}
 
 	/**
@@ -311,9 +312,11 @@ public final class LinkTable {
 	 */
 	public @Nullable String objection(NodeName node) {
 		if (this.slots.hasLinks(this.maxLinks, (link) -> true) && link(node) == null) {
-			return "this node has %d links, as many as its limit allows".formatted(this.maxLinks);
+			return "this node has reached its limit of %d links (macula.gossip.max-nodes)".formatted(this.maxLinks);
 		}
-		return (node.equals(this.self)) ? "it has the name of this node, %s: give one of them another".formatted(node)
+		return (node.equals(this.self))
+				? "the remote node has the same name as this node, %s; set a unique macula.gossip.node-name on each"
+					.formatted(node)
 				: null;
 	}
 
@@ -376,7 +379,7 @@ public final class LinkTable {
 		boolean full = this.slots.hasLinks(this.maxPerHost,
 				(link) -> link.cookie().isKnownToAll() && link.remote().equals(host));
 		return (full && link(node) == null)
-				? "this node has %d links to %s by a cookie that everybody knows, as many as one host may have"
+				? "this node has %d links to %s, the limit per host with a publicly known cookie"
 					.formatted(this.maxPerHost, host.getHostAddress())
 				: null;
 	}

@@ -64,7 +64,7 @@ public final class ListenerThread implements EpmdListener {
 			}
 			finally {
 				if (!told) {
-					String reason = "this node failed to take note of it";
+					String reason = "this node failed to register the link";
 					link.close(reason);
 					tell((again) -> again.connectFailed(up.node(), reason));
 				}
@@ -125,7 +125,7 @@ public final class ListenerThread implements EpmdListener {
 	private static void log(Throwable failure) {
 		ThreadFaults.survived(failure);
 		try {
-			logger.warn("A listener of the distribution failed", failure);
+			logger.warn("A link listener failed", failure);
 		}
 		catch (RuntimeException | Error ex) {
 			// What failed may fail the log too, and this thread must go on

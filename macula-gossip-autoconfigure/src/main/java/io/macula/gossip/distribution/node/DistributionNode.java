@@ -135,7 +135,7 @@ public final class DistributionNode implements LinkLayer {
 	public void start() throws IOException {
 		if (!this.state.compareAndSet(State.NEW, State.STARTED)) {
 			throw new IllegalStateException(
-					"Node '%s' was started or closed before: create another".formatted(this.settings.name()));
+					"Node '%s' was already started or closed; create a new instance".formatted(this.settings.name()));
 		}
 		LinkAcceptor acceptor = LinkAcceptor.open(this.settings, this.threads, this.admission::admit);
 		this.acceptor = acceptor;
@@ -258,7 +258,7 @@ public final class DistributionNode implements LinkLayer {
 			Duration timeout, ResponseReader<T> reader) {
 		Link link = this.table.link(node);
 		return (link != null) ? this.calls.call(link, name, request.as(link.peer().takesTypes()), timeout, reader)
-				: Calls.failed(CallException.Reason.NODE_DOWN, name, node, "there is no link to it");
+				: Calls.failed(CallException.Reason.NODE_DOWN, name, node, "there is no link to the node");
 	}
 
 	/**
@@ -333,7 +333,7 @@ public final class DistributionNode implements LinkLayer {
 		if (this.acceptor != null) {
 			this.acceptor.close();
 		}
-		this.table.close("this node has left");
+		this.table.close("this node left the cluster");
 		this.dialer.close();
 		if (this.registrar != null) {
 			this.registrar.close();

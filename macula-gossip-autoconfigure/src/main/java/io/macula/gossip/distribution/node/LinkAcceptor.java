@@ -122,7 +122,7 @@ final class LinkAcceptor {
 			catch (IOException | RuntimeException | Error ex) {
 				if (!this.closed) {
 					ThreadFaults.failed(ex);
-					warn("could not accept a connection", ex);
+					warn("failed to accept a connection", ex);
 					// Too many open files, most likely, which ends no sooner for being
 					// asked
 					ThreadFaults.pause();
@@ -192,7 +192,7 @@ final class LinkAcceptor {
 		if (!this.toldOutside) {
 			this.toldOutside = true;
 			logger.warn(
-					"Node '%s' refused a connection from %s to %s, an address of this machine on no interface that was chosen: macula.gossip.interfaces chooses them, and macula.gossip.distribution.listen-on=all listens on every one. Further ones are refused silently"
+					"Node '%s' refused a connection from %s to %s, which is not an address of a selected interface. Add the interface to macula.gossip.interfaces, or set macula.gossip.distribution.listen-on=all. Further refusals are not logged"
 						.formatted(this.settings.name(), socket.getInetAddress().getHostAddress(),
 								socket.getLocalAddress().getHostAddress()));
 		}
@@ -205,7 +205,7 @@ final class LinkAcceptor {
 		catch (RuntimeException | Error ex) {
 			QuietClose.close(socket);
 			ThreadFaults.survived(ex);
-			warn("failed at a handshake", ex);
+			warn("failed during a handshake", ex);
 		}
 		finally {
 			this.places.leave(socket);

@@ -38,7 +38,7 @@ final class NameCheck {
 			return problem(host, remote);
 		}
 		if (!this.lookUps.take(remote)) {
-			return "too many host names are being looked up";
+			return "too many host name lookups are in progress";
 		}
 		try {
 			return problem(host, remote);
@@ -52,11 +52,11 @@ final class NameCheck {
 		try {
 			InetAddress[] addresses = host.addresses();
 			return (NamedHost.choose(addresses, remote) != null) ? null
-					: "it connects from %s, but its host '%s' is %s: name it by the address that it has here, or close the cluster with macula.gossip.secret"
+					: "the node connects from %s, but its host '%s' resolves to %s; use the source address in its node name, or set macula.gossip.secret"
 						.formatted(remote.getHostAddress(), host.name(), addresses[0].getHostAddress());
 		}
 		catch (UnknownHostException ex) {
-			return "its host '%s' is not known here: add it to DNS or the hosts file, or name it by its address"
+			return "the node's host '%s' does not resolve; add it to DNS or the hosts file, or use an IP address in the node name"
 				.formatted(host.name());
 		}
 	}

@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Calls {
 
-	private static final String HELD_UP = "the application holds up too many threads that take answers";
+	private static final String HELD_UP = "too many response threads are blocked by application callbacks";
 
-	private static final String BUSY = "it came, and there was no thread to take it";
+	private static final String BUSY = "the response arrived, but no thread was available to deliver it";
 
-	private static final String FULL = "too much waits to be sent to it already";
+	private static final String FULL = "the send queue to the node is full";
 
 	private static final AtomTerm NOPROC = AtomTerm.of("noproc");
 
@@ -114,7 +114,7 @@ public final class Calls {
 			Duration timeout, ResponseReader<T> reader) {
 		if (!this.free.tryAcquire()) {
 			return failed(Reason.TOO_MANY, name, link.name(),
-					"%d calls await their answer already".formatted(this.limit));
+					"too many pending calls (limit %d)".formatted(this.limit));
 		}
 		if (!this.threads.tryAcquire()) {
 			this.free.release();
@@ -194,7 +194,7 @@ public final class Calls {
 		try {
 			Future<?> expiry = this.timer.schedule(
 					() -> end(reference, Reason.TIMED_OUT,
-							"no answer within %d ms".formatted(TimeUnit.NANOSECONDS.toMillis(nanos))),
+							"no response within %d ms".formatted(TimeUnit.NANOSECONDS.toMillis(nanos))),
 					nanos, TimeUnit.NANOSECONDS);
 			call.answer().whenComplete((answer, failure) -> {
 				expiry.cancel(false);
@@ -228,7 +228,7 @@ public final class Calls {
 			end(reference, Reason.QUEUE_FULL, FULL);
 		}
 		else {
-			end(reference, Reason.NODE_DOWN, "the link to it has ended");
+			end(reference, Reason.NODE_DOWN, "the link to the node closed");
 		}
 	}
 
@@ -261,7 +261,7 @@ public final class Calls {
 	 */
 	void unreadable(List<Term> beginning, String why) {
 		if (!beginning.isEmpty() && beginning.get(0) instanceof ReferenceTerm reference) {
-			end(reference, Reason.ANSWER_UNREADABLE, "what it answered cannot be read here: " + why);
+			end(reference, Reason.ANSWER_UNREADABLE, "the response cannot be read: " + why);
 		}
 	}
 
@@ -276,16 +276,16 @@ public final class Calls {
 		// Another node cannot tell how the one ended that was asked
 		if (call != null && call.link() == link && this.open.remove(reference, call)) {
 			if (reason.equals(NOPROC)) {
-				call.fail(Reason.NO_PROCESS, "no process has that name there");
+				call.fail(Reason.NO_PROCESS, "no handler or process with that name is registered on the node");
 			}
 			else if (reason.equals(Delivery.REQUEST_UNREADABLE)) {
-				call.fail(Reason.REQUEST_UNREADABLE, "its handler cannot read the request, as the log there tells");
+				call.fail(Reason.REQUEST_UNREADABLE, "the handler cannot read the request; see the remote node's log");
 			}
 			else if (reason.equals(Delivery.HANDLER_FAILED)) {
-				call.fail(Reason.HANDLER_FAILED, "its handler failed, as the log there tells");
+				call.fail(Reason.HANDLER_FAILED, "the handler failed; see the remote node's log");
 			}
 			else {
-				call.fail(Reason.PROCESS_ENDED, "it ended: " + reason.toString(REASON_LENGTH));
+				call.fail(Reason.PROCESS_ENDED, "the remote process exited: " + reason.toString(REASON_LENGTH));
 			}
 		}
 	}
@@ -298,7 +298,7 @@ public final class Calls {
 	void closed(Link link, String reason) {
 		this.open.forEach((reference, call) -> {
 			if (call.link() == link) {
-				end(reference, Reason.NODE_DOWN, "the link to it has ended: " + reason);
+				end(reference, Reason.NODE_DOWN, "the link to the node closed: " + reason);
 			}
 		});
 	}
@@ -329,7 +329,7 @@ public final class Calls {
 	}
 
 	private static CallException exception(Reason reason, String name, NodeName node, String why) {
-		return new CallException(reason, "Call to '%s' on %s has no answer: %s".formatted(name, node, why));
+		return new CallException(reason, "Call to '%s' on %s failed: %s".formatted(name, node, why));
 	}
 
 	/**

@@ -160,7 +160,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 			}
 		}
 		catch (IOException ex) {
-			logger.debug("What was dropped from %s does not tell who waits".formatted(link.name()), ex);
+			logger.debug("Cannot identify the caller of a dropped message from %s".formatted(link.name()), ex);
 		}
 	}
 
@@ -213,7 +213,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 		boolean counted = mailbox != null && !mailbox.name().equals(LinkLayer.INTRODUCTIONS);
 		if ((counted || most > IncomingFrames.OWN_BYTES) && !share.raise(most)) {
 			drop(link, target, control, SYSTEM_LIMIT,
-					"no memory for messages is left for its %d bytes".formatted(bytes));
+					"the memory limit for incoming messages leaves no room for %d bytes".formatted(bytes));
 			return;
 		}
 		Term message;

@@ -39,7 +39,7 @@ final class HandlerFailures {
 			this.leftOut++;
 			return;
 		}
-		String more = (this.leftOut > 0) ? " (and on %d before that are not logged)".formatted(this.leftOut) : "";
+		String more = (this.leftOut > 0) ? " (%d earlier failures were not logged)".formatted(this.leftOut) : "";
 		this.nextAt = now + GAP_NANOS;
 		this.leftOut = 0;
 		logger.warn("The handler of '%s' failed on a message from %s%s: %s".formatted(this.name, from, more,

@@ -86,7 +86,8 @@ public final class Prober {
 				throw new IllegalStateException(ex);
 			}
 		}
-		throw new HandshakeException(Reason.CLOSED, "it was closed while the node that has its name was asked");
+		throw new HandshakeException(Reason.CLOSED,
+				"the connection closed while the existing link with the same node name was being probed");
 	}
 
 }

@@ -45,7 +45,7 @@ public final class RegisteredProcesses {
 		if (mailbox.name().equals(ReservedNames.NET_KERNEL)
 				|| this.mailboxes.putIfAbsent(mailbox.name(), mailbox) != null) {
 			throw new IllegalArgumentException(
-					"The name '%s' is taken on this node: choose another".formatted(mailbox.name()));
+					"The name '%s' is already registered on this node; choose another".formatted(mailbox.name()));
 		}
 	}
 

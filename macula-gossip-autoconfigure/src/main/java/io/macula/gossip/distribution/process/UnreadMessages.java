@@ -33,8 +33,8 @@ public final class UnreadMessages {
 	void add(Link link, String reason) {
 		this.drops.count(1);
 		if (this.told.add(link)) {
-			logger.warn(
-					"A message from %s was dropped: %s. Further ones are counted only".formatted(link.name(), reason));
+			logger.warn("Dropped a message from %s: %s. Further drops are counted but not logged".formatted(link.name(),
+					reason));
 		}
 	}
 

@@ -113,22 +113,22 @@ public final class Metadata {
 	public static Map<String, String> checked(Map<String, String> metadata) {
 		if (metadata.size() > MAX_ENTRIES) {
 			throw new IllegalArgumentException(
-					"There are " + metadata.size() + " entries of metadata: use " + MAX_ENTRIES + " at most");
+					"The metadata has " + metadata.size() + " entries; the limit is " + MAX_ENTRIES + "");
 		}
 		if (metadata.containsKey(APPLICATION)) {
-			throw new IllegalArgumentException("The metadata '" + APPLICATION
-					+ "' is told in any case, as the name of the application: leave it out");
+			throw new IllegalArgumentException(
+					"The metadata key '" + APPLICATION + "' is reserved for the application name");
 		}
 		metadata.forEach((key, value) -> {
 			if (key.length() > MAX_CHARACTERS || value.length() > MAX_CHARACTERS) {
-				throw new IllegalArgumentException("The metadata '" + key.substring(0, Math.min(50, key.length()))
-						+ "' is too long: use " + MAX_CHARACTERS + " characters at most");
+				throw new IllegalArgumentException("The metadata entry '" + key.substring(0, Math.min(50, key.length()))
+						+ "' is too long; the limit is " + MAX_CHARACTERS + " characters");
 			}
 		});
 		int bytes = TermEncoder.encode(Term.of(metadata)).length;
 		if (bytes > MAX_BYTES) {
 			throw new IllegalArgumentException(
-					"The metadata takes " + bytes + " bytes in all: use " + MAX_BYTES + " at most");
+					"The metadata is " + bytes + " bytes in total; the limit is " + MAX_BYTES + "");
 		}
 		return Map.copyOf(metadata);
 	}

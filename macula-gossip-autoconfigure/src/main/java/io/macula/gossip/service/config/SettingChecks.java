@@ -56,26 +56,26 @@ public final class SettingChecks {
 	}
 
 	public static void basics(String cluster, int port, int ttl, Duration interval, int maxNodes) {
-		require(!cluster.isBlank(), "cluster", "The name of the cluster is empty.", "Give it a name.");
-		require(port >= 1 && port <= 65535, "port", port + " is not a UDP port.",
-				"Use one from 1 to 65535, the same on every node.");
-		require(ttl >= 0 && ttl <= 255, "ttl", ttl + " is not a time to live.",
-				"Use 1 for this subnet, at most 255 to pass multicast routers.");
+		require(!cluster.isBlank(), "cluster", "The cluster name is empty.", "Set a cluster name.");
+		require(port >= 1 && port <= 65535, "port", port + " is not a valid UDP port.",
+				"Use a port from 1 to 65535, the same on every node.");
+		require(ttl >= 0 && ttl <= 255, "ttl", ttl + " is not a valid time-to-live (TTL).",
+				"Use 1 for this subnet, or up to 255 to cross multicast routers.");
 		require(interval.compareTo(MIN_INTERVAL) >= 0 && interval.compareTo(MAX_INTERVAL) <= 0, "interval",
-				interval + " is not an interval between announcements.",
-				"Use one from 10ms to 1h, the same on every node.");
-		require(maxNodes >= 1 && maxNodes <= MAX_MAX_NODES, "max-nodes", maxNodes + " is not a number of nodes.",
-				"Use one from 1 to 1000000.");
+				interval + " is not a valid announcement interval.",
+				"Use an interval from 10ms to 1h, the same on every node.");
+		require(maxNodes >= 1 && maxNodes <= MAX_MAX_NODES, "max-nodes", maxNodes + " is not a valid number of nodes.",
+				"Use a value from 1 to 1000000.");
 	}
 
 	public static InetSocketAddress group(String addr, int port, int ttl) {
 		require(ttl > 0 || !addr.equals(BROADCAST), "ttl",
-				"0 keeps announcements on this machine, which a broadcast cannot do.",
-				"Use 1, or a multicast group in macula.gossip.addr.");
+				"A TTL of 0 (this machine only) is not possible with broadcast.",
+				"Use 1, or set macula.gossip.addr to a multicast group.");
 		InetAddress group = IpLiteral.parse(IpLiteral.withoutScope(addr));
 		if (group == null || !(group.isMulticastAddress() || group.getHostAddress().equals(BROADCAST))) {
 			throw new GossipConfigurationException("addr", "'%s' is not a multicast address.".formatted(addr),
-					"Use one in 224.0.0.0/4, such as %s, or in ff00::/8, such as ff15::6d61:6375; or %s to broadcast."
+					"Use an address in 224.0.0.0/4, such as %s, or in ff00::/8, such as ff15::6d61:6375. Use %s to broadcast."
 						.formatted(Protocol.MACULA.defaultAddr(), BROADCAST));
 		}
 		return new InetSocketAddress(group, port);
@@ -90,17 +90,17 @@ public final class SettingChecks {
 					"Use names, addresses or networks, such as eth0, 192.168.1.17, 192.168.0.0/16, fd00::/8.");
 			InetAddress address = addressOf(pattern);
 			require(address == null || address instanceof Inet6Address == addr.contains(":"), "interfaces",
-					"'%s' is of another version of IP than the group %s.".formatted(pattern, addr),
-					"Use addresses and networks of the version that the group has, or names of interfaces.");
+					"'%s' and the group %s use different IP versions.".formatted(pattern, addr),
+					"Use interface names, or addresses and networks of the group's IP version.");
 		}
 		int scope = addr.indexOf('%');
 		if (scope == -1) {
 			return interfaces;
 		}
 		require(interfaces.isEmpty(), "interfaces",
-				"The interfaces %s are set, and the scope of the group %s names one as well.".formatted(interfaces,
-						addr),
-				"Set one or the other.");
+				"The interfaces %s are set, but the scope of the group %s also names an interface."
+					.formatted(interfaces, addr),
+				"Remove either the interfaces or the scope.");
 		return List.of(addr.substring(scope + 1));
 	}
 
@@ -135,7 +135,7 @@ public final class SettingChecks {
 		}
 		catch (IllegalArgumentException ex) {
 			throw new GossipConfigurationException("node-name", ex.getMessage() + ".",
-					"Use a form such as orders-1@192.168.1.17, a different one on every node.", ex);
+					"Use a name such as orders-1@192.168.1.17, unique to each node.", ex);
 		}
 	}
 
@@ -158,14 +158,14 @@ public final class SettingChecks {
 	 */
 	public static void acceptedSecretsAlone(Protocol protocol, @Nullable CookieChoice cookies) {
 		require(protocol == Protocol.MACULA && cookies != null && !cookies.open(), "accepted-secrets",
-				"There are accepted secrets but none to sign with.",
-				"Set macula.gossip.secret as well. Without it they have a use only where there is a cookie, "
-						+ "the protocol is macula and the connection mode is distribution.");
+				"Accepted secrets are set, but there is no secret to sign with.",
+				"Set macula.gossip.secret as well. Accepted secrets without a secret require a cookie, the "
+						+ "macula protocol and the distribution connection mode.");
 	}
 
 	private static Secret secret(String setting, String text) {
 		require(!text.isBlank(), setting, "The secret is empty.",
-				"Set a long random text, the same on every node, or leave the property out for an open cluster.");
+				"Set a long random value, the same on every node, or remove the property for an open cluster.");
 		return Secret.of(text);
 	}
 
@@ -198,20 +198,20 @@ public final class SettingChecks {
 		requireShort("probe-timeout", probe);
 		require(down.compareTo(interval) > 0, "failure-detection.down-after",
 				down + " is not longer than the interval of " + interval + ".",
-				"Use three intervals or more: every node would be down most of the time.");
+				"Use at least three intervals. Otherwise healthy nodes are reported as down.");
 		try {
 			return new FailureDetection(suspect, down, forget, probe);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new GossipConfigurationException("failure-detection",
-					"The limits do not fit each other: %s.".formatted(ex.getMessage()),
-					"Correct the one that is out of order, or leave it out.", ex);
+					"The failure detection timeouts are inconsistent: %s.".formatted(ex.getMessage()),
+					"Correct the timeout that is out of order, or remove it to use the default.", ex);
 		}
 	}
 
 	private static void requireShort(String limit, Duration duration) {
 		require(duration.compareTo(LONGEST_SILENCE) <= 0, "failure-detection." + limit,
-				duration + " is longer than a year.", "Use one of 365d at most.");
+				duration + " is longer than a year.", "Use at most 365d.");
 	}
 
 	/**
@@ -234,7 +234,8 @@ public final class SettingChecks {
 		}
 		catch (IllegalArgumentException ex) {
 			throw new GossipConfigurationException("metadata", ex.getMessage() + ".",
-					"Tell the others where to ask for more, and what they must know before.", ex);
+					"Remove or shorten the entry. For large data, publish a URL that other nodes can fetch it from.",
+					ex);
 		}
 	}
 

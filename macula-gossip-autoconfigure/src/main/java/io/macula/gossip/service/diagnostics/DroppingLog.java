@@ -18,7 +18,7 @@ public final class DroppingLog {
 
 	public void began(String process, int waiting, NodeName from) {
 		this.warnings.warn(RateLimitedLog.Kind.MESSAGES,
-				() -> "Messages to '%s' are dropped, from %s and maybe others: %d wait for its handler. Do slow work on another thread."
+				() -> "Dropping messages to '%s' from %s and possibly other nodes: %d are queued for the handler. Move slow work to another thread."
 					.formatted(process, from, waiting));
 	}
 
@@ -26,7 +26,7 @@ public final class DroppingLog {
 		this.untold += count;
 		long told = this.untold;
 		if (this.warnings.warn(RateLimitedLog.Kind.MESSAGES_DROPPED,
-				() -> "%d messages were dropped, the last of them to '%s'".formatted(told, process))) {
+				() -> "%d messages were dropped, most recently to '%s'".formatted(told, process))) {
 			this.untold = 0;
 		}
 	}

@@ -109,7 +109,7 @@ public final class RateLimitedLog {
 			if (state.suppressed > 0) {
 				this.waiting = true;
 				if (now - state.next >= 0 && now - this.nextAny >= 0) {
-					line = "%d more like it were not logged: %s".formatted(state.suppressed, state.message);
+					line = "%d similar messages were suppressed: %s".formatted(state.suppressed, state.message);
 					logged(state, now);
 					return line;
 				}
@@ -132,7 +132,8 @@ public final class RateLimitedLog {
 			this.waiting = true;
 			return null;
 		}
-		String more = (state.suppressed > 0) ? " (and %d more like it before)".formatted(state.suppressed) : "";
+		String more = (state.suppressed > 0) ? " (%d similar messages were suppressed)".formatted(state.suppressed)
+				: "";
 		state.message = message.get();
 		logged(state, now);
 		return state.message + more;

@@ -97,19 +97,23 @@ public final class Refusals {
 			case SENT, FAILED, ACCEPTED, PROOF, OWN -> null;
 			// What is foreign is no fault: other programs may use the group and port.
 			case FOREIGN -> new Meaning(null,
-					"it is no announcement of this cluster's protocol. Another program uses this port, or macula.gossip.protocol differs there.");
-			case MALFORMED -> new Meaning(RateLimitedLog.Kind.MALFORMED, "it holds no valid node name.");
+					"the datagram is not an announcement in this cluster's protocol. Another program uses this "
+							+ "port, or the sender has a different macula.gossip.protocol.");
+			case MALFORMED -> new Meaning(RateLimitedLog.Kind.MALFORMED, "the announcement has no valid node name.");
 			case UNSIGNED -> new Meaning(RateLimitedLog.Kind.UNSIGNED,
-					"it is not signed, and macula.gossip.secret is set here. Set the same secret there if it is one of ours.");
+					"the announcement is not signed, but this node has a secret. If the sender belongs to this "
+							+ "cluster, set the same macula.gossip.secret there.");
 			case FORGED -> new Meaning(RateLimitedLog.Kind.FORGED,
-					"its signature was made with another secret or cookie. Set the same macula.gossip.secret on both nodes if it is one of ours.");
+					"the announcement was signed with a different secret or cookie. If the sender belongs to this "
+							+ "cluster, set the same macula.gossip.secret on both nodes.");
 			case STALE -> new Meaning(RateLimitedLog.Kind.STALE,
-					"it is a farewell from another time or another host than its node's. Are both clocks right?");
+					"the leave message is stale, or came from a host other than the node's. Check that both clocks are synchronized.");
 			case FULL -> new Meaning(RateLimitedLog.Kind.FULL,
-					"it names a new node, and the table is full or holds as many nodes of its address as it may. Raise macula.gossip.max-nodes, or set macula.gossip.secret if the names are not ours.");
-			case LIMITED -> new Meaning(null, "its host asks this node for more proofs of the key than one may.");
+					"the announcement is from a new node, but the node table or the quota for its address is full. "
+							+ "Raise macula.gossip.max-nodes, or set macula.gossip.secret if the nodes do not belong to this cluster.");
+			case LIMITED -> new Meaning(null, "the sender exceeded the rate limit for authentication challenges.");
 			case CONFLICT -> new Meaning(RateLimitedLog.Kind.CONFLICT,
-					"it announces this node's own name. Give each node its own with macula.gossip.node-name.");
+					"the announcement has this node's own name. Set a unique macula.gossip.node-name on each node.");
 		};
 	}
 

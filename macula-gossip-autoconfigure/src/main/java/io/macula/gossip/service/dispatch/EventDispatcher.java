@@ -82,8 +82,8 @@ public final class EventDispatcher {
 		boolean added = this.lanes.add(event);
 		if (!added || this.lanes.size() >= LONG_BACKLOG) {
 			this.warnings.note(RateLimitedLog.Kind.EVENTS,
-					() -> "A listener blocks and %d events wait for it%s. Do slow work on another thread."
-						.formatted(this.lanes.size(), added ? "" : ": " + event + " is lost"));
+					() -> "A listener is blocking and %d events are queued%s. Move slow work to another thread."
+						.formatted(this.lanes.size(), added ? "" : "; dropped " + event + ""));
 		}
 		startDelivery();
 	}

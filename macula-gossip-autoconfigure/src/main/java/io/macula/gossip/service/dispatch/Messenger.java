@@ -84,8 +84,7 @@ public final class Messenger implements GossipMessenger {
 		LinkLayer links = this.links;
 		if (links == null) {
 			return CompletableFuture.failedFuture(failure(CallException.Reason.NOT_RUNNING, node, process,
-					"there are no links: the service is not running, or its connection mode is not distribution",
-					null));
+					"the service is not running, or its connection mode is not distribution", null));
 		}
 		return links.call(node, process, payload(process, request), timeout, (answer) -> {
 			try {
@@ -93,14 +92,14 @@ public final class Messenger implements GossipMessenger {
 			}
 			catch (RuntimeException | Error ex) {
 				throw failure(CallException.Reason.ANSWER_UNREADABLE, node, process,
-						"what it answered cannot be read here: " + ex.getMessage(), ex);
+						"the response cannot be read: " + ex.getMessage(), ex);
 			}
 		});
 	}
 
 	private static CallException failure(CallException.Reason reason, NodeName node, String process, String why,
 			@Nullable Throwable cause) {
-		return new CallException(reason, "Call to '%s' on %s has no answer: %s".formatted(process, node, why), cause);
+		return new CallException(reason, "Call to '%s' on %s failed: %s".formatted(process, node, why), cause);
 	}
 
 	@Override
@@ -108,7 +107,7 @@ public final class Messenger implements GossipMessenger {
 		RegisteredHandler registered = new RegisteredHandler(this.cluster, process, handler, this.codec, this.observer);
 		if (LinkLayer.RESERVED.contains(process) || this.handlers.putIfAbsent(process, registered) != null) {
 			throw new IllegalArgumentException(
-					"The name '" + process + "' is taken: unregister it first or use another");
+					"The name '" + process + "' is already registered; unregister it first or use another");
 		}
 		LinkLayer links = this.links;
 		if (links != null) {

@@ -104,9 +104,9 @@ public final class RegisteredHandler implements MessageHandler {
 
 	@Override
 	public void inTurn(Runnable messages) {
-		ReentrantLock taken = this.turn.take(() -> logger
-			.warn("The handler of '%s' has been at one message for a minute: others no longer wait for it"
-				.formatted(this.process)));
+		ReentrantLock taken = this.turn.take(() -> logger.warn(
+				"The handler of '%s' has been processing one message for a minute; other messages no longer wait for it"
+					.formatted(this.process)));
 		try {
 			messages.run();
 		}

@@ -289,7 +289,7 @@ final class Asks {
 			if (waited) {
 				ask.answer.silent();
 			}
-			this.warnings.note("Asking " + ask.node + " for a proof of the key failed once", ex);
+			this.warnings.note("Failed to send an authentication challenge to " + ask.node + "", ex);
 		}
 	}
 

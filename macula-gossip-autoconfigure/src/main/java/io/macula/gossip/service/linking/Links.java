@@ -113,8 +113,7 @@ public final class Links {
 				settings.threads().pool("gossip-" + settings.cluster() + "-metadata", 1, Integer.MAX_VALUE),
 				settings.applicationName(), local::metadata, this::introduce,
 				(failure) -> reporting.warnings()
-					.note("The metadata of this node could not be had: the others are told what it was before",
-							failure),
+					.note("Failed to read local metadata; sending the previous values", failure),
 				settings.transport()::watched);
 		this.node.register(LinkLayer.INTRODUCTIONS, (message) -> Metadata.isRequest(message.body())
 				? Metadata.message(self, this.introductions.ask()) : null);
@@ -144,7 +143,7 @@ public final class Links {
 		catch (IOException ex) {
 			throw new GossipConfigurationException("distribution.port",
 					"Links cannot be accepted on TCP port " + this.configuredPort + ": " + ex.getMessage() + ".",
-					"End the program that holds the port, or leave the property out to have one chosen.", ex);
+					"Stop the program that uses the port, or remove the property to let the system choose a port.", ex);
 		}
 	}
 
@@ -171,7 +170,7 @@ public final class Links {
 	 */
 	public void connect(Member member, int linkPort, BiConsumer<ConnectRefusal, String> refused) {
 		if (isNameTaken()) {
-			refused.accept(ConnectRefusal.NAME_TAKEN, "this node has the name of another one on its host");
+			refused.accept(ConnectRefusal.NAME_TAKEN, "another node on this host has the same name as this node");
 			return;
 		}
 		ThreadFaults.noting(() -> this.rule.connect(member, linkPort, refused)).run();

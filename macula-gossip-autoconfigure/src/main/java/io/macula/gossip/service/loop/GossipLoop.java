@@ -301,13 +301,13 @@ public final class GossipLoop {
 
 	private void failed(Throwable failure) {
 		ThreadFaults.survived(failure);
-		this.reporting.warnings().note("The gossip loop failed once and goes on", failure);
+		this.reporting.warnings().note("Unexpected error in the gossip loop; continuing", failure);
 	}
 
 	private void refused(Throwable failure) {
 		this.reporting.warnings()
 			.note(RateLimitedLog.Kind.SCHEDULER,
-					() -> "The TaskScheduler refused the gossip loop, which asks it again: " + failure);
+					() -> "The TaskScheduler rejected the gossip loop; retrying: " + failure);
 	}
 
 	/**

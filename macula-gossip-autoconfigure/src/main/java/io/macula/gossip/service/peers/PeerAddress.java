@@ -49,7 +49,7 @@ public record PeerAddress(String text, String host, int port) {
 		}
 		int number = Integer.parseInt(port);
 		if (number < 1 || number > 65535) {
-			throw invalid(text, port + " is not a UDP port");
+			throw invalid(text, port + " is not a valid UDP port");
 		}
 		return number;
 	}
@@ -69,8 +69,8 @@ public record PeerAddress(String text, String host, int port) {
 	}
 
 	private static GossipConfigurationException invalid(String text, String problem) {
-		return new GossipConfigurationException("peers", "'%s' is not a peer: %s.".formatted(text, problem),
-				"Use host names or addresses, with a port or not: db.example, 10.0.0.7:45892, fd00::7, [fd00::7]:45892.");
+		return new GossipConfigurationException("peers", "'%s' is not a valid peer: %s.".formatted(text, problem),
+				"Use host names or addresses with an optional port: db.example, 10.0.0.7:45892, fd00::7, [fd00::7]:45892.");
 	}
 
 }

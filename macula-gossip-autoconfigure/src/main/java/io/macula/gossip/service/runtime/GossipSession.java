@@ -306,7 +306,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	@Override
 	public void registered() {
 		if (this.diagnosis.registration().there()) {
-			this.reporting.logger().info("Cluster '" + this.cluster + "': EPMD knows this node again");
+			this.reporting.logger().info("Cluster '" + this.cluster + "': this node is registered with EPMD again");
 		}
 		this.loop.expedite();
 	}

@@ -101,7 +101,7 @@ final class NetworkFollower implements Runnable {
 	private void log(Throwable failure) {
 		ThreadFaults.survived(failure);
 		try {
-			this.logger.error("The network could not be followed once, and is followed on", failure);
+			this.logger.error("Failed to check the network interfaces for changes; continuing", failure);
 		}
 		catch (RuntimeException | Error ex) {
 			// What failed may fail the log too, and this thread must go on

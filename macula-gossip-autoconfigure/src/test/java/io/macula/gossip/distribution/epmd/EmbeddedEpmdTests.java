@@ -151,8 +151,8 @@ class EmbeddedEpmdTests {
 		int port = this.epmd.getPort();
 		assertThatExceptionOfType(EpmdException.class)
 			.isThrownBy(() -> EmbeddedEpmd.start(port, LOOPBACK, EpmdLimits.defaults()))
-			.withMessageStartingWith("Cannot serve EPMD on port " + port + " of ")
-			.withMessageContaining("in use; stop the program that has the port")
+			.withMessageStartingWith("Cannot start the embedded EPMD on port " + port + " of ")
+			.withMessageContainingAll("in use", "another port")
 			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.PORT_UNAVAILABLE));
 	}
 
@@ -180,7 +180,7 @@ class EmbeddedEpmdTests {
 	@Test
 	void whenLimitIsNoneShouldRefuseIt() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new EpmdLimits(0, 1, Duration.ofSeconds(1)))
-			.withMessageContaining("Limit of 0 EPMD connections");
+			.withMessageContaining("0 EPMD connections");
 	}
 
 	private static EpmdClient client(EmbeddedEpmd epmd) {

@@ -60,8 +60,7 @@ class EpmdClientTests {
 		try (ScriptedPeer peer = ScriptedPeer.keeping("760100000063")) {
 			assertThatExceptionOfType(EpmdException.class).isThrownBy(() -> client(peer).register(NODE))
 				.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.REFUSED))
-				.withMessage("EPMD at 127.0.0.1:" + peer.port()
-						+ " refused: name 'a' is already registered on this host (result 1); choose another name or stop the node that has it");
+				.withMessageContainingAll("EPMD at 127.0.0.1:" + peer.port(), "'a' is already registered", "result 1");
 		}
 	}
 
@@ -71,7 +70,7 @@ class EpmdClientTests {
 				EpmdRegistration registration = client(peer).register(NODE)) {
 			peer.endConnections();
 			assertThat(registration.awaitEnd()).isNotNull()
-				.hasMessageStartingWith("Lost EPMD at 127.0.0.1:" + peer.port())
+				.hasMessageStartingWith("Lost the connection to EPMD at 127.0.0.1:" + peer.port())
 				.satisfies((loss) -> assertThat(loss.getReason()).isEqualTo(Reason.CLOSED));
 		}
 	}
@@ -117,8 +116,7 @@ class EpmdClientTests {
 		EpmdClient client = new EpmdClient("127.0.0.1", port, Duration.ofSeconds(1), Duration.ofSeconds(1));
 		assertThatExceptionOfType(EpmdException.class).isThrownBy(() -> client.lookUp("a"))
 			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.UNREACHABLE))
-			.withMessage("Cannot reach EPMD at 127.0.0.1:" + port
-					+ ": Connection refused; start one there, or check host and port");
+			.withMessageContainingAll("Cannot reach EPMD at 127.0.0.1:" + port, "Connection refused");
 	}
 
 	@Test

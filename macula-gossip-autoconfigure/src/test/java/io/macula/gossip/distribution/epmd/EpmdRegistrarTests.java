@@ -117,7 +117,8 @@ class EpmdRegistrarTests {
 		assertThat(this.listener.next()).startsWith("registered ");
 		this.clock.advance(Duration.ofSeconds(10));
 		first.close();
-		assertThat(this.listener.next()).startsWith("lost: Lost EPMD at 127.0.0.1:" + this.settings.port());
+		assertThat(this.listener.next())
+			.startsWith("lost: Lost the connection to EPMD at 127.0.0.1:" + this.settings.port());
 		assertThat(this.listener.next()).startsWith("registered ");
 		assertThat(registrar.isEmbedded()).isTrue();
 		assertThat(this.clock.hasPaused()).isFalse();
@@ -144,7 +145,8 @@ class EpmdRegistrarTests {
 			this.clock.step();
 			assertThat(this.clock.nextPause()).isPositive();
 		}
-		assertThat(this.listener.next()).startsWith("failed: Lost EPMD at 127.0.0.1:" + this.settings.port());
+		assertThat(this.listener.next())
+			.startsWith("failed: Lost the connection to EPMD at 127.0.0.1:" + this.settings.port());
 		assertThat(this.listener.isEmpty()).as("said once").isTrue();
 	}
 
@@ -190,7 +192,7 @@ class EpmdRegistrarTests {
 			socket.close();
 		})) {
 			EpmdRegistrar registrar = start("a", this.settings);
-			assertThat(this.listener.next()).startsWith("failed: ").contains("is not an EPMD that can be understood");
+			assertThat(this.listener.next()).startsWith("failed: ").contains("Invalid EPMD response");
 			assertThat(registrar.isEmbedded()).isFalse();
 			assertThat(other.port()).isEqualTo(this.settings.port());
 			this.clock.nextPause();
@@ -203,7 +205,8 @@ class EpmdRegistrarTests {
 	void whenPortCannotBeBoundShouldSayWhy() throws Exception {
 		List<InetAddress> foreign = List.of(InetAddress.getByName("192.0.2.1"));
 		start("a", this.settings.withBindAddresses(foreign));
-		assertThat(this.listener.next()).startsWith("failed: Cannot serve EPMD on port " + this.settings.port())
+		assertThat(this.listener.next())
+			.startsWith("failed: Cannot start the embedded EPMD on port " + this.settings.port())
 			.contains("192.0.2.1");
 	}
 

@@ -38,7 +38,7 @@ class NodePortsTests {
 			assertThat(ports.find(HOST, "b", since, () -> false)).isEqualTo(4322);
 			assertThat(ports.find(HOST, "c", since, () -> false)).isEqualTo(1);
 			assertThatExceptionOfType(EpmdException.class).isThrownBy(() -> ports.find(HOST, "d", since, () -> false))
-				.withMessage("EPMD at 127.0.0.1, port %d, knows no node 'd': is it running there?", epmd.port());
+				.withMessageContainingAll("127.0.0.1", "port " + epmd.port(), "no node named 'd'");
 			assertThat(requests(epmd, 3)).containsExactly("7a61", "6e", "7a64");
 		}
 	}

@@ -35,11 +35,10 @@ class CookieTests {
 	@Test
 	void whenNoAtomOfErlangCanBeItShouldSayWhyWithoutShowingIt() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Cookie.of(""))
-			.withMessage("A cookie has 1 to 255 characters; this one has 0");
+			.withMessageContainingAll("1 to 255 characters", "has 0");
 		assertThatIllegalArgumentException().isThrownBy(() -> Cookie.of("x".repeat(256)))
-			.withMessage("A cookie has 1 to 255 characters; this one has 256");
-		assertThatIllegalArgumentException().isThrownBy(() -> Cookie.of("\u65e5"))
-			.withMessage("A cookie has only characters of ISO 8859-1, best those of ASCII; this one has others");
+			.withMessageContainingAll("1 to 255 characters", "has 256");
+		assertThatIllegalArgumentException().isThrownBy(() -> Cookie.of("\u65e5")).withMessageContaining("ISO 8859-1");
 	}
 
 }

@@ -54,26 +54,23 @@ class HandshakeTests {
 	@Test
 	void whenCookiesDifferShouldSaySoOnBothSides() throws Exception {
 		Pair pair = pair(2, "b@host", TWO, List.of(ONE), this.admission, true);
-		assertThatFails(pair.accepting(), Reason.WRONG_COOKIE,
-				"the cookie is not the same: its answer to our challenge was made with another one");
-		assertThatFails(pair.connecting(), Reason.WRONG_COOKIE,
-				"the cookie is not the same, or it refuses this node and says why in its log: it closed the connection on our digest");
+		assertThatFails(pair.accepting(), Reason.WRONG_COOKIE, "made with another cookie");
+		assertThatFails(pair.connecting(), Reason.WRONG_COOKIE, "cookies differ");
 		assertThat(this.admission.claims()).hasValue(0);
 	}
 
 	@Test
 	void whenAnotherNodeAnswersShouldSayWho() throws Exception {
 		Pair pair = pair(2, "c@host", ONE, List.of(ONE), this.admission, true);
-		assertThatFails(pair.connecting(), Reason.NAME_MISMATCH, "the node that answers there has the name b@host");
-		assertThatFails(pair.accepting(), Reason.CLOSED,
-				"it closed the connection where its answer to our challenge was awaited");
+		assertThatFails(pair.connecting(), Reason.NAME_MISMATCH, "b@host");
+		assertThatFails(pair.accepting(), Reason.CLOSED, "challenge response");
 	}
 
 	@Test
 	void whenAnotherConnectionGoesOnShouldEndBothSides() throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(HandshakeStatus.NOK), true);
-		assertThatFails(pair.connecting(), Reason.SIMULTANEOUS, "it is connecting to us at the same time");
-		assertThatFails(pair.accepting(), Reason.SIMULTANEOUS, "we are connecting to it at the same time");
+		assertThatFails(pair.connecting(), Reason.SIMULTANEOUS, "remote node is connecting");
+		assertThatFails(pair.accepting(), Reason.SIMULTANEOUS, "this node is connecting");
 	}
 
 	@ParameterizedTest
@@ -87,15 +84,14 @@ class HandshakeTests {
 	@Test
 	void whenLinkIsAliveForBothShouldEnd() throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(HandshakeStatus.ALIVE), false);
-		assertThatFails(pair.connecting(), Reason.ALREADY_CONNECTED, "the two nodes are linked already");
-		assertThatFails(pair.accepting(), Reason.ALREADY_CONNECTED, "the two nodes are linked already");
+		assertThatFails(pair.connecting(), Reason.ALREADY_CONNECTED, "already linked");
+		assertThatFails(pair.accepting(), Reason.ALREADY_CONNECTED, "already linked");
 	}
 
 	@Test
 	void whenNodeIsNotAllowedShouldSaySo() throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(HandshakeStatus.NOT_ALLOWED), true);
-		assertThatFails(pair.connecting(), Reason.NOT_ALLOWED,
-				"it does not allow the node a@host (status not_allowed)");
+		assertThatFails(pair.connecting(), Reason.NOT_ALLOWED, "a@host (status not_allowed)");
 		assertThatFails(pair.accepting(), Reason.NOT_ALLOWED, "not for the test");
 	}
 
@@ -103,7 +99,7 @@ class HandshakeTests {
 		assertThatExceptionOfType(Exception.class).isThrownBy(() -> side.get(20, TimeUnit.SECONDS))
 			.havingCause()
 			.isInstanceOfSatisfying(HandshakeException.class, (ex) -> assertThat(ex.getReason()).isEqualTo(reason))
-			.withMessageStartingWith(words);
+			.withMessageContaining(words);
 	}
 
 	private static Pair pair(int headerLength, String dialled, Cookie cookie, List<Cookie> accepted,

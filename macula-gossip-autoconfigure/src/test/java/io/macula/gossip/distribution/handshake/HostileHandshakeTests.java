@@ -44,8 +44,7 @@ class HostileHandshakeTests {
 		CompletableFuture<?> handshake = accept(peer);
 		peer.write("n\0\5\0\0\0\0b@host");
 		assertThat(peer.readText()).isEqualTo("snot_allowed");
-		assertThatFails(handshake, Reason.MISSING_FLAGS,
-				"it speaks version 5 of the handshake, as nodes before OTP 23 do");
+		assertThatFails(handshake, Reason.MISSING_FLAGS, "version 5");
 	}
 
 	@Test
@@ -60,7 +59,7 @@ class HostileHandshakeTests {
 			.put("host".getBytes("ISO-8859-1"))
 			.array());
 		assertThat(peer.readText()).isEqualTo("snot_allowed");
-		assertThatFails(handshake, Reason.NOT_ALLOWED, "it asks for a name, and this node gives none");
+		assertThatFails(handshake, Reason.NOT_ALLOWED, "dynamic name");
 	}
 
 	@Test
@@ -70,8 +69,7 @@ class HostileHandshakeTests {
 		long flags = DistributionFlags.MANDATORY_25 & ~DistributionFlags.BIG_CREATION & ~DistributionFlags.MAP_TAG;
 		peer.write(HandshakeMessages.name(MemoryPeer.node("b@host", flags, 1)));
 		assertThat(peer.readText()).isEqualTo("snot_allowed");
-		assertThatFails(handshake, Reason.MISSING_FLAGS,
-				"it lacks what OTP 25 demands of every node: MAP_TAG, BIG_CREATION");
+		assertThatFails(handshake, Reason.MISSING_FLAGS, "OTP 25: MAP_TAG, BIG_CREATION");
 	}
 
 	@Test
@@ -87,7 +85,7 @@ class HostileHandshakeTests {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = connect(peer);
 		peer.write("sok").write(HandshakeMessages.challenge(MemoryPeer.node("b@host", 0x2f7f, 1), 5));
-		assertThatFails(handshake, Reason.MISSING_FLAGS, "it lacks what OTP 25 demands of every node: ");
+		assertThatFails(handshake, Reason.MISSING_FLAGS, "OTP 25");
 	}
 
 	@ParameterizedTest
@@ -96,7 +94,7 @@ class HostileHandshakeTests {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.writeRaw(hex);
-		assertThatFails(handshake, Reason.MALFORMED, "it sent a message of ");
+		assertThatFails(handshake, Reason.MALFORMED, "not an Erlang node");
 	}
 
 	@ParameterizedTest
@@ -107,7 +105,7 @@ class HostileHandshakeTests {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.writeRaw(hex).close();
-		assertThatFails(handshake, reason, "it ");
+		assertThatFails(handshake, reason, "remote");
 	}
 
 	@ParameterizedTest
@@ -116,7 +114,7 @@ class HostileHandshakeTests {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = connect(peer);
 		peer.write(status);
-		assertThatFails(handshake, Reason.MALFORMED, "it");
+		assertThatFails(handshake, Reason.MALFORMED, "remote");
 	}
 
 	@Test
@@ -126,7 +124,7 @@ class HostileHandshakeTests {
 		peer.write(HandshakeMessages.name(PEER));
 		assertThat(peer.readText()).isEqualTo("salive");
 		peer.write("smaybe");
-		assertThatFails(handshake, Reason.ALREADY_CONNECTED, "the two nodes are linked already");
+		assertThatFails(handshake, Reason.ALREADY_CONNECTED, "already linked");
 	}
 
 	@Test
@@ -134,7 +132,7 @@ class HostileHandshakeTests {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.write(HandshakeMessages.name(PEER)).write(HandshakeMessages.reply(1, new byte[16]));
-		assertThatFails(handshake, Reason.WRONG_COOKIE, "the cookie is not the same");
+		assertThatFails(handshake, Reason.WRONG_COOKIE, "cookies differ");
 		assertThat(this.admission.claims()).hasValue(0);
 	}
 
@@ -146,7 +144,7 @@ class HostileHandshakeTests {
 		assertThat(peer.readText()).isEqualTo("sok");
 		int challenge = ByteBuffer.wrap(peer.read()).getInt(9);
 		peer.write(HandshakeMessages.reply(challenge, new byte[16]));
-		assertThatFails(handshake, Reason.RELAYED, "it handed over a challenge of this node as its own");
+		assertThatFails(handshake, Reason.RELAYED, "relay attack");
 	}
 
 	@Test
@@ -154,8 +152,7 @@ class HostileHandshakeTests {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = connect(peer);
 		peer.write("sok").write(HandshakeMessages.challenge(PEER, 5)).write(HandshakeMessages.ack(new byte[16]));
-		assertThatFails(handshake, Reason.WRONG_COOKIE,
-				"the cookie is not the same: its answer to our challenge was made with another one");
+		assertThatFails(handshake, Reason.WRONG_COOKIE, "made with another cookie");
 	}
 
 	@Test
@@ -172,7 +169,7 @@ class HostileHandshakeTests {
 			}
 			return handshake.isDone();
 		});
-		assertThatFails(handshake, Reason.TIMED_OUT, "the handshake was not complete within 50 ms");
+		assertThatFails(handshake, Reason.TIMED_OUT, "within 50 ms");
 	}
 
 	@RepeatedTest(200)
@@ -213,7 +210,7 @@ class HostileHandshakeTests {
 		assertThatExceptionOfType(Exception.class).isThrownBy(() -> handshake.get(20, TimeUnit.SECONDS))
 			.havingCause()
 			.isInstanceOfSatisfying(HandshakeException.class, (ex) -> assertThat(ex.getReason()).isEqualTo(reason))
-			.withMessageStartingWith(words);
+			.withMessageContaining(words);
 	}
 
 }

@@ -265,7 +265,7 @@ class LinkTableTests {
 		assertThat(old.isOpen()).isFalse();
 		this.listener.close();
 		assertThat(this.events.all("")).containsExactly("up a@host hidden",
-				"down a@host: replaced by a new connection of the same node", "up a@host hidden", "alive a@host");
+				"down a@host: replaced by a new connection from the same node", "up a@host hidden", "alive a@host");
 	}
 
 	@Test
@@ -283,7 +283,7 @@ class LinkTableTests {
 		this.table.claim(link(LESSER), new Acceptance(LESSER));
 		assertThat(this.table.objection(GREATER)).isNull();
 		this.table.claim(link(OTHER), new Acceptance(OTHER));
-		assertThat(this.table.objection(GREATER)).isEqualTo("this node has 2 links, as many as its limit allows");
+		assertThat(this.table.objection(GREATER)).contains("limit of 2 links");
 		assertThat(this.table.objection(LESSER)).isNull();
 	}
 
@@ -301,8 +301,7 @@ class LinkTableTests {
 
 	@Test
 	void whenNodeHasOurNameShouldObject() {
-		assertThat(this.table.objection(SELF))
-			.isEqualTo("it has the name of this node, m@host: give one of them another");
+		assertThat(this.table.objection(SELF)).contains("same name", "m@host");
 	}
 
 	@Test

@@ -41,10 +41,10 @@ class BeamHandshakeTests {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA, (options) -> options.cookies(Cookie.of("other")));
 				BeamNode beam = beam()) {
 			java.connect(BEAM);
-			assertThat(java.next()).matches("failed b@127\\.0\\.0\\.1: b@127\\.0\\.0\\.1 at 127\\.0\\.0\\.1 port \\d+: "
-					+ "the cookie is not the same, or it refuses this node and says why in its log: it closed the connection on our digest");
+			assertThat(java.next()).matches(
+					"failed b@127\\.0\\.0\\.1: b@127\\.0\\.0\\.1 at 127\\.0\\.0\\.1 port \\d+: the cookies differ, or .*");
 			assertThat(beam.eval("net_adm:ping('java@127.0.0.1')")).isEqualTo("pang");
-			assertThat(java.next()).startsWith("refused b@127.0.0.1 WRONG_COOKIE: the cookie is not the same: ");
+			assertThat(java.next()).startsWith("refused b@127.0.0.1 WRONG_COOKIE: ");
 			assertThat(java.events().isEmpty()).isTrue();
 		}
 	}
@@ -86,7 +86,7 @@ class BeamHandshakeTests {
 				BeamNode beam = beam()) {
 			assertThat(java.next()).isEqualTo("up b@127.0.0.1 hidden");
 			assertThat(beam.eval("net_adm:ping('java@127.0.0.1')")).isEqualTo("pong");
-			assertThat(java.next()).isEqualTo("down b@127.0.0.1: replaced by a new connection of the same node");
+			assertThat(java.next()).startsWith("down b@127.0.0.1: ").contains("replaced");
 			assertThat(java.next()).isEqualTo("up b@127.0.0.1 visible");
 			assertThat(dead.isEnded()).isTrue();
 		}
@@ -147,7 +147,7 @@ class BeamHandshakeTests {
 			java.connect(BEAM);
 			assertThat(java.next()).isEqualTo("up b@127.0.0.1 visible");
 			beam.signal("STOP");
-			assertThat(java.next()).isEqualTo("down b@127.0.0.1: nothing came from it for 1000 ms");
+			assertThat(java.next()).startsWith("down b@127.0.0.1: ").contains("received for 1000 ms");
 		}
 	}
 

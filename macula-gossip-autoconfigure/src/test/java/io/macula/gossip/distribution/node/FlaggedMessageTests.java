@@ -85,12 +85,12 @@ class FlaggedMessageTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0, is no PidTerm", "8, is no AtomTerm", "1267650600228229401496703205376, is too large" })
+	@CsvSource({ "0, not of type PidTerm", "8, not of type AtomTerm", "1267650600228229401496703205376, is too large" })
 	void oneThatIsNoneEndsTheLinkInWords(BigInteger flags, String words) throws Exception {
 		try (RawLink link = open(MemoryPeer.OTP_28_FLAGS)) {
 			link.write(ControlMessage.write(TupleTerm.of(IntegerTerm.of(37), IntegerTerm.of(flags), SENDER, REFERENCE),
 					Term.of(1)));
-			assertThat(this.java.next()).startsWith("down " + NAME + ": it sent a message that cannot be read: ")
+			assertThat(this.java.next()).startsWith("down " + NAME + ": received an unreadable message")
 				.contains(words);
 		}
 	}

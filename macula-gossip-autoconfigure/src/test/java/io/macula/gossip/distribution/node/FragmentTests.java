@@ -179,10 +179,10 @@ class FragmentTests {
 			assertThat(this.node.node().call(c.name(), "large", Term.of(1), patience))
 				.failsWithin(Duration.ofSeconds(10))
 				.withThrowableThat()
-				.withMessageContaining("cannot be read here: it has more bytes than the limit of " + 2 * MEGABYTE);
+				.withMessageContaining("larger than the limit of " + 2 * MEGABYTE);
 			assertThat(c.node().call(this.node.name(), "here", large, patience)).failsWithin(Duration.ofSeconds(10))
 				.withThrowableThat()
-				.withMessageContaining("it ended: system_limit");
+				.withMessageContaining("system_limit");
 			assertThat(this.messages).isEmpty();
 		}
 	}
@@ -206,24 +206,24 @@ class FragmentTests {
 	@Test
 	void whatCannotBeWhereItIsShouldEndTheLink() throws Exception {
 		byte[] one = new byte[1];
-		assertEnds("the sequence 0", first(0, 2));
-		assertEnds("the id 0", first(1, 0));
-		assertEnds("the id -1", first(1, -1));
+		assertEnds("sequence 0", first(0, 2));
+		assertEnds("id 0", first(1, 0));
+		assertEnds("id -1", first(1, -1));
 		assertEnds("1 atoms", new byte[] { (byte) 131, 69, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 2, 1 });
-		assertEnds("where none is next", next(1, 1));
-		assertEnds("where 2 is next", first(1, 3), next(1, 1));
-		assertEnds("where 2 is next", first(1, 3), next(1, 3));
-		assertEnds("its sequence 1 has begun before", first(1, 3), first(1, 3));
-		assertEnds("a fragment of it holds nothing", (byte[]) null);
+		assertEnds("expected none", next(1, 1));
+		assertEnds("expected 2", first(1, 3), next(1, 1));
+		assertEnds("expected 2", first(1, 3), next(1, 3));
+		assertEnds("sequence 1 was already started", first(1, 3), first(1, 3));
+		assertEnds("empty", (byte[]) null);
 		byte[][] many = new byte[17][];
 		for (int i = 0; i < many.length; i++) {
 			many[i] = first(i + 1, 2);
 		}
-		assertEnds("16 others are in fragments that have not all come", many);
+		assertEnds("16 other fragmented messages", many);
 		Socket beam = this.script.link(this.node.node().port(), "beam@127.0.0.1", "epmdtests");
 		assertThat(this.node.next()).startsWith("up");
 		write(beam, first(1, 2), one, 0, 1);
-		assertThat(this.node.next()).as("it never agreed to fragments").contains("its type is 131, not 112");
+		assertThat(this.node.next()).as("it never agreed to fragments").contains("type is 131, expected 112");
 	}
 
 	private void assertEnds(String why, byte[]... headers) throws Exception {
@@ -237,8 +237,7 @@ class FragmentTests {
 				write(link, first(1, 2));
 			}
 		}
-		assertThat(this.node.next()).startsWith("down x@127.0.0.1: it sent a message that cannot be read: ")
-			.contains(why);
+		assertThat(this.node.next()).startsWith("down x@127.0.0.1: received an unreadable message").contains(why);
 		link.close();
 	}
 

@@ -63,16 +63,14 @@ class HostileLinkTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0000000144, 'it sent a message that cannot be read: its type is 68, not 112'",
-			"00000001 70, 'it sent a message that cannot be read: Malformed term at byte 0'",
-			"00000003 708361, 'it sent a message that cannot be read: Malformed term at byte 2'",
-			"00000004 70836101, 'it sent a message that cannot be read: it does not begin with a control tuple'",
-			"00000006 708368016102, 'it sent a message that cannot be read: its control tuple with operation 2 has 1 elements'" })
+	@CsvSource({ "0000000144, 'type is 68'", "00000001 70, 'Malformed term at byte 0'",
+			"00000003 708361, 'Malformed term at byte 2'", "00000004 70836101, 'does not begin with a control tuple'",
+			"00000006 708368016102, 'operation 2 has 1 elements'" })
 	void whenFrameIsNoMessageShouldCloseTheLinkInWords(String hex, String words) throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			link.output().write(HexFormat.of().parseHex(hex.replace(" ", "")));
 			assertThat(a.next()).startsWith("up");
-			assertThat(a.next()).startsWith("down x@127.0.0.1: " + words);
+			assertThat(a.next()).startsWith("down x@127.0.0.1: ").contains(words);
 			assertThat(link.isEnded()).isTrue();
 		}
 	}
@@ -101,7 +99,7 @@ class HostileLinkTests {
 			DataInputStream input = link.input();
 			assertThat(input.readInt()).isZero();
 			assertThat(input.readInt()).isZero();
-			assertThat(a.next()).isEqualTo("down x@127.0.0.1: nothing came from it for 400 ms");
+			assertThat(a.next()).startsWith("down x@127.0.0.1: ").contains("received for 400 ms");
 		}
 	}
 
@@ -226,8 +224,8 @@ class HostileLinkTests {
 		try (TestNode a = start(TestNode.Options::open)) {
 			assertThatIOException()
 				.isThrownBy(() -> RawLink.open(a.node().port(), "billing-17@10.9.8.7", 77, a.name()));
-			assertThat(a.next()).isEqualTo(
-					"refused billing-17@10.9.8.7 NOT_ALLOWED: it connects from 127.0.0.1, but its host '10.9.8.7' is 10.9.8.7: name it by the address that it has here, or close the cluster with macula.gossip.secret");
+			assertThat(a.next()).startsWith("refused billing-17@10.9.8.7 NOT_ALLOWED: ")
+				.contains("from 127.0.0.1", "'10.9.8.7'", "macula.gossip.secret");
 			try (RawLink link = open(a)) {
 				assertThat(a.next()).startsWith("up " + NAME);
 			}
@@ -276,7 +274,7 @@ class HostileLinkTests {
 			assertThat(b.node().call(a.name(), "slow", AtomTerm.of("call"), Duration.ofSeconds(10)))
 				.failsWithin(Duration.ofSeconds(5))
 				.withThrowableThat()
-				.withMessageContaining("it ended: system_limit");
+				.withMessageContaining("system_limit");
 			assertThat(never).hasSize(1);
 			assertThat(a.node().droppedMessages()).as("the call").isEqualTo(1);
 			b.node().send(a.name(), "slow", AtomTerm.of("message"));

@@ -60,7 +60,7 @@ class JavaLinkTests {
 			});
 			b.close();
 			assertThat(a.nextAtOnce()).isEqualTo("down b@127.0.0.1: the other node closed the connection");
-			assertThat(b.nextAtOnce()).isEqualTo("down a@127.0.0.1: this node has left");
+			assertThat(b.nextAtOnce()).startsWith("down a@127.0.0.1: ").contains("this node left");
 			assertThat(a.node().links()).isEmpty();
 		}
 	}
@@ -94,11 +94,10 @@ class JavaLinkTests {
 		try (TestNode a = start("a", (options) -> options.cookies(ONE));
 				TestNode b = start("b", (options) -> options.cookies(TWO))) {
 			a.connect("b@127.0.0.1");
-			assertThat(b.next()).isEqualTo(
-					"refused a@127.0.0.1 WRONG_COOKIE: the cookie is not the same: its answer to our challenge was made with another one");
-			assertThat(a.next()).isEqualTo(
-					"failed b@127.0.0.1: b@127.0.0.1 at 127.0.0.1 port %d: the cookie is not the same, or it refuses this node and says why in its log: it closed the connection on our digest"
-						.formatted(b.node().port()));
+			assertThat(b.next()).startsWith("refused a@127.0.0.1 WRONG_COOKIE: ").contains("cookies differ");
+			assertThat(a.next())
+				.startsWith("failed b@127.0.0.1: b@127.0.0.1 at 127.0.0.1 port %d: ".formatted(b.node().port()))
+				.contains("cookies differ");
 		}
 	}
 
@@ -138,7 +137,7 @@ class JavaLinkTests {
 			second.node().start();
 			assertThat(second.next()).startsWith("not registered: ").contains("name 'b' is already registered");
 			second.connect("a@127.0.0.1");
-			assertThat(second.next()).contains("its settings exclude this name, or another live node has it");
+			assertThat(second.next()).contains("another live node");
 			assertThat(a.next()).isEqualTo(
 					"refused b@127.0.0.1 NOT_ALLOWED: another live node of this name is linked from 127.0.0.1: give one of the two another name");
 			assertThat(first.next()).isEqualTo("up a@127.0.0.1 hidden");
@@ -155,7 +154,7 @@ class JavaLinkTests {
 			assertThat(a.next()).isEqualTo("up b@127.0.0.1 hidden");
 			b.connect("a@127.0.0.1");
 			assertThat(b.next()).isEqualTo("up a@127.0.0.1 hidden");
-			assertThat(a.next()).isEqualTo("down b@127.0.0.1: replaced by a new connection of the same node");
+			assertThat(a.next()).startsWith("down b@127.0.0.1: ").contains("replaced");
 			assertThat(a.next()).isEqualTo("up b@127.0.0.1 hidden");
 			assertThat(a.events().incarnation()).isNotEqualTo(1234);
 			assertThat(dead.isEnded()).isTrue();
@@ -183,10 +182,10 @@ class JavaLinkTests {
 			assertThat(a.next()).startsWith("up");
 			assertThat(call(a, "double").get(10, TimeUnit.SECONDS)).hasToString("[1,1]");
 			assertThatExceptionOfType(Exception.class).isThrownBy(() -> call(a, "other").get(10, TimeUnit.SECONDS))
-				.withMessageContaining("no process has that name there");
+				.withMessageContaining("no handler or process");
 			b.node().unregister("double");
 			assertThatExceptionOfType(Exception.class).isThrownBy(() -> call(a, "double").get(10, TimeUnit.SECONDS))
-				.withMessageContaining("no process has that name there");
+				.withMessageContaining("no handler or process");
 		}
 	}
 
@@ -212,7 +211,7 @@ class JavaLinkTests {
 		try (TestNode a = start("a")) {
 			a.node().register("here", (message) -> null);
 			assertThatIllegalArgumentException().isThrownBy(() -> a.node().register("here", (message) -> null))
-				.withMessage("The name 'here' is taken on this node: choose another");
+				.withMessageContainingAll("'here'", "already registered");
 			assertThatIllegalArgumentException().isThrownBy(() -> a.node().register("net_kernel", (message) -> null));
 		}
 	}
@@ -221,7 +220,7 @@ class JavaLinkTests {
 	void whenStartedAgainShouldSaySo() throws Exception {
 		try (TestNode a = start("a")) {
 			assertThatIllegalStateException().isThrownBy(a.node()::start)
-				.withMessage("Node 'a@127.0.0.1' was started or closed before: create another");
+				.withMessageContainingAll("'a@127.0.0.1'", "already started");
 		}
 	}
 

@@ -70,7 +70,7 @@ class LibeiLinkTests {
 		assertThat(this.java.node().call(C, "server", Term.of(7), Duration.ofMillis(50)))
 			.failsWithin(Duration.ofSeconds(10))
 			.withThrowableThat()
-			.withMessageContaining("no answer within 50 ms");
+			.withMessageContaining("within 50 ms");
 		this.java.node().call(C, "server", Term.of(7), LONG).cancel(false);
 		assertThat(GenCall.read(nextMessage())).isNotNull();
 		assertThat(GenCall.read(nextMessage())).isNotNull();

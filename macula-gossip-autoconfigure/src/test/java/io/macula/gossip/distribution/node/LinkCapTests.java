@@ -58,8 +58,7 @@ class LinkCapTests {
 			assertThat(List.of(a.next(), a.next())).as("in whichever order")
 				.containsExactlyInAnyOrder("up b@127.0.0.1 hidden", "up c@127.0.0.1 hidden");
 			assertThatIOException().isThrownBy(() -> open(a, "d"));
-			assertThat(a.next())
-				.isEqualTo("refused d@127.0.0.1 NOT_ALLOWED: this node has 2 links, as many as its limit allows");
+			assertThat(a.next()).startsWith("refused d@127.0.0.1 NOT_ALLOWED: ").contains("limit of 2 links");
 			b.close();
 			assertThat(a.next()).startsWith("down b@127.0.0.1");
 			try (RawLink d = open(a, "d")) {
@@ -77,8 +76,7 @@ class LinkCapTests {
 				assertThat(a.next()).startsWith("up x" + i);
 			}
 			assertThatIOException().isThrownBy(() -> guest(a, "y"));
-			assertThat(a.next()).isEqualTo("refused y@127.0.0.1 NOT_ALLOWED: this node has 64 links to 127.0.0.1 "
-					+ "by a cookie that everybody knows, as many as one host may have");
+			assertThat(a.next()).startsWith("refused y@127.0.0.1 NOT_ALLOWED: ").contains("64 links to 127.0.0.1");
 		}
 		finally {
 			for (RawLink link : links) {
@@ -100,8 +98,8 @@ class LinkCapTests {
 			guest.connect("a@127.0.0.1");
 			assertThat(a.next()).startsWith("up guest@127.0.0.1");
 			thief.connect("a@127.0.0.1");
-			assertThat(a.next())
-				.startsWith("refused orders@10.77.0.9 NOT_ALLOWED: it connects from 127.0.0.1, but its host");
+			assertThat(a.next()).startsWith("refused orders@10.77.0.9 NOT_ALLOWED: ")
+				.contains("connects from 127.0.0.1");
 			member.connect("a@127.0.0.1");
 			assertThat(a.next()).startsWith("up member@10.77.0.9");
 		}

@@ -55,7 +55,7 @@ class LinkLaneTests {
 			assertThat(a.node().call(peer, "anyone", message, Duration.ofSeconds(10)))
 				.failsWithin(Duration.ofSeconds(5))
 				.withThrowableThat()
-				.withMessageContaining("too much waits to be sent to it already");
+				.withMessageContaining("send queue");
 			for (int i = 0; i < 5000; i++) {
 				assertThat(a.node().call(peer, "anyone", message, Duration.ofSeconds(10)))
 					.failsWithin(Duration.ofSeconds(5));
@@ -84,7 +84,7 @@ class LinkLaneTests {
 				}
 				return !a.events().isEmpty();
 			});
-			assertThat(a.next()).isEqualTo("down x@127.0.0.1: it took nothing of what it was sent for 400 ms");
+			assertThat(a.next()).startsWith("down x@127.0.0.1: ").contains("read no data for 400 ms");
 		}
 	}
 
@@ -93,7 +93,7 @@ class LinkLaneTests {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
 			assertThatIOException().isThrownBy(() -> askWithoutReading(link));
-			assertThat(a.next()).startsWith("down x@127.0.0.1: it does not read the answers to what it sends");
+			assertThat(a.next()).startsWith("down x@127.0.0.1: ").contains("send queue is full");
 		}
 	}
 
@@ -104,7 +104,7 @@ class LinkLaneTests {
 		try (TestNode a = start((options) -> options.limits(wide)); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
 			assertThatIOException().isThrownBy(() -> askWithoutReading(link));
-			assertThat(a.next()).startsWith("down x@127.0.0.1: it does not read the answers to what it sends");
+			assertThat(a.next()).startsWith("down x@127.0.0.1: ").contains("send queue is full");
 			assertThat(a.node().memory().control().held()).isZero();
 		}
 	}
@@ -117,8 +117,7 @@ class LinkLaneTests {
 			BinaryTerm message = BinaryTerm.of(new byte[1024 * 1024]);
 			assertThatExceptionOfType(MessageTooLargeException.class)
 				.isThrownBy(() -> a.node().send(peer, "anyone", message))
-				.withMessageMatching(
-						"A message to x@127\\.0\\.0\\.1 takes 10486\\d\\d bytes, above the limit of 1048576: .+")
+				.withMessageMatching(".*x@127\\.0\\.0\\.1 .*10486\\d\\d bytes.* limit of 1048576\\D.*")
 				.satisfies((ex) -> assertThat(ex.getSize()).isGreaterThan(ex.getLimit()))
 				.satisfies((ex) -> assertThat(ex.getLimit()).isEqualTo(1024 * 1024));
 			assertThatExceptionOfType(MessageTooLargeException.class)

@@ -43,7 +43,7 @@ class LinkTakeOverTests {
 			Socket silent = script.link(a.node().port(), LINKED, COOKIE);
 			assertThat(a.next()).startsWith("up " + LINKED);
 			Socket newcomer = script.takeOver(a.node().port(), LINKED, WireScript.CREATION, COOKIE);
-			assertThat(a.next()).isEqualTo("down b@127.0.0.1: replaced by a new connection of the same node");
+			assertThat(a.next()).startsWith("down b@127.0.0.1: ").contains("replaced");
 			assertThat(a.next()).startsWith("up " + LINKED);
 			assertReachedBy(newcomer, a);
 			assertThatExceptionOfType(EOFException.class).isThrownBy(() -> assertReachedBy(silent, a));

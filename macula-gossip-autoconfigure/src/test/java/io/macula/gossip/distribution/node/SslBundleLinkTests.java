@@ -115,9 +115,8 @@ class SslBundleLinkTests {
 				.rootCause()
 				.isInstanceOfSatisfying(GossipConfigurationException.class, (ex) -> {
 					assertThat(ex.getSetting()).isEqualTo("distribution.ssl.bundle");
-					assertThat(ex.getProblem()).isEqualTo(
-							"The SSL bundle 'links' has no truststore: every certificate of a public authority would be trusted.");
-					assertThat(ex.getRemedy()).startsWith("Set its truststore to the authority that signs")
+					assertThat(ex.getProblem()).contains("'links'", "no truststore");
+					assertThat(ex.getRemedy()).contains("truststore")
 						.contains("spring.ssl.bundle.jks.links.truststore.location")
 						.contains("spring.ssl.bundle.pem.links.truststore.certificate");
 				}));

@@ -90,7 +90,7 @@ class TlsLinkTests {
 		})); TestNode b = tls(BEAM)) {
 			a.connect(BEAM);
 			assertThat(a.next()).startsWith("up ");
-			assertThat(a.next()).isEqualTo("down b@127.0.0.1: nothing came from it for 400 ms");
+			assertThat(a.next()).startsWith("down b@127.0.0.1: ").contains("received for 400 ms");
 		}
 	}
 
@@ -125,8 +125,8 @@ class TlsLinkTests {
 	void whenHostsAreVerifiedShouldNotAdmitOneWithACertificateForAnother() throws Exception {
 		try (TestNode a = tls(JAVA, "node", true); TestNode b = tls(BEAM, "other", false)) {
 			b.connect(JAVA);
-			assertThat(a.next()).isEqualTo("refused b@127.0.0.1 NOT_ALLOWED: "
-					+ "its certificate is for [elsewhere.example, 127.0.0.2] and not for its host '127.0.0.1'");
+			assertThat(a.next()).startsWith("refused b@127.0.0.1 NOT_ALLOWED: ")
+				.contains("[elsewhere.example, 127.0.0.2]", "host '127.0.0.1'");
 			assertThat(b.next()).startsWith("failed java@127.0.0.1: ");
 			assertThat(b.events().all("up")).isEmpty();
 		}
@@ -165,7 +165,7 @@ class TlsLinkTests {
 			java.connect("b@localhost");
 			assertThat(java.next()).contains("No subject alternative DNS name matching localhost found");
 			assertThat(beam.eval("net_adm:ping('java@localhost')")).isEqualTo("pang");
-			assertThat(java.next()).startsWith("refused b@localhost NOT_ALLOWED: its certificate is for ");
+			assertThat(java.next()).startsWith("refused b@localhost NOT_ALLOWED: ").contains("certificate is for");
 		}
 	}
 

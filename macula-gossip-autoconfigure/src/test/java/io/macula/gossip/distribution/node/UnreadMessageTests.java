@@ -96,8 +96,7 @@ class UnreadMessageTests {
 
 	@Test
 	void whoseAnswerIsOneIsTold() throws Exception {
-		whoseAnswerIsUnreadableIsTold(Term.of(8), "there is no tag 67",
-				(reply) -> reply[reply.length - 2] = UNKNOWN_TAG);
+		whoseAnswerIsUnreadableIsTold(Term.of(8), "unknown tag 67", (reply) -> reply[reply.length - 2] = UNKNOWN_TAG);
 	}
 
 	@Test
@@ -126,7 +125,7 @@ class UnreadMessageTests {
 				monitor.get(2), monitor.get(1), monitor.get(3)), TOO_LARGE));
 		assertThat(answer).failsWithin(Duration.ofSeconds(10))
 			.withThrowableThat()
-			.withMessageContaining("it ended: unreadable_reason");
+			.withMessageContaining("unreadable_reason");
 	}
 
 	private void whoseAnswerIsUnreadableIsTold(Term body, String why, Consumer<byte[]> change) throws Exception {

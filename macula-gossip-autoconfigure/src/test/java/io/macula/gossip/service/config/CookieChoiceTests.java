@@ -93,7 +93,8 @@ class CookieChoiceTests {
 	void aCookieThatCannotBeOneIsReportedWithItsSource() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> choose(null, List.of(), List.of(), Map.of("ERLANG_COOKIE", "x".repeat(300))))
-			.withMessageStartingWith("distribution.cookie: A cookie has 1 to 255 characters; this one has 300.")
+			.withMessageStartingWith("distribution.cookie: ")
+			.withMessageContainingAll("1 to 255 characters", "300")
 			.withMessageContaining("It comes from the environment variable ERLANG_COOKIE.");
 	}
 

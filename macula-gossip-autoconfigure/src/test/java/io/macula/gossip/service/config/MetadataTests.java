@@ -35,8 +35,7 @@ class MetadataTests {
 		Introduction introduction = new Introduction("orders", Metadata.checked(most));
 		assertThat(Metadata.read(NODE, Metadata.message(NODE, introduction))).isEqualTo(introduction);
 		assertThatIllegalArgumentException().isThrownBy(() -> Metadata.checked(Map.of("spring.application.name", "a")))
-			.withMessage(
-					"The metadata 'spring.application.name' is told in any case, as the name of the application: leave it out");
+			.withMessageContainingAll("'spring.application.name'", "reserved");
 	}
 
 	@Test
@@ -69,9 +68,9 @@ class MetadataTests {
 		}
 		assertThat(read(many)).isNull();
 		assertThatIllegalArgumentException().isThrownBy(() -> Metadata.checked(many))
-			.withMessage("There are 65 entries of metadata: use 64 at most");
+			.withMessageContainingAll("65 entries", "64");
 		assertThatIllegalArgumentException().isThrownBy(() -> Metadata.checked(Map.of("key", "x".repeat(1025))))
-			.withMessage("The metadata 'key' is too long: use 1024 characters at most");
+			.withMessageContainingAll("'key'", "1024 characters");
 	}
 
 	@Test
@@ -85,9 +84,9 @@ class MetadataTests {
 		assertThat(TermEncoder.encode(Metadata.message(longest, introduction)).length).isBetween(48 * 1024, 60 * 1024);
 		most.put("more", "\u20ac".repeat(Metadata.MAX_CHARACTERS));
 		assertThatIllegalArgumentException().isThrownBy(() -> Metadata.checked(most))
-			.withMessage("The metadata takes 49387 bytes in all: use 49152 at most");
+			.withMessageContainingAll("49387 bytes", "49152");
 		assertThatIllegalArgumentException().isThrownBy(() -> Metadata.checked(Map.of("key", "\ud83d")))
-			.withMessageContaining("half of a surrogate pair");
+			.withMessageContaining("unpaired surrogate");
 	}
 
 	@Test

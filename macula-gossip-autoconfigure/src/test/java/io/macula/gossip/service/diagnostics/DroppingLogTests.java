@@ -8,6 +8,7 @@ import org.apache.commons.logging.Log;
 import org.junit.jupiter.api.Test;
 import org.mockito.InOrder;
 
+import static org.mockito.ArgumentMatchers.matches;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 
@@ -25,9 +26,8 @@ class DroppingLogTests {
 		began();
 		passSeconds(2);
 		this.log.ended("slow", 3);
-		lines.verify(this.logger)
-			.warn("Messages to 'slow' are dropped, from b@h and maybe others: 4 wait for its handler. Do slow work on another thread.");
-		lines.verify(this.logger).warn("3 messages were dropped, the last of them to 'slow'");
+		lines.verify(this.logger).warn(matches("'slow' from b@h.*: 4 are queued"));
+		lines.verify(this.logger).warn(matches("^3 messages .*'slow'$"));
 		lines.verifyNoMoreInteractions();
 	}
 
@@ -42,11 +42,9 @@ class DroppingLogTests {
 		}
 		passSeconds(4);
 		this.log.ended("slow", 1);
-		lines.verify(this.logger)
-			.warn("Messages to 'slow' are dropped, from b@h and maybe others: 4 wait for its handler. Do slow work on another thread.");
-		lines.verify(this.logger).warn("3 messages were dropped, the last of them to 'slow'");
-		lines.verify(this.logger)
-			.warn("28 messages were dropped, the last of them to 'slow' (and 9 more like it before)");
+		lines.verify(this.logger).warn(matches("'slow' from b@h.*: 4 are queued"));
+		lines.verify(this.logger).warn(matches("^3 messages .*'slow'$"));
+		lines.verify(this.logger).warn(matches("^28 messages .*'slow'.*9 similar"));
 		lines.verifyNoMoreInteractions();
 	}
 

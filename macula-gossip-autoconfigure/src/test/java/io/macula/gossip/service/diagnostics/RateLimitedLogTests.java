@@ -27,7 +27,7 @@ class RateLimitedLogTests {
 		this.log.warn(RateLimitedLog.Kind.FORGED, () -> "forged");
 		InOrder order = inOrder(this.logger);
 		order.verify(this.logger).warn("forged");
-		order.verify(this.logger).warn("forged (and 99 more like it before)");
+		order.verify(this.logger).warn("forged (99 similar messages were suppressed)");
 		then(this.logger).shouldHaveNoMoreInteractions();
 	}
 
@@ -58,7 +58,7 @@ class RateLimitedLogTests {
 		this.log.logNoted();
 		InOrder order = inOrder(this.logger);
 		order.verify(this.logger).warn("forged");
-		order.verify(this.logger).warn("99 more like it were not logged: forged");
+		order.verify(this.logger).warn("99 similar messages were suppressed: forged");
 		then(this.logger).shouldHaveNoMoreInteractions();
 	}
 
@@ -70,7 +70,7 @@ class RateLimitedLogTests {
 		this.log.warn(RateLimitedLog.Kind.FULL, () -> "full");
 		InOrder order = inOrder(this.logger);
 		order.verify(this.logger).warn("forged");
-		order.verify(this.logger).warn("full (and 1 more like it before)");
+		order.verify(this.logger).warn("full (1 similar messages were suppressed)");
 		then(this.logger).shouldHaveNoMoreInteractions();
 	}
 

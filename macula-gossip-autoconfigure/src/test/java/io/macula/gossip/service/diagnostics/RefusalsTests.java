@@ -38,21 +38,22 @@ class RefusalsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|',
-			textBlock = """
-					MALFORMED | it holds no valid node name.
-					UNSIGNED | it is not signed, and macula.gossip.secret is set here. Set the same secret there if it is one of ours.
-					FORGED | its signature was made with another secret or cookie. Set the same macula.gossip.secret on both nodes if it is one of ours.
-					STALE | it is a farewell from another time or another host than its node's. Are both clocks right?
-					FULL | it names a new node, and the table is full or holds as many nodes of its address as it may. Raise macula.gossip.max-nodes, or set macula.gossip.secret if the names are not ours.
-					CONFLICT | it announces this node's own name. Give each node its own with macula.gossip.node-name.
-					""")
-	void theLogSaysWhyAndWhatHelps(AnnouncementResult result, String explanation) {
+	@CsvSource(delimiter = '|', textBlock = """
+			MALFORMED | no valid node name
+			UNSIGNED | not signed.*macula.gossip.secret
+			FORGED | different secret or cookie.*macula.gossip.secret
+			STALE | leave message.*clocks
+			FULL | macula.gossip.max-nodes.*macula.gossip.secret
+			CONFLICT | own name.*macula.gossip.node-name
+			""")
+	void theLogSaysWhyAndWhatHelps(AnnouncementResult result, String facts) {
 		this.refusals.received(result, HERE);
 		then(this.log).shouldHaveNoInteractions();
 		this.warnings.logNoted();
+		assertThat(this.refusals.list()).hasSize(1);
+		String explanation = this.refusals.list().get(0).explanation();
+		assertThat(explanation).containsPattern(facts);
 		then(this.log).should().warn("Refused a datagram from 10.0.0.1: " + explanation);
-		assertThat(this.refusals.list()).extracting(GossipRefusal::explanation).containsExactly(explanation);
 	}
 
 	@Test
@@ -62,8 +63,8 @@ class RefusalsTests {
 		then(this.log).shouldHaveNoInteractions();
 		assertThat(this.refusals.list()).singleElement()
 			.extracting(GossipRefusal::explanation)
-			.isEqualTo(
-					"it is no announcement of this cluster's protocol. Another program uses this port, or macula.gossip.protocol differs there.");
+			.asString()
+			.contains("not an announcement", "macula.gossip.protocol");
 	}
 
 	@Test

@@ -87,7 +87,7 @@ class EventDispatcherTests {
 		assertThat(dispatcher.awaitDelivery(Duration.ofMillis(1))).isFalse();
 		assertThat(dispatcher.statistics()).isEqualTo(new EventStatistics(102, 19_900));
 		this.warnings.logNoted();
-		then(this.logger).should().warn(contains("is lost. Do slow work on another thread."));
+		then(this.logger).should().warn(contains("; dropped "));
 		released.countDown();
 		assertThat(dispatcher.awaitDelivery(LONG)).isTrue();
 		assertThat(this.delivered).startsWith("first@h", "a@h", "b@h", "forged0@h").hasSize(103);

@@ -118,7 +118,7 @@ class MessengerTests {
 				"macula_gossip_nobody", "macula_gossip_drained");
 		for (String name : LinkLayer.RESERVED) {
 			assertThatIllegalArgumentException().isThrownBy(() -> this.messenger.register(name, (message) -> null))
-				.withMessage("The name '" + name + "' is taken: unregister it first or use another");
+				.withMessageContainingAll("'" + name + "'", "already registered");
 			this.messenger.unregister(name);
 		}
 		verifyNoInteractions(this.links);

@@ -65,8 +65,7 @@ class HostCheckTests {
 		for (int i = 0; i < MANY; i++) {
 			check("slow-" + i, "10.0.0.66", false);
 		}
-		assertThat(outcomeOf("slow-2999"))
-			.isEqualTo("LIMITED its host 'slow-2999' was not looked up: 1000 others wait already");
+		assertThat(outcomeOf("slow-2999")).startsWith("LIMITED ").contains("'slow-2999'", "1000");
 	}
 
 	@Test

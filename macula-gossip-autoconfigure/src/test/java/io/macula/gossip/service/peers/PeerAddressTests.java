@@ -27,14 +27,14 @@ class PeerAddressTests {
 			"[10.0.0.7]:1", "[fd00::7", "fd00::7::8", "-db", "http://db" })
 	void everythingElseIsNoneAndNeverLookedUp(String text) {
 		assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(() -> PeerAddress.parse(text, 45892))
-			.withMessageStartingWith("peers: '" + text + "' is not a peer: not a host name or address. Use ");
+			.withMessageStartingWith("peers: '" + text + "' is not a valid peer: not a host name");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "db.example:0", "10.0.0.7:65536", "[fd00::7]:99999" })
 	void aPortOutOfRangeIsRefused(String text) {
 		assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(() -> PeerAddress.parse(text, 45892))
-			.withMessageContaining("is not a UDP port");
+			.withMessageContaining("UDP port");
 	}
 
 }

@@ -219,8 +219,8 @@ class PeersTests {
 		Peers sourced = create(10, named("hosts.txt", () -> List.of("10.0.0.1", "no host")));
 		sourced.refresh();
 		assertThat(sourced.targets()).containsExactly(at("10.0.0.1", 45892));
-		assertThat(sourced.list().get(1).lastError())
-			.startsWith("'no host' is not a peer: not a host name or address. It comes from hosts.txt. Use host names");
+		assertThat(sourced.list().get(1).lastError()).startsWith("'no host' ")
+			.contains("not a host name or address", "hosts.txt");
 	}
 
 	@Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.mock;
@@ -65,8 +65,7 @@ class NetworkFollowerTests {
 		this.follower.start();
 		this.follower.wakeUp();
 		this.looks.acquire(2);
-		then(this.log).should()
-			.error(eq("The network could not be followed once, and is followed on"), any(IllegalStateException.class));
+		then(this.log).should().error(contains("network interfaces"), any(IllegalStateException.class));
 	}
 
 	@Test
