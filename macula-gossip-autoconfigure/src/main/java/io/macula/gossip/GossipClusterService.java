@@ -205,6 +205,15 @@ public interface GossipClusterService extends SmartLifecycle {
 	GossipStatus getStatus();
 
 	/**
+	 * Return the peers that this node learned from its links, each named by its node.
+	 * Nodes that are reached by multicast or as configured peers are not included.
+	 * @return an immutable list; empty in an open cluster
+	 */
+	default List<GossipPeer> getLearnedPeers() {
+		return List.of();
+	}
+
+	/**
 	 * Explain why a node is or is not connected, based on local information: whether it
 	 * was discovered, was rejected, could not be connected to, or its announcements
 	 * cannot be received at all.

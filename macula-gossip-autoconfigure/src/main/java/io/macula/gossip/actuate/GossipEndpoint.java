@@ -144,11 +144,22 @@ public class GossipEndpoint {
 	 * announcements
 	 * @param members the other nodes
 	 * @param ready whether the local node reports that it accepts traffic
+	 * @param learnedPeers members that other nodes reported, and that are reached by
+	 * unicast
 	 */
 	public record ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 			boolean running, String lifecycle, boolean authenticated, boolean open,
 			List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
-			List<String> problems, List<MemberDescriptor> members, boolean ready) implements OperationResponseBody {
+			List<String> problems, List<MemberDescriptor> members, boolean ready,
+			List<PeerDescriptor> learnedPeers) implements OperationResponseBody {
+
+		public ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
+				boolean running, String lifecycle, boolean authenticated, boolean open,
+				List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
+				List<String> problems, List<MemberDescriptor> members) {
+			this(node, group, protocol, connectionMode, running, lifecycle, authenticated, open, interfaces, peers,
+					refused, problems, members, running, List.of());
+		}
 
 		static ClusterDescriptor of(GossipClusterService service) {
 			GossipStatus status = service.getStatus();
@@ -159,7 +170,8 @@ public class GossipEndpoint {
 					status.interfaces().stream().map(InterfaceDescriptor::of).toList(),
 					status.peers().stream().map(PeerDescriptor::of).toList(),
 					status.refusals().stream().map(RefusalDescriptor::of).toList(), status.problems(),
-					service.getNodes().stream().map(MemberDescriptor::of).toList(), service.isReady());
+					service.getNodes().stream().map(MemberDescriptor::of).toList(), service.isReady(),
+					service.getLearnedPeers().stream().map(PeerDescriptor::of).toList());
 		}
 
 	}
@@ -253,6 +265,13 @@ public class GossipEndpoint {
 	public record MemberDescriptor(String name, String state, String address, Instant discoveredAt,
 			@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
 			Map<String, String> metadata, @Nullable String application, boolean ready) {
+
+		public MemberDescriptor(String name, String state, String address, Instant discoveredAt,
+				@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
+				Map<String, String> metadata, @Nullable String application) {
+			this(name, state, address, discoveredAt, connectedAt, lastHeardAt, lastError, metadata, application,
+					connectedAt != null);
+		}
 
 		static MemberDescriptor of(GossipNode node) {
 			return new MemberDescriptor(node.name().value(), lowerCase(node.state()), node.address().getHostAddress(),

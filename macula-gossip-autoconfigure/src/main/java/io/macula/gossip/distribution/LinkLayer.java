@@ -34,10 +34,20 @@ public interface LinkLayer extends AutoCloseable {
 	String DRAINED = "macula_gossip_drained";
 
 	/**
+	 * The registered name that receives the addresses of another node's members.
+	 */
+	String PEERS = "macula_gossip_peers";
+
+	/**
+	 * The registered name at which another node reports that it receives no data.
+	 */
+	String STALLED = "macula_gossip_stalled";
+
+	/**
 	 * The names of processes that each node has, which no handler of an application may
 	 * have.
 	 */
-	Set<String> RESERVED = Set.of(INTRODUCTIONS, DRAINED, ReservedNames.NET_KERNEL, GlobalNames.SERVER,
+	Set<String> RESERVED = Set.of(INTRODUCTIONS, DRAINED, PEERS, STALLED, ReservedNames.NET_KERNEL, GlobalNames.SERVER,
 			ReservedNames.NOBODY);
 
 	/**
@@ -79,6 +89,15 @@ public interface LinkLayer extends AutoCloseable {
 	 * @return whether there is a link to it
 	 */
 	boolean probe(NodeName node);
+
+	/**
+	 * Return how long the link to a node has received nothing.
+	 * @param node the node
+	 * @return the time since the last byte, or zero if there is no link
+	 */
+	default Duration silence(NodeName node) {
+		return Duration.ZERO;
+	}
 
 	/**
 	 * Send a message to a process by its name. Does not wait.

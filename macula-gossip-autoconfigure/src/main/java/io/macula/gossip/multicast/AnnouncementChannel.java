@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,13 @@ public interface AnnouncementChannel extends Closeable {
 	 * @return what was found
 	 */
 	NetworkState look();
+
+	/**
+	 * From the next look on, prefer the interface that reaches these hosts.
+	 * @param peers the addresses of the configured peers
+	 */
+	default void preferRoutesTo(Set<InetAddress> peers) {
+	}
 
 	/**
 	 * Use what the last look found.

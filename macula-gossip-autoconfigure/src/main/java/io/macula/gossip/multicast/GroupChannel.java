@@ -9,6 +9,7 @@ import java.nio.channels.DatagramChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import io.macula.gossip.GossipConfigurationException;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,8 @@ public final class GroupChannel implements AnnouncementChannel {
 	private final Inboxes inboxes;
 
 	private final ReplyPaths replyPaths = new ReplyPaths();
+
+	private volatile Set<InetAddress> peers = Set.of();
 
 	/**
 	 * The addresses of this machine when it was last looked at.
@@ -112,7 +115,7 @@ public final class GroupChannel implements AnnouncementChannel {
 		List<InetAddress> before = this.addresses;
 		InterfaceBindings wanted;
 		try {
-			wanted = this.watcher.look(open);
+			wanted = this.watcher.look(open, this.peers);
 			followAddresses();
 			this.chosen = this.watcher.addressesOf(wanted.interfaces());
 		}
@@ -128,6 +131,11 @@ public final class GroupChannel implements AnnouncementChannel {
 		boolean settled = found.problems().isEmpty() && (!this.watcher.isAutomatic()
 				|| found.interfaces().stream().noneMatch((binding) -> binding.address().isLoopbackAddress()));
 		return new NetworkState(found.interfaces(), this.addresses, found.problems(), settled);
+	}
+
+	@Override
+	public void preferRoutesTo(Set<InetAddress> peers) {
+		this.peers = peers;
 	}
 
 	/**

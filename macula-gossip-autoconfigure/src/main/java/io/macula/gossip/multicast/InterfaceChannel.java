@@ -36,8 +36,16 @@ public final class InterfaceChannel implements Closeable, AnnouncementChannel.Se
 
 	private final InetSocketAddress localAddress;
 
+	/**
+	 * Whether it is a tunnel without multicast, such as WireGuard's, which would fail
+	 * each send.
+	 */
+	private final boolean unicastOnly;
+
 	private InterfaceChannel(InterfaceBinding binding, InetSocketAddress destination,
-			@Nullable DatagramChannel receiver, DatagramChannel sender, InetSocketAddress localAddress) {
+			@Nullable DatagramChannel receiver, DatagramChannel sender, InetSocketAddress localAddress,
+			boolean unicastOnly) {
+		this.unicastOnly = unicastOnly;
 		this.binding = binding;
 		this.origin = new Origin(true, binding);
 		this.destination = destination;
@@ -52,11 +60,12 @@ public final class InterfaceChannel implements Closeable, AnnouncementChannel.Se
 			throw new IOException("the interface no longer exists");
 		}
 		InetSocketAddress destination = group.on(networkInterface);
+		boolean unicastOnly = networkInterface.isPointToPoint() && !networkInterface.supportsMulticast();
 		DatagramChannel receiver = group.isBroadcast() ? null : openReceiver(group, destination, networkInterface);
 		try {
 			DatagramChannel sender = openSender(group, binding.address(), networkInterface);
 			return new InterfaceChannel(binding, destination, receiver, sender,
-					(InetSocketAddress) sender.getLocalAddress());
+					(InetSocketAddress) sender.getLocalAddress(), unicastOnly);
 		}
 		catch (IOException | RuntimeException ex) {
 			if (receiver != null) {
@@ -83,7 +92,9 @@ public final class InterfaceChannel implements Closeable, AnnouncementChannel.Se
 	 */
 	@Override
 	public void send(byte[] datagram) throws IOException {
-		send(null, datagram);
+		if (!this.unicastOnly) {
+			send(null, datagram);
+		}
 	}
 
 	/**

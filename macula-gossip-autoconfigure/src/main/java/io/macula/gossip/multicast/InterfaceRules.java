@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.net.IpNetwork;
@@ -28,6 +29,8 @@ final class InterfaceRules {
 
 	private final @Nullable InterfaceBinding home;
 
+	private final List<InetAddress> towardsPeers;
+
 	/**
 	 * Create rules.
 	 * @param group the group
@@ -36,9 +39,12 @@ final class InterfaceRules {
 	 * was added beside another is no reason to move
 	 * @param home the LAN interface that was chosen first, which is returned to, or
 	 * {@code null}
+	 * @param towardsPeers the addresses that the system sends to the peers from, the most
+	 * used first
 	 */
 	InterfaceRules(InetAddress group, List<LocalInterface> available, List<InterfaceBinding> inUse,
-			@Nullable InterfaceBinding home) {
+			@Nullable InterfaceBinding home, List<InetAddress> towardsPeers) {
+		this.towardsPeers = towardsPeers;
 		this.group = group;
 		this.available = available;
 		this.inUse = inUse;
@@ -56,9 +62,9 @@ final class InterfaceRules {
 		for (String pattern : wanted) {
 			List<InterfaceBinding> matches = matches(pattern);
 			if (matches.isEmpty()) {
-				problems.add("No interface that is up matches '%s' and has an %s address; here are %s. "
+				problems.add("No active interface with an %2$s address matches '%1$s'. Active interfaces: %3$s. "
 					.formatted(pattern, family(), describeAvailable())
-						+ "It is used as soon as it is there; if the name is wrong, correct macula.gossip.interfaces.");
+						+ "It will be used when it appears. If the name is wrong, correct macula.gossip.interfaces.");
 			}
 			for (InterfaceBinding match : matches) {
 				if (bindings.stream().noneMatch((other) -> other.name().equals(match.name()))) {
@@ -70,7 +76,7 @@ final class InterfaceRules {
 	}
 
 	/**
-	 * Choose one interface.
+	 * Choose one interface: the one that reaches the peers, or else the LAN.
 	 * @param routed the address that the system would send to the group from, or
 	 * {@code null} if it has no route there
 	 * @param mayBeLoopback whether the loopback interface is better than none
@@ -78,51 +84,87 @@ final class InterfaceRules {
 	 */
 	InterfaceBindings automatic(@Nullable InetAddress routed, boolean mayBeLoopback) {
 		InterfaceBinding chosen = better(better(returnHome(), keep()), choose(routed, mayBeLoopback));
+		InterfaceBinding toPeers = toPeers();
+		if (toPeers != null && (chosen == null || !chosen.place().equals(toPeers.place()))) {
+			// Peers behind a VPN do not replace the nodes on the LAN
+			boolean both = chosen != null && isLan(chosen) && !isLan(toPeers);
+			return new InterfaceBindings(both ? List.of(toPeers, chosen) : List.of(toPeers), List.of());
+		}
 		if (chosen != null) {
 			return new InterfaceBindings(List.of(chosen), List.of());
 		}
 		return new InterfaceBindings(List.of(), List
-			.of("There is no network: no interface that is up and leads out has an %s address, which the group %s needs; here are %s. "
+			.of("There is no network: no active external interface has an %s address, which the group %s needs. Active interfaces: %s. "
 				.formatted(family(), this.group.getHostAddress(), describeAvailable())
-					+ "One is used as soon as it is there; macula.gossip.addr takes a group of the other family."));
+					+ "One will be used when it appears. For the other IP version, change macula.gossip.addr."));
 	}
 
 	/**
 	 * Say whether an interface leads to a LAN, as far as one can see.
 	 */
 	boolean isLan(InterfaceBinding binding) {
-		return find((candidate) -> candidate.index() == binding.index() && isLan(candidate)) != null;
+		return find((candidate) -> candidate.index() == binding.index() && candidate.isLan()) != null;
+	}
+
+	/**
+	 * Return the interface that reaches the peers. One that is in use stays while it
+	 * reaches any.
+	 */
+	private @Nullable InterfaceBinding toPeers() {
+		List<InterfaceBinding> reaching = new ArrayList<>();
+		for (InetAddress source : this.towardsPeers) {
+			LocalInterface candidate = find((local) -> !local.loopback() && local.addresses().contains(source));
+			if (candidate != null) {
+				reaching.add(binding(candidate, source, "the system routes the peers through it"));
+			}
+		}
+		return reaching.stream()
+			.min(Comparator
+				.comparing((binding) -> this.inUse.stream().noneMatch((used) -> used.index() == binding.index())))
+			.orElse(null);
 	}
 
 	private List<InterfaceBinding> matches(String pattern) {
 		InetAddress literal = IpLiteral.parse(pattern);
 		IpNetwork network = IpNetwork.parse(pattern);
+		List<LocalInterface> named = named(pattern);
 		List<InterfaceBinding> matches = new ArrayList<>();
 		for (LocalInterface candidate : this.available) {
 			Predicate<InetAddress> fits = (network != null) ? network::contains
-					: (address) -> address.equals(literal) || candidate.isNamed(pattern);
+					: (address) -> address.equals(literal) || named.contains(candidate);
 			candidate.addressesFor(this.group)
 				.stream()
 				.filter(fits)
-				.min(Comparator.comparing((address) -> !isInUse(candidate, address)))
-				.ifPresent((address) -> matches.add(binding(candidate, address, "configured as '" + pattern + "'")));
+				.min(Comparator.<InetAddress, Boolean>comparing((address) -> !isInUse(candidate, address))
+					.thenComparing((address) -> !this.towardsPeers.contains(address)))
+				.ifPresent((address) -> matches.add(new InterfaceBinding(candidate.name(), candidate.index(), address,
+						"configured as '" + pattern + "'")));
 		}
 		return matches;
+	}
+
+	/**
+	 * Return the interfaces with a name, or else with that text in their display name,
+	 * physical ones if there are any.
+	 */
+	private List<LocalInterface> named(String pattern) {
+		Stream<Predicate<LocalInterface>> rules = Stream.of((candidate) -> candidate.isNamed(pattern),
+				(candidate) -> candidate.isDescribedBy(pattern) && !candidate.virtual(),
+				(candidate) -> candidate.isDescribedBy(pattern));
+		return rules.map((rule) -> this.available.stream().filter(rule).toList())
+			.filter((found) -> !found.isEmpty())
+			.findFirst()
+			.orElse(List.of());
 	}
 
 	private @Nullable InterfaceBinding returnHome() {
 		InterfaceBinding before = this.home;
 		LocalInterface there = (before != null)
-				? find((candidate) -> isLan(candidate) && candidate.name().equals(before.name())) : null;
+				? find((candidate) -> candidate.isLan() && candidate.name().equals(before.name())) : null;
 		if (before == null || there == null) {
 			return null;
 		}
-		List<InetAddress> addresses = there.addressesFor(this.group);
-		InetAddress address = addresses.stream()
-			.filter((candidate) -> isInUse(there, candidate))
-			.findFirst()
-			.orElse(addresses.contains(before.address()) ? lasting(there, before.address()) : addresses.get(0));
-		return binding(there, address, before.reason());
+		return binding(there, lasting(there, before.address()), before.reason());
 	}
 
 	/**
@@ -138,7 +180,7 @@ final class InterfaceRules {
 
 	private @Nullable InterfaceBinding keep() {
 		for (InterfaceBinding used : this.inUse) {
-			if (find((candidate) -> isLan(candidate) && isInUse(candidate, used.address())) != null) {
+			if (find((candidate) -> candidate.isLan() && isInUse(candidate, used.address())) != null) {
 				return used;
 			}
 		}
@@ -159,17 +201,17 @@ final class InterfaceRules {
 	private @Nullable InterfaceBinding choose(@Nullable InetAddress routed, boolean mayBeLoopback) {
 		LocalInterface preferred = (routed != null) ? find((candidate) -> candidate.addresses().contains(routed))
 				: null;
-		if (preferred != null && isLan(preferred)) {
+		if (preferred != null && preferred.isLan()) {
 			return binding(preferred, lasting(preferred, Objects.requireNonNull(routed)),
 					"the system routes " + this.group.getHostAddress() + " through it");
 		}
 		LocalInterface lan = find(
-				(candidate) -> isLan(candidate) && !candidate.addressesFor(this.group).get(0).isLinkLocalAddress());
-		lan = (lan != null) ? lan : find(this::isLan);
+				(candidate) -> candidate.isLan() && !candidate.addressesFor(this.group).get(0).isLinkLocalAddress());
+		lan = (lan != null) ? lan : find(LocalInterface::isLan);
 		if (lan != null) {
 			String why = (preferred != null)
-					? "the system routes the group through '" + preferred.name() + "', which is no LAN interface"
-					: "the system has no route to the group, and this is the first LAN interface that fits";
+					? "the system routes the group through '" + preferred.name() + "', which is not a LAN interface"
+					: "the system has no route to the group, and this is the first LAN interface";
 			return binding(lan, why);
 		}
 		if (preferred != null && !preferred.loopback()) {
@@ -194,14 +236,9 @@ final class InterfaceRules {
 
 	private boolean hasNetworkOfOtherFamily() {
 		return this.available.stream()
-			.filter((candidate) -> candidate.multicast() && !candidate.loopback() && !candidate.isContainerBridge())
+			.filter((candidate) -> candidate.multicast() && !candidate.loopback() && !candidate.virtual())
 			.anyMatch(
 					(candidate) -> candidate.addresses().stream().anyMatch((address) -> !address.isLinkLocalAddress()));
-	}
-
-	private boolean isLan(LocalInterface candidate) {
-		return candidate.multicast() && !candidate.loopback() && !candidate.pointToPoint()
-				&& !candidate.isContainerBridge();
 	}
 
 	private @Nullable LocalInterface find(Predicate<LocalInterface> wanted) {
@@ -216,7 +253,16 @@ final class InterfaceRules {
 		return binding(chosen, chosen.addressesFor(this.group).get(0), reason);
 	}
 
-	private InterfaceBinding binding(LocalInterface chosen, InetAddress address, String reason) {
+	/**
+	 * Bind an interface. The address in use stays, whatever addresses come and go beside
+	 * it.
+	 */
+	private InterfaceBinding binding(LocalInterface chosen, InetAddress preferred, String reason) {
+		List<InetAddress> addresses = chosen.addressesFor(this.group);
+		InetAddress address = addresses.stream()
+			.filter((candidate) -> isInUse(chosen, candidate))
+			.findFirst()
+			.orElse(addresses.contains(preferred) ? preferred : addresses.get(0));
 		return new InterfaceBinding(chosen.name(), chosen.index(), address, reason);
 	}
 
@@ -228,10 +274,10 @@ final class InterfaceRules {
 		if (this.available.isEmpty()) {
 			return "none";
 		}
-		String described = this.available.stream().limit(MAX_DESCRIBED).map((candidate) -> {
-			List<String> addresses = candidate.addresses().stream().map(InetAddress::getHostAddress).toList();
-			return candidate.name() + addresses;
-		}).collect(Collectors.joining(", "));
+		String described = this.available.stream()
+			.limit(MAX_DESCRIBED)
+			.map(LocalInterface::describe)
+			.collect(Collectors.joining(", "));
 		int more = this.available.size() - MAX_DESCRIBED;
 		return (more > 0) ? described + " and " + more + " more" : described;
 	}

@@ -1,13 +1,14 @@
 package io.macula.gossip.multicast;
 
-import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.SocketException;
-import java.net.StandardSocketOptions;
-import java.nio.channels.DatagramChannel;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Which interfaces to use, as time goes by. Not thread-safe.
  */
 final class InterfaceWatcher {
+
+	private static final int MAX_PEERS = 32;
 
 	private final Group group;
 
@@ -29,6 +32,8 @@ final class InterfaceWatcher {
 	private @Nullable InterfaceBindings wanted;
 
 	private @Nullable InterfaceBinding home;
+
+	private Set<InetAddress> peers = Set.of();
 
 	private boolean hadNetwork;
 
@@ -49,15 +54,17 @@ final class InterfaceWatcher {
 	/**
 	 * Choose from what there is now.
 	 * @param open the interfaces whose sockets are open
+	 * @param peers the addresses of the configured peers
 	 * @return the same value as before if nothing changed
 	 */
-	InterfaceBindings look(List<InterfaceBinding> open) throws SocketException {
+	InterfaceBindings look(List<InterfaceBinding> open, Set<InetAddress> peers) throws SocketException {
 		List<LocalInterface> there = this.localInterfaces.list();
 		InterfaceBindings bindings = this.wanted;
-		if (bindings == null || there != this.available) {
+		if (bindings == null || there != this.available || !peers.equals(this.peers)) {
+			this.peers = peers;
 			this.available = there;
 			this.networks = LocalNetworks.of(there);
-			bindings = apply(new InterfaceRules(this.group.address(), there, open, this.home));
+			bindings = apply(new InterfaceRules(this.group.address(), there, open, this.home, towardsPeers()));
 			this.wanted = bindings;
 		}
 		return bindings;
@@ -93,7 +100,7 @@ final class InterfaceWatcher {
 		if (!isAutomatic()) {
 			return rules.configured(this.configured);
 		}
-		InterfaceBindings bindings = rules.automatic(routedAddress(), !this.hadNetwork);
+		InterfaceBindings bindings = rules.automatic(Routes.sourceFor(this.group.address()), !this.hadNetwork);
 		for (InterfaceBinding binding : bindings.interfaces()) {
 			this.hadNetwork = this.hadNetwork || !binding.address().isLoopbackAddress();
 			if (this.home == null && rules.isLan(binding)) {
@@ -104,18 +111,25 @@ final class InterfaceWatcher {
 	}
 
 	/**
-	 * Ask the system where it would send to the group from. Connecting a datagram socket
-	 * sends nothing.
+	 * Return the addresses that the system sends to the peers from, the most used first.
+	 * This machine counts only if it is the only peer, as it is for the first task of a
+	 * service.
 	 */
-	private @Nullable InetAddress routedAddress() {
-		try (DatagramChannel channel = DatagramChannel.open(this.group.family())) {
-			channel.setOption(StandardSocketOptions.SO_BROADCAST, this.group.isBroadcast());
-			channel.connect(new InetSocketAddress(this.group.address(), this.group.port()));
-			return ((InetSocketAddress) channel.getLocalAddress()).getAddress();
-		}
-		catch (IOException ex) {
-			return null;
-		}
+	private List<InetAddress> towardsPeers() {
+		List<InetAddress> here = addresses();
+		boolean alone = here.containsAll(this.peers);
+		Comparator<InetAddress> byValue = Comparator.comparing(InetAddress::getAddress, Arrays::compareUnsigned);
+		Map<InetAddress, Long> counts = this.peers.stream()
+			.filter((peer) -> alone || !here.contains(peer))
+			.sorted(byValue)
+			.limit(MAX_PEERS)
+			.flatMap((peer) -> Stream.ofNullable(Routes.sourceFor(peer)))
+			.collect(Collectors.groupingBy((source) -> source, Collectors.counting()));
+		return counts.keySet()
+			.stream()
+			.sorted(Comparator.<InetAddress>comparingLong((source) -> -counts.getOrDefault(source, 0L))
+				.thenComparing(byValue))
+			.toList();
 	}
 
 }

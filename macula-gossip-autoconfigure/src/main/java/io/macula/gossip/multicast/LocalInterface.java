@@ -2,11 +2,19 @@ package io.macula.gossip.multicast;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.macula.gossip.net.IpNetwork;
 
@@ -14,37 +22,51 @@ import io.macula.gossip.net.IpNetwork;
  * A network interface of this machine, as far as choosing one needs it.
  *
  * @param name name of the interface
+ * @param displayName its description on Windows, and its name elsewhere
  * @param index its number
  * @param loopback whether it leads back to this machine
  * @param pointToPoint whether it leads to one other machine, as a VPN's does
  * @param multicast whether it carries multicast
- * @param addresses its addresses
+ * @param virtual whether it belongs to a VPN, or leads to containers or virtual machines
+ * @param addresses its addresses, the preferred one first
  * @param networks the networks that it leads to
  */
-record LocalInterface(String name, int index, boolean loopback, boolean pointToPoint, boolean multicast,
-		List<InetAddress> addresses, List<IpNetwork> networks) {
+record LocalInterface(String name, String displayName, int index, boolean loopback, boolean pointToPoint,
+		boolean multicast, boolean virtual, List<InetAddress> addresses, List<IpNetwork> networks) {
 
-	private static final Pattern CONTAINER_BRIDGE = Pattern
-		.compile("(docker|br-|veth|virbr|cni|flannel|cali|podman|lxc|lxd|vmnet|vboxnet).*");
+	private static final Pattern WIFI = Pattern.compile("wi-?fi|wlan", Pattern.CASE_INSENSITIVE);
 
-	/**
-	 * Create an interface that leads to no network but to its own addresses.
-	 */
-	LocalInterface(String name, int index, boolean loopback, boolean pointToPoint, boolean multicast,
-			List<InetAddress> addresses) {
-		this(name, index, loopback, pointToPoint, multicast, addresses, List.of());
-	}
+	private static final Pattern WINDOWS_WIFI_NAME = Pattern.compile("(wlan|wireless_)\\d+");
 
 	/**
-	 * Say whether a text names the interface: by its name or, as in the scope of an
-	 * address, by its number.
+	 * Return whether a text is the interface's name, its display name or, as in the scope
+	 * of an address, its number.
 	 */
 	boolean isNamed(String text) {
-		return this.name.equals(text) || String.valueOf(this.index).equals(text);
+		return this.name.equals(text) || String.valueOf(this.index).equals(text)
+				|| (hasDisplayName() && this.displayName.equalsIgnoreCase(text));
 	}
 
-	boolean isContainerBridge() {
-		return CONTAINER_BRIDGE.matcher(this.name).matches();
+	/**
+	 * Return whether a text is part of the display name. The JDK does not expose the
+	 * connection names of Windows, so "Wi-Fi" matches any wireless adapter.
+	 */
+	boolean isDescribedBy(String text) {
+		return hasDisplayName() && (this.displayName.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT))
+				|| (WIFI.matcher(text).matches() && WINDOWS_WIFI_NAME.matcher(this.name).matches()));
+	}
+
+	boolean isLan() {
+		return this.multicast && !this.loopback && !this.pointToPoint && !this.virtual;
+	}
+
+	String describe() {
+		return this.name + (hasDisplayName() ? " (" + this.displayName + ")" : "")
+				+ this.addresses.stream().map(InetAddress::getHostAddress).toList();
+	}
+
+	private boolean hasDisplayName() {
+		return !this.displayName.equals(this.name);
 	}
 
 	/**
@@ -58,14 +80,45 @@ record LocalInterface(String name, int index, boolean loopback, boolean pointToP
 			.toList();
 	}
 
-	static LocalInterface of(NetworkInterface networkInterface) throws SocketException {
-		return new LocalInterface(networkInterface.getName(), networkInterface.getIndex(),
-				networkInterface.isLoopback(), networkInterface.isPointToPoint(), networkInterface.supportsMulticast(),
-				networkInterface.inetAddresses().toList(),
-				networkInterface.getInterfaceAddresses()
-					.stream()
+	static LocalInterface of(NetworkInterface source) throws SocketException {
+		String displayName = Objects.requireNonNullElse(source.getDisplayName(), source.getName());
+		List<InterfaceAddress> addresses = source.getInterfaceAddresses();
+		Set<InetAddress> secondary = addresses.stream()
+			.filter((address) -> addresses.size() > 1 && isSecondary(address))
+			.map(InterfaceAddress::getAddress)
+			.collect(Collectors.toSet());
+		// The JDK's order depends on when each address was added
+		Comparator<InetAddress> order = Comparator.<InetAddress, Boolean>comparing(secondary::contains)
+			.thenComparing(InetAddress::getAddress, Arrays::compareUnsigned);
+		return new LocalInterface(source.getName(), displayName, source.getIndex(), source.isLoopback(),
+				source.isPointToPoint(), source.supportsMulticast(), VirtualAdapters.includes(source, displayName),
+				source.inetAddresses().sorted(order).toList(),
+				addresses.stream()
 					.map((address) -> new IpNetwork(address.getAddress(), address.getNetworkPrefixLength()))
 					.toList());
+	}
+
+	/**
+	 * Return whether the system sends to an IPv4 address's subnet from another address,
+	 * as it does with a floating address.
+	 */
+	private static boolean isSecondary(InterfaceAddress candidate) {
+		if (!(candidate.getAddress() instanceof Inet4Address address)) {
+			return false;
+		}
+		int prefix = candidate.getNetworkPrefixLength();
+		if (prefix >= Integer.SIZE) {
+			return true;
+		}
+		byte[] broadcast = ByteBuffer.allocate(Integer.BYTES)
+			.putInt(ByteBuffer.wrap(address.getAddress()).getInt() | (-1 >>> prefix))
+			.array();
+		try {
+			return !address.equals(Routes.sourceFor(InetAddress.getByAddress(broadcast)));
+		}
+		catch (UnknownHostException ex) {
+			throw new IllegalStateException(ex);
+		}
 	}
 
 }

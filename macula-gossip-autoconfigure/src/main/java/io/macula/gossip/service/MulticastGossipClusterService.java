@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.EventStatistics;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.GossipNode;
+import io.macula.gossip.GossipPeer;
 import io.macula.gossip.GossipStatus;
 import io.macula.gossip.GossipStatus.Lifecycle;
 import io.macula.gossip.LinkStatistics;
@@ -302,12 +302,16 @@ final class MulticastGossipClusterService implements GossipClusterService {
 
 	@Override
 	public List<String> explain(NodeName name) {
-		List<String> sentences = Explanation.of(name, getNodeName(), getNode(name).orElse(null), getStatus());
 		GossipSession current = session();
-		Duration every = (current != null) ? current.announcesEvery(name) : null;
-		return (every != null) ? Stream
-			.concat(sentences.stream(), Stream.of("It " + Explanation.slower(every, this.settings.interval()) + "."))
-			.toList() : sentences;
+		NodeName self = getNodeName();
+		return (current != null && self != null) ? current.explain(name, self, getStatus())
+				: Explanation.of(name, self, null, getStatus());
+	}
+
+	@Override
+	public List<GossipPeer> getLearnedPeers() {
+		RunningService running = this.running;
+		return (running != null) ? running.learnedPeers() : List.of();
 	}
 
 	@Override

@@ -73,22 +73,20 @@ class InterfaceRulesTests {
 	@Test
 	void whereNothingFitsTheReasonIsTold() {
 		LocalInterface onlyIpv6 = lan("eth1", false, false, true, "fe80::2");
-		InterfaceBindings bindings = new InterfaceRules(GROUP, List.of(onlyIpv6), List.of(), null).automatic(null,
-				true);
+		InterfaceBindings bindings = rules(GROUP, List.of(onlyIpv6), List.of(), null).automatic(null, true);
 		assertThat(bindings.interfaces()).isEmpty();
 		assertThat(bindings.problems()).containsExactly(
 				"There is no network: no interface that is up and leads out has an IPv4 address, which the group 230.1.1.251 needs; "
 						+ "here are eth1[fe80:0:0:0:0:0:0:2]. One is used as soon as it is there; "
 						+ "macula.gossip.addr takes a group of the other family.");
-		assertThat(new InterfaceRules(GROUP, List.of(), List.of(), null).automatic(null, true).problems())
-			.singleElement()
+		assertThat(rules(GROUP, List.of(), List.of(), null).automatic(null, true).problems()).singleElement()
 			.asString()
 			.contains("here are none");
 	}
 
 	@Test
 	void loopbackIsNoNetworkForANodeThatHadOne() {
-		InterfaceBindings bindings = new InterfaceRules(GROUP, List.of(LO), List.of(), null).automatic(null, false);
+		InterfaceBindings bindings = rules(GROUP, List.of(LO), List.of(), null).automatic(null, false);
 		assertThat(bindings.interfaces()).isEmpty();
 		assertThat(bindings.problems()).singleElement().asString().startsWith("There is no network");
 	}
@@ -96,11 +94,11 @@ class InterfaceRulesTests {
 	@Test
 	void aLanInterfaceIsKeptWhileItIsThere() {
 		InterfaceBinding used = automatic(null, LO, ETH0, WLAN0);
-		InterfaceBindings kept = new InterfaceRules(GROUP, List.of(LO, WLAN0, ETH0), List.of(used), null)
+		InterfaceBindings kept = rules(GROUP, List.of(LO, WLAN0, ETH0), List.of(used), null)
 			.automatic(address("10.0.0.6"), false);
 		assertThat(kept.interfaces()).containsExactly(used);
-		InterfaceBindings moved = new InterfaceRules(GROUP, List.of(LO, WLAN0), List.of(used), null)
-			.automatic(address("10.0.0.6"), false);
+		InterfaceBindings moved = rules(GROUP, List.of(LO, WLAN0), List.of(used), null).automatic(address("10.0.0.6"),
+				false);
 		assertThat(moved.interfaces()).extracting(InterfaceBinding::name).containsExactly("wlan0");
 	}
 
@@ -108,8 +106,7 @@ class InterfaceRulesTests {
 	void aLanInterfaceTakesOverFromLoopbackAndFromAVpn() {
 		for (LocalInterface poor : List.of(LO, TUN0)) {
 			InterfaceBinding used = automatic(null, poor);
-			InterfaceBindings bindings = new InterfaceRules(GROUP, List.of(poor, ETH0), List.of(used), null)
-				.automatic(null, true);
+			InterfaceBindings bindings = rules(GROUP, List.of(poor, ETH0), List.of(used), null).automatic(null, true);
 			assertThat(bindings.interfaces()).extracting(InterfaceBinding::name).containsExactly("eth0");
 		}
 	}
@@ -118,12 +115,13 @@ class InterfaceRulesTests {
 	void theLanInterfaceThatWasChosenFirstIsReturnedTo() {
 		InterfaceBinding home = automatic(null, ETH0);
 		InterfaceBinding stopgap = automatic(null, WLAN0);
-		InterfaceRules selector = new InterfaceRules(GROUP, List.of(WLAN0, ETH0), List.of(stopgap), home);
+		InterfaceRules selector = rules(GROUP, List.of(WLAN0, ETH0), List.of(stopgap), home);
 		assertThat(selector.isLan(home)).isTrue();
 		assertThat(selector.automatic(address("10.0.0.6"), false).interfaces()).containsExactly(home);
 		LocalInterface renumbered = lan("eth0", false, false, true, "192.168.1.18");
-		assertThat(new InterfaceRules(GROUP, List.of(WLAN0, renumbered), List.of(stopgap), home).automatic(null, false)
-			.interfaces()).extracting(InterfaceBinding::address).containsExactly(address("192.168.1.18"));
+		assertThat(rules(GROUP, List.of(WLAN0, renumbered), List.of(stopgap), home).automatic(null, false).interfaces())
+			.extracting(InterfaceBinding::address)
+			.containsExactly(address("192.168.1.18"));
 	}
 
 	/**
@@ -134,29 +132,29 @@ class InterfaceRulesTests {
 		InterfaceBinding home = automatic(null, ETH0);
 		InterfaceBinding stopgap = automatic(null, WLAN0);
 		LocalInterface alone = lan("eth0", false, false, true, "169.254.7.7");
-		assertThat(new InterfaceRules(GROUP, List.of(alone, WLAN0), List.of(stopgap), home).automatic(null, false)
-			.interfaces()).containsExactly(stopgap);
-		assertThat(
-				new InterfaceRules(GROUP, List.of(alone), List.of(stopgap), home).automatic(null, false).interfaces())
+		assertThat(rules(GROUP, List.of(alone, WLAN0), List.of(stopgap), home).automatic(null, false).interfaces())
+			.containsExactly(stopgap);
+		assertThat(rules(GROUP, List.of(alone), List.of(stopgap), home).automatic(null, false).interfaces())
 			.extracting(InterfaceBinding::address)
 			.containsExactly(address("169.254.7.7"));
 		InterfaceBinding poor = automatic(null, alone);
-		assertThat(new InterfaceRules(GROUP, List.of(alone, WLAN0), List.of(poor), home).automatic(null, false)
-			.interfaces()).extracting(InterfaceBinding::name).containsExactly("wlan0");
+		assertThat(rules(GROUP, List.of(alone, WLAN0), List.of(poor), home).automatic(null, false).interfaces())
+			.extracting(InterfaceBinding::name)
+			.containsExactly("wlan0");
 		assertThat(automatic(null, alone, WLAN0).name()).isEqualTo("wlan0");
 	}
 
 	@Test
 	void anInterfaceThatReturnsWithTwoAddressesHasTheOneThatItHad() {
 		InterfaceBinding home = automatic("10.0.0.6", WLAN0);
-		InterfaceRules selector = new InterfaceRules(GROUP, List.of(WLAN0), List.of(), home);
+		InterfaceRules selector = rules(GROUP, List.of(WLAN0), List.of(), home);
 		assertThat(selector.automatic(null, false).interfaces()).containsExactly(home);
 	}
 
 	@Test
 	void aVpnIsNoLan() {
 		InterfaceBinding vpn = automatic(null, TUN0);
-		assertThat(new InterfaceRules(GROUP, List.of(TUN0), List.of(), null).isLan(vpn)).isFalse();
+		assertThat(rules(GROUP, List.of(TUN0), List.of(), null).isLan(vpn)).isFalse();
 	}
 
 	@Test
@@ -164,11 +162,9 @@ class InterfaceRulesTests {
 		InetAddress group = address("ff15::251");
 		LocalInterface early = lan("eth0", false, false, true, "fe80::1");
 		LocalInterface later = lan("eth0", false, false, true, "fe80::1", "fd00::1");
-		InterfaceBinding used = new InterfaceRules(group, List.of(early), List.of(), null).automatic(null, true)
-			.interfaces()
-			.get(0);
+		InterfaceBinding used = rules(group, List.of(early), List.of(), null).automatic(null, true).interfaces().get(0);
 		assertThat(used.address()).isEqualTo(address("fe80::1"));
-		InterfaceRules selector = new InterfaceRules(group, List.of(later), List.of(used), used);
+		InterfaceRules selector = rules(group, List.of(later), List.of(used), used);
 		assertThat(selector.automatic(null, true).interfaces()).extracting(InterfaceBinding::address)
 			.containsExactly(address("fd00::1"));
 		assertThat(selector.configured(List.of("eth0")).interfaces()).extracting(InterfaceBinding::address)
@@ -180,7 +176,7 @@ class InterfaceRulesTests {
 	@Test
 	void anAddressOfTheLinkThatTheSystemRoutesFromMeansItsInterface() {
 		LocalInterface eth0 = lan("eth0", false, false, true, "fe80::1", "fd00::1");
-		InterfaceBindings bindings = new InterfaceRules(address("ff15::251"), List.of(LO, eth0), List.of(), null)
+		InterfaceBindings bindings = rules(address("ff15::251"), List.of(LO, eth0), List.of(), null)
 			.automatic(address("fe80::1"), true);
 		assertThat(bindings.interfaces()).extracting(InterfaceBinding::address).containsExactly(address("fd00::1"));
 	}
@@ -188,8 +184,7 @@ class InterfaceRulesTests {
 	@Test
 	void loopbackIsNoNetworkWhereThereIsOneOfTheOtherFamily() {
 		LocalInterface ipv6 = lan("eth0", false, false, true, "fd00::1");
-		InterfaceBindings bindings = new InterfaceRules(GROUP, List.of(LO, ipv6), List.of(), null).automatic(null,
-				true);
+		InterfaceBindings bindings = rules(GROUP, List.of(LO, ipv6), List.of(), null).automatic(null, true);
 		assertThat(bindings.interfaces()).isEmpty();
 		assertThat(bindings.problems()).singleElement()
 			.asString()
@@ -207,7 +202,7 @@ class InterfaceRulesTests {
 		List<LocalInterface> many = IntStream.range(0, 15)
 			.mapToObj((i) -> lan("veth" + i, false, false, true, "fe80::" + i))
 			.toList();
-		assertThat(new InterfaceRules(GROUP, many, List.of(), null).automatic(null, true).problems()).singleElement()
+		assertThat(rules(GROUP, many, List.of(), null).automatic(null, true).problems()).singleElement()
 			.asString()
 			.contains("veth9[")
 			.contains(" and 5 more. ")
@@ -217,14 +212,14 @@ class InterfaceRulesTests {
 	@Test
 	void anAddressThatIsAddedBesideTheOneInUseIsNoReasonToMove() {
 		InterfaceBinding used = configured("10.0.0.6").get(0);
-		InterfaceBindings bindings = new InterfaceRules(GROUP, List.of(WLAN0), List.of(used), null)
+		InterfaceBindings bindings = rules(GROUP, List.of(WLAN0), List.of(used), null)
 			.configured(List.of("10.0.0.0/8"));
 		assertThat(bindings.interfaces()).extracting(InterfaceBinding::address).containsExactly(address("10.0.0.6"));
 	}
 
 	@Test
 	void theAddressIsOfTheFamilyOfTheGroup() {
-		InterfaceRules selector = new InterfaceRules(address("ff02::251"), List.of(LO, ETH0), List.of(), null);
+		InterfaceRules selector = rules(address("ff02::251"), List.of(LO, ETH0), List.of(), null);
 		assertThat(selector.automatic(null, true).interfaces()).extracting(InterfaceBinding::address)
 			.containsExactly(address("fe80::1"));
 	}
@@ -232,7 +227,7 @@ class InterfaceRulesTests {
 	@Test
 	void anAddressThatOthersCanConnectToIsPreferredToOneOfTheLink() {
 		LocalInterface eth2 = lan("eth2", false, false, true, "fe80::2", "fd00::2");
-		InterfaceRules selector = new InterfaceRules(address("ff02::251"), List.of(eth2), List.of(), null);
+		InterfaceRules selector = rules(address("ff02::251"), List.of(eth2), List.of(), null);
 		assertThat(selector.automatic(null, true).interfaces()).extracting(InterfaceBinding::address)
 			.containsExactly(address("fd00::2"));
 	}
@@ -263,22 +258,27 @@ class InterfaceRulesTests {
 	}
 
 	private static InterfaceBindings select(String... patterns) {
-		return new InterfaceRules(GROUP, List.of(LO, ETH0, WLAN0, TUN0), List.of(), null).configured(List.of(patterns));
+		return rules(GROUP, List.of(LO, ETH0, WLAN0, TUN0), List.of(), null).configured(List.of(patterns));
 	}
 
 	private static InterfaceBinding automatic(@Nullable String routed, LocalInterface... available) {
 		InetAddress address = (routed != null) ? address(routed) : null;
-		InterfaceBindings bindings = new InterfaceRules(GROUP, List.of(available), List.of(), null).automatic(address,
-				true);
+		InterfaceBindings bindings = rules(GROUP, List.of(available), List.of(), null).automatic(address, true);
 		assertThat(bindings.problems()).isEmpty();
 		assertThat(bindings.interfaces()).hasSize(1);
 		return bindings.interfaces().get(0);
 	}
 
+	private static InterfaceRules rules(InetAddress group, List<LocalInterface> available, List<InterfaceBinding> inUse,
+			@Nullable InterfaceBinding home) {
+		return new InterfaceRules(group, available, inUse, home, List.of());
+	}
+
 	private static LocalInterface lan(String name, boolean loopback, boolean pointToPoint, boolean multicast,
 			String... addresses) {
-		return new LocalInterface(name, name.hashCode(), loopback, pointToPoint, multicast,
-				Stream.of(addresses).map(InterfaceRulesTests::address).toList());
+		return new LocalInterface(name, name, name.hashCode(), loopback, pointToPoint, multicast,
+				VirtualAdapters.includes(name, name, "Linux"),
+				Stream.of(addresses).map(InterfaceRulesTests::address).toList(), List.of());
 	}
 
 	private static InetAddress address(String text) {

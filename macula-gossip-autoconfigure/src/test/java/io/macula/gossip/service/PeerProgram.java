@@ -198,6 +198,7 @@ public final class PeerProgram implements GossipListener {
 			case "tick-time" -> builder.links((links) -> links.setTickTime(Duration.ofMillis(Long.parseLong(value))));
 			case "metadata-bytes" -> builder.metadata(() -> Map.of("a", "x".repeat(Integer.parseInt(value) / 2), "b",
 					"x".repeat(Integer.parseInt(value) / 2)));
+			case "peer-exchange" -> builder.peerExchange(Boolean.parseBoolean(value));
 			case "slow-listener" -> slowListener(Long.parseLong(value));
 			case "load" -> useLoad(Integer.parseInt(value));
 			default -> throw new IllegalArgumentException(key);
@@ -259,6 +260,7 @@ public final class PeerProgram implements GossipListener {
 			print("trusted " + node.name());
 			print("address trusted " + node.name() + " " + node.address().getHostAddress());
 		}
+		this.service.getLearnedPeers().forEach((peer) -> print("learned " + peer.name()));
 		print("end");
 	}
 

@@ -186,7 +186,8 @@ public final class EpmdClient {
 
 	private static byte[] aliveRequest(EpmdNode node) {
 		byte[] name = EpmdProtocol.encode(node.name());
-		int length = EpmdProtocol.ALIVE2_REQ_OVERHEAD + name.length;
+		byte[] extra = EpmdProtocol.encode(node.hidden() ? "" : EpmdProtocol.JVM_NODE);
+		int length = EpmdProtocol.ALIVE2_REQ_OVERHEAD + name.length + extra.length;
 		return ByteBuffer.allocate(2 + length)
 			.putShort((short) length)
 			.put(EpmdProtocol.ALIVE2_REQ)
@@ -197,7 +198,8 @@ public final class EpmdClient {
 			.putShort((short) node.lowestVersion())
 			.putShort((short) name.length)
 			.put(name)
-			.putShort((short) 0)
+			.putShort((short) extra.length)
+			.put(extra)
 			.array();
 	}
 

@@ -62,6 +62,12 @@ final class EpmdProtocol {
 	 */
 	static final int ALIVE2_REQ_OVERHEAD = 13;
 
+	/**
+	 * The extra bytes with which a visible JVM node registers, so that an embedded EPMD
+	 * can distinguish it from a BEAM node. A BEAM node never registers as hidden.
+	 */
+	static final String JVM_NODE = "macula";
+
 	static final int MAX_REQUEST_BYTES = ALIVE2_REQ_OVERHEAD + MAX_NAME_BYTES + MAX_EXTRA_BYTES;
 
 	private EpmdProtocol() {

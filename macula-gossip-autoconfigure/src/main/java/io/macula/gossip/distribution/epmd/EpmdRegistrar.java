@@ -174,8 +174,7 @@ public final class EpmdRegistrar implements AutoCloseable {
 	private void logFailure(Throwable failure) {
 		ThreadFaults.survived(failure);
 		try {
-			logger
-				.warn("Registering '%s' with EPMD failed and is tried again: %s".formatted(this.node.name(), failure));
+			logger.warn("Failed to register '%s' with EPMD; retrying: %s".formatted(this.node.name(), failure));
 		}
 		catch (RuntimeException | Error ex) {
 			// What failed may fail the log too, and this thread must go on
@@ -215,7 +214,7 @@ public final class EpmdRegistrar implements AutoCloseable {
 		try {
 			this.embedded = EmbeddedEpmd.start(this.settings.port(), this.settings.bindAddresses(),
 					this.settings.scope(), this.settings.limits());
-			logger.info("No EPMD answered on port " + this.settings.port() + ": this process serves it now");
+			logger.info("No EPMD answered on port " + this.settings.port() + "; started the embedded EPMD");
 			return null;
 		}
 		catch (EpmdException ex) {

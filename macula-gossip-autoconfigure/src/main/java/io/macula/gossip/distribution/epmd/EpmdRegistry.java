@@ -32,6 +32,8 @@ final class EpmdRegistry {
 
 	private final LongSupplier random;
 
+	private final ForeignNodes foreign;
+
 	private final Map<String, Entry> entries = new LinkedHashMap<>();
 
 	private final Map<String, Long> formerCreations = new FormerCreations();
@@ -51,6 +53,7 @@ final class EpmdRegistry {
 		this.port = port;
 		this.maximum = maximum;
 		this.random = random;
+		this.foreign = new ForeignNodes(port);
 	}
 
 	/**
@@ -76,7 +79,12 @@ final class EpmdRegistry {
 		return (creation < LAST_CREATION) ? creation + 1 : FIRST_CREATION;
 	}
 
+	ForeignNodes foreign() {
+		return this.foreign;
+	}
+
 	void unregister(String name) {
+		this.foreign.unregistered(name);
 		Entry entry = this.entries.remove(name);
 		if (entry != null) {
 			this.formerCreations.put(name, entry.creation());

@@ -48,12 +48,21 @@ final class EpmdRequestHandler {
 			case EpmdProtocol.NAMES_REQ -> EpmdAnswer.last(ByteBuffer.wrap(this.registry.names()));
 			case EpmdProtocol.DUMP_REQ ->
 				(local.getAsBoolean()) ? EpmdAnswer.last(ByteBuffer.wrap(this.registry.dump())) : null;
-			// epmd's own word for a KILL that it does not follow; a STOP it leaves
-			// unanswered
-			case EpmdProtocol.KILL_REQ -> (local.getAsBoolean())
-					? EpmdAnswer.last(ByteBuffer.wrap("NO".getBytes(StandardCharsets.US_ASCII))) : null;
+			case EpmdProtocol.KILL_REQ -> (local.getAsBoolean()) ? refuseKill() : null;
+			case EpmdProtocol.STOP_REQ -> (local.getAsBoolean()) ? refuseStop() : null;
 			default -> null;
 		};
+	}
+
+	private EpmdAnswer refuseKill() {
+		this.registry.foreign().refused("-kill");
+		// As epmd answers without -relaxed_command_check
+		return EpmdAnswer.last(ByteBuffer.wrap("NO".getBytes(StandardCharsets.US_ASCII)));
+	}
+
+	private @Nullable EpmdAnswer refuseStop() {
+		this.registry.foreign().refused("-stop");
+		return null;
 	}
 
 	private @Nullable EpmdAnswer register(ByteBuffer request) {
@@ -82,6 +91,12 @@ final class EpmdRequestHandler {
 		if (creation.isEmpty()) {
 			logger.debug("Refused to register '%s': the name is in use or the registry is full".formatted(name));
 			return EpmdAnswer.last(alive2Response(highestVersion, EpmdProtocol.REFUSED, NO_CREATION));
+		}
+		boolean hiddenJvm = request.get(2) == EpmdProtocol.HIDDEN_NODE
+				&& unsigned(request, 6) == EpmdNode.DISTRIBUTION_VERSION;
+		if (!hiddenJvm && !EpmdProtocol.JVM_NODE
+			.equals(EpmdProtocol.decode(request.slice(length - extraLength, extraLength)))) {
+			this.registry.foreign().registered(name);
 		}
 		return new EpmdAnswer(alive2Response(highestVersion, EpmdProtocol.OK, creation.getAsLong()), name);
 	}

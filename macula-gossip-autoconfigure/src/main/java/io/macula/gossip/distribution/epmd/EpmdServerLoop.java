@@ -108,6 +108,7 @@ final class EpmdServerLoop implements Runnable {
 				serveReady();
 				closeOverdue();
 			}
+			this.registry.foreign().closing();
 		}
 		catch (IOException | RuntimeException | Error ex) {
 			failed(ex);
@@ -226,8 +227,12 @@ final class EpmdServerLoop implements Runnable {
 
 	private boolean isMeant(Socket socket) {
 		// None where the other side has closed already
-		return socket.getInetAddress() != null
-				&& this.scope.includes(socket.getLocalAddress(), socket.getInetAddress());
+		if (socket.getInetAddress() == null) {
+			return false;
+		}
+		// Other programs' nodes expect to be found on every interface
+		return !this.registry.foreign().isEmpty()
+				|| this.scope.includes(socket.getLocalAddress(), socket.getInetAddress());
 	}
 
 	/**

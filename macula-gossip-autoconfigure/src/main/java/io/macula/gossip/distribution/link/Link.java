@@ -68,6 +68,8 @@ public final class Link {
 
 	private final Watches watches = new Watches();
 
+	private volatile long receivedAt = System.nanoTime();
+
 	private final AtomicReference<@Nullable String> closeReason = new AtomicReference<>();
 
 	/**
@@ -91,7 +93,7 @@ public final class Link {
 		long quarter = this.tickTime.toNanos() / PatientInput.QUARTERS;
 		this.output = new WatchedOutput(connection.output(), quarter, this::onActivity);
 		this.writer = new FrameWriter(this.outgoing, this.output, quarter, peer.takesFragments());
-		this.incoming = new IncomingFrames(new PatientInput(connection.input(), this::onActivity, this::look),
+		this.incoming = new IncomingFrames(new PatientInput(connection.input(), this::onReceived, this::look),
 				this.limits.frameBytes(), this.tickTime, receiver.memory().incoming(),
 				(beginning, reason) -> receiver.dropped(this, beginning, reason), peer.takesFragments());
 	}
@@ -231,6 +233,18 @@ public final class Link {
 	public CompletableFuture<Void> nextActivity() {
 		return Objects.requireNonNull(
 				this.nextActivity.updateAndGet((next) -> (next != null) ? next : new CompletableFuture<>()));
+	}
+
+	/**
+	 * Return the time since the last byte arrived.
+	 */
+	public Duration silence() {
+		return Duration.ofNanos(System.nanoTime() - this.receivedAt);
+	}
+
+	private void onReceived() {
+		this.receivedAt = System.nanoTime();
+		onActivity();
 	}
 
 	private void onActivity() {

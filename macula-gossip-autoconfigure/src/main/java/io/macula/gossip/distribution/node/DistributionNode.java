@@ -211,6 +211,12 @@ public final class DistributionNode implements LinkLayer {
 		return true;
 	}
 
+	@Override
+	public Duration silence(NodeName node) {
+		Link link = this.table.link(node);
+		return (link != null) ? link.silence() : Duration.ZERO;
+	}
+
 	/**
 	 * Send a message to a process by its name. As in Erlang, nobody tells whether it
 	 * arrived or whether there is such a process.

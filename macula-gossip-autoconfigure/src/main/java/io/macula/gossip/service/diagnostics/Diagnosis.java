@@ -159,7 +159,7 @@ public final class Diagnosis {
 			}
 			else if (this.mustReturn && now - standing.lastSign() > this.tolerance) {
 				problems.add(
-						"This node's own announcements on '%s' do not come back: something filters datagrams to %s, UDP port %d. Look at the firewall of this machine; where the network carries no multicast, set macula.gossip.peers."
+						"This node's own announcements on '%s' do not loop back from %s, UDP port %d. Likely causes: 1) this machine's firewall drops them; 2) the interface has no multicast: set macula.gossip.interfaces or macula.gossip.peers."
 							.formatted(used.name(), this.settings.group().getAddress().getHostAddress(),
 									this.settings.group().getPort()));
 			}
@@ -174,7 +174,7 @@ public final class Diagnosis {
 		Long fullAt = this.fullAt;
 		if (fullAt != null && now - fullAt <= this.tolerance) {
 			problems.add(
-					"The table of %d nodes is full, and new nodes are kept out. Raise macula.gossip.max-nodes, or set macula.gossip.secret if the names are not yours."
+					"The table of %d nodes is full, so new nodes are refused. Raise macula.gossip.max-nodes, or set macula.gossip.secret if unknown hosts fill it."
 						.formatted(this.settings.membership().maxNodes()));
 		}
 		return problems;

@@ -49,13 +49,13 @@ public final class Explanation {
 	 * Say that a node announces itself more seldom than this one.
 	 */
 	public static String slower(Duration every, Duration own) {
-		return "announces itself every %d ms, and this node every %d ms: it is given more time. Set the same macula.gossip.interval on both"
+		return "announces itself every %d ms and this node every %d ms, so it is given a longer timeout. Set the same macula.gossip.interval on both"
 			.formatted(every.toMillis(), own.toMillis());
 	}
 
 	private void explain(@Nullable NodeName self, @Nullable GossipNode node) {
 		if (!this.status.running()) {
-			add("The service is not running here: nobody is heard.");
+			add("The service is not running on this node.");
 		}
 		else if (this.name.equals(self)) {
 			add("It is this node itself.");
@@ -72,17 +72,18 @@ public final class Explanation {
 
 	private void explain(GossipNode node) {
 		if (node.state() == NodeState.CONNECTED) {
-			add("It is up since %s, and was last heard at %s from %s.", node.connectedAt(), node.lastHeardAt(),
-					node.address().getHostAddress());
+			add("It has been up since %s. Its last announcement arrived at %s from %s.", node.connectedAt(),
+					node.lastHeardAt(), node.address().getHostAddress());
 		}
 		else if (node.state() == NodeState.SUSPECTED) {
-			add("It is up since %s, but was not heard since %s: it is being asked whether it is there.",
-					node.connectedAt(), node.lastHeardAt());
+			add("It has been up since %s, but has been silent since %s and is being probed.", node.connectedAt(),
+					node.lastHeardAt());
 		}
 		else {
 			String error = node.lastError();
-			add("It was heard, last at %s from %s, but is not up: %s.", node.lastHeardAt(),
-					node.address().getHostAddress(), (error != null) ? error : "a link to it is being made");
+			add("Its last announcement arrived at %s from %s, but it is not up: %s.", node.lastHeardAt(),
+					node.address().getHostAddress(),
+					(error != null) ? error : "the connection attempt has not finished");
 		}
 	}
 
@@ -96,23 +97,24 @@ public final class Explanation {
 		InetAddress host = IpLiteral.parse(this.name.host());
 		boolean refused = addRefusals(host);
 		if (host != null && !this.status.interfaces().isEmpty() && !isReached(host)) {
-			add("Its address %s is in none of the networks of the interfaces in use, %s: set macula.gossip.interfaces to one that is, or announce to it with macula.gossip.peers.",
+			add("No announcement has arrived from it, and its address %s is outside the networks of the interfaces in use (%s). Likely causes: 1) it is on another subnet: add it to macula.gossip.peers; 2) one of the nodes uses the wrong interface: set macula.gossip.interfaces; 3) it is not running.",
 					host.getHostAddress(), describeInterfaces());
 		}
 		else if (!refused && this.status.problems().isEmpty()) {
 			boolean ownHeard = this.status.interfaces().stream().allMatch((used) -> used.ownHeardAt() != null);
-			add("No announcement of it was heard on %s, where this node's own %s. Does it run? Does its own endpoint show the group %s, and an interface of the same network? Then what lies between drops the datagrams%s.",
-					describeInterfaces(),
-					ownHeard ? "come back: multicast works on this machine" : "have not come back either",
-					describeGroup(),
-					isPeer(host) ? "" : ": with macula.gossip.peers announcements do without multicast");
+			add("No announcement has arrived from it on %s. This node's own announcements %s. Likely causes: 1) it is not running; 2) %s; 3) its macula.gossip.addr or macula.gossip.port differs from %s; 4) it uses another interface: set macula.gossip.interfaces on it.",
+					describeInterfaces(), ownHeard ? "loop back" : "do not loop back either",
+					isPeer(host)
+							? "a firewall drops UDP, or its port is published under another number: check the port in macula.gossip.peers"
+							: "the network or a firewall drops multicast: set macula.gossip.peers",
+					describeGroup());
 		}
 	}
 
 	private void addConflicts() {
 		for (GossipRefusal refusal : this.status.refusals()) {
 			if (refusal.reason() == AnnouncementResult.CONFLICT) {
-				add("Somebody at %s announces this name too, or repeats what this node announced, %d times, the last at %s. If it is another node give each its own name with macula.gossip.node-name.",
+				add("This name was also announced from %s, %d times, last at %s. Likely causes: 1) another node has it: make macula.gossip.node-name unique; 2) this node is its own peer across NAT: set macula.gossip.advertised-host; 3) its announcements are replayed.",
 						refusal.source().getHostAddress(), refusal.count(), refusal.lastAt());
 			}
 		}
@@ -122,7 +124,7 @@ public final class Explanation {
 		boolean refused = false;
 		for (GossipRefusal refusal : this.status.refusals()) {
 			if (refusal.reason() != AnnouncementResult.CONFLICT && (host == null || host.equals(refusal.source()))) {
-				add("Datagrams from %s were refused, %d of them, the last at %s: %s", refusal.source().getHostAddress(),
+				add("Datagrams from %s were refused %d times, last at %s: %s", refusal.source().getHostAddress(),
 						refusal.count(), refusal.lastAt(), refusal.explanation());
 				refused = true;
 			}

@@ -90,8 +90,8 @@ public final class Registration {
 		if (this.failure == null || now - this.missingSince < PATIENCE_NANOS) {
 			return null;
 		}
-		return (isNameTaken(now) ? "Another node has the name of this one, and its links: "
-				: "Nodes that ask EPMD for this one cannot connect to it: ") + this.failure;
+		return (isNameTaken(now) ? "Another node on this host has the same name, so this one cannot link: "
+				: "This node is not registered with EPMD, so BEAM nodes cannot connect to it: ") + this.failure;
 	}
 
 	/**

@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.membership.Introduction;
 import io.macula.gossip.membership.Member;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns monotonic times into times that people read, to the millisecond. The same
@@ -49,12 +50,15 @@ public final class WallClock {
 	 * Return a member as people see it, its monotonic times turned into dates.
 	 */
 	public GossipNode dated(Member member) {
+		return dated(member, member.downCause());
+	}
+
+	public GossipNode dated(Member member, @Nullable String lastError) {
 		Long connectedAt = member.connectedAt();
 		Introduction introduction = member.introduction();
 		return new GossipNode(member.name(), member.state(), member.address(), toInstant(member.discoveredAt()),
-				(connectedAt != null) ? toInstant(connectedAt) : null, toInstant(member.lastHeardAt()),
-				member.downCause(), introduction.metadata(), introduction.application(),
-				introduction.readiness().ready());
+				(connectedAt != null) ? toInstant(connectedAt) : null, toInstant(member.lastHeardAt()), lastError,
+				introduction.metadata(), introduction.application(), introduction.readiness().ready());
 	}
 
 	public long millis() {

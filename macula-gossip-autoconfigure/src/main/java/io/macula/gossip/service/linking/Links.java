@@ -3,6 +3,7 @@ package io.macula.gossip.service.linking;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -11,6 +12,7 @@ import java.util.function.LongSupplier;
 
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.ProofFormat;
 import io.macula.gossip.concurrent.Teardown;
@@ -23,6 +25,7 @@ import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.etf.IntegerTerm;
 import io.macula.gossip.membership.Introduction;
 import io.macula.gossip.membership.Member;
+import io.macula.gossip.membership.MembershipView;
 import io.macula.gossip.membership.Readiness;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.net.ListeningScope;
@@ -32,6 +35,7 @@ import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.config.Metadata;
 import io.macula.gossip.service.diagnostics.Registration;
 import io.macula.gossip.service.diagnostics.Reporting;
+import io.macula.gossip.service.peers.LearnedPeers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +60,10 @@ public final class Links {
 	private final @Nullable ProofAnswers proofs;
 
 	private final DialRule rule;
+
+	private final @Nullable PeerExchange exchange;
+
+	private final StalledLinks stalls;
 
 	private final NodeName self;
 
@@ -85,10 +93,13 @@ public final class Links {
 	 * @param local the metadata and readiness of this node
 	 * @param registration knows whether the name is another node's
 	 * @param reporting takes what goes wrong with that
+	 * @param learned takes the peers that other nodes report
+	 * @param announceSoon is run when there are new peers
 	 * @throws GossipConfigurationException if this node cannot link under its name
 	 */
 	public Links(GossipSettings settings, CookieChoice cookies, NodeName self, AnnouncementChannel channel,
-			DistributionListener listener, LocalState local, Registration registration, Reporting reporting) {
+			DistributionListener listener, LocalState local, Registration registration, Reporting reporting,
+			LearnedPeers learned, Runnable announceSoon) {
 		this.self = self;
 		this.local = local;
 		this.registration = registration;
@@ -109,6 +120,9 @@ public final class Links {
 		this.proofs = (format != null) ? new ProofAnswers(format, self, this::port, this.node, channel, this.asks,
 				settings.transport()::nanoTime) : null;
 		this.rule = new DialRule(settings, self, this.node, this.asks, cookies.keys());
+		this.exchange = (settings.peerExchange() && !settings.open() && format != null)
+				? new PeerExchange(settings, self, this.node, learned, announceSoon) : null;
+		this.stalls = new StalledLinks(settings, this.node, reporting.warnings());
 		this.introductions = new Introductions(
 				settings.threads().pool("gossip-" + settings.cluster() + "-metadata", 1, Integer.MAX_VALUE),
 				settings.applicationName(), local::metadata, this::introduce,
@@ -191,13 +205,40 @@ public final class Links {
 	public void unlinked(NodeName node) {
 		this.introductions.forget(node);
 		this.acknowledgements.unlinked(node);
+		this.stalls.unlinked(node);
 	}
 
 	/**
 	 * A node is up.
 	 */
-	public void up(Member member) {
+	public void up(Member member, MembershipView view) {
 		this.rule.up(member);
+		if (this.exchange != null) {
+			this.exchange.up(member.name(), view.members());
+		}
+	}
+
+	public void down(NodeName node, NodeDownReason reason) {
+		if (this.exchange != null) {
+			this.exchange.down(node, reason);
+		}
+	}
+
+	/**
+	 * Do the periodic work. Called about once per interval.
+	 */
+	public void review(Collection<Member> members, long now) {
+		if (this.exchange != null) {
+			this.exchange.review(members, now);
+		}
+		this.stalls.review(members, now);
+	}
+
+	/**
+	 * Return why a node's link delivers no data, or {@code null} if it does.
+	 */
+	public @Nullable String stall(NodeName node) {
+		return this.stalls.describe(node);
 	}
 
 	/**
@@ -278,11 +319,16 @@ public final class Links {
 	}
 
 	public void close() {
-		Teardown.run(this.introductions::close, this.node::close, this.rule::close, () -> {
+		Teardown.run(this.introductions::close, this::sendLeaveMessage, this.node::close, this.rule::close, () -> {
 			if (this.asks != null) {
 				this.asks.close();
 			}
 		}, this.handlers::shutdown);
+	}
+
+	private void sendLeaveMessage() {
+		this.acknowledgements.nodes()
+			.forEach((node) -> this.node.tell(node, LinkLayer.INTRODUCTIONS, Metadata.leaveMessage()));
 	}
 
 	private static ListeningScope scope(GossipSettings settings, AnnouncementChannel channel) {

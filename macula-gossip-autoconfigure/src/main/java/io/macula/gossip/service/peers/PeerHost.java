@@ -53,6 +53,10 @@ final class PeerHost {
 		this.lookUps.run(this.underWay, this::lookUp);
 	}
 
+	boolean isLookingUp() {
+		return this.underWay.get();
+	}
+
 	/**
 	 * What stood for the name before is kept while nobody knows it: a name server that
 	 * does not answer must not part nodes that hear each other.
@@ -71,7 +75,7 @@ final class PeerHost {
 			}
 		}
 		catch (UnknownHostException ex) {
-			this.failure = "the name is not known: add it to DNS or the hosts file, or correct " + this.source;
+			this.failure = "the name does not resolve: add it to DNS or the hosts file, or correct " + this.source;
 		}
 	}
 

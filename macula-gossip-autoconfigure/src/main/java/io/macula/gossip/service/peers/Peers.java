@@ -1,5 +1,6 @@
 package io.macula.gossip.service.peers;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 import io.macula.gossip.GossipPeer;
 import io.macula.gossip.GossipPeerSource;
@@ -25,6 +27,8 @@ public final class Peers {
 
 	private final UnicastSenders senders;
 
+	private final LearnedPeers learned;
+
 	private final Map<InetSocketAddress, String> failures = new ConcurrentHashMap<>();
 
 	/**
@@ -35,9 +39,11 @@ public final class Peers {
 	 * @param maxNodes most hosts of one source, and most nodes that are announced to
 	 * because they announce themselves
 	 * @param keepHeard how long they are remembered when they are silent
+	 * @param learned the peers that links report
 	 */
-	public Peers(List<GossipPeerSource> sources, int defaultPort, PeerLookUps lookUps, int maxNodes,
-			Duration keepHeard) {
+	public Peers(List<GossipPeerSource> sources, int defaultPort, PeerLookUps lookUps, int maxNodes, Duration keepHeard,
+			LearnedPeers learned) {
+		this.learned = learned;
 		this.sources = sources.stream()
 			.map((source) -> new SourcedPeers(source, defaultPort, maxNodes, lookUps))
 			.toList();
@@ -51,11 +57,16 @@ public final class Peers {
 		this.sources.forEach(SourcedPeers::refresh);
 	}
 
+	public boolean isLookingUp() {
+		return this.sources.stream().anyMatch(SourcedPeers::isLookingUp);
+	}
+
 	/**
 	 * A node announced itself to this host by unicast.
 	 */
 	public void heard(NodeName node, InetSocketAddress source, long now) {
 		this.senders.announced(node, source, now);
+		this.learned.heardByUnicast(node);
 	}
 
 	/**
@@ -69,10 +80,23 @@ public final class Peers {
 	/**
 	 * Return where to send the next announcement.
 	 */
-	public Collection<InetSocketAddress> targets() {
+	public Collection<InetSocketAddress> targets(long now) {
 		Set<InetSocketAddress> targets = sourcedTargets();
+		this.learned.addTargets(targets, now);
+		this.failures.keySet().retainAll(targets);
 		this.senders.addAnswers(targets);
 		return targets;
+	}
+
+	/**
+	 * Return the addresses of the configured peers, as far as they are resolved.
+	 */
+	public Set<InetAddress> configuredAddresses() {
+		return sourcedTargets().stream().map(InetSocketAddress::getAddress).collect(Collectors.toSet());
+	}
+
+	public LearnedPeers learned() {
+		return this.learned;
 	}
 
 	/**
@@ -87,7 +111,6 @@ public final class Peers {
 	private Set<InetSocketAddress> sourcedTargets() {
 		Set<InetSocketAddress> targets = new LinkedHashSet<>();
 		this.sources.forEach((source) -> source.addTo(targets));
-		this.failures.keySet().retainAll(targets);
 		return targets;
 	}
 
@@ -105,6 +128,19 @@ public final class Peers {
 
 	public List<GossipPeer> list() {
 		return this.sources.stream().flatMap((source) -> source.list(this.failures).stream()).toList();
+	}
+
+	/**
+	 * Return the learned peers that are not configured as well.
+	 */
+	public List<GossipPeer> listLearned(long now) {
+		Set<InetSocketAddress> configured = sourcedTargets();
+		return this.learned.list(now)
+			.stream()
+			.filter((member) -> !configured.contains(member.address()))
+			.map((member) -> new GossipPeer(member.node().value(), List.of(member.address()),
+					this.failures.get(member.address())))
+			.toList();
 	}
 
 }

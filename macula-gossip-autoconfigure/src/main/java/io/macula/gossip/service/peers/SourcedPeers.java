@@ -74,6 +74,10 @@ public final class SourcedPeers {
 		this.lookUps.run(this.underWay, this::ask);
 	}
 
+	boolean isLookingUp() {
+		return this.underWay.get() || this.hosts.values().stream().anyMatch(PeerHost::isLookingUp);
+	}
+
 	void addTo(Set<InetSocketAddress> targets) {
 		this.hosts.values().forEach((host) -> targets.addAll(host.addresses()));
 	}
@@ -97,11 +101,11 @@ public final class SourcedPeers {
 		try {
 			Collection<String> named = this.source.getPeers();
 			if (named == null || named.stream().anyMatch(Objects::isNull)) {
-				fail("it returned null%s, and the peers that it told last are kept: have it return an empty collection where there are none"
+				fail("the source returned null%s, so its previous peers are kept: return an empty collection if there are none"
 					.formatted((named != null) ? " for a peer" : ""));
 			}
 			else if (named.size() > this.maxHosts) {
-				fail("it names %d hosts, more than the %d of macula.gossip.max-nodes".formatted(named.size(),
+				fail("the source returned %d hosts, more than macula.gossip.max-nodes (%d)".formatted(named.size(),
 						this.maxHosts));
 			}
 			else {
@@ -110,7 +114,7 @@ public final class SourcedPeers {
 		}
 		catch (Exception | Error ex) {
 			String message = ex.getMessage();
-			fail("it failed, and the peers that it told last are kept: " + ((message != null) ? message : ex));
+			fail("the source failed, so its previous peers are kept: " + ((message != null) ? message : ex));
 		}
 		this.hosts.values().forEach(PeerHost::refresh);
 	}

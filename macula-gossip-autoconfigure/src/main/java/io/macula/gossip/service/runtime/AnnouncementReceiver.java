@@ -166,6 +166,9 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		else if (arrival == Arrival.ANSWER && hearing != Hearing.LEFT) {
 			this.peers.answered(announcement.node(), source, this.settings.transport().nanoTime());
 		}
+		else if (arrival == Arrival.GROUP) {
+			this.peers.learned().heardByMulticast(announcement.node(), this.settings.transport().nanoTime());
+		}
 		return AnnouncementResult.ACCEPTED;
 	}
 

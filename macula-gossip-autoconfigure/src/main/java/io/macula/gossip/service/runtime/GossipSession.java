@@ -2,19 +2,26 @@ package io.macula.gossip.service.runtime;
 
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipInterface;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.GossipRefusal;
+import io.macula.gossip.GossipStatus;
 import io.macula.gossip.NodeDiscoveredEvent;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeMetadataEvent;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeState;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.distribution.DistributionListener;
@@ -29,6 +36,7 @@ import io.macula.gossip.multicast.InterfaceBinding;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.config.Metadata;
+import io.macula.gossip.service.diagnostics.Departures;
 import io.macula.gossip.service.diagnostics.Diagnosis;
 import io.macula.gossip.service.diagnostics.DroppingLog;
 import io.macula.gossip.service.diagnostics.Explanation;
@@ -74,6 +82,15 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 
 	private final DroppingLog dropping;
 
+	private final Departures departures;
+
+	/**
+	 * Linked nodes that have sent their leave message.
+	 */
+	private final Set<NodeName> leaving = ConcurrentHashMap.newKeySet();
+
+	private final AtomicLong reviewedAt;
+
 	private final TrustedNodes trusted;
 
 	private final GossipLoop loop;
@@ -101,12 +118,14 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		this.trusted = new TrustedNodes(settings, self, local, reporting.logger());
 		this.dropping = new DroppingLog(reporting.warnings());
 		this.wallClock = new WallClock(settings.clock(), this.transport::nanoTime);
+		this.departures = new Departures(this.wallClock);
+		this.reviewedAt = new AtomicLong(now);
 		this.refusals = new Refusals(reporting.warnings(), this.wallClock);
 		this.diagnosis = new Diagnosis(settings, this.refusals, now);
 		this.loop = new GossipLoop(settings, (settings.cookies() != null) ? now + REGISTRATION_NANOS : now, reporting,
 				this, now);
 		this.links = (settings.cookies() != null) ? new Links(settings, settings.cookies(), self, channel, this, local,
-				this.diagnosis.registration(), reporting) : null;
+				this.diagnosis.registration(), reporting, peers.learned(), this::peersFound) : null;
 		this.announcer = new Announcer(settings, channel, self, (this.links != null) ? this.links::port : () -> 0,
 				peers, this.diagnosis, reporting, lookAgain);
 		this.receiver = new ReceivingThread(channel,
@@ -201,17 +220,35 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		return this.loop.view()
 			.members()
 			.stream()
-			.map(this::node)
+			.map(this::current)
 			.sorted(Comparator.comparing(GossipNode::name))
 			.toList();
 	}
 
-	public @Nullable Duration announcesEvery(NodeName name) {
-		return this.loop.view().announcesEvery(name);
+	/**
+	 * Explain why a node is up or missing.
+	 */
+	public List<String> explain(NodeName name, NodeName self, GossipStatus status) {
+		Member member = this.loop.view().member(name);
+		String departure = this.departures.explain(name, member);
+		if (departure != null) {
+			return Stream.concat(Stream.of(departure), status.problems().stream()).toList();
+		}
+		List<String> sentences = new ArrayList<>(
+				Explanation.of(name, self, (member != null) ? current(member) : null, status));
+		String stall = (this.links != null) ? this.links.stall(name) : null;
+		if (stall != null && member != null && member.state() != NodeState.DISCOVERED) {
+			sentences.add("Its link has stalled: " + stall + ".");
+		}
+		Duration every = this.loop.view().announcesEvery(name);
+		if (every != null) {
+			sentences.add("It " + Explanation.slower(every, this.interval) + ".");
+		}
+		return List.copyOf(sentences);
 	}
 
 	public Optional<GossipNode> node(NodeName name) {
-		return Optional.ofNullable(this.loop.view().member(name)).map(this::node);
+		return Optional.ofNullable(this.loop.view().member(name)).map(this::current);
 	}
 
 	public List<GossipNode> trustedNodes() {
@@ -259,6 +296,9 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 
 	@Override
 	public void introduced(NodeName node, Term introduction) {
+		if (Metadata.leaveMessage().equals(introduction)) {
+			this.leaving.add(node);
+		}
 		Introduction told = Metadata.read(node, introduction);
 		if (told != null) {
 			this.loop.input((membership, now) -> membership.introduced(node, told, now));
@@ -271,7 +311,8 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		if (this.links != null) {
 			this.links.unlinked(node);
 		}
-		this.loop.input((membership, now) -> membership.linkDown(node, reason, now));
+		String cause = this.leaving.remove(node) ? Departures.LEFT : reason;
+		this.loop.input((membership, now) -> membership.linkDown(node, cause, now));
 	}
 
 	@Override
@@ -319,6 +360,11 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	@Override
 	public void ticked(long now) {
 		this.diagnosis.ticked(now);
+		long before = this.reviewedAt.get();
+		if (this.links != null && now - before >= this.interval.toNanos() / 2
+				&& this.reviewedAt.compareAndSet(before, now)) {
+			this.links.review(this.loop.view().members(), now);
+		}
 		String unregistered = this.diagnosis.registration().untold(now);
 		if (unregistered != null) {
 			this.reporting.warnings().warn(RateLimitedLog.Kind.REGISTRATION, () -> unregistered);
@@ -337,9 +383,10 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 
 	@Override
 	public void up(Member member) {
+		this.departures.up(member.name());
 		this.trusted.put(node(member));
 		if (this.links != null) {
-			this.links.up(member);
+			this.links.up(member, this.loop.view());
 			this.links.acknowledge(member);
 		}
 		this.reporting.publish((service) -> new NodeUpEvent(service, node(member)));
@@ -348,6 +395,10 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	@Override
 	public void down(Member member, NodeDownReason reason) {
 		this.trusted.remove(member.name());
+		this.departures.down(member, reason, this.transport.nanoTime());
+		if (this.links != null) {
+			this.links.down(member.name(), reason);
+		}
 		this.reporting.publish((service) -> new NodeDownEvent(service, node(member), reason));
 	}
 
@@ -402,6 +453,20 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 
 	private GossipNode node(Member member) {
 		return this.wallClock.dated(member);
+	}
+
+	/**
+	 * Describe a member for a query, with the most useful reason why it is not up.
+	 */
+	private GossipNode current(Member member) {
+		if (member.state() != NodeState.DISCOVERED) {
+			return node(member);
+		}
+		String cause = this.departures.cause(member);
+		if (cause == null && this.links != null) {
+			cause = this.links.stall(member.name());
+		}
+		return this.wallClock.dated(member, (cause != null) ? cause : member.downCause());
 	}
 
 }

@@ -82,8 +82,15 @@ public final class OwnName {
 	 */
 	boolean fits(NetworkState network) {
 		InetAddress current = this.address;
-		return current == null || this.settings.advertised().host() != null
-				|| network.interfaces().stream().anyMatch((used) -> used.address().equals(current));
+		if (current == null || this.settings.advertised().host() != null) {
+			return true;
+		}
+		// Of automatically chosen interfaces, the first one reaches the peers
+		boolean firstOnly = this.settings.interfaces().isEmpty() && !this.settings.peerSources().isEmpty();
+		return network.interfaces()
+			.stream()
+			.limit(firstOnly ? 1 : Long.MAX_VALUE)
+			.anyMatch((used) -> used.address().equals(current));
 	}
 
 	/**

@@ -1,10 +1,13 @@
 package io.macula.gossip.service.runtime;
 
+import java.net.Inet4Address;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipPeer;
@@ -24,6 +27,7 @@ import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.dispatch.Messenger;
 import io.macula.gossip.service.linking.Links;
 import io.macula.gossip.service.peers.FixedPeers;
+import io.macula.gossip.service.peers.LearnedPeers;
 import io.macula.gossip.service.peers.PeerLookUps;
 import io.macula.gossip.service.peers.Peers;
 import io.macula.gossip.service.peers.SourcedPeers;
@@ -37,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 public final class RunningService {
 
 	private static final int LOOK_UP_THREADS = 4;
+
+	private static final Duration FIRST_LOOK_UP = Duration.ofMillis(500);
 
 	private final GossipSettings settings;
 
@@ -97,12 +103,13 @@ public final class RunningService {
 		this.lookUps = settings.threads()
 			.pool("gossip-" + settings.cluster() + "-peers", LOOK_UP_THREADS + settings.peerSources().size(),
 					Integer.MAX_VALUE);
+		this.follower = new NetworkFollower(settings.interval(), this::followWatched, reporting.logger(),
+				"gossip-" + settings.cluster() + "-network");
 		this.peers = new Peers(settings.peerSources(), settings.group().getPort(),
 				new PeerLookUps(settings.transport()::lookUp, settings.transport().watched(this.lookUps),
 						this::peersFound),
-				settings.membership().maxNodes(), settings.membership().limits().downAfter());
-		this.follower = new NetworkFollower(settings.interval(), this::followWatched, reporting.logger(),
-				"gossip-" + settings.cluster() + "-network");
+				settings.membership().maxNodes(), settings.membership().limits().downAfter(),
+				new LearnedPeers(settings.membership().maxNodes(), settings.membership().limits().forgetAfter()));
 		this.channel = settings.transport()
 			.openChannel(settings.group(), settings.ttl(), settings.interfaces(), settings.format());
 		try {
@@ -120,11 +127,39 @@ public final class RunningService {
 	 */
 	public synchronized void open() {
 		checkUnicast();
+		chooseInterfaceByPeers();
 		openSession();
 		logStart();
 		logProblems();
 		this.follower.start();
 		this.follower.wakeUp();
+	}
+
+	/**
+	 * Resolve the peers before the node takes its name, if they can change the interface.
+	 * Peers that resolve later are followed as any change of the network is.
+	 */
+	private void chooseInterfaceByPeers() {
+		boolean ipv4 = this.settings.group().getAddress() instanceof Inet4Address;
+		long choices = this.network.addresses()
+			.stream()
+			.filter((address) -> address instanceof Inet4Address == ipv4 && !address.isLoopbackAddress()
+					&& !address.isLinkLocalAddress())
+			.count();
+		if (choices < 2 || this.settings.peerSources().isEmpty()) {
+			return;
+		}
+		this.peers.refresh();
+		long deadline = System.nanoTime() + FIRST_LOOK_UP.toNanos();
+		while (this.peers.isLookingUp() && System.nanoTime() - deadline < 0) {
+			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+		}
+		this.network = look();
+	}
+
+	private NetworkState look() {
+		this.channel.preferRoutesTo(this.peers.configuredAddresses());
+		return this.channel.look();
 	}
 
 	private void checkUnicast() {
@@ -160,6 +195,10 @@ public final class RunningService {
 		return this.peers.list();
 	}
 
+	public List<GossipPeer> learnedPeers() {
+		return this.peers.listLearned(this.settings.transport().nanoTime());
+	}
+
 	public List<String> problems() {
 		GossipSession current = this.session;
 		String failure = this.renameFailure;
@@ -183,7 +222,7 @@ public final class RunningService {
 		// Where the scheduler does not run
 		this.reporting.warnings().logNoted();
 		this.reporting.waitingEvents().run();
-		NetworkState found = this.channel.look();
+		NetworkState found = look();
 		List<InterfaceBinding> before = this.network.interfaces();
 		boolean changed = !found.interfaces().equals(before);
 		this.network = found;
@@ -223,6 +262,7 @@ public final class RunningService {
 	}
 
 	private void peersFound() {
+		this.follower.wakeUp();
 		GossipSession current = this.session;
 		if (current != null) {
 			current.peersFound();
@@ -248,11 +288,11 @@ public final class RunningService {
 			this.renameBackoff.reset();
 			this.reporting.logger()
 				.info("Cluster '" + this.settings.cluster() + "': " + before + " is now " + this.name.get()
-						+ ", the address at which it is reached");
+						+ ", because its address has changed");
 		}
 		catch (RuntimeException | Error ex) {
 			this.renameAt = now + this.renameBackoff.nextNanos();
-			String failure = "This node cannot take part under the name of its new address: "
+			String failure = "Failed to rejoin under the name of the new address: "
 					+ ((ex instanceof GossipConfigurationException) ? ex.getMessage() : ex);
 			this.renameFailure = failure;
 			this.reporting.warnings().warn(RateLimitedLog.Kind.NETWORK, () -> failure);
@@ -320,14 +360,14 @@ public final class RunningService {
 		CookieChoice cookies = this.settings.cookies();
 		if (cookies != null && cookies.open()) {
 			this.reporting.logger()
-				.warn("Cluster '" + this.settings.cluster() + "' is open: every node on this network can link to it. "
-						+ "Close it with macula.gossip.secret, the same on every node");
+				.warn("Cluster '" + this.settings.cluster() + "' is open: any host on this network can join. "
+						+ "Set the same macula.gossip.secret on every node to close it");
 		}
 		if (cookies != null && cookies.acceptsWhatAllKnow()) {
 			this.reporting.logger()
-				.warn("Cluster '" + this.settings.cluster() + "' accepts the cookie 'macula', which everybody knows: "
-						+ "whoever reaches the port of a node can link to it. Take it out of "
-						+ "macula.gossip.distribution.accepted-cookies as soon as every node has the new key, "
+				.warn("Cluster '" + this.settings.cluster()
+						+ "' accepts the public cookie 'macula', so any host that reaches a node's port can join. "
+						+ "Remove it from macula.gossip.distribution.accepted-cookies once every node has the new key, "
 						+ "or set another macula.gossip.distribution.cookie");
 		}
 		List<String> peers = this.settings.peerSources().stream().map(RunningService::describe).toList();
@@ -342,7 +382,7 @@ public final class RunningService {
 
 	private static String describe(GossipPeerSource source) {
 		return (source instanceof FixedPeers fixed) ? String.join(", ", fixed.peers())
-				: "what " + SourcedPeers.nameOf(source) + " tells";
+				: "the peers from " + SourcedPeers.nameOf(source);
 	}
 
 	private String describeInterfaces() {

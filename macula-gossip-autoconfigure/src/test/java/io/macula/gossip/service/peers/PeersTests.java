@@ -36,7 +36,7 @@ class PeersTests {
 	void everyAddressOfANameIsAnnouncedTo() {
 		this.names.put("gossip", List.of("10.0.0.1", "fd00::1"));
 		this.peers.refresh();
-		assertThat(this.peers.targets()).containsExactly(at("10.0.0.1", 45892), at("fd00::1", 45892),
+		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.1", 45892), at("fd00::1", 45892),
 				at("10.0.0.9", 7));
 		assertThat(this.peers.list()).extracting(GossipPeer::name).containsExactly("gossip", "10.0.0.9:7");
 	}
@@ -51,7 +51,7 @@ class PeersTests {
 		this.names.put("gossip", List.of("10.0.0.2"));
 		this.peers.refresh();
 		assertThat(this.resolved).as("what comes later has time until the next announcement").hasValue(before + 1);
-		assertThat(this.peers.targets()).containsExactly(at("10.0.0.2", 45892), at("10.0.0.9", 7));
+		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.2", 45892), at("10.0.0.9", 7));
 	}
 
 	@Test
@@ -60,7 +60,7 @@ class PeersTests {
 		this.peers.refresh();
 		this.names.clear();
 		this.peers.refresh();
-		assertThat(this.peers.targets()).contains(at("10.0.0.1", 45892));
+		assertThat(this.peers.targets(0)).contains(at("10.0.0.1", 45892));
 		assertThat(this.peers.list().get(0)).isEqualTo(new GossipPeer("gossip", List.of(at("10.0.0.1", 45892)),
 				"the name is not known: add it to DNS or the hosts file, or correct macula.gossip.peers"));
 	}
@@ -69,10 +69,10 @@ class PeersTests {
 	void eachAnnouncementToThisHostAloneHasOneAnswer() {
 		this.peers.heard(node(50000), at("10.0.0.3", 50000), 0);
 		this.peers.heard(node(50000), at("10.0.0.3", 50000), 1);
-		assertThat(this.peers.targets()).contains(at("10.0.0.3", 50000));
-		assertThat(this.peers.targets()).doesNotContain(at("10.0.0.3", 50000));
+		assertThat(this.peers.targets(0)).contains(at("10.0.0.3", 50000));
+		assertThat(this.peers.targets(0)).doesNotContain(at("10.0.0.3", 50000));
 		this.peers.heard(node(50000), at("10.0.0.3", 50000), 2);
-		assertThat(this.peers.targets()).contains(at("10.0.0.3", 50000));
+		assertThat(this.peers.targets(0)).contains(at("10.0.0.3", 50000));
 	}
 
 	@Test
@@ -80,7 +80,7 @@ class PeersTests {
 		this.peers.refresh();
 		this.peers.heard(node(50000), at("10.0.0.3", 50000), 0);
 		this.peers.heard(node(50000), at("10.0.0.4", 50000), 5 * SECOND);
-		this.peers.targets();
+		this.peers.targets(0);
 		assertThat(this.peers.farewellTargets(6 * SECOND)).containsExactly(at("10.0.0.9", 7), at("10.0.0.4", 50000));
 	}
 
@@ -88,22 +88,22 @@ class PeersTests {
 	void anotherNodeOnAHostThatIsAnnouncedToAnywayIsAnsweredToo() {
 		this.peers.refresh();
 		this.peers.heard(node(50000), at("10.0.0.9", 50000), 0);
-		assertThat(this.peers.targets()).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
+		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
 	}
 
 	@Test
 	void aPeerThatHearsWhatIsSentToItsHostIsNotAnsweredAsWell() {
 		this.peers.refresh();
 		this.peers.heard(node(50000), at("10.0.0.9", 50000), 0);
-		assertThat(this.peers.targets()).contains(at("10.0.0.9", 50000));
+		assertThat(this.peers.targets(0)).contains(at("10.0.0.9", 50000));
 		this.peers.answered(node(50000), at("10.0.0.9", 50000), SECOND);
 		for (int i = 2; i < 10; i++) {
 			this.peers.heard(node(50000), at("10.0.0.9", 50000), i * SECOND);
-			assertThat(this.peers.targets()).containsExactly(at("10.0.0.9", 7));
+			assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7));
 		}
 		this.peers.heard(node(50000), at("10.0.0.8", 50000), 10 * SECOND);
 		this.peers.answered(node(50000), at("10.0.0.8", 50000), 10 * SECOND);
-		assertThat(this.peers.targets()).as("one that is no peer has nothing but answers")
+		assertThat(this.peers.targets(0)).as("one that is no peer has nothing but answers")
 			.contains(at("10.0.0.8", 50000));
 	}
 
@@ -127,7 +127,7 @@ class PeersTests {
 	 */
 	private static int exchange(Peers from, String source, Peers to, String host, long now) {
 		from.refresh();
-		Collection<InetSocketAddress> targets = from.targets();
+		Collection<InetSocketAddress> targets = from.targets(0);
 		for (InetSocketAddress target : targets) {
 			assertThat(target.getHostString()).isEqualTo(host);
 			if (target.getPort() == 7) {
@@ -146,9 +146,9 @@ class PeersTests {
 		this.peers.answered(node(50000), at("10.0.0.9", 50000), 0);
 		this.peers.answered(node(50001), at("10.0.0.9", 50001), SECOND);
 		this.peers.heard(node(50000), at("10.0.0.9", 50000), 2 * SECOND);
-		assertThat(this.peers.targets()).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
+		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
 		this.peers.heard(node(50000), at("10.0.0.9", 50000), 9 * SECOND);
-		assertThat(this.peers.targets()).as("the other has gone").containsExactly(at("10.0.0.9", 7));
+		assertThat(this.peers.targets(0)).as("the other has gone").containsExactly(at("10.0.0.9", 7));
 	}
 
 	@Test
@@ -156,7 +156,7 @@ class PeersTests {
 		for (int port = 1; port <= 100; port++) {
 			this.peers.heard(node(port), at("10.0.0.3", port), port);
 		}
-		assertThat(this.peers.targets()).hasSize(10).contains(at("10.0.0.3", 100));
+		assertThat(this.peers.targets(0)).hasSize(10).contains(at("10.0.0.3", 100));
 	}
 
 	@Test
@@ -174,11 +174,11 @@ class PeersTests {
 		List<String> told = new ArrayList<>(List.of("10.0.0.1", "10.0.0.2:7"));
 		Peers sourced = create(10, () -> told);
 		sourced.refresh();
-		assertThat(sourced.targets()).containsExactly(at("10.0.0.1", 45892), at("10.0.0.2", 7));
+		assertThat(sourced.targets(0)).containsExactly(at("10.0.0.1", 45892), at("10.0.0.2", 7));
 		told.remove(0);
 		told.add("10.0.0.3");
 		sourced.refresh();
-		assertThat(sourced.targets()).containsExactly(at("10.0.0.2", 7), at("10.0.0.3", 45892));
+		assertThat(sourced.targets(0)).containsExactly(at("10.0.0.2", 7), at("10.0.0.3", 45892));
 	}
 
 	@Test
@@ -193,7 +193,7 @@ class PeersTests {
 		sourced.refresh();
 		broken.set(true);
 		sourced.refresh();
-		assertThat(sourced.targets()).containsExactly(at("10.0.0.1", 45892));
+		assertThat(sourced.targets(0)).containsExactly(at("10.0.0.1", 45892));
 		assertThat(sourced.list()).containsExactly(new GossipPeer("10.0.0.1", List.of(at("10.0.0.1", 45892)), null),
 				new GossipPeer("the machines of the cloud", List.of(),
 						"it failed, and the peers that it told last are kept: no credentials"));
@@ -218,7 +218,7 @@ class PeersTests {
 	void whatIsNoHostIsToldWithItsSource() {
 		Peers sourced = create(10, named("hosts.txt", () -> List.of("10.0.0.1", "no host")));
 		sourced.refresh();
-		assertThat(sourced.targets()).containsExactly(at("10.0.0.1", 45892));
+		assertThat(sourced.targets(0)).containsExactly(at("10.0.0.1", 45892));
 		assertThat(sourced.list().get(1).lastError()).startsWith("'no host' ")
 			.contains("not a host name or address", "hosts.txt");
 	}
@@ -227,14 +227,14 @@ class PeersTests {
 	void whoIsConfiguredIsAnnouncedToHoweverFewNodesThereMayBe() {
 		Peers configured = create(2, "10.0.0.1", "10.0.0.2", "10.0.0.3");
 		configured.refresh();
-		assertThat(configured.targets()).hasSize(3);
+		assertThat(configured.targets(0)).hasSize(3);
 	}
 
 	@Test
 	void aSourceCannotNameMoreHostsThanThereMayBeNodes() {
 		Peers sourced = create(2, named("hosts.txt", () -> List.of("10.0.0.1", "10.0.0.2", "10.0.0.3")));
 		sourced.refresh();
-		assertThat(sourced.targets()).isEmpty();
+		assertThat(sourced.targets(0)).isEmpty();
 		assertThat(sourced.list()).containsExactly(
 				new GossipPeer("hosts.txt", List.of(), "it names 3 hosts, more than the 2 of macula.gossip.max-nodes"));
 	}
@@ -253,7 +253,7 @@ class PeersTests {
 		sourced.refresh();
 		assertThat(sourced.list()).extracting(GossipPeer::lastError)
 			.anyMatch((error) -> error != null && error.startsWith("it returned null for a peer, "));
-		assertThat(sourced.targets()).containsExactly(at("10.0.0.1", 45892));
+		assertThat(sourced.targets(0)).containsExactly(at("10.0.0.1", 45892));
 	}
 
 	@Test
@@ -307,7 +307,7 @@ class PeersTests {
 	private Peers create(int maxHeard, GossipPeerSource source) {
 		return new Peers(List.of(source), 45892,
 				new PeerLookUps(this::resolve, Runnable::run, this.resolved::incrementAndGet), maxHeard,
-				Duration.ofSeconds(5));
+				Duration.ofSeconds(5), new LearnedPeers(maxHeard, Duration.ofSeconds(30)));
 	}
 
 	private InetAddress[] resolve(String host) throws UnknownHostException {

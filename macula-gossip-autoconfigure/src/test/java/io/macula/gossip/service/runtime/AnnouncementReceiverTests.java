@@ -24,6 +24,7 @@ import io.macula.gossip.service.diagnostics.Refusals;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.diagnostics.WallClock;
 import io.macula.gossip.service.loop.GossipLoop;
+import io.macula.gossip.service.peers.LearnedPeers;
 import io.macula.gossip.service.peers.PeerLookUps;
 import io.macula.gossip.service.peers.Peers;
 import org.apache.commons.logging.Log;
@@ -69,7 +70,8 @@ class AnnouncementReceiverTests {
 
 	private final AnnouncementReceiver receiver = new AnnouncementReceiver(this.settings, SELF, mock(), this.loop,
 			new Peers(List.of(), TestSettings.PORT, new PeerLookUps(InetAddress::getAllByName, Runnable::run, () -> {
-			}), 10, this.settings.interval()), null, this.diagnosis, this.reporting);
+			}), 10, this.settings.interval(), new LearnedPeers(10, this.settings.interval())), null, this.diagnosis,
+			this.reporting);
 
 	@BeforeEach
 	void open() {

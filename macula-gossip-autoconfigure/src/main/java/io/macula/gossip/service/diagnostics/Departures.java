@@ -1,0 +1,92 @@
+package io.macula.gossip.service.diagnostics;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+import io.macula.gossip.NodeDownReason;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeState;
+import io.macula.gossip.membership.Member;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why nodes went down. That explains a node's absence better than the failed attempts to
+ * reconnect that follow, and outlasts its entry in the table. Thread-safe.
+ */
+public final class Departures {
+
+	/**
+	 * The cause of a link's end after a leave message.
+	 */
+	public static final String LEFT = "it was stopped normally";
+
+	private static final int MAX_REMEMBERED = 1024;
+
+	/**
+	 * A node's last announcement may be read after its link has closed.
+	 */
+	private static final long IN_FLIGHT_NANOS = Duration.ofMillis(500).toNanos();
+
+	private final WallClock wallClock;
+
+	private final Map<NodeName, Departure> departures = new LinkedHashMap<>();
+
+	public Departures(WallClock wallClock) {
+		this.wallClock = wallClock;
+	}
+
+	public synchronized void up(NodeName node) {
+		this.departures.remove(node);
+	}
+
+	public synchronized void down(Member member, NodeDownReason reason, long now) {
+		String cause = (reason == NodeDownReason.LEFT) ? LEFT : String.valueOf(member.downCause());
+		this.departures.put(member.name(), new Departure(reason, cause, now));
+		if (this.departures.size() > MAX_REMEMBERED) {
+			this.departures.remove(this.departures.keySet().iterator().next());
+		}
+	}
+
+	/**
+	 * Return why a member went down, or {@code null} if it has announced itself since.
+	 */
+	public @Nullable String cause(Member member) {
+		Departure departure = find(member.name(), member);
+		return (departure != null) ? departure.cause() : null;
+	}
+
+	/**
+	 * Explain why a node went down, or return {@code null} if it has announced itself
+	 * since.
+	 * @param node the node
+	 * @param member its entry in the table, if it still has one
+	 */
+	public @Nullable String explain(NodeName node, @Nullable Member member) {
+		Departure departure = find(node, member);
+		if (departure == null) {
+			return null;
+		}
+		Instant at = this.wallClock.toInstant(departure.at());
+		if (departure.cause().equals(LEFT)) {
+			return "It was stopped normally at %s, and has not announced itself since.".formatted(at);
+		}
+		String causes = (departure.reason() == NodeDownReason.LINK_CLOSED)
+				? "1) its process crashed or was killed; 2) it is a BEAM node or an older release, which stop without a leave message"
+				: "1) its host or the network failed; 2) its process is paused, crashed or overloaded: see macula.gossip.failure-detection";
+		return "It went down at %s (%s), and has not announced itself since. Likely causes: %s.".formatted(at,
+				departure.cause(), causes);
+	}
+
+	private synchronized @Nullable Departure find(NodeName node, @Nullable Member member) {
+		Departure departure = this.departures.get(node);
+		boolean back = departure != null && member != null
+				&& (member.state() != NodeState.DISCOVERED || member.lastHeardAt() - departure.at() > IN_FLIGHT_NANOS);
+		return back ? null : departure;
+	}
+
+	private record Departure(NodeDownReason reason, String cause, long at) {
+	}
+
+}

@@ -1,0 +1,209 @@
+package io.macula.gossip.service.peers;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+import io.macula.gossip.NodeName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The peers that this node learned from its links. A member is one while it is connected
+ * here or at a connected node, and for a while afterwards. A member whose multicast
+ * arrives is sent nothing. Thread-safe.
+ */
+public final class LearnedPeers {
+
+	/**
+	 * How long a member that fell silent is sought. A partition looks like a dead host,
+	 * and may outlast the seed.
+	 */
+	static final Duration KEEP_UNREACHABLE = Duration.ofHours(24);
+
+	/**
+	 * After this time, it is sent only one announcement in {@link #SLOW_ROUNDS}.
+	 */
+	static final Duration SLOW_AFTER = Duration.ofMinutes(5);
+
+	static final int SLOW_ROUNDS = 20;
+
+	private final int max;
+
+	private final long forgetAfter;
+
+	private final Map<NodeName, Peer> peers = new LinkedHashMap<>();
+
+	private final Map<NodeName, Long> multicastAt = new LinkedHashMap<>();
+
+	private long round;
+
+	/**
+	 * Create an empty set.
+	 * @param max the maximum number of peers
+	 * @param forgetAfter how long a member that has left is kept, in case it restarts
+	 */
+	public LearnedPeers(int max, Duration forgetAfter) {
+		this.max = max;
+		this.forgetAfter = forgetAfter.toNanos();
+	}
+
+	/**
+	 * Replace the members that a linked node reports.
+	 * @return whether some should be sent an announcement soon
+	 */
+	public synchronized boolean reported(NodeName reporter, List<MemberAddress> members, long now) {
+		this.peers.values().forEach((peer) -> peer.reporters.remove(reporter));
+		boolean found = false;
+		for (MemberAddress member : members) {
+			boolean known = this.peers.containsKey(member.node());
+			Peer peer = peer(member, now);
+			if (peer != null) {
+				peer.reporters.add(reporter);
+				peer.neededAt = now;
+				peer.member = peer.connected ? peer.member : member;
+				found |= !known && !isHeardByMulticast(member.node(), now);
+			}
+		}
+		return found && !isHeardByMulticast(reporter, now);
+	}
+
+	/**
+	 * Take the current state of this node, and forget the peers whose time is over.
+	 * @param connected the members that are up
+	 * @param linked the nodes whose reports still count
+	 * @param now the time now
+	 */
+	public synchronized void review(List<MemberAddress> connected, Set<NodeName> linked, long now) {
+		this.peers.values().forEach((peer) -> peer.connected = false);
+		Set<InetSocketAddress> inUse = new HashSet<>();
+		for (MemberAddress member : connected) {
+			inUse.add(member.address());
+			Peer peer = peer(member, now);
+			if (peer != null) {
+				peer.member = member;
+				peer.connected = true;
+			}
+		}
+		this.peers.values().removeIf((peer) -> {
+			peer.reporters.retainAll(linked);
+			if (peer.connected || !peer.reporters.isEmpty()) {
+				peer.neededAt = now;
+			}
+			boolean sought = peer.unreachable && !inUse.contains(peer.member.address());
+			return now - peer.neededAt >= (sought ? KEEP_UNREACHABLE.toNanos() : this.forgetAfter);
+		});
+	}
+
+	/**
+	 * A member went down.
+	 * @param node the member
+	 * @param unreachable whether it fell silent, rather than closing its link
+	 * @param now the time now
+	 */
+	public synchronized void down(NodeName node, boolean unreachable, long now) {
+		Peer peer = this.peers.get(node);
+		if (peer != null) {
+			peer.unreachable = unreachable && !isHeardByMulticast(node, now);
+		}
+	}
+
+	public synchronized void heardByMulticast(NodeName node, long now) {
+		this.multicastAt.remove(node);
+		this.multicastAt.put(node, now);
+		if (this.multicastAt.size() > this.max) {
+			this.multicastAt.remove(this.multicastAt.keySet().iterator().next());
+		}
+	}
+
+	/**
+	 * A node announced itself by unicast. The answer replaces its next announcement.
+	 */
+	synchronized void heardByUnicast(NodeName node) {
+		Peer peer = this.peers.get(node);
+		if (peer != null) {
+			peer.answered = true;
+		}
+	}
+
+	/**
+	 * Add the targets of one announcement.
+	 */
+	synchronized void addTargets(Set<InetSocketAddress> targets, long now) {
+		boolean slowRound = this.round++ % SLOW_ROUNDS == 0;
+		this.peers.forEach((node, peer) -> {
+			if (!peer.answered && !isHeardByMulticast(node, now)
+					&& (slowRound || now - peer.neededAt < SLOW_AFTER.toNanos())) {
+				InetSocketAddress address = peer.member.address();
+				targets.add(address);
+				if (!peer.connected && !peer.reporters.isEmpty() && peer.member.sourcePort() != 0) {
+					targets.add(new InetSocketAddress(address.getAddress(), peer.member.sourcePort()));
+				}
+			}
+			peer.answered = false;
+		});
+	}
+
+	/**
+	 * Return the peers that are reached by unicast.
+	 */
+	synchronized List<MemberAddress> list(long now) {
+		return this.peers.values()
+			.stream()
+			.map((peer) -> peer.member)
+			.filter((member) -> !isHeardByMulticast(member.node(), now))
+			.toList();
+	}
+
+	private boolean isHeardByMulticast(NodeName node, long now) {
+		Long at = this.multicastAt.get(node);
+		return at != null && now - at < this.forgetAfter;
+	}
+
+	/**
+	 * Return a member's peer, or {@code null} if there is no room for it.
+	 */
+	private @Nullable Peer peer(MemberAddress member, long now) {
+		if (!this.peers.containsKey(member.node()) && this.peers.size() >= this.max) {
+			Optional<Peer> stalest = this.peers.values()
+				.stream()
+				.filter((peer) -> now - peer.neededAt >= this.forgetAfter)
+				.max(Comparator.comparingLong((peer) -> now - peer.neededAt));
+			if (stalest.isEmpty()) {
+				return null;
+			}
+			this.peers.remove(stalest.get().member.node());
+		}
+		return this.peers.computeIfAbsent(member.node(), (node) -> new Peer(member, now));
+	}
+
+	private static final class Peer {
+
+		private final Set<NodeName> reporters = new HashSet<>();
+
+		private MemberAddress member;
+
+		/**
+		 * When it was last connected or reported.
+		 */
+		private long neededAt;
+
+		private boolean connected;
+
+		private boolean unreachable;
+
+		private boolean answered;
+
+		Peer(MemberAddress member, long now) {
+			this.member = member;
+			this.neededAt = now;
+		}
+
+	}
+
+}
