@@ -38,7 +38,7 @@ public class LinkSettings extends LinkResources {
 	private int port;
 
 	/**
-	 * TCP port under which the port for links is published, if it differs.
+	 * TCP port under which the port for links is published. If not set, the same port.
 	 */
 	private @Nullable Integer advertisedPort;
 

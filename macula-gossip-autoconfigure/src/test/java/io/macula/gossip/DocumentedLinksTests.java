@@ -44,7 +44,7 @@ class DocumentedLinksTests {
 	@Test
 	void oneThatLeadsNowhereIsFound() throws IOException {
 		Path readme = PROJECT.resolve("README.md");
-		assertThat(leadsSomewhere(readme, "docs/networks.md", "docker")).isTrue();
+		assertThat(leadsSomewhere(readme, "docs/networks.md", "ports")).isTrue();
 		assertThat(leadsSomewhere(readme, "docs/networks.md", "podman")).isFalse();
 		assertThat(leadsSomewhere(readme, "docs/network.md", null)).isFalse();
 	}

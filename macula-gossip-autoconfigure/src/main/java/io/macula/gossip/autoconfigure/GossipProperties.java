@@ -103,7 +103,8 @@ public class GossipProperties {
 	private @Nullable String advertisedHost;
 
 	/**
-	 * UDP port under which the port for announcements is published, if it differs.
+	 * UDP port under which the port for announcements is published. If not set, the same
+	 * port.
 	 */
 	private @Nullable Integer advertisedPort;
 

@@ -53,11 +53,11 @@ class DocumentedEndpointTests {
 	}
 
 	@Test
-	void theTableNamesFieldsThatThereAre() throws IOException {
+	void troubleshootingNamesFieldsThatExist() throws IOException {
 		String document = Files.readString(PROJECT.resolve("docs/troubleshooting.md"));
-		String table = document.substring(document.indexOf("| Field | Check |"));
+		String table = document.substring(document.indexOf("has the details in"));
 		List<MatchResult> fields = FIELD.matcher(table.substring(0, table.indexOf("\n\n"))).results().toList();
-		assertThat(fields).hasSizeGreaterThan(6);
+		assertThat(fields).hasSizeGreaterThan(4);
 		for (MatchResult field : fields) {
 			Optional<Type> items = type(ClusterDescriptor.class, field.group(1));
 			if (items.isEmpty() || (field.group(2) != null

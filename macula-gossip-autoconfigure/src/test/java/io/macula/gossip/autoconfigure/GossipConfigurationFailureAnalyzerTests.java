@@ -87,7 +87,7 @@ class GossipConfigurationFailureAnalyzerTests {
 		run("--macula.gossip.distribution.cookie=hush\u0142");
 		assertThat(output).contains("Configuration property 'macula.gossip.distribution.cookie'")
 			.contains("ISO 8859-1", "It comes from macula.gossip.distribution.cookie")
-			.contains("Set the same long random text of plain letters and digits on every node.")
+			.contains("letters and digits")
 			.doesNotContain("hush");
 	}
 

@@ -68,6 +68,11 @@ class PropertyBindingTests {
 		bind("node-name", "bound@127.0.0.1", setting("nodeName", "value"), "bound@127.0.0.1");
 		bind("interfaces", "127.0.0.1", setting("interfaces"), List.of("127.0.0.1"));
 		bind("peers", "127.0.0.9", PropertyBindingTests::awaitPeer, "127.0.0.9");
+		bind("peer-exchange", "false", setting("peerExchange"), false);
+		bind("advertised-host", "127.0.0.1", setting("advertised", "host"), "127.0.0.1");
+		bind("advertised-port", 31000, setting("advertised", "port"), 31000);
+		bind("distribution.advertised-port", 31001,
+				(context) -> ReflectionTestUtils.invokeMethod(node(context), "port"), 31001);
 		bind("max-nodes", "77", setting("membership", "maxNodes"), 77);
 		bind("connection-mode", "distribution", (context) -> service(context).getStatus().connectionMode(),
 				ConnectionMode.DISTRIBUTION);
@@ -88,8 +93,7 @@ class PropertyBindingTests {
 				List.of(Cookie.of("first"), Cookie.of("second")));
 		bind("distribution.accepted-cookies", "second", link("cookies", "proven"),
 				List.of(Cookie.of("first"), Cookie.of("second")));
-		bind("distribution.port", LINK_PORT, (context) -> ReflectionTestUtils.invokeMethod(node(context), "port"),
-				LINK_PORT);
+		bind("distribution.port", LINK_PORT, link("links", "getPort"), LINK_PORT);
 		bind("distribution.epmd-port", EPMD_PORT, link("links", "getEpmdPort"), EPMD_PORT);
 		bind("distribution.embedded-epmd", "false", link("links", "isEmbeddedEpmd"), false);
 		bind("distribution.tick-time", "33s", link("links", "getTickTime"), Duration.ofSeconds(33));

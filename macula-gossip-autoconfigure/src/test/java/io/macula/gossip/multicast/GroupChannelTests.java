@@ -142,9 +142,7 @@ class GroupChannelTests {
 			NetworkState network = channel.look();
 			assertThat(network.interfaces()).isEmpty();
 			assertThat(network.settled()).isFalse();
-			assertThat(network.problems()).singleElement()
-				.asString()
-				.startsWith("No interface that is up matches 'nosuch7' and has an IPv4 address; here are ");
+			assertThat(network.problems()).singleElement().asString().contains("No active interface", "'nosuch7'");
 		}
 	}
 

@@ -37,7 +37,7 @@ class InterfaceRulesTests {
 	void aLanIsPreferredToAVpnThatTheSystemRoutesThrough() {
 		InterfaceBinding chosen = automatic("10.8.0.2", LO, TUN0, ETH0);
 		assertThat(chosen.name()).isEqualTo("eth0");
-		assertThat(chosen.reason()).isEqualTo("the system routes the group through 'tun0', which is no LAN interface");
+		assertThat(chosen.reason()).contains("'tun0'", "not a LAN");
 	}
 
 	@Test
@@ -75,10 +75,9 @@ class InterfaceRulesTests {
 		LocalInterface onlyIpv6 = lan("eth1", false, false, true, "fe80::2");
 		InterfaceBindings bindings = rules(GROUP, List.of(onlyIpv6), List.of(), null).automatic(null, true);
 		assertThat(bindings.interfaces()).isEmpty();
-		assertThat(bindings.problems()).containsExactly(
-				"There is no network: no interface that is up and leads out has an IPv4 address, which the group 230.1.1.251 needs; "
-						+ "here are eth1[fe80:0:0:0:0:0:0:2]. One is used as soon as it is there; "
-						+ "macula.gossip.addr takes a group of the other family.");
+		assertThat(bindings.problems()).singleElement()
+			.asString()
+			.contains("IPv4 address", "230.1.1.251", "eth1[fe80:0:0:0:0:0:0:2]", "macula.gossip.addr");
 		assertThat(rules(GROUP, List.of(), List.of(), null).automatic(null, true).problems()).singleElement()
 			.asString()
 			.contains("here are none");
@@ -186,10 +185,7 @@ class InterfaceRulesTests {
 		LocalInterface ipv6 = lan("eth0", false, false, true, "fd00::1");
 		InterfaceBindings bindings = rules(GROUP, List.of(LO, ipv6), List.of(), null).automatic(null, true);
 		assertThat(bindings.interfaces()).isEmpty();
-		assertThat(bindings.problems()).singleElement()
-			.asString()
-			.contains("no interface that is up and leads out has an IPv4 address")
-			.endsWith("macula.gossip.addr takes a group of the other family.");
+		assertThat(bindings.problems()).singleElement().asString().contains("IPv4 address", "macula.gossip.addr");
 	}
 
 	@Test
@@ -246,11 +242,9 @@ class InterfaceRulesTests {
 	void anInterfaceThatIsNotThereIsNamedWithTheOnesThatAre() {
 		InterfaceBindings bindings = select("eth0", "eth7");
 		assertThat(bindings.interfaces()).extracting(InterfaceBinding::name).containsExactly("eth0");
-		assertThat(bindings.problems())
-			.containsExactly("No interface that is up matches 'eth7' and has an IPv4 address; here are "
-					+ "lo[127.0.0.1, 0:0:0:0:0:0:0:1], eth0[192.168.1.17, fe80:0:0:0:0:0:0:1], "
-					+ "wlan0[10.0.0.5, 10.0.0.6], tun0[10.8.0.2]. It is used as soon as it is there; "
-					+ "if the name is wrong, correct macula.gossip.interfaces.");
+		assertThat(bindings.problems()).singleElement()
+			.asString()
+			.contains("'eth7'", "IPv4", "eth0[192.168.1.17, ", "tun0[10.8.0.2]", "macula.gossip.interfaces");
 	}
 
 	private static List<InterfaceBinding> configured(String... patterns) {

@@ -179,7 +179,7 @@ class AdmissionAttackTests {
 			introduce(link);
 			await().until(() -> victim.getConnected().contains(EVIL));
 			link.close();
-			await().until(() -> lastError(victim, EVIL).contains("has not proven"));
+			await().until(() -> lastError(victim, EVIL).contains("did not answer the UDP challenge"));
 			assertThatNobodyConnects(server);
 		}
 	}
@@ -262,7 +262,7 @@ class AdmissionAttackTests {
 			}
 			else {
 				announce(recorded);
-				await().until(() -> lastError(victim, node).contains("has not proven"));
+				await().until(() -> lastError(victim, node).contains("did not answer the UDP challenge"));
 				assertThatNobodyConnects(server);
 			}
 		}
@@ -305,7 +305,7 @@ class AdmissionAttackTests {
 	private void awaitRefusal(GossipClusterService service, NodeName node) throws Exception {
 		await().until(() -> {
 			announce("MACULA_GOSSIP:" + node);
-			return lastError(service, node).contains("has not proven");
+			return lastError(service, node).contains("did not answer the UDP challenge");
 		});
 	}
 

@@ -136,7 +136,7 @@ class BeamClusterTests {
 			await().until(() -> jvm.getNode(NodeName.of(BEAM))
 				.map(GossipNode::lastError)
 				.orElse("")
-				.contains("has not proven"));
+				.contains("did not answer the UDP challenge"));
 			beam.writeLine("put(content, false).");
 			await().until(() -> this.recorder.events.size() == 4);
 			assertThat(this.recorder.events).endsWith("NodeUpEvent " + BEAM);

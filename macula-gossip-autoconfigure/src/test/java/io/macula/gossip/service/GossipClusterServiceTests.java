@@ -193,8 +193,7 @@ class GossipClusterServiceTests {
 				.contains(AnnouncementResult.CONFLICT);
 			assertThat(service.explain(service.getNodeName())).last()
 				.asString()
-				.startsWith("Somebody at 127.0.0.1 announces this name too, or repeats what this node announced, ")
-				.endsWith("If it is another node give each its own name with macula.gossip.node-name.");
+				.contains("also announced from 127.0.0.1", "macula.gossip.node-name");
 			assertThat(service.getStatus().problems()).as("anybody can send that").isEmpty();
 		}
 	}

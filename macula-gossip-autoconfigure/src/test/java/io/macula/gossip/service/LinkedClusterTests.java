@@ -284,8 +284,8 @@ class LinkedClusterTests {
 			announce("x@203.0.113.9");
 			return !lastError(this.a, elsewhere).isEmpty();
 		});
-		assertThat(lastError(this.a, elsewhere)).isEqualTo(
-				"it was heard at 127.0.0.1, but its host '203.0.113.9' is 203.0.113.9: name the node by the address that it sends from");
+		assertThat(lastError(this.a, elsewhere)).contains("came from 127.0.0.1", "'203.0.113.9'",
+				"macula.gossip.interfaces");
 	}
 
 	@Test

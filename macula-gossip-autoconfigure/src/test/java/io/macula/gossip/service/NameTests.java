@@ -57,7 +57,7 @@ class NameTests {
 		second.start();
 		await().untilAsserted(() -> assertThat(second.getStatus().problems()).singleElement()
 			.asString()
-			.startsWith("Another node has the name of this one, and its links: ")
+			.startsWith("Another node on this host has the same name")
 			.contains("name"));
 		started.tell("Health is DOWN for a second node of one name");
 		assertThat(new GossipHealthIndicator(second, 0).health().getStatus()).isEqualTo(Status.DOWN);

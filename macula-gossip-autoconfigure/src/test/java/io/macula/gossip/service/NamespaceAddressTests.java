@@ -145,7 +145,7 @@ class NamespaceAddressTests {
 			lan.run("filter-multicast", 1);
 			await().untilAsserted(() -> assertThat(hosts.get(0).status("links")).contains("health DOWN")
 				.anyMatch(
-						(line) -> line.startsWith("problem This node's own announcements on 'eth0' do not come back")));
+						(line) -> line.startsWith("problem This node's own announcements on 'eth0' do not loop back")));
 			ClusterView.assertNothingSeenFor(LONGER_THAN_ANY_LIMIT, cluster);
 			assertThat(hosts.get(1).status("links")).contains("health UP");
 			lan.run("heal");
@@ -177,7 +177,7 @@ class NamespaceAddressTests {
 			lan.run("unplug", 1, 2);
 			String far = cluster.names(hosts).get(2);
 			cluster.assertSeen(lost, HostCluster.UNRESPONSIVE_WITHIN, List.of(both), List.of(far), "down UNRESPONSIVE");
-			assertThat(both.status("wide")).anyMatch((line) -> line.startsWith("problem No interface that is up"));
+			assertThat(both.status("wide")).anyMatch((line) -> line.startsWith("problem No active interface"));
 			long back = HostCluster.now();
 			lan.run("plug", 1, 2);
 			cluster.assertSeen(back, HostCluster.UP_WITHIN, List.of(both), List.of(far), "down UNRESPONSIVE", "up");

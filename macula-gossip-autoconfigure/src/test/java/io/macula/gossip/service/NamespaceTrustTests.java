@@ -72,17 +72,19 @@ class NamespaceTrustTests {
 
 	@Test
 	void withoutAKeyNobodyIsConnectedToOrLetInUnderANameOfAnotherHost() {
-		awaitErrors("open", "local@127.0.0.1 DISCOVERED it was heard at 10.77.0.2, but its host '127.0.0.1' is",
+		awaitErrors("open",
+				"local@127.0.0.1 DISCOVERED its announcement came from 10.77.0.2, but its host '127.0.0.1' is",
 				"local@127.0.0.1 DISCOVERED the node connects from 10.77.0.2, but its host '127.0.0.1'",
-				"billing@10.77.0.9 DISCOVERED it was heard at 10.77.0.2, but its host '10.77.0.9' is",
+				"billing@10.77.0.9 DISCOVERED its announcement came from 10.77.0.2, but its host '10.77.0.9' is",
 				"billing@10.77.0.9 DISCOVERED the node connects from 10.77.0.2, but its host '10.77.0.9'");
 		assertThat(victim.up("open")).containsExactly("good@10.77.0.2");
 	}
 
 	@Test
 	void withASecretNobodyIsConnectedToUnderANameOfAnotherHost() {
-		awaitErrors("keyed", "keyed-local@127.0.0.1 DISCOVERED it was heard at 10.77.0.2, but its host '127.0.0.1' is",
-				"keyed-billing@10.77.0.9 DISCOVERED it was heard at 10.77.0.2, but its host '10.77.0.9' is");
+		awaitErrors("keyed",
+				"keyed-local@127.0.0.1 DISCOVERED its announcement came from 10.77.0.2, but its host '127.0.0.1' is",
+				"keyed-billing@10.77.0.9 DISCOVERED its announcement came from 10.77.0.2, but its host '10.77.0.9' is");
 		assertThat(victim.up("keyed")).containsExactly("keyed-good@10.77.0.2");
 	}
 

@@ -112,7 +112,8 @@ class PeerClusterTests {
 		other.start();
 		await(() -> told.explain(other.getNodeName())
 			.stream()
-			.anyMatch((sentence) -> sentence.startsWith("Announcing to the peer 'HostsFile' fails: it failed")));
+			.anyMatch(
+					(sentence) -> sentence.startsWith("Announcing to the peer 'HostsFile' fails: the source failed")));
 		Files.writeString(file, "127.0.0.1:" + this.cluster.port());
 		await(() -> isUp(told, other) && isUp(other, told));
 		assertThat(told.getStatus().peers()).containsExactly(new GossipPeer("127.0.0.1:" + this.cluster.port(),
@@ -129,7 +130,7 @@ class PeerClusterTests {
 		assertThat(service.getStatus().interfaces()).isEmpty();
 		assertThat(service.getStatus().problems()).singleElement()
 			.asString()
-			.startsWith("No interface that is up matches 'nosuch7' and has an IPv4 address; here are ");
+			.contains("No active interface", "'nosuch7'");
 		service.broadcastNow();
 	}
 

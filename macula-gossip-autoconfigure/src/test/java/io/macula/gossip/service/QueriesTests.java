@@ -55,7 +55,7 @@ class QueriesTests {
 			assertThat(node.getNode(other.getNodeName())).isPresent();
 			assertThat(node.getDiscovered()).hasSize(1);
 			assertThat(node.getConnected()).hasSize(1);
-			assertThat(node.explain(other.getNodeName()).get(0)).startsWith("It is up since");
+			assertThat(node.explain(other.getNodeName()).get(0)).startsWith("It has been up since");
 			assertThat(new GossipHealthIndicator(node, 1).health().getStatus()).isEqualTo(Status.UP);
 			assertThat(new GossipEndpoint(Set.of(node)).gossip().clusters().get("default").members()).hasSize(1);
 			assertThat(meters.get("macula.gossip.nodes").tag("state", "connected").gauge()).extracting(Gauge::value)

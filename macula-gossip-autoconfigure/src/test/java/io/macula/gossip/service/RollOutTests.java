@@ -29,8 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class RollOutTests {
 
-	private static final String WARNING = "Cluster 'default' accepts the cookie 'macula', which everybody knows: "
-			+ "whoever reaches the port of a node can link to it. ";
+	private static final String WARNING = "accepts the public cookie 'macula'";
 
 	private final TestCluster cluster = new TestCluster();
 

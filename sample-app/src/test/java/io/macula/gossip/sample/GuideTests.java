@@ -65,7 +65,7 @@ class GuideTests {
 			first.awaitLine((line) -> line.contains("second@127.0.0.1 joined: orders in zone north"));
 			String web = webPort(first);
 			assertThat(get(web, "/prices/apples")).isEqualTo("[\"second@127.0.0.1 sells it for 60\"]");
-			stranger.awaitLine((line) -> line.contains("is open: every node on this network can link to it"));
+			stranger.awaitLine((line) -> line.contains("is open: any host"));
 			Awaitility.await()
 				.until(() -> JsonPath.<List<String>>read(get(web, "/actuator/gossip"), "$..refused[*].reason")
 					.contains("unsigned"));

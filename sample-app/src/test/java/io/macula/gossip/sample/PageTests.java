@@ -131,7 +131,7 @@ class PageTests {
 		this.browser
 			.run("[...document.querySelectorAll('#picture .node')].find((node) => node.dataset.node === arguments[0])"
 					+ ".dispatchEvent(new Event('click'))", script);
-		this.browser.awaitTrue("document.querySelector('#why').textContent.includes('It is up since')");
+		this.browser.awaitTrue("document.querySelector('#why').textContent.includes('It has been up since')");
 		assertThat(this.browser.text("#details-title")).isEqualTo(script);
 		assertThat(this.browser.text("#details-facts")).contains("<img src=x onerror=window.harmed=3>");
 		this.browser.awaitTrue("document.querySelectorAll('#views li').length === 3");
@@ -181,8 +181,7 @@ class PageTests {
 		assertThat(this.browser.await(node(second)).getDomAttribute("aria-pressed")).isEqualTo("true");
 		this.browser.tabTo("#ask-name");
 		this.browser.press("nobody@127.0.0.1", Keys.ENTER);
-		this.browser
-			.awaitTrue("document.querySelector('#why').textContent.includes('No announcement of it was heard')");
+		this.browser.awaitTrue("document.querySelector('#why').textContent.includes('No announcement has arrived')");
 		assertThat(this.browser.text("#details-title")).isEqualTo("nobody@127.0.0.1");
 	}
 
@@ -203,7 +202,7 @@ class PageTests {
 		this.nodes.startNamed(name, 0, "--macula.gossip.metadata.note=" + "x".repeat(1000));
 		this.browser.await(node(name) + UP);
 		this.browser.await(node(name)).click();
-		this.browser.awaitTrue("document.querySelector('#why').textContent.includes('It is up since')");
+		this.browser.awaitTrue("document.querySelector('#why').textContent.includes('It has been up since')");
 		this.browser.await("#views li[data-node='" + name + "']");
 		assertThat((Long) this.browser.eval("document.documentElement.scrollWidth")).isLessThanOrEqualTo(320);
 	}

@@ -49,13 +49,13 @@ class SampleClusterTests {
 			assertThat(process.explain(process.name())).containsExactly("It is this node itself.");
 			assertThat(process.explain("nobody@127.0.0.1")).singleElement()
 				.asString()
-				.startsWith("No announcement of it was heard on ");
+				.startsWith("No announcement has arrived from it on ");
 			assertThat(process.events()).allMatch((event) -> event.endsWith(" is up"));
 		});
 
 		assertThat(this.processes.get(0).explain("n5@127.0.0.1")).singleElement()
 			.asString()
-			.startsWith("It is up since ");
+			.startsWith("It has been up since ");
 
 		SampleProcess killed = this.processes.remove(4);
 		long killedAt = System.nanoTime();

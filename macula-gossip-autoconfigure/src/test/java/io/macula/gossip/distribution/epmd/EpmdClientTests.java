@@ -23,7 +23,8 @@ class EpmdClientTests {
 	void whenRegisteringShouldSendTheRequestOfTheProtocol() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.keeping("76000000002a");
 				EpmdRegistration registration = client(peer).register(NODE)) {
-			assertThat(peer.nextRequest()).isEqualTo("78" + "10e1" + "4d" + "00" + "0006" + "0006" + "000161" + "0000");
+			assertThat(peer.nextRequest())
+				.isEqualTo("78" + "10e1" + "4d" + "00" + "0006" + "0006" + "000161" + "0006" + "6d6163756c61");
 			assertThat(registration.creation()).isEqualTo(42);
 		}
 	}

@@ -143,7 +143,7 @@ class BeamLinkTests {
 		this.java.connect("java@127.0.0.1");
 		assertThat(this.java.next()).isEqualTo("failed java@127.0.0.1: it is this node itself");
 		this.java.connect("b@[host");
-		assertThat(this.java.next()).startsWith("failed b@[host: its host '[host' has no address here");
+		assertThat(this.java.next()).startsWith("failed b@[host: its host '[host' does not resolve");
 	}
 
 	private BeamNode linked() throws Exception {

@@ -146,7 +146,7 @@ class HostileLinkTests {
 			assertThatExceptionOfType(SocketTimeoutException.class).as("no more than a half of four to one host")
 				.isThrownBy(silent::accept);
 			for (int i = 0; i < 6; i++) {
-				assertThat(a.next()).matches("failed s\\d@127\\.0\\.0\\.1: no link within 1000 ms: .*");
+				assertThat(a.next()).matches("failed s\\d@127\\.0\\.0\\.1: no link within 1000 ms.*");
 			}
 			registrations.forEach(EpmdRegistration::close);
 		}

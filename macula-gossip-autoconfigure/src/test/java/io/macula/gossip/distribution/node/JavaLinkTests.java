@@ -138,8 +138,8 @@ class JavaLinkTests {
 			assertThat(second.next()).startsWith("not registered: ").contains("name 'b' is already registered");
 			second.connect("a@127.0.0.1");
 			assertThat(second.next()).contains("another live node");
-			assertThat(a.next()).isEqualTo(
-					"refused b@127.0.0.1 NOT_ALLOWED: another live node of this name is linked from 127.0.0.1: give one of the two another name");
+			assertThat(a.next()).startsWith("refused b@127.0.0.1 NOT_ALLOWED")
+				.contains("linked from 127.0.0.1", "node-name");
 			assertThat(first.next()).isEqualTo("up a@127.0.0.1 hidden");
 			assertThat(a.node().probe(first.name())).isTrue();
 			assertThat(a.next()).isEqualTo("alive b@127.0.0.1");

@@ -76,7 +76,7 @@ class TlsLinkTests {
 				TestNode b = TestNode.start(this.epmdPort, BEAM,
 						(options) -> options.links((links) -> links.setConnectTimeout(Duration.ofSeconds(2))))) {
 			a.connect(BEAM);
-			assertThat(a.next()).contains("no TLS session, check that both nodes use TLS and trust each other");
+			assertThat(a.next()).contains("TLS handshake failed");
 			b.connect(JAVA);
 			assertThat(b.next()).startsWith("failed java@127.0.0.1: ");
 		}
@@ -116,7 +116,7 @@ class TlsLinkTests {
 		try (TestNode a = tls(JAVA, "node", true); TestNode b = tls(BEAM, "other", false)) {
 			a.connect(BEAM);
 			assertThat(a.next()).startsWith("failed b@127.0.0.1: ")
-				.contains("no TLS session, check that both nodes use TLS and trust each other: ")
+				.contains("TLS handshake failed")
 				.contains("No subject alternative names matching IP address 127.0.0.1 found");
 		}
 	}
@@ -144,7 +144,7 @@ class TlsLinkTests {
 			current.set(new LinkTls(renewed.context()));
 			try (TestNode c = tls("c@127.0.0.1"); TestNode d = tls("d@127.0.0.1", renewed.context(), false)) {
 				c.connect(JAVA);
-				assertThat(c.next()).contains("no TLS session");
+				assertThat(c.next()).contains("TLS handshake failed");
 				a.connect("d@127.0.0.1");
 				assertThat(a.next()).isEqualTo("up d@127.0.0.1 hidden");
 				assertThat(d.next()).isEqualTo("up java@127.0.0.1 hidden");

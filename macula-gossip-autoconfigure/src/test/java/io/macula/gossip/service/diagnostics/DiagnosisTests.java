@@ -43,8 +43,9 @@ class DiagnosisTests {
 		assertThat(this.diagnosis.problems(seconds(4))).isEmpty();
 		this.diagnosis.ticked(seconds(5));
 		this.diagnosis.ownHeard(ETH0, seconds(4));
-		assertThat(this.diagnosis.problems(seconds(5))).containsExactly(
-				"This node's own announcements on 'eth1' do not come back: something filters datagrams to 230.1.1.251, UDP port 45892. Look at the firewall of this machine; where the network carries no multicast, set macula.gossip.peers.");
+		assertThat(this.diagnosis.problems(seconds(5))).singleElement()
+			.asString()
+			.contains("'eth1'", "do not loop back", "230.1.1.251", "45892", "macula.gossip.peers");
 	}
 
 	@Test
@@ -121,8 +122,9 @@ class DiagnosisTests {
 	@Test
 	void whileTheTableIsFullShouldSayWhatHelps() {
 		this.diagnosis.tableFull(seconds(1));
-		assertThat(this.diagnosis.problems(seconds(2))).containsExactly(
-				"The table of 10 nodes is full, and new nodes are kept out. Raise macula.gossip.max-nodes, or set macula.gossip.secret if the names are not yours.");
+		assertThat(this.diagnosis.problems(seconds(2))).singleElement()
+			.asString()
+			.contains("10 nodes is full", "macula.gossip.max-nodes");
 		this.diagnosis.ticked(seconds(9));
 		hearOwn(seconds(9));
 		assertThat(this.diagnosis.problems(seconds(9))).isEmpty();

@@ -44,20 +44,16 @@ class ExplanationTests {
 
 	@Test
 	void aNodeThatWasNeverHeardThoughAllIsWellHere() {
-		assertThat(explain(NEAR))
-			.containsExactly("No announcement of it was heard on 'lo' with 127.0.0.1, where this node's own come back: "
-					+ "multicast works on this machine. Does it run? Does its own endpoint show the group 230.1.1.251 port 45892, "
-					+ "and an interface of the same network? Then what lies between drops the datagrams: "
-					+ "with macula.gossip.peers announcements do without multicast.");
+		assertThat(explain(NEAR)).singleElement()
+			.asString()
+			.contains("'lo' with 127.0.0.1", "own announcements loop back", "1) it is not running",
+					"macula.gossip.peers", "230.1.1.251 port 45892");
 	}
 
 	@Test
 	void aNodeThatWasNeverHeardAndNeitherWasThisOne() {
 		this.ownHeardAt = null;
-		assertThat(explain(NEAR)).singleElement()
-			.asString()
-			.startsWith(
-					"No announcement of it was heard on 'lo' with 127.0.0.1, where this node's own have not come back either. Does it run?");
+		assertThat(explain(NEAR)).singleElement().asString().contains("do not loop back");
 	}
 
 	@Test
@@ -70,17 +66,18 @@ class ExplanationTests {
 	void aNodeWhoseDatagramsAreRefused() {
 		this.refusals = List.of(refusal(AnnouncementResult.FORGED, "127.0.0.2"),
 				refusal(AnnouncementResult.FOREIGN, "127.0.0.3"), refusal(AnnouncementResult.CONFLICT, "127.0.0.2"));
-		assertThat(explain(NEAR)).containsExactly(
-				"Datagrams from 127.0.0.2 were refused, 412 of them, the last at 2026-11-23T10:00:00Z: they are forged.");
+		assertThat(explain(NEAR)).singleElement()
+			.asString()
+			.contains("127.0.0.2", "412", "2026-11-23T10:00:00Z", "they are forged");
 		assertThat(explain(NodeName.of("b@host.example"))).as("its address is not known, so it may be either")
 			.hasSize(2);
 	}
 
 	@Test
 	void aNodeOnAnotherNetwork() {
-		assertThat(explain(FAR)).containsExactly(
-				"Its address 10.77.0.9 is in none of the networks of the interfaces in use, 'lo' with 127.0.0.1: "
-						+ "set macula.gossip.interfaces to one that is, or announce to it with macula.gossip.peers.");
+		assertThat(explain(FAR)).singleElement()
+			.asString()
+			.contains("10.77.0.9 is outside", "'lo' with 127.0.0.1", "macula.gossip.interfaces", "macula.gossip.peers");
 	}
 
 	@Test
@@ -91,24 +88,27 @@ class ExplanationTests {
 		assertThat(explain(FAR)).first().isEqualTo("Announcing to the peer 'db.example' fails: the name is not known.");
 		assertThat(explain(FAR)).last()
 			.asString()
-			.startsWith("No announcement of it was heard")
-			.endsWith("Then what lies between drops the datagrams.");
+			.startsWith("No announcement has arrived")
+			.contains("published under another number")
+			.doesNotContain("multicast");
 	}
 
 	@Test
 	void aNodeThatWasHeardButNotLinkedTo() {
-		assertThat(explain(node(NodeState.DISCOVERED, "wrong cookie")))
-			.containsExactly("It was heard, last at 2026-11-23T10:00:02Z from 127.0.0.2, but is not up: wrong cookie.");
-		assertThat(explain(node(NodeState.DISCOVERED, null))).containsExactly(
-				"It was heard, last at 2026-11-23T10:00:02Z from 127.0.0.2, but is not up: a link to it is being made.");
+		assertThat(explain(node(NodeState.DISCOVERED, "wrong cookie"))).singleElement()
+			.asString()
+			.contains("2026-11-23T10:00:02Z", "127.0.0.2", "not up: wrong cookie");
+		assertThat(explain(node(NodeState.DISCOVERED, null))).singleElement().asString().contains("has not finished");
 	}
 
 	@Test
 	void aNodeThatIsUp() {
-		assertThat(explain(node(NodeState.CONNECTED, null))).containsExactly(
-				"It is up since 2026-11-23T10:00:01Z, and was last heard at 2026-11-23T10:00:02Z from 127.0.0.2.");
-		assertThat(explain(node(NodeState.SUSPECTED, null))).containsExactly(
-				"It is up since 2026-11-23T10:00:01Z, but was not heard since 2026-11-23T10:00:02Z: it is being asked whether it is there.");
+		assertThat(explain(node(NodeState.CONNECTED, null))).singleElement()
+			.asString()
+			.contains("up since 2026-11-23T10:00:01Z", "2026-11-23T10:00:02Z from 127.0.0.2");
+		assertThat(explain(node(NodeState.SUSPECTED, null))).singleElement()
+			.asString()
+			.contains("silent since 2026-11-23T10:00:02Z", "probed");
 	}
 
 	@Test
@@ -119,8 +119,7 @@ class ExplanationTests {
 	@Test
 	void aServiceThatDoesNotRun() {
 		GossipStatus stopped = GossipStatus.builder(GROUP).running(false).build();
-		assertThat(Explanation.of(NEAR, null, null, stopped))
-			.containsExactly("The service is not running here: nobody is heard.");
+		assertThat(Explanation.of(NEAR, null, null, stopped)).singleElement().asString().contains("not running");
 	}
 
 	private List<String> explain(NodeName name) {

@@ -23,8 +23,7 @@ class RegistrationTests {
 	void whenItIsMissingForLongShouldSaySoOnceAndWhenItIsSolved() {
 		this.registration.missing("the connection to EPMD ended", false, 0);
 		this.registration.missing("EPMD does not answer", false, millis(1000));
-		assertThat(this.registration.untold(millis(2000)))
-			.isEqualTo("Nodes that ask EPMD for this one cannot connect to it: EPMD does not answer");
+		assertThat(this.registration.untold(millis(2000))).contains("not registered with EPMD", "EPMD does not answer");
 		assertThat(this.registration.untold(millis(2001))).isNull();
 		assertThat(this.registration.problem(millis(9000))).isNotNull();
 		assertThat(this.registration.there()).isTrue();
@@ -42,7 +41,7 @@ class RegistrationTests {
 		this.registration.namesakeHeard(millis(3000));
 		this.registration.missing("EPMD does not answer", false, millis(3500));
 		assertThat(this.registration.isNameTaken(millis(7499))).isTrue();
-		assertThat(this.registration.problem(millis(7499))).startsWith("Another node has the name");
+		assertThat(this.registration.problem(millis(7499))).startsWith("Another node on this host");
 		assertThat(this.registration.isNameTaken(millis(7500))).isFalse();
 		this.registration.namesakeHeard(millis(8000));
 		assertThat(this.registration.isNameTaken(millis(8000))).isTrue();

@@ -115,7 +115,7 @@ class MessengerTests {
 	@Test
 	void namesThatEachNodeHasAreTakenAndNotTakenAway() {
 		assertThat(LinkLayer.RESERVED).containsExactlyInAnyOrder("macula_gossip", "net_kernel", "global_name_server",
-				"macula_gossip_nobody", "macula_gossip_drained");
+				"macula_gossip_nobody", "macula_gossip_drained", "macula_gossip_peers", "macula_gossip_stalled");
 		for (String name : LinkLayer.RESERVED) {
 			assertThatIllegalArgumentException().isThrownBy(() -> this.messenger.register(name, (message) -> null))
 				.withMessageContainingAll("'" + name + "'", "already registered");

@@ -116,7 +116,7 @@ class DialRuleTests {
 	void whereThereIsNoOtherItSaysWhereItCameFrom() throws Exception {
 		this.asks.answered(askAndProve(), InetAddress.getByName("10.0.1.1"));
 		assertThat(this.refused.poll(20, TimeUnit.SECONDS))
-			.startsWith("WRONG_HOST: it was heard at 10.0.1.1, but its host '10.0.0.2' is 10.0.0.2");
+			.startsWith("WRONG_HOST: its announcement came from 10.0.1.1, but its host '10.0.0.2' is 10.0.0.2");
 		assertThat(this.dialled).isEmpty();
 	}
 
@@ -143,7 +143,8 @@ class DialRuleTests {
 	@Test
 	void whoDoesNotAnswerIsNotConnectedTo() throws Exception {
 		askAndProve();
-		assertThat(this.refused.poll(20, TimeUnit.SECONDS)).startsWith("UNPROVEN: orders@10.0.0.2 has not proven");
+		assertThat(this.refused.poll(20, TimeUnit.SECONDS))
+			.startsWith("UNPROVEN: orders@10.0.0.2 did not answer the UDP challenge");
 		assertThat(this.dialled).isEmpty();
 	}
 
@@ -157,7 +158,7 @@ class DialRuleTests {
 		}
 		assertThat(this.refused).noneMatch((refusal) -> refusal.startsWith("LIMITED"));
 		connect(NodeName.of("one-more@10.0.0.9"), many);
-		assertThat(this.refused).contains("LIMITED: too many nodes are being asked to prove the key");
+		assertThat(this.refused).contains("LIMITED: too many challenges are outstanding");
 		this.questions.clear();
 		this.asks.answered(askAndProve(), ANNOUNCING.getAddress());
 		assertThat(this.dialled.take().address()).isEqualTo(ANNOUNCING.getAddress());

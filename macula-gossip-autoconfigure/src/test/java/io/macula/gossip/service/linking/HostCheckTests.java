@@ -83,7 +83,8 @@ class HostCheckTests {
 			check("slow-" + i, "10.0." + i / 250 + "." + i % 250, false);
 		}
 		check("orders.example", "10.9.9.9", true);
-		assertThat(outcomeOf("orders.example")).startsWith("WRONG_HOST it was heard at 10.9.9.9, but its host");
+		assertThat(outcomeOf("orders.example"))
+			.startsWith("WRONG_HOST its announcement came from 10.9.9.9, but its host");
 	}
 
 	@Test

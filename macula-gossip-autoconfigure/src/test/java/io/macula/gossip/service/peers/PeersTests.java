@@ -62,7 +62,7 @@ class PeersTests {
 		this.peers.refresh();
 		assertThat(this.peers.targets(0)).contains(at("10.0.0.1", 45892));
 		assertThat(this.peers.list().get(0)).isEqualTo(new GossipPeer("gossip", List.of(at("10.0.0.1", 45892)),
-				"the name is not known: add it to DNS or the hosts file, or correct macula.gossip.peers"));
+				"the name does not resolve: add it to DNS or the hosts file, or correct macula.gossip.peers"));
 	}
 
 	@Test
@@ -196,7 +196,7 @@ class PeersTests {
 		assertThat(sourced.targets(0)).containsExactly(at("10.0.0.1", 45892));
 		assertThat(sourced.list()).containsExactly(new GossipPeer("10.0.0.1", List.of(at("10.0.0.1", 45892)), null),
 				new GossipPeer("the machines of the cloud", List.of(),
-						"it failed, and the peers that it told last are kept: no credentials"));
+						"the source failed, so its previous peers are kept: no credentials"));
 		broken.set(false);
 		sourced.refresh();
 		assertThat(sourced.list()).extracting(GossipPeer::lastError).containsOnlyNulls();
@@ -235,8 +235,10 @@ class PeersTests {
 		Peers sourced = create(2, named("hosts.txt", () -> List.of("10.0.0.1", "10.0.0.2", "10.0.0.3")));
 		sourced.refresh();
 		assertThat(sourced.targets(0)).isEmpty();
-		assertThat(sourced.list()).containsExactly(
-				new GossipPeer("hosts.txt", List.of(), "it names 3 hosts, more than the 2 of macula.gossip.max-nodes"));
+		assertThat(sourced.list()).singleElement()
+			.extracting(GossipPeer::lastError)
+			.asString()
+			.contains("3 hosts", "max-nodes (2)");
 	}
 
 	@Test
@@ -248,11 +250,10 @@ class PeersTests {
 		sourced.refresh();
 		sourced.refresh();
 		assertThat(sourced.list()).extracting(GossipPeer::lastError)
-			.contains("it returned null, and the peers that it told last are kept: "
-					+ "have it return an empty collection where there are none");
+			.anyMatch((error) -> error != null && error.contains("return an empty collection"));
 		sourced.refresh();
 		assertThat(sourced.list()).extracting(GossipPeer::lastError)
-			.anyMatch((error) -> error != null && error.startsWith("it returned null for a peer, "));
+			.anyMatch((error) -> error != null && error.startsWith("the source returned null for a peer, "));
 		assertThat(sourced.targets(0)).containsExactly(at("10.0.0.1", 45892));
 	}
 

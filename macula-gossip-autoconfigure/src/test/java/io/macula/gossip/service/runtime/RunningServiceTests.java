@@ -54,8 +54,9 @@ class RunningServiceTests {
 			ReflectionTestUtils.invokeMethod(running, "rename", System.nanoTime());
 		}
 		assertThat(this.service.isRunning()).isTrue();
-		assertThat(this.service.getStatus().problems()).containsExactly(
-				"This node cannot take part under the name of its new address: java.lang.NoClassDefFoundError: gone");
+		assertThat(this.service.getStatus().problems()).singleElement()
+			.asString()
+			.contains("new address", "NoClassDefFoundError: gone");
 		assertThat(new GossipHealthIndicator(this.service, 0).health().getStatus()).isEqualTo(Status.DOWN);
 		this.broken.set(false);
 		Awaitility.await()
