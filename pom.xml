@@ -70,6 +70,7 @@
 		<spring-boot-3.version>3.5.16</spring-boot-3.version>
 		<spring-cloud.version>2026.0.0</spring-cloud.version>
 		<spring-cloud-for-boot-3.version>2025.0.0</spring-cloud-for-boot-3.version>
+		<spring-cloud-bus.version>5.1.0</spring-cloud-bus.version>
 		<archunit.version>1.5.0</archunit.version>
 		<jazzer.version>0.24.0</jazzer.version>
 		<jmh.version>1.37</jmh.version>
@@ -364,6 +365,7 @@
 			<modules>
 				<module>compatibility-tests</module>
 				<module>discovery-tests</module>
+				<module>integration-tests</module>
 			</modules>
 			<properties>
 				<excluded.groups>jazzer</excluded.groups>

@@ -33,6 +33,19 @@ public interface GossipMessageConverter {
 	@Nullable Object read(byte[] json, Type type);
 
 	/**
+	 * Deserialize JSON that another version of the type may have written: ignore unknown
+	 * fields, and give missing ones their default values. Used for cluster events. The
+	 * default implementation calls {@link #read}.
+	 * @param json the JSON received from another node, in UTF-8
+	 * @param type the target type
+	 * @return the value
+	 * @throws RuntimeException if the JSON cannot be deserialized to the type
+	 */
+	default @Nullable Object readLeniently(byte[] json, Type type) {
+		return read(json, type);
+	}
+
+	/**
 	 * Convert a value that was not received as JSON to the given type, for example a map
 	 * to a record. Where possible, implementations should refuse to convert strings to
 	 * bytes or numbers, as the Jackson converter does. The default implementation

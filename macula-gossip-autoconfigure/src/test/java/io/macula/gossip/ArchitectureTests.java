@@ -3,6 +3,7 @@ package io.macula.gossip;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
@@ -26,12 +27,12 @@ class ArchitectureTests {
 
 	private static final String ROOT = "io.macula.gossip";
 
-	private static final List<String> TOP_TO_BOTTOM = List.of("autoconfigure.cloud", "autoconfigure",
-			"autoconfigure.binding", "actuate", "cloud", "service", "service.runtime", "service.linking",
-			"service.loop", "service.dispatch", "service.diagnostics", "service.config", "service.peers", "transport",
-			"multicast", "distribution.node", "distribution.process", "distribution.link", "distribution",
-			"distribution.frame", "distribution.epmd", "distribution.handshake", "membership", "announcement",
-			"message", "etf", "net", "concurrent");
+	private static final List<String> TOP_TO_BOTTOM = List.of("autoconfigure.cloud", "autoconfigure.event",
+			"autoconfigure", "autoconfigure.binding", "actuate", "cloud", "event", "cache", "bus", "broadcast",
+			"service", "service.runtime", "service.linking", "service.loop", "service.dispatch", "service.diagnostics",
+			"service.config", "service.peers", "transport", "multicast", "distribution.node", "distribution.process",
+			"distribution.link", "distribution", "distribution.frame", "distribution.epmd", "distribution.handshake",
+			"membership", "announcement", "message", "etf", "net", "concurrent");
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
@@ -125,7 +126,8 @@ class ArchitectureTests {
 	void onlyAutoConfigurationAndActuatorKnowSpringBoot() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
-			.resideOutsideOfPackages(ROOT + ".autoconfigure..", ROOT + ".actuate..", ROOT + ".cloud..")
+			.resideOutsideOfPackages(ROOT + ".autoconfigure..", ROOT + ".actuate..", ROOT + ".cloud..",
+					ROOT + ".event..")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("org.springframework.boot..", "io.micrometer.."));
@@ -149,6 +151,20 @@ class ArchitectureTests {
 			.should()
 			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(ROOT + ".*..")
 				.and(JavaClass.Predicates.resideOutsideOfPackages(ROOT + ".cloud..", ROOT + ".net.."))));
+	}
+
+	@Test
+	void integrationsUseOnlyThePublicApi() {
+		String[] integrations = Stream.of("event", "cache", "bus", "broadcast", "leader", "hazelcast")
+			.map((name) -> ROOT + "." + name)
+			.toArray(String[]::new);
+		check(ArchRuleDefinition.noClasses()
+			.that()
+			.resideInAnyPackage(integrations)
+			.should()
+			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(ROOT + ".*..")
+				.and(JavaClass.Predicates.resideOutsideOfPackages(integrations))
+				.and(JavaClass.Predicates.resideOutsideOfPackage(ROOT + ".etf"))));
 	}
 
 	@Test

@@ -38,6 +38,12 @@ public class MessageObservations implements MessageObserver {
 
 	private static final String OTHER_NAME = "other";
 
+	/**
+	 * The calls of the integrations are not the application's, and would clutter its
+	 * traces.
+	 */
+	private static final String OWN_PREFIX = "macula_gossip_";
+
 	private final ObservationRegistry registry;
 
 	private final Set<String> called = ConcurrentHashMap.newKeySet();
@@ -55,6 +61,9 @@ public class MessageObservations implements MessageObserver {
 	@Override
 	public <T extends @Nullable Object> CompletableFuture<T> call(String cluster, NodeName node, String process,
 			Supplier<CompletableFuture<T>> call) {
+		if (process.startsWith(OWN_PREFIX)) {
+			return call.get();
+		}
 		Observation observation = start(CALL, cluster, node, bounded(process, this.called));
 		CompletableFuture<T> answer;
 		try {
@@ -71,6 +80,9 @@ public class MessageObservations implements MessageObserver {
 	@Override
 	public <T extends @Nullable Object> T handle(String cluster, String process, GossipMessage message,
 			Callable<T> handling) throws Exception {
+		if (process.startsWith(OWN_PREFIX)) {
+			return handling.call();
+		}
 		Observation observation = start(HANDLE, cluster, message.node(), bounded(process, this.handled));
 		Throwable failure = null;
 		try (Observation.Scope scope = observation.openScope()) {

@@ -1,9 +1,12 @@
 package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.actuate.BroadcastMetrics;
 import io.macula.gossip.actuate.GossipMetrics;
+import io.macula.gossip.broadcast.Broadcast;
 import io.micrometer.core.instrument.MeterRegistry;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.SimpleAutowireCandidateResolver;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -30,6 +33,11 @@ public final class GossipMetricsAutoConfiguration {
 		return new GossipMetrics(
 				SimpleAutowireCandidateResolver.resolveAutowireCandidates(beanFactory, GossipClusterService.class)
 					.values());
+	}
+
+	@Bean
+	BroadcastMetrics gossipBroadcastMetrics(ObjectProvider<Broadcast> broadcasts) {
+		return new BroadcastMetrics(broadcasts::stream);
 	}
 
 }

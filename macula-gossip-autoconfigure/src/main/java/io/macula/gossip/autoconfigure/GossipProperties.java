@@ -8,6 +8,7 @@ import java.util.Map;
 
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.FailureDetectionSettings;
+import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.Protocol;
 import org.jspecify.annotations.Nullable;
 
@@ -141,6 +142,9 @@ public class GossipProperties {
 
 	@NestedConfigurationProperty
 	private final FailureDetectionSettings failureDetection = new FailureDetectionSettings();
+
+	@NestedConfigurationProperty
+	private final CacheEvictionProperties cache = new CacheEvictionProperties();
 
 	private final Health health = new Health();
 
@@ -298,6 +302,23 @@ public class GossipProperties {
 
 	public FailureDetectionSettings getFailureDetection() {
 		return this.failureDetection;
+	}
+
+	public CacheEvictionProperties getCache() {
+		return this.cache;
+	}
+
+	/**
+	 * Check that a feature can exchange messages.
+	 * @param setting the property that enables it, without the prefix
+	 * @throws GossipConfigurationException in heartbeat mode
+	 */
+	public void requireLinks(String setting) {
+		if (this.connectionMode != ConnectionMode.DISTRIBUTION) {
+			throw new GossipConfigurationException(setting,
+					"It needs links between the nodes, and heartbeat mode has none.",
+					"Remove it, or set macula.gossip.connection-mode=distribution.");
+		}
 	}
 
 	public Health getHealth() {

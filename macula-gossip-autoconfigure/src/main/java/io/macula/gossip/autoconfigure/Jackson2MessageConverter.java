@@ -75,6 +75,21 @@ class Jackson2MessageConverter implements GossipMessageConverter {
 	}
 
 	@Override
+	public @Nullable Object readLeniently(byte[] json, Type type) {
+		try {
+			return this.mapper.readerFor(this.mapper.constructType(type))
+				.withoutFeatures(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+						DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+						DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+						DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+				.readValue(json);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex.getMessage(), ex);
+		}
+	}
+
+	@Override
 	public @Nullable Object convert(Object value, Type type) {
 		return read(this.valueMapper, write(value), type);
 	}

@@ -48,6 +48,16 @@ class JacksonMessageConverter implements GossipMessageConverter {
 	}
 
 	@Override
+	public @Nullable Object readLeniently(byte[] json, Type type) {
+		return this.mapper.readerFor(this.mapper.constructType(type))
+			.withoutFeatures(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+					DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+					DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+			.readValue(json);
+	}
+
+	@Override
 	public @Nullable Object convert(Object value, Type type) {
 		return this.valueMapper.readValue(write(value), this.valueMapper.constructType(type));
 	}

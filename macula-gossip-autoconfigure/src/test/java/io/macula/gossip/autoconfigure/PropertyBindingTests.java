@@ -119,6 +119,8 @@ class PropertyBindingTests {
 		// In the module discovery-tests
 		names.remove("discovery.enabled");
 		names.remove("discovery.order");
+		// In the module integration-tests
+		names.removeIf((name) -> name.matches("(cache|leader|hazelcast)\\..*"));
 		assertThat(this.bound.keySet()).containsExactlyInAnyOrderElementsOf(names);
 		this.contextRunner.withPropertyValues(this.bound.values().stream().map(Bound::pair).toArray(String[]::new))
 			.run((context) -> {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.RequiresBeam;
 import org.awaitility.Awaitility;
@@ -27,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("once")
 @Timeout(120)
 @RequiresBeam
-@Requires(HostLan.Possible.class)
+@Requires(Lan.Possible.class)
 class BeamDeploymentTests {
 
 	private final HostLan lan = new HostLan(2);

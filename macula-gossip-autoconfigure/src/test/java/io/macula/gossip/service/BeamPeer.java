@@ -43,7 +43,7 @@ final class BeamPeer extends ChildProcess {
 	 */
 	static BeamPeer onHost(Path directory, HostLan lan, int host, String... options) {
 		List<String> command = new ArrayList<>(lan.command(host));
-		command.set(1, Path.of(command.get(1)).toAbsolutePath().toString());
+
 		command.addAll(List.of("env", "ERL_INETRC=inetrc", "erl", "-noshell", "-setcookie", "cookie", "-start_epmd",
 				"false", "-pa", "."));
 		command.addAll(List.of(options));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.RequiresBeam;
 import org.awaitility.Awaitility;
@@ -22,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("once")
 @Timeout(90)
 @RequiresBeam
-@Requires(HostLan.Possible.class)
+@Requires(Lan.Possible.class)
 class EpmdNeighbourTests {
 
 	private static final String NAMES = "exec 3<>/dev/tcp/10.78.0.1/4369; printf '\\x00\\x01n' >&3; timeout 10 cat <&3 2>/dev/null | tail -c +5";

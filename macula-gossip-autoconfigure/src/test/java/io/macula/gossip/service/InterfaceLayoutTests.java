@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
+import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -21,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 @Tag("once")
 @Timeout(120)
-@Requires(HostLan.Possible.class)
+@Requires(Lan.Possible.class)
 class InterfaceLayoutTests {
 
 	private final HostLan lan = new HostLan(2);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.macula.gossip.AnnouncementResult;
+import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -20,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What nodes announce to: IPv6 groups, everyone by broadcast, and peers one by one where
  * the network carries no multicast; and hosts on two LANs.
  */
-@Requires(HostLan.Possible.class)
+@Requires(Lan.Possible.class)
 @Timeout(120)
 @Tag("timed")
 class NamespaceAddressTests {

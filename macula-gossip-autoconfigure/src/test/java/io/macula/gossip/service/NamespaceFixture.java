@@ -2,6 +2,7 @@ package io.macula.gossip.service;
 
 import java.util.List;
 
+import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.extension.TestWatcher;
  * Tests on hosts that they share, as a JVM takes seconds to start: each begins and ends
  * with a whole cluster.
  */
-@Requires(HostLan.Possible.class)
+@Requires(Lan.Possible.class)
 abstract class NamespaceFixture {
 
 	/**

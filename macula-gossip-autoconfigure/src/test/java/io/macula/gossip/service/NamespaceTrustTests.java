@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 
+import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -21,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("timed")
 @Tag("once")
 @Timeout(90)
-@Requires(HostLan.Possible.class)
+@Requires(Lan.Possible.class)
 class NamespaceTrustTests {
 
 	/**

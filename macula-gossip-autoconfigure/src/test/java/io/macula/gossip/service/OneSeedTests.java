@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -19,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 @Tag("once")
 @Timeout(180)
-@Requires(HostLan.Possible.class)
+@Requires(Lan.Possible.class)
 class OneSeedTests {
 
 	private final HostLan lan = new HostLan(6);

@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 
+import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Seed;
 import org.awaitility.Awaitility;
@@ -28,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("timed")
 @Tag("once")
 @Timeout(value = 3, unit = TimeUnit.HOURS)
-@Requires(HostLan.Possible.class)
+@Requires(Lan.Possible.class)
 class SoakTests {
 
 	private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("gossip.soak.seconds", 120));

@@ -1,5 +1,6 @@
 package io.macula.gossip.service;
 
+import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 @Tag("once")
 @Timeout(120)
-@Requires(HostLan.Possible.class)
+@Requires(Lan.Possible.class)
 class TranslatedAddressTests {
 
 	private final HostLan lan = new HostLan(6);

@@ -3,6 +3,7 @@ package io.macula.gossip.service;
 import java.time.Duration;
 import java.util.List;
 
+import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 @Tag("once")
-@Requires(HostLan.Possible.class)
+@Requires(Lan.Possible.class)
 class TrustTests {
 
 	@Test

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.EventListener;
 
 /**
  * An in-memory network for tests. Application contexts that have it as a bean run the
@@ -95,6 +97,8 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 
 	private volatile MessageCodec codec = new MessageCodec(null);
 
+	private final Integrations integrations = new Integrations();
+
 	private final AtomicInteger instances = new AtomicInteger();
 
 	private final AtomicInteger nextPort = new AtomicInteger(FIRST_PORT);
@@ -109,6 +113,15 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 
 	MessageCodec codec() {
 		return this.codec;
+	}
+
+	@EventListener
+	void attach(ContextRefreshedEvent event) {
+		this.integrations.attach(event.getApplicationContext());
+	}
+
+	Integrations integrations() {
+		return this.integrations;
 	}
 
 	/**
@@ -187,10 +200,21 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
+	 * Return the cluster events that the application has published since it started or
+	 * the network was {@link #clear() cleared}, whatever their target. An event that
+	 * waits for a commit is not included yet.
+	 * @return a copy, in order
+	 */
+	public List<Object> publishedEvents() {
+		return this.integrations.published();
+	}
+
+	/**
 	 * Make all simulated nodes leave, and advance time until the services have removed
 	 * them from their node lists.
 	 */
 	public void clear() {
+		this.integrations.clear();
 		this.table.nodes().forEach(GossipTestNode::leave);
 		Set<NodeName> gone = Set.copyOf(this.joined);
 		this.joined.removeAll(gone);
@@ -298,6 +322,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 				this.activity.awaitQuiet(deadline);
 			}
 			while (count != this.activity.count() && System.nanoTime() - deadline < 0);
+			this.integrations.awaitIdle();
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -18,6 +18,8 @@ import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.UnreadableMessageException;
+import io.macula.gossip.broadcast.BatchFormat;
+import io.macula.gossip.broadcast.Channel;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.etf.MapTerm;
@@ -189,6 +191,19 @@ public final class GossipTestNode implements Endpoint {
 	}
 
 	/**
+	 * Publish a cluster event from this node to the application. Its listeners have run
+	 * when this method returns.
+	 * @param event an instance of a {@code @ClusterEvent} type, which travels as JSON
+	 * @throws IllegalArgumentException if its type is not a cluster event
+	 */
+	public void publish(Object event) {
+		Term message = this.network.integrations().message(event);
+		for (Endpoint peer : this.network.table().peers(this)) {
+			send(peer.name(), Channel.EVENTS.process(), message);
+		}
+	}
+
+	/**
 	 * Call a handler that an application has registered.
 	 * @param service name of the service's node
 	 * @param process the handler name
@@ -310,6 +325,10 @@ public final class GossipTestNode implements Endpoint {
 	private void handle(String process, Message message, CompletableFuture<Term> answer) {
 		if (process.equals(LinkLayer.INTRODUCTIONS)) {
 			handleMetadata(message, answer);
+			return;
+		}
+		if (Integrations.isBroadcast(process)) {
+			answer.complete(BatchFormat.response(Integer.MAX_VALUE));
 			return;
 		}
 		boolean call = message.kind() == Message.Kind.CALL;

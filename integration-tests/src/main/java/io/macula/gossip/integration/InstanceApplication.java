@@ -1,0 +1,133 @@
+package io.macula.gossip.integration;
+
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.event.ClusterEvent;
+import io.macula.gossip.event.ClusterEventPublisher;
+import io.macula.gossip.event.ClusterEventsMissedEvent;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.event.EventListener;
+
+/**
+ * Obeys commands on standard input, and prints what happens in lines that start with
+ * {@code > }. It stops when the input ends.
+ */
+@EnableAutoConfiguration
+@EnableCaching
+@Import(InstanceApplication.Prices.class)
+public class InstanceApplication {
+
+	private final Semaphore release = new Semaphore(0);
+
+	private final AtomicLong received = new AtomicLong();
+
+	private volatile boolean blocking;
+
+	public static void main(String[] arguments) {
+		try (ConfigurableApplicationContext context = SpringApplication.run(InstanceApplication.class, arguments)) {
+			print("started " + context.getBean(GossipClusterService.class).getNodeName());
+			InstanceApplication application = context.getBean(InstanceApplication.class);
+			new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
+				.forEach((line) -> print("= " + application.obey(context, line.split(" "))));
+		}
+	}
+
+	private Object obey(ApplicationContext context, String[] words) {
+		return switch (words[0]) {
+			case "members" -> context.getBean(GossipClusterService.class).getTrustedNodes().size();
+			case "publish" ->
+				context.getBean(ClusterEventPublisher.class).publish(new Note(words[1])).join().unreachable();
+			case "flood" -> flood(context.getBean(ClusterEventPublisher.class), Integer.parseInt(words[1]));
+			case "block" -> block();
+			case "release" -> release();
+			case "flooded" -> this.received.get();
+			case "price" -> context.getBean(Prices.class).get(words[1]);
+			case "evict" -> context.getBean(Prices.class).evict(words[1]);
+			default -> throw new IllegalArgumentException(words[0]);
+		};
+	}
+
+	/**
+	 * Publish events of 10 KB, and return how many did not reach every node.
+	 */
+	private long flood(ClusterEventPublisher events, int count) {
+		Filler filler = new Filler("x".repeat(10_000));
+		return IntStream.range(0, count).filter((i) -> !events.publish(filler).join().unreachable().isEmpty()).count();
+	}
+
+	private boolean block() {
+		this.blocking = true;
+		return true;
+	}
+
+	private boolean release() {
+		this.blocking = false;
+		this.release.release();
+		return true;
+	}
+
+	@EventListener
+	void note(Note note) {
+		print("note " + note.text());
+	}
+
+	@EventListener(Filler.class)
+	void filler() {
+		if (this.blocking) {
+			this.release.acquireUninterruptibly();
+		}
+		this.received.incrementAndGet();
+	}
+
+	@EventListener
+	void missed(ClusterEventsMissedEvent event) {
+		print("missed " + event.getCount());
+	}
+
+	static void print(String line) {
+		System.out.println("> " + line);
+	}
+
+	@ClusterEvent("note")
+	record Note(String text) {
+	}
+
+	@ClusterEvent("filler")
+	record Filler(String text) {
+	}
+
+	/**
+	 * Numbers its loads, so a test can see whether a value was cached.
+	 */
+	static class Prices {
+
+		private final AtomicInteger loads = new AtomicInteger();
+
+		@Cacheable("prices")
+		int get(String symbol) {
+			return this.loads.incrementAndGet();
+		}
+
+		@CacheEvict("prices")
+		boolean evict(String symbol) {
+			return true;
+		}
+
+	}
+
+}

@@ -1,0 +1,92 @@
+package io.macula.gossip.autoconfigure.event;
+
+import java.util.List;
+import java.util.Objects;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.broadcast.Channel;
+import io.macula.gossip.cache.BroadcastCaches;
+import io.macula.gossip.cache.ClusterCaches;
+import io.macula.gossip.cache.LocalCaches;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for cache eviction across instances.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@Conditional(GossipCacheAutoConfiguration.OnCacheNames.class)
+@ConditionalOnSingleCandidate(GossipClusterService.class)
+@EnableConfigurationProperties(GossipProperties.class)
+@ImportRuntimeHints(GossipCacheAutoConfiguration.Hints.class)
+public final class GossipCacheAutoConfiguration {
+
+	@Bean
+	Broadcast gossipCacheBroadcast(GossipClusterService cluster, GossipProperties properties) {
+		properties.requireLinks("cache.names");
+		return new Broadcast(cluster, Channel.CACHES, null, properties.getDistribution().getMaxMessageSize());
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(ClusterCaches.class)
+	BroadcastCaches gossipClusterCaches(@Qualifier("gossipCacheBroadcast") Broadcast broadcast,
+			GossipProperties properties, ObjectProvider<CacheManager> managers, Environment environment) {
+		return new BroadcastCaches(broadcast, new LocalCaches(properties.getCache().getNames(), managers::stream),
+				environment.getProperty("spring.application.name"));
+	}
+
+	@Bean
+	static CacheInterceptorReplacer gossipCacheInterceptorReplacer(BeanFactory beans) {
+		return new CacheInterceptorReplacer(beans);
+	}
+
+	static class OnCacheNames implements Condition {
+
+		@Override
+		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			return Binder.get(context.getEnvironment())
+				.bind("macula.gossip.cache.names", Bindable.listOf(String.class))
+				.orElseGet(List::of)
+				.stream()
+				.anyMatch(StringUtils::hasText);
+		}
+
+	}
+
+	static class Hints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+			hints.reflection()
+				.registerField(Objects.requireNonNull(ReflectionUtils.findField(SimpleKey.class, "params")));
+		}
+
+	}
+
+}

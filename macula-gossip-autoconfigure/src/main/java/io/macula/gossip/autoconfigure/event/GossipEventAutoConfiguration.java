@@ -1,0 +1,53 @@
+package io.macula.gossip.autoconfigure.event;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.broadcast.Channel;
+import io.macula.gossip.event.BroadcastEventPublisher;
+import io.macula.gossip.event.ClusterEventPublisher;
+import io.micrometer.observation.ObservationRegistry;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for cluster events.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@ConditionalOnSingleCandidate(GossipClusterService.class)
+@EnableConfigurationProperties(GossipProperties.class)
+public final class GossipEventAutoConfiguration {
+
+	@Bean
+	static ListenerTypeCollector gossipListenerTypeCollector() {
+		return new ListenerTypeCollector();
+	}
+
+	@Bean
+	Broadcast gossipEventBroadcast(GossipClusterService cluster, ObjectProvider<GossipMessageConverter> converter,
+			GossipProperties properties) {
+		return new Broadcast(cluster, Channel.EVENTS, converter.getIfUnique(),
+				properties.getDistribution().getMaxMessageSize());
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(ClusterEventPublisher.class)
+	BroadcastEventPublisher gossipClusterEventPublisher(@Qualifier("gossipEventBroadcast") Broadcast broadcast,
+			ListenerTypeCollector collector, ObjectProvider<GossipMessageConverter> converter,
+			ApplicationContext context, ObjectProvider<ObservationRegistry> observations) {
+		return new BroadcastEventPublisher(broadcast, collector.types(), converter.getIfUnique(), context,
+				context.getEnvironment().getProperty("spring.application.name"),
+				observations.getIfUnique(() -> ObservationRegistry.NOOP));
+	}
+
+}

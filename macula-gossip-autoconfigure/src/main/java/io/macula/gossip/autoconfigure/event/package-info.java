@@ -1,0 +1,10 @@
+/**
+ * Auto-configuration for cluster events, cache eviction and Spring Cloud Bus.
+ */
+@Internal
+@NullMarked
+package io.macula.gossip.autoconfigure.event;
+
+import org.jspecify.annotations.NullMarked;
+
+import io.macula.gossip.Internal;

@@ -1,0 +1,26 @@
+package io.macula.gossip.broadcast;
+
+import java.util.List;
+
+/**
+ * The items of one call. A sender numbers its items for each destination, so the receiver
+ * can count the gaps.
+ *
+ * @param stream identifies the numbering; 0 if the sender does not number its items
+ * @param confirmed the highest number that the destination has confirmed, which a
+ * restarted receiver starts from
+ * @param last the number up to which the sender will send nothing more
+ * @param entries the items, in order
+ */
+public record Batch(long stream, long confirmed, long last, List<Entry> entries) {
+
+	/**
+	 * An item and its number.
+	 *
+	 * @param sequence the number, from 1
+	 * @param item the item
+	 */
+	public record Entry(long sequence, Item item) {
+	}
+
+}

@@ -1,0 +1,230 @@
+package io.macula.gossip.broadcast;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipEvent;
+import io.macula.gossip.GossipMessage;
+import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.NodeDownReason;
+import io.macula.gossip.NodeMetadataEvent;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.etf.Term;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+import org.springframework.util.Assert;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * One channel to the trusted nodes. Each channel has its own queues and thread, so a
+ * blocked event listener delays no cache eviction. Thread-safe.
+ */
+public final class Broadcast implements SmartLifecycle, ApplicationListener<GossipEvent>, DisposableBean {
+
+	/**
+	 * The largest payload, unless the maximum message size is smaller.
+	 */
+	private static final int MAX_PAYLOAD_BYTES = 1024 * 1024;
+
+	private static final int ENVELOPE_BYTES = 8 * 1024;
+
+	private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
+
+	private final GossipClusterService cluster;
+
+	private final Channel channel;
+
+	private final int maxPayloadBytes;
+
+	private final BatchFormat format;
+
+	private final Destinations destinations;
+
+	private final SenderTrust trust;
+
+	private final Statistics statistics = new Statistics();
+
+	private final ThreadPoolExecutor thread;
+
+	private volatile @Nullable Receiver receiver;
+
+	private volatile @Nullable Inbox inbox;
+
+	private volatile boolean running;
+
+	public Broadcast(GossipClusterService cluster, Channel channel, @Nullable GossipMessageConverter converter,
+			DataSize maxMessageSize) {
+		this.cluster = cluster;
+		this.channel = channel;
+		this.maxPayloadBytes = (int) Math.min(MAX_PAYLOAD_BYTES, maxMessageSize.toBytes() - ENVELOPE_BYTES);
+		this.format = new BatchFormat(converter);
+		this.destinations = new Destinations(cluster,
+				(node) -> new Outbox(node, cluster.getMessenger(), channel.process(), this.format),
+				channel == Channel.CACHES);
+		this.trust = new SenderTrust(cluster);
+		CustomizableThreadFactory threads = new CustomizableThreadFactory("gossip-broadcast-" + channel.label() + "-");
+		threads.setDaemon(true);
+		this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), threads,
+				new ThreadPoolExecutor.DiscardPolicy());
+		this.thread.allowCoreThreadTimeOut(true);
+	}
+
+	/**
+	 * Begin to receive. Until then, senders find this node unreachable.
+	 */
+	public void open(Receiver receiver) {
+		@Nullable GossipMessenger messenger = this.cluster.getMessenger();
+		// A mock has none
+		if (messenger != null) {
+			Inbox inbox = new Inbox(receiver, this.thread, this.statistics);
+			this.receiver = receiver;
+			this.inbox = inbox;
+			messenger.register(this.channel.process(), (message) -> BatchFormat.response(receive(message, inbox)));
+		}
+	}
+
+	/**
+	 * Send an item to the other nodes of an audience, without blocking.
+	 * @return completes when each node has queued the item or counts as unreachable
+	 */
+	public CompletableFuture<Receipt> send(Item item, Audience audience) {
+		checkSize(item);
+		this.statistics.count(Statistics.Result.PUBLISHED, 1);
+		Receipt receipt = new Receipt(this.statistics);
+		this.destinations.offer(item, audience, receipt).forEach(Outbox::send);
+		return receipt.seal();
+	}
+
+	/**
+	 * Check that an item can be sent.
+	 * @throws IllegalArgumentException if it is too large
+	 */
+	public void checkSize(Item item) {
+		Assert.isTrue(item.payload().length <= this.maxPayloadBytes,
+				() -> "The event '%s' has %d bytes, but the limit is %d. Send an identifier instead, and let the receivers load the data."
+					.formatted(item.name(), item.payload().length, this.maxPayloadBytes));
+	}
+
+	public Channel channel() {
+		return this.channel;
+	}
+
+	public GossipClusterService cluster() {
+		return this.cluster;
+	}
+
+	public Statistics statistics() {
+		return this.statistics;
+	}
+
+	public boolean isOpenCluster() {
+		return this.trust.isOpenCluster();
+	}
+
+	/**
+	 * Wait until the receiver has been handed all that is queued.
+	 */
+	public void awaitIdle(Duration timeout) throws InterruptedException {
+		Inbox inbox = this.inbox;
+		if (inbox != null) {
+			inbox.awaitIdle(System.nanoTime() + timeout.toNanos());
+		}
+	}
+
+	private int receive(GossipMessage message, Inbox inbox) throws InterruptedException {
+		NodeName sender = message.node();
+		if (!this.trust.includes(sender)) {
+			this.statistics.discarded(Statistics.Result.REFUSED, sender.value(),
+					"Refusing the %s of %s, because the cluster is open and the node is not on this machine. Set macula.gossip.secret on every node."
+						.formatted(this.channel.label(), sender));
+			return 0;
+		}
+		Batch batch;
+		try {
+			batch = this.format.read(message.body(Term.class));
+		}
+		catch (RuntimeException ex) {
+			this.statistics.discarded(Statistics.Result.UNREADABLE, sender.value(),
+					"Ignoring a message from %s to '%s': %s".formatted(sender, this.channel.process(),
+							Statistics.quote(ex.getMessage())));
+			return 0;
+		}
+		return inbox.accept(sender, batch);
+	}
+
+	@Override
+	public void onApplicationEvent(GossipEvent event) {
+		if (event.getSource() != this.cluster) {
+			return;
+		}
+		if (event instanceof NodeUpEvent || event instanceof NodeMetadataEvent) {
+			this.destinations.connected().forEach(Outbox::send);
+		}
+		else if (event instanceof NodeDownEvent down) {
+			if (down.getReason() != NodeDownReason.UNRESPONSIVE) {
+				this.destinations.closed(down.getNode().name());
+			}
+			Inbox inbox = this.inbox;
+			if (inbox != null && this.running && this.channel == Channel.CACHES) {
+				inbox.disconnected(down.getNode());
+			}
+		}
+	}
+
+	@Override
+	public void start() {
+		this.running = true;
+	}
+
+	@Override
+	public void stop() {
+		this.running = false;
+		Receiver receiver = this.receiver;
+		if (receiver != null) {
+			receiver.stopping();
+		}
+		long deadline = System.nanoTime() + FLUSH_TIMEOUT.toNanos();
+		try {
+			for (Outbox outbox : this.destinations.connected()) {
+				outbox.awaitEmpty(deadline);
+			}
+			awaitIdle(Duration.ofNanos(deadline - System.nanoTime()));
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	/**
+	 * Stop just before the node leaves, so that what was published is still sent.
+	 */
+	@Override
+	public int getPhase() {
+		return this.cluster.getPhase() + 1;
+	}
+
+	@Override
+	public void destroy() {
+		if (this.inbox != null) {
+			this.cluster.getMessenger().unregister(this.channel.process());
+		}
+		this.thread.shutdownNow();
+	}
+
+}

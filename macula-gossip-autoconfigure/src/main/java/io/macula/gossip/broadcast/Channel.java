@@ -1,0 +1,37 @@
+package io.macula.gossip.broadcast;
+
+import java.util.Locale;
+
+/**
+ * The kinds of broadcast.
+ */
+public enum Channel {
+
+	/**
+	 * The application's own events.
+	 */
+	EVENTS,
+
+	/**
+	 * Cache evictions. Those from before a node first connected count as missed, because
+	 * it may have been running on the other side of a partition.
+	 */
+	CACHES,
+
+	/**
+	 * Spring Cloud Bus.
+	 */
+	BUS;
+
+	public String label() {
+		return name().toLowerCase(Locale.ROOT);
+	}
+
+	/**
+	 * Return the registered name that receives it.
+	 */
+	public String process() {
+		return "macula_gossip_" + label();
+	}
+
+}

@@ -1,0 +1,156 @@
+package io.macula.gossip.broadcast;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.NodeName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The trusted nodes and their outboxes. The outbox of a node that went down is kept, so
+ * that the node learns what it missed if it returns. Thread-safe.
+ */
+final class Destinations {
+
+	private static final int MAX_DEPARTED = 1024;
+
+	private final GossipClusterService cluster;
+
+	private final Function<NodeName, Outbox> outboxes;
+
+	private final boolean countsEarlierItems;
+
+	private final Map<NodeName, Destination> connected = new LinkedHashMap<>();
+
+	private final Map<NodeName, Destination> departed = new LinkedHashMap<>();
+
+	/**
+	 * The departed nodes that fell silent and are still members.
+	 */
+	private final Map<NodeName, Destination> silent = new LinkedHashMap<>();
+
+	private final Map<Audience, Long> published = new HashMap<>();
+
+	private List<GossipNode> nodes = List.of();
+
+	Destinations(GossipClusterService cluster, Function<NodeName, Outbox> outboxes, boolean countsEarlierItems) {
+		this.cluster = cluster;
+		this.outboxes = outboxes;
+		this.countsEarlierItems = countsEarlierItems;
+	}
+
+	/**
+	 * Queue an item for its audience.
+	 * @return the outboxes that have something to send
+	 */
+	synchronized List<Outbox> offer(Item item, Audience audience, Receipt receipt) {
+		update();
+		this.published.merge(audience, 1L, Long::sum);
+		List<Outbox> offered = new ArrayList<>(this.connected.size());
+		this.connected.forEach((node, destination) -> {
+			if (audience.includes(destination.application)) {
+				receipt.expect();
+				offered.add(destination.outbox);
+				if (!destination.outbox.offer(item, receipt)) {
+					receipt.record(node, false);
+				}
+			}
+		});
+		this.silent.keySet().removeIf((node) -> this.cluster.getNode(node).isEmpty());
+		this.silent.forEach((node, destination) -> {
+			if (audience.includes(destination.application)) {
+				receipt.expect();
+				receipt.record(node, false);
+			}
+		});
+		return offered;
+	}
+
+	synchronized List<Outbox> connected() {
+		update();
+		return this.connected.values().stream().map((destination) -> destination.outbox).toList();
+	}
+
+	/**
+	 * A node closed its link, so it has gone rather than become unreachable.
+	 */
+	synchronized void closed(NodeName node) {
+		update();
+		this.silent.remove(node);
+	}
+
+	private void update() {
+		List<GossipNode> current = this.cluster.getTrustedNodes();
+		if (current == this.nodes) {
+			return;
+		}
+		this.nodes = current;
+		Map<NodeName, Destination> gone = new LinkedHashMap<>(this.connected);
+		for (GossipNode node : current) {
+			Destination known = gone.remove(node.name());
+			if (known != null) {
+				// A BEAM node publishes its application after it is up
+				known.application = node.application();
+			}
+			else if (!node.name().equals(this.cluster.getNodeName())) {
+				connect(node);
+			}
+		}
+		gone.forEach(this::disconnect);
+	}
+
+	private void connect(GossipNode node) {
+		this.silent.remove(node.name());
+		Destination destination = this.departed.remove(node.name());
+		if (destination != null) {
+			destination.outbox.connected(publishedFor(destination.application) - destination.publishedBefore);
+		}
+		else {
+			destination = new Destination(this.outboxes.apply(node.name()));
+			destination.outbox.connected(this.countsEarlierItems ? publishedFor(node.application()) : 0);
+		}
+		destination.application = node.application();
+		this.connected.put(node.name(), destination);
+	}
+
+	private void disconnect(NodeName node, Destination destination) {
+		destination.publishedBefore = publishedFor(destination.application);
+		this.connected.remove(node);
+		this.silent.put(node, destination);
+		this.departed.put(node, destination);
+		if (this.departed.size() > MAX_DEPARTED) {
+			NodeName oldest = this.departed.keySet().iterator().next();
+			this.departed.remove(oldest);
+			this.silent.remove(oldest);
+		}
+	}
+
+	private long publishedFor(@Nullable String application) {
+		return this.published.getOrDefault(Audience.ALL, 0L)
+				+ this.published.getOrDefault(Audience.of(application), 0L);
+	}
+
+	private static final class Destination {
+
+		private final Outbox outbox;
+
+		private @Nullable String application;
+
+		/**
+		 * How many items there had been for its application when it went down.
+		 */
+		private long publishedBefore;
+
+		Destination(Outbox outbox) {
+			this.outbox = outbox;
+		}
+
+	}
+
+}

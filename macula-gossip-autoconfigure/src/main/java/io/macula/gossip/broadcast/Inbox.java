@@ -1,0 +1,199 @@
+package io.macula.gossip.broadcast;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.NodeName;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the gaps in what arrives, and hands the rest to a {@link Receiver} on a thread of
+ * its own. A batch is confirmed once it is queued, so a slow listener delays its senders
+ * only when the queue is full. Thread-safe.
+ */
+final class Inbox {
+
+	private static final Log logger = LogFactory.getLog(Broadcast.class);
+
+	static final int MAX_BYTES = 8 * 1024 * 1024;
+
+	private static final int MAX_SENDERS = 4096;
+
+	private static final long ROOM_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	private final Receiver receiver;
+
+	private final Executor thread;
+
+	private final Statistics statistics;
+
+	private final Map<NodeName, Sender> senders = new LinkedHashMap<>(16, 0.75f, true);
+
+	private final Deque<Task> queue = new ArrayDeque<>();
+
+	/**
+	 * The nodes whose departure is queued. A node that flaps is queued once.
+	 */
+	private final Set<NodeName> departures = new HashSet<>();
+
+	private int bytes;
+
+	private boolean working;
+
+	/**
+	 * Whether a wait for room timed out, and no task has ended since.
+	 */
+	private boolean blocked;
+
+	Inbox(Receiver receiver, Executor thread, Statistics statistics) {
+		this.receiver = receiver;
+		this.thread = thread;
+		this.statistics = statistics;
+	}
+
+	/**
+	 * Queue a batch, waiting briefly for room.
+	 * @return how many of its first items were queued
+	 */
+	synchronized int accept(NodeName node, Batch batch) throws InterruptedException {
+		Sender sender = sender(node, batch);
+		long deadline = System.nanoTime() + ROOM_TIMEOUT_NANOS;
+		int accepted = 0;
+		for (Batch.Entry entry : batch.entries()) {
+			Item item = entry.item();
+			if (!awaitRoom(item.size(), deadline)) {
+				missed(node, sender, (batch.stream() == 0) ? batch.entries().size() - accepted : 0);
+				break;
+			}
+			if (batch.stream() != 0) {
+				missed(node, sender, entry.sequence() - sender.last - 1);
+				sender.last = Math.max(sender.last, entry.sequence());
+			}
+			sender.gap = null;
+			add(item.size(), () -> this.receiver.received(node, item));
+			accepted++;
+		}
+		missed(node, sender, batch.last() - sender.last);
+		sender.last = Math.max(sender.last, batch.last());
+		this.statistics.count(Statistics.Result.RECEIVED, accepted);
+		return accepted;
+	}
+
+	synchronized void disconnected(GossipNode node) {
+		if (this.departures.add(node.name())) {
+			add(0, () -> {
+				synchronized (this) {
+					this.departures.remove(node.name());
+				}
+				this.receiver.disconnected(node);
+			});
+		}
+	}
+
+	synchronized void awaitIdle(long deadline) throws InterruptedException {
+		while (this.working && deadline - System.nanoTime() > 0) {
+			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+		}
+	}
+
+	private Sender sender(NodeName node, Batch batch) {
+		Sender sender = this.senders.get(node);
+		if (sender == null || sender.stream != batch.stream()) {
+			sender = new Sender(batch.stream(), batch.confirmed());
+			this.senders.put(node, sender);
+			if (this.senders.size() > MAX_SENDERS) {
+				this.senders.remove(this.senders.keySet().iterator().next());
+			}
+		}
+		return sender;
+	}
+
+	private boolean awaitRoom(int size, long deadline) throws InterruptedException {
+		while (this.bytes + size > MAX_BYTES) {
+			if (this.blocked || size > MAX_BYTES || deadline - System.nanoTime() <= 0) {
+				this.blocked = this.working;
+				return false;
+			}
+			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+		}
+		return true;
+	}
+
+	/**
+	 * Report a gap. Gaps in a row are added up, so they take no more room in a full
+	 * queue.
+	 */
+	private void missed(NodeName node, Sender sender, long count) {
+		if (count <= 0) {
+			return;
+		}
+		this.statistics.count(Statistics.Result.MISSED, count);
+		if (sender.gap != null && sender.gap.getAndUpdate((before) -> (before > 0) ? before + count : 0) > 0) {
+			return;
+		}
+		AtomicLong gap = new AtomicLong(count);
+		sender.gap = gap;
+		add(0, () -> this.receiver.missed(node, gap.getAndSet(0)));
+	}
+
+	private void add(int size, Runnable action) {
+		this.bytes += size;
+		this.queue.add(new Task(size, action));
+		if (!this.working) {
+			this.thread.execute(this::work);
+			this.working = true;
+		}
+	}
+
+	private void work() {
+		for (Task task = next(0); task != null; task = next(task.size())) {
+			try {
+				task.action().run();
+			}
+			catch (RuntimeException | Error ex) {
+				logger.error("A listener of a cluster event failed", ex);
+			}
+		}
+	}
+
+	private synchronized @Nullable Task next(int freed) {
+		this.bytes -= freed;
+		this.blocked = false;
+		Task task = this.queue.poll();
+		this.working = task != null;
+		notifyAll();
+		return task;
+	}
+
+	private record Task(int size, Runnable action) {
+	}
+
+	private static final class Sender {
+
+		private final long stream;
+
+		private long last;
+
+		/**
+		 * The count of the gap that is its last task in the queue; 0 once that has run.
+		 */
+		private @Nullable AtomicLong gap;
+
+		Sender(long stream, long last) {
+			this.stream = stream;
+			this.last = last;
+		}
+
+	}
+
+}

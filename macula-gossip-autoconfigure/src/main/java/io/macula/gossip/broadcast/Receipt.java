@@ -1,0 +1,75 @@
+package io.macula.gossip.broadcast;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import io.macula.gossip.NodeName;
+
+/**
+ * Collects the outcome of one item at each of its destinations. Thread-safe.
+ */
+public final class Receipt {
+
+	private final CompletableFuture<Receipt> done = new CompletableFuture<>();
+
+	private final Statistics statistics;
+
+	private final List<NodeName> delivered = new ArrayList<>();
+
+	private final List<NodeName> unreachable = new ArrayList<>(0);
+
+	/**
+	 * The destinations that have no outcome yet, and one until all are known.
+	 */
+	private int open = 1;
+
+	Receipt(Statistics statistics) {
+		this.statistics = statistics;
+	}
+
+	public synchronized List<NodeName> delivered() {
+		return List.copyOf(this.delivered);
+	}
+
+	public synchronized List<NodeName> unreachable() {
+		return List.copyOf(this.unreachable);
+	}
+
+	synchronized void expect() {
+		this.open++;
+	}
+
+	/**
+	 * Record an outcome. The last one runs the publisher's callbacks, so the caller must
+	 * hold no lock once the receipt is sealed.
+	 */
+	void record(NodeName node, boolean confirmed) {
+		synchronized (this) {
+			(confirmed ? this.delivered : this.unreachable).add(node);
+		}
+		if (!confirmed) {
+			this.statistics.count(Statistics.Result.UNREACHABLE, 1);
+		}
+		countDown();
+	}
+
+	/**
+	 * There are no more destinations.
+	 */
+	CompletableFuture<Receipt> seal() {
+		countDown();
+		return this.done;
+	}
+
+	private void countDown() {
+		boolean last;
+		synchronized (this) {
+			last = --this.open == 0;
+		}
+		if (last) {
+			this.done.complete(this);
+		}
+	}
+
+}

@@ -1,0 +1,34 @@
+package io.macula.gossip.broadcast;
+
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.NodeName;
+
+/**
+ * Takes what arrives on a channel, on the channel's own thread and in order.
+ */
+public interface Receiver {
+
+	void received(NodeName sender, Item item);
+
+	/**
+	 * Some items of a sender will never arrive.
+	 * @param sender the sender
+	 * @param count how many
+	 */
+	void missed(NodeName sender, long count);
+
+	/**
+	 * A node went down. What it had delivered has been received.
+	 * @param node the node
+	 */
+	default void disconnected(GossipNode node) {
+	}
+
+	/**
+	 * The application is stopping; what is sent now still goes out. Called on the
+	 * stopping thread.
+	 */
+	default void stopping() {
+	}
+
+}

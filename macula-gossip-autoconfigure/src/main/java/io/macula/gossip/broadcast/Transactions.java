@@ -1,0 +1,53 @@
+package io.macula.gossip.broadcast;
+
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Defers work to the end of the current thread's transaction, if Spring's transaction
+ * support is present.
+ */
+public final class Transactions {
+
+	private static final boolean PRESENT = ClassUtils.isPresent(
+			"org.springframework.transaction.support.TransactionSynchronizationManager",
+			Transactions.class.getClassLoader());
+
+	private Transactions() {
+	}
+
+	/**
+	 * Run an action after the commit, or at once if there is no transaction.
+	 * @param action the action, which also runs if the outcome is unknown
+	 * @param rolledBack runs instead after a rollback
+	 */
+	public static void afterCommit(Runnable action, Runnable rolledBack) {
+		if (!PRESENT || !Synchronization.register(action, rolledBack)) {
+			action.run();
+		}
+	}
+
+	/**
+	 * Uses {@code afterCompletion}, because {@code afterCommit} is not called on a
+	 * synchronization that another one's {@code afterCommit} registers.
+	 */
+	private record Synchronization(Runnable action, Runnable rolledBack) implements TransactionSynchronization {
+
+		static boolean register(Runnable action, Runnable rolledBack) {
+			boolean active = TransactionSynchronizationManager.isSynchronizationActive()
+					&& TransactionSynchronizationManager.isActualTransactionActive();
+			if (active) {
+				TransactionSynchronizationManager.registerSynchronization(new Synchronization(action, rolledBack));
+			}
+			return active;
+		}
+
+		@Override
+		public void afterCompletion(int status) {
+			((status != STATUS_ROLLED_BACK) ? this.action : this.rolledBack).run();
+		}
+
+	}
+
+}

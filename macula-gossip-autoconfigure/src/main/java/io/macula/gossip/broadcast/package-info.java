@@ -1,0 +1,11 @@
+/**
+ * Ordered, at-most-once delivery to many nodes, which events, cache evictions and the bus
+ * share.
+ */
+@Internal
+@NullMarked
+package io.macula.gossip.broadcast;
+
+import org.jspecify.annotations.NullMarked;
+
+import io.macula.gossip.Internal;

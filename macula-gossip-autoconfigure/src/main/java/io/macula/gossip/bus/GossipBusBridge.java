@@ -1,0 +1,148 @@
+package io.macula.gossip.bus;
+
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.macula.gossip.NodeName;
+import io.macula.gossip.broadcast.Audience;
+import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.broadcast.Item;
+import io.macula.gossip.broadcast.Receiver;
+import io.macula.gossip.broadcast.Statistics;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.exc.InvalidTypeIdException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.impl.StdSubtypeResolver;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.cloud.bus.BusBridge;
+import org.springframework.cloud.bus.event.AckRemoteApplicationEvent;
+import org.springframework.cloud.bus.event.EnvironmentChangeRemoteApplicationEvent;
+import org.springframework.cloud.bus.event.RefreshRemoteApplicationEvent;
+import org.springframework.cloud.bus.event.RemoteApplicationEvent;
+import org.springframework.cloud.bus.event.ShutdownRemoteApplicationEvent;
+import org.springframework.core.env.Environment;
+
+/**
+ * Carries the events of Spring Cloud Bus to every trusted node. Acknowledgements are
+ * neither sent nor read, because reading one loads the class that it names.
+ */
+public final class GossipBusBridge implements BusBridge, Receiver, SmartInitializingSingleton {
+
+	private static final Log logger = LogFactory.getLog(GossipBusBridge.class);
+
+	private static final Map<Class<?>, String> OPT_IN = Map.of(EnvironmentChangeRemoteApplicationEvent.class,
+			"spring.cloud.bus.env.enabled", ShutdownRemoteApplicationEvent.class, "spring.cloud.bus.shutdown.enabled");
+
+	private final Broadcast broadcast;
+
+	private final JsonMapper mapper;
+
+	private final Supplier<Consumer<RemoteApplicationEvent>> consumer;
+
+	private final Environment environment;
+
+	/**
+	 * Create a bridge.
+	 * @param broadcast the channel
+	 * @param mapper the application's mapper
+	 * @param types the application's own event types
+	 * @param consumer returns what takes the events of other nodes
+	 * @param environment enables remote environment changes and shutdown
+	 */
+	public GossipBusBridge(Broadcast broadcast, JsonMapper mapper, Collection<Class<?>> types,
+			Supplier<Consumer<RemoteApplicationEvent>> consumer, Environment environment) {
+		Set<Class<?>> accepted = new LinkedHashSet<>(types);
+		accepted.add(RefreshRemoteApplicationEvent.class);
+		accepted.addAll(OPT_IN.keySet());
+		accepted.removeIf(AckRemoteApplicationEvent.class::isAssignableFrom);
+		this.broadcast = broadcast;
+		// The application's mapper may know more subtypes, and it shares them with its
+		// copies
+		this.mapper = mapper.rebuild()
+			.subtypeResolver(new StdSubtypeResolver())
+			.registerSubtypes(accepted)
+			.deactivateDefaultTyping()
+			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+			.build();
+		this.consumer = consumer;
+		this.environment = environment;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.broadcast.open(this);
+	}
+
+	@Override
+	public void send(RemoteApplicationEvent event) {
+		if (event instanceof AckRemoteApplicationEvent) {
+			return;
+		}
+		String name = event.getClass().getSimpleName();
+		this.broadcast.send(new Item(name, this.mapper.writeValueAsBytes(event)), Audience.ALL)
+			.thenAccept((receipt) -> receipt.unreachable()
+				.forEach((node) -> this.broadcast.statistics()
+					.warnOnce("unreachable " + node,
+							"The bus event %s did not reach %s: its link is lost, or it does not run the bus."
+								.formatted(name, node))));
+	}
+
+	@Override
+	public void received(NodeName sender, Item item) {
+		RemoteApplicationEvent event = read(sender, item);
+		if (event != null && isAllowed(sender, event)) {
+			this.consumer.get().accept(event);
+		}
+	}
+
+	@Override
+	public void missed(NodeName sender, long count) {
+		logger.warn("Missed %d bus events from %s. If one was a refresh, refresh this node.".formatted(count, sender));
+	}
+
+	private @Nullable RemoteApplicationEvent read(NodeName sender, Item item) {
+		String name = Statistics.quote(item.name());
+		try {
+			return this.mapper.readValue(item.payload(), RemoteApplicationEvent.class);
+		}
+		catch (InvalidTypeIdException ex) {
+			this.broadcast.statistics()
+				.discarded(Statistics.Result.UNKNOWN, name,
+						"Ignoring bus events of type '%s', first from %s. To receive them, add the type's package to @RemoteApplicationEventScan."
+							.formatted(name, sender));
+		}
+		catch (JacksonException ex) {
+			this.broadcast.statistics()
+				.discarded(Statistics.Result.UNREADABLE, name,
+						"Ignoring unreadable bus events of type '%s', first from %s: %s".formatted(name, sender,
+								Statistics.quote(ex.getMessage())));
+		}
+		return null;
+	}
+
+	private boolean isAllowed(NodeName sender, RemoteApplicationEvent event) {
+		for (Map.Entry<Class<?>, String> guarded : OPT_IN.entrySet()) {
+			String property = guarded.getValue();
+			if (guarded.getKey().isInstance(event) && (this.broadcast.isOpenCluster()
+					|| !this.environment.getProperty(property, Boolean.class, false))) {
+				this.broadcast.statistics()
+					.discarded(Statistics.Result.REFUSED, property,
+							"Refused a %s from %s. To accept it, set %s=true and macula.gossip.secret."
+								.formatted(guarded.getKey().getSimpleName(), sender, property));
+				return false;
+			}
+		}
+		return true;
+	}
+
+}

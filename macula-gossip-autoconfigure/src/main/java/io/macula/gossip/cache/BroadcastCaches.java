@@ -1,0 +1,182 @@
+package io.macula.gossip.cache;
+
+import java.util.HashSet;
+import java.util.Set;
+
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.Internal;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.broadcast.Audience;
+import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.broadcast.Item;
+import io.macula.gossip.broadcast.Receiver;
+import io.macula.gossip.broadcast.Transactions;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.cache.Cache;
+import org.springframework.util.Assert;
+
+/**
+ * Sends evictions to the other instances, and applies theirs. Whenever some may have been
+ * lost, all caches are cleared.
+ */
+@Internal
+public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInitializingSingleton {
+
+	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
+
+	/**
+	 * The last item of an instance that stops normally. An item's name is otherwise that
+	 * of a cache, and an empty payload clears it.
+	 */
+	private static final Item STOPPING = new Item("", new byte[0]);
+
+	private final Broadcast broadcast;
+
+	private final LocalCaches caches;
+
+	private final Audience instances;
+
+	/**
+	 * The instances whose last item was {@link #STOPPING}. Used only by the channel's
+	 * thread.
+	 */
+	private final Set<NodeName> stopping = new HashSet<>();
+
+	public BroadcastCaches(Broadcast broadcast, LocalCaches caches, @Nullable String application) {
+		this.broadcast = broadcast;
+		this.caches = caches;
+		this.instances = Audience.of(application);
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.broadcast.open(this);
+	}
+
+	@Override
+	public void evict(String cache, Object key) {
+		named(cache).forEach((local) -> local.evict(key));
+		send(cache, key);
+	}
+
+	@Override
+	public void evictOnOthers(String cache, Object key) {
+		check(cache);
+		send(cache, key);
+	}
+
+	@Override
+	public void clear(String cache) {
+		named(cache).forEach(Cache::clear);
+		send(cache, null);
+	}
+
+	/**
+	 * Return the cache to use for an annotated operation.
+	 */
+	Cache resolve(Cache cache, boolean changes) {
+		if (!this.caches.includes(cache)) {
+			return cache;
+		}
+		this.caches.resolved(cache);
+		return changes ? new NotifyingCache(cache, (key) -> send(cache.getName(), key)) : cache;
+	}
+
+	private Set<Cache> named(String cache) {
+		check(cache);
+		return this.caches.find(cache::equals);
+	}
+
+	private void check(String cache) {
+		Assert.isTrue(this.caches.includes(cache),
+				() -> "The cache '%s' is not shared with other instances. Add it to macula.gossip.cache.names."
+					.formatted(cache));
+	}
+
+	private void send(String cache, @Nullable Object key) {
+		Item item = new Item(cache, encode(cache, key));
+		Transactions.afterCommit(() -> this.broadcast.send(item, this.instances)
+			.thenAccept((receipt) -> receipt.unreachable().forEach(this::warnOfUnreachable)), () -> {
+			});
+	}
+
+	private byte[] encode(String cache, @Nullable Object key) {
+		try {
+			return (key != null) ? KeyPattern.encode(key) : new byte[0];
+		}
+		catch (IllegalArgumentException ex) {
+			warnOfClearing(cache, ex);
+			return new byte[0];
+		}
+	}
+
+	private void warnOfUnreachable(NodeName node) {
+		this.broadcast.statistics()
+			.warnOnce("unreachable " + node,
+					"A cache eviction did not reach %s. If its link was lost, it clears its caches. If it runs an older release or lacks macula.gossip.cache.names, its entries stay until they expire."
+						.formatted(node));
+	}
+
+	private void warnOfClearing(String cache, IllegalArgumentException cause) {
+		this.broadcast.statistics()
+			.warnOnce("key " + cache,
+					"Evictions clear the whole cache '%s' on other instances, because %s. Use strings, numbers, UUIDs, enums or records as keys."
+						.formatted(cache, cause.getMessage()));
+	}
+
+	@Override
+	public void received(NodeName sender, Item item) {
+		if (item.name().equals(STOPPING.name())) {
+			this.stopping.add(sender);
+			return;
+		}
+		this.stopping.remove(sender);
+		for (Cache cache : this.caches.find(item.name()::equals)) {
+			if (item.payload().length == 0 || !evict(cache, item.payload())) {
+				cache.invalidate();
+			}
+		}
+	}
+
+	private boolean evict(Cache cache, byte[] key) {
+		try {
+			LocalCaches.evict(cache, KeyPattern.decode(key));
+			return true;
+		}
+		catch (IllegalArgumentException ex) {
+			warnOfClearing(cache.getName(), ex);
+			return false;
+		}
+	}
+
+	@Override
+	public void missed(NodeName sender, long count) {
+		clearAll("%d evictions from %s were missed".formatted(count, sender));
+	}
+
+	@Override
+	public void disconnected(GossipNode node) {
+		if (!this.stopping.remove(node.name()) && this.instances.includes(node.application())) {
+			clearAll("the link to %s was lost".formatted(node.name()));
+		}
+	}
+
+	@Override
+	public void stopping() {
+		this.broadcast.send(STOPPING, this.instances);
+	}
+
+	private void clearAll(String reason) {
+		Set<Cache> all = this.caches.find((name) -> true);
+		all.forEach(Cache::invalidate);
+		if (!all.isEmpty()) {
+			logger.info("Cleared the caches %s, because %s"
+				.formatted(all.stream().map(Cache::getName).sorted().toList(), reason));
+		}
+	}
+
+}

@@ -1,0 +1,70 @@
+package io.macula.gossip.cache;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.util.Assert;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Reads the components of a composite cache key.
+ */
+final class KeyComponents {
+
+	private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+
+		@Override
+		protected List<Field> computeValue(Class<?> type) {
+			// SimpleKey has no accessor, and a record's accessors can be overridden
+			Stream<String> names = type.isRecord() ? Stream.of(type.getRecordComponents()).map(RecordComponent::getName)
+					: Stream.of("params");
+			return names.map((name) -> {
+				Field field = ReflectionUtils.findField(type, name);
+				Assert.isTrue(field != null && field.trySetAccessible(),
+						() -> "the fields of a key of " + type + " cannot be read");
+				return field;
+			}).toList();
+		}
+
+	};
+
+	private KeyComponents() {
+	}
+
+	/**
+	 * Return the components, or none if the key is not composite.
+	 */
+	static List<?> of(@Nullable Object key) {
+		if (key instanceof SimpleKey) {
+			return Arrays.asList((Object[]) Objects
+				.requireNonNull(ReflectionUtils.getField(FIELDS.get(SimpleKey.class).get(0), key)));
+		}
+		if (key instanceof Record) {
+			List<@Nullable Object> components = new ArrayList<>();
+			FIELDS.get(key.getClass()).forEach((field) -> components.add(ReflectionUtils.getField(field, key)));
+			return components;
+		}
+		return (key instanceof List<?> list) ? list : List.of();
+	}
+
+	/**
+	 * Return whether a key is a record that is equal by all its components. Only the
+	 * generated {@code equals} is final, unless somebody declares theirs so.
+	 */
+	static boolean isPlainRecord(Object key) {
+		Method equals = (key instanceof Record) ? ReflectionUtils.findMethod(key.getClass(), "equals", Object.class)
+				: null;
+		return equals != null && Modifier.isFinal(equals.getModifiers());
+	}
+
+}

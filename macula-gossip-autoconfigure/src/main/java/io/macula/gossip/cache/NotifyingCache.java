@@ -1,0 +1,75 @@
+package io.macula.gossip.cache;
+
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+
+/**
+ * The view of a cache that {@code @CachePut} and {@code @CacheEvict} operate on.
+ *
+ * @param target the cache
+ * @param changed takes each changed key, or {@code null} if all have changed
+ */
+record NotifyingCache(Cache target, Consumer<@Nullable Object> changed) implements Cache {
+
+	@Override
+	public String getName() {
+		return this.target.getName();
+	}
+
+	@Override
+	public Object getNativeCache() {
+		return this.target.getNativeCache();
+	}
+
+	@Override
+	public @Nullable ValueWrapper get(Object key) {
+		return this.target.get(key);
+	}
+
+	@Override
+	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
+		return this.target.get(key, type);
+	}
+
+	@Override
+	public <T> @Nullable T get(Object key, Callable<T> loader) {
+		return this.target.get(key, loader);
+	}
+
+	@Override
+	public void put(Object key, @Nullable Object value) {
+		this.target.put(key, value);
+		this.changed.accept(key);
+	}
+
+	@Override
+	public void evict(Object key) {
+		this.target.evict(key);
+		this.changed.accept(key);
+	}
+
+	@Override
+	public boolean evictIfPresent(Object key) {
+		boolean result = this.target.evictIfPresent(key);
+		this.changed.accept(key);
+		return result;
+	}
+
+	@Override
+	public void clear() {
+		this.target.clear();
+		this.changed.accept(null);
+	}
+
+	@Override
+	public boolean invalidate() {
+		boolean result = this.target.invalidate();
+		this.changed.accept(null);
+		return result;
+	}
+
+}

@@ -1,0 +1,184 @@
+package io.macula.gossip.event;
+
+import java.util.HashMap;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.Internal;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.broadcast.Audience;
+import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.broadcast.Item;
+import io.macula.gossip.broadcast.Receiver;
+import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.Transactions;
+import io.micrometer.observation.ObservationRegistry;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.util.Assert;
+
+/**
+ * Sends cluster events as JSON, and publishes those of other nodes in this application.
+ */
+@Internal
+public final class BroadcastEventPublisher implements ClusterEventPublisher, SmartInitializingSingleton {
+
+	private final Broadcast broadcast;
+
+	private final EventTypes types;
+
+	private final @Nullable GossipMessageConverter converter;
+
+	private final ApplicationEventPublisher local;
+
+	private final @Nullable String application;
+
+	private final Audience instances;
+
+	private final EventObservations observations;
+
+	private volatile Consumer<Object> recorder = (event) -> {
+	};
+
+	public BroadcastEventPublisher(Broadcast broadcast, EventTypes types, @Nullable GossipMessageConverter converter,
+			ApplicationEventPublisher local, @Nullable String application, ObservationRegistry observations) {
+		this.broadcast = broadcast;
+		this.types = types;
+		this.converter = converter;
+		this.local = local;
+		this.application = application;
+		this.instances = Audience.of(application);
+		this.observations = new EventObservations(observations);
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.broadcast.open(new RemoteEvents());
+	}
+
+	@Override
+	public CompletableFuture<PublishResult> publish(Object event) {
+		return send(event, serialize(event), this.instances);
+	}
+
+	@Override
+	public CompletableFuture<PublishResult> publish(Object event, EventTarget target) {
+		return send(event, serialize(event), target.audience());
+	}
+
+	@Override
+	public CompletableFuture<PublishResult> publishAfterCommit(Object event) {
+		return sendAfterCommit(event, this.instances);
+	}
+
+	@Override
+	public CompletableFuture<PublishResult> publishAfterCommit(Object event, EventTarget target) {
+		return sendAfterCommit(event, target.audience());
+	}
+
+	@Override
+	public void register(Class<?> type) {
+		this.types.register(type);
+	}
+
+	/**
+	 * Pass each published event to the test network.
+	 * @param recorder takes the events
+	 */
+	public void recordWith(Consumer<Object> recorder) {
+		this.recorder = recorder;
+	}
+
+	private Item serialize(Object event) {
+		String name = EventTypes.nameOf(event.getClass());
+		Assert.isTrue(this.converter != null,
+				() -> "The event '%s' cannot be serialized: add spring-boot-starter-jackson, or define a GossipMessageConverter bean."
+					.formatted(name));
+		Item item;
+		try {
+			item = new Item(name, this.converter.write(event), new HashMap<>());
+		}
+		catch (RuntimeException | StackOverflowError ex) {
+			throw new IllegalArgumentException(
+					"The event '%s' cannot be serialized to JSON: %s".formatted(name, ex.getMessage()), ex);
+		}
+		this.broadcast.checkSize(item);
+		return item;
+	}
+
+	private CompletableFuture<PublishResult> sendAfterCommit(Object event, Audience audience) {
+		Item item = serialize(event);
+		CompletableFuture<PublishResult> result = new CompletableFuture<>();
+		Transactions.afterCommit(() -> send(event, item, audience, result), () -> result.cancel(false));
+		return result;
+	}
+
+	private CompletableFuture<PublishResult> send(Object event, Item item, Audience audience) {
+		CompletableFuture<PublishResult> result = new CompletableFuture<>();
+		send(event, item, audience, result);
+		return result;
+	}
+
+	private void send(Object event, Item item, Audience audience, CompletableFuture<PublishResult> result) {
+		EventObservations.run(this.observations.publishing(item.name(), item.headers()), () -> {
+			this.recorder.accept(event);
+			this.broadcast.send(item, audience)
+				.thenAccept(
+						(receipt) -> result.complete(new PublishResult(receipt.delivered(), receipt.unreachable())));
+			if (audience.includes(this.application)) {
+				this.local.publishEvent(
+						new ClusterEventEnvelope<>(this, event, this.broadcast.cluster().getNodeName(), true));
+			}
+		});
+	}
+
+	private void receive(NodeName sender, Item item) {
+		Object event = deserialize(sender, item);
+		if (event != null) {
+			EventObservations.run(this.observations.receiving(item.name(), item.headers(), sender),
+					() -> this.local.publishEvent(new ClusterEventEnvelope<>(this, event, sender, false)));
+		}
+	}
+
+	private @Nullable Object deserialize(NodeName sender, Item item) {
+		Class<?> type = this.types.find(item.name());
+		if (type == null) {
+			this.broadcast.statistics()
+				.discarded(Statistics.Result.UNKNOWN, item.name(),
+						"Ignoring events named '%s', first from %s: no @EventListener declares a @ClusterEvent of that name. To receive them, add one or call ClusterEventPublisher.register."
+							.formatted(Statistics.quote(item.name()), sender));
+			return null;
+		}
+		try {
+			Assert.state(this.converter != null, "no JSON converter is available; add spring-boot-starter-jackson");
+			return Objects.requireNonNull(this.converter.readLeniently(item.payload(), type), "the JSON is null");
+		}
+		catch (RuntimeException | StackOverflowError ex) {
+			this.broadcast.statistics()
+				.discarded(Statistics.Result.UNREADABLE, item.name(),
+						"Ignoring events named '%s' that cannot be converted to %s, first from %s: %s"
+							.formatted(item.name(), type.getName(), sender, Statistics.quote(ex.getMessage())));
+			return null;
+		}
+	}
+
+	private final class RemoteEvents implements Receiver {
+
+		@Override
+		public void received(NodeName sender, Item item) {
+			receive(sender, item);
+		}
+
+		@Override
+		public void missed(NodeName sender, long count) {
+			BroadcastEventPublisher.this.local
+				.publishEvent(new ClusterEventsMissedEvent(BroadcastEventPublisher.this, sender, count));
+		}
+
+	}
+
+}

@@ -1,0 +1,50 @@
+package io.macula.gossip.event;
+
+import io.macula.gossip.NodeName;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.PayloadApplicationEvent;
+
+/**
+ * A cluster event and its sender. A listener declares
+ * {@code ClusterEventEnvelope<PriceChanged>} instead of {@code PriceChanged} to learn
+ * where the event came from.
+ *
+ * @param <T> the type of the event
+ */
+public final class ClusterEventEnvelope<T> extends PayloadApplicationEvent<T> {
+
+	private final @Nullable NodeName sender;
+
+	private final boolean local;
+
+	/**
+	 * Create an envelope.
+	 * @param source the object that publishes it in this application
+	 * @param event the event
+	 * @param sender the node that published it
+	 * @param local whether that is this node
+	 */
+	public ClusterEventEnvelope(Object source, T event, @Nullable NodeName sender, boolean local) {
+		super(source, event);
+		this.sender = sender;
+		this.local = local;
+	}
+
+	/**
+	 * Return the node that published the event.
+	 * @return its name; {@code null} only if it is this node and has never started
+	 */
+	public @Nullable NodeName getSender() {
+		return this.sender;
+	}
+
+	/**
+	 * Return whether this node published the event.
+	 * @return whether it is local
+	 */
+	public boolean isLocal() {
+		return this.local;
+	}
+
+}

@@ -1,0 +1,62 @@
+package io.macula.gossip.event;
+
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Publishes {@link ClusterEvent cluster events} to {@code @EventListener} methods on
+ * other nodes and on this one. Delivery is at most once, and in order for each sender.
+ * <p>
+ * Local listeners run on the publishing thread, and their exceptions reach the caller. No
+ * method waits for another node. The futures are completed by a shared thread, so their
+ * callbacks must not block. Thread-safe.
+ */
+public interface ClusterEventPublisher {
+
+	/**
+	 * Publish an event to every instance of this application.
+	 * @param event the event
+	 * @return the outcome, once each node has confirmed the event or counts as
+	 * unreachable
+	 * @throws IllegalArgumentException if the event's type is not a {@link ClusterEvent},
+	 * or the event cannot be serialized or exceeds 1 MiB; no listener is called then
+	 */
+	CompletableFuture<PublishResult> publish(Object event);
+
+	/**
+	 * Publish an event to another application or to all nodes.
+	 * @param event the event
+	 * @param target the nodes that receive it
+	 * @return the outcome, as for {@link #publish(Object)}
+	 * @throws IllegalArgumentException as for {@link #publish(Object)}
+	 */
+	CompletableFuture<PublishResult> publish(Object event, EventTarget target);
+
+	/**
+	 * Publish an event to every instance of this application when the current thread's
+	 * transaction commits, or at once if there is none.
+	 * @param event the event, which is serialized now
+	 * @return the outcome, which is cancelled by a rollback; do not wait for it inside
+	 * the transaction
+	 * @throws IllegalArgumentException as for {@link #publish(Object)}
+	 */
+	CompletableFuture<PublishResult> publishAfterCommit(Object event);
+
+	/**
+	 * Publish an event to another application or to all nodes when the current thread's
+	 * transaction commits, or at once if there is none.
+	 * @param event the event, which is serialized now
+	 * @param target the nodes that receive it
+	 * @return the outcome, as for {@link #publishAfterCommit(Object)}
+	 * @throws IllegalArgumentException as for {@link #publish(Object)}
+	 */
+	CompletableFuture<PublishResult> publishAfterCommit(Object event, EventTarget target);
+
+	/**
+	 * Accept events of a type from other nodes. The types that {@code @EventListener}
+	 * methods declare are accepted without this, as are the subtypes of a sealed one.
+	 * @param type a type that is annotated with {@link ClusterEvent}
+	 * @throws IllegalArgumentException if it is not, or another type has its name
+	 */
+	void register(Class<?> type);
+
+}

@@ -1,0 +1,80 @@
+package io.macula.gossip.broadcast;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+
+import io.macula.gossip.NodeName;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link Inbox}.
+ */
+class InboxTests implements Receiver {
+
+	private static final NodeName SENDER = NodeName.of("a@host");
+
+	private final List<String> seen = new ArrayList<>();
+
+	private final List<Runnable> work = new ArrayList<>();
+
+	private final Inbox inbox = new Inbox(this, this.work::add, new Statistics());
+
+	@Test
+	void whenNumbersAreSkippedShouldReportEachGapInItsPlace() throws Exception {
+		this.inbox.accept(SENDER, batch(7, 0, 2, 1, 2));
+		this.inbox.accept(SENDER, batch(7, 2, 9, 5));
+		this.inbox.accept(SENDER, batch(7, 9, 10));
+		assertThat(drain()).containsExactly("1", "2", "missed 2", "5", "missed 5");
+	}
+
+	@Test
+	void whenOnlyTheConfirmationWasLostShouldReportNoGap() throws Exception {
+		this.inbox.accept(SENDER, batch(7, 0, 2, 1, 2));
+		this.inbox.accept(SENDER, batch(7, 0, 3, 3));
+		assertThat(drain()).containsExactly("1", "2", "3");
+	}
+
+	@Test
+	void whenEitherNodeHasRestartedShouldStartFromWhatWasConfirmed() throws Exception {
+		this.inbox.accept(SENDER, batch(7, 500, 501, 501));
+		this.inbox.accept(SENDER, batch(8, 0, 1, 1));
+		assertThat(drain()).containsExactly("501", "1");
+	}
+
+	@Test
+	void whenTheReceiverBlocksShouldKeepABoundedNumberAndCountTheRest() throws Exception {
+		int accepted = 0;
+		for (long number = 1; number <= 100; number++) {
+			accepted += this.inbox.accept(SENDER, new Batch(7, 0, number,
+					List.of(new Batch.Entry(number, new Item("large", new byte[1024 * 1024])))));
+		}
+		assertThat(accepted).isEqualTo(7);
+		assertThat(drain()).hasSize(8).endsWith("missed 93");
+	}
+
+	@Override
+	public void received(NodeName sender, Item item) {
+		this.seen.add(item.name());
+	}
+
+	@Override
+	public void missed(NodeName sender, long count) {
+		this.seen.add("missed " + count);
+	}
+
+	private List<String> drain() {
+		this.work.forEach(Runnable::run);
+		return this.seen;
+	}
+
+	private static Batch batch(long stream, long confirmed, long last, long... numbers) {
+		return new Batch(stream, confirmed, last,
+				LongStream.of(numbers)
+					.mapToObj((number) -> new Batch.Entry(number, new Item(String.valueOf(number), new byte[0])))
+					.toList());
+	}
+
+}

@@ -1,0 +1,77 @@
+package io.macula.gossip.test;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Stream;
+
+import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.broadcast.Batch;
+import io.macula.gossip.broadcast.BatchFormat;
+import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.broadcast.Channel;
+import io.macula.gossip.broadcast.Item;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.event.BroadcastEventPublisher;
+import io.macula.gossip.event.EventTypes;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.Assert;
+
+/**
+ * The test network's access to the cluster events of its applications.
+ */
+final class Integrations {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+	private final Set<Broadcast> broadcasts = new CopyOnWriteArraySet<>();
+
+	private final List<Object> published = new CopyOnWriteArrayList<>();
+
+	private volatile @Nullable GossipMessageConverter converter;
+
+	void attach(ApplicationContext context) {
+		this.broadcasts.addAll(context.getBeansOfType(Broadcast.class).values());
+		context.getBeansOfType(BroadcastEventPublisher.class)
+			.values()
+			.forEach((publisher) -> publisher.recordWith(this.published::add));
+		context.getBeanProvider(GossipMessageConverter.class).ifUnique((converter) -> this.converter = converter);
+	}
+
+	List<Object> published() {
+		return List.copyOf(this.published);
+	}
+
+	void clear() {
+		this.published.clear();
+	}
+
+	/**
+	 * Return the message that carries an event.
+	 */
+	Term message(Object event) {
+		String name = EventTypes.nameOf(event.getClass());
+		GossipMessageConverter converter = this.converter;
+		Assert.state(converter != null, "Cluster events need a JSON converter; add spring-boot-starter-jackson");
+		return new BatchFormat(converter)
+			.write(new Batch(0, 0, 0, List.of(new Batch.Entry(0, new Item(name, converter.write(event))))), true);
+	}
+
+	/**
+	 * Wait until the listeners have had what has arrived.
+	 */
+	void awaitIdle() throws InterruptedException {
+		for (Broadcast broadcast : this.broadcasts) {
+			broadcast.awaitIdle(TIMEOUT);
+		}
+	}
+
+	static boolean isBroadcast(String process) {
+		return Stream.of(Channel.values()).anyMatch((channel) -> channel.process().equals(process));
+	}
+
+}
