@@ -4,17 +4,24 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
+import com.hazelcast.core.HazelcastInstance;
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.ClusterEventsMissedEvent;
+import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.Leadership;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
@@ -22,6 +29,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * Obeys commands on standard input, and prints what happens in lines that start with
@@ -29,7 +38,8 @@ import org.springframework.context.event.EventListener;
  */
 @EnableAutoConfiguration
 @EnableCaching
-@Import(InstanceApplication.Prices.class)
+@EnableScheduling
+@Import({ InstanceApplication.Prices.class, InstanceApplication.Job.class })
 public class InstanceApplication {
 
 	private final Semaphore release = new Semaphore(0);
@@ -58,6 +68,11 @@ public class InstanceApplication {
 			case "flooded" -> this.received.get();
 			case "price" -> context.getBean(Prices.class).get(words[1]);
 			case "evict" -> context.getBean(Prices.class).evict(words[1]);
+			case "leader" -> context.getBean(Leadership.class).getLeader().map(NodeName::value).orElse("none");
+			case "hazelcast" -> context.getBean(HazelcastInstance.class).getCluster().getMembers().size();
+			case "put" ->
+				String.valueOf(context.getBean(HazelcastInstance.class).getMap("shared").put(words[1], words[2]));
+			case "get" -> String.valueOf(context.getBean(HazelcastInstance.class).getMap("shared").get(words[1]));
 			default -> throw new IllegalArgumentException(words[0]);
 		};
 	}
@@ -126,6 +141,23 @@ public class InstanceApplication {
 		@CacheEvict("prices")
 		boolean evict(String symbol) {
 			return true;
+		}
+
+	}
+
+	/**
+	 * Prints the start and end of each run, in nanoseconds of the machine's monotonic
+	 * clock.
+	 */
+	@ConditionalOnProperty("macula.gossip.leader.enabled")
+	static class Job {
+
+		@LeaderOnly
+		@Scheduled(fixedDelay = 10)
+		void run() {
+			long start = System.nanoTime();
+			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
+			print("job " + start + " " + System.nanoTime());
 		}
 
 	}

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipInterface;
@@ -32,12 +34,25 @@ public class GossipEndpoint {
 
 	private final Map<String, GossipClusterService> services = new LinkedHashMap<>();
 
+	private final Function<GossipClusterService, Optional<NodeName>> leaders;
+
 	/**
 	 * Create an endpoint.
 	 * @param services the services to expose
 	 * @throws IllegalArgumentException if two services have the same cluster name
 	 */
 	public GossipEndpoint(Collection<GossipClusterService> services) {
+		this(services, (service) -> Optional.empty());
+	}
+
+	/**
+	 * Create an endpoint that also shows the leader.
+	 * @param services the clusters
+	 * @param leaders returns this application's leader in a cluster
+	 */
+	public GossipEndpoint(Collection<GossipClusterService> services,
+			Function<GossipClusterService, Optional<NodeName>> leaders) {
+		this.leaders = leaders;
 		for (GossipClusterService service : services) {
 			if (Mocks.isUntold(service)) {
 				continue;
@@ -57,7 +72,8 @@ public class GossipEndpoint {
 	@ReadOperation
 	public GossipDescriptor gossip() {
 		Map<String, ClusterDescriptor> clusters = new LinkedHashMap<>();
-		this.services.forEach((name, service) -> clusters.put(name, ClusterDescriptor.of(service)));
+		this.services.forEach((name, service) -> clusters.put(name,
+				ClusterDescriptor.of(service, this.leaders.apply(service).map(NodeName::value).orElse(null))));
 		return new GossipDescriptor(clusters);
 	}
 
@@ -69,7 +85,8 @@ public class GossipEndpoint {
 	@ReadOperation
 	public @Nullable ClusterDescriptor cluster(@Selector String cluster) {
 		GossipClusterService service = this.services.get(cluster);
-		return (service != null) ? ClusterDescriptor.of(service) : null;
+		return (service != null)
+				? ClusterDescriptor.of(service, this.leaders.apply(service).map(NodeName::value).orElse(null)) : null;
 	}
 
 	/**
@@ -146,22 +163,23 @@ public class GossipEndpoint {
 	 * @param ready whether the local node reports that it accepts traffic
 	 * @param learnedPeers members that other nodes reported, and that are reached by
 	 * unicast
+	 * @param leader node name of this application's leader; {@code null} if there is none
 	 */
 	public record ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 			boolean running, String lifecycle, boolean authenticated, boolean open,
 			List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
-			List<String> problems, List<MemberDescriptor> members, boolean ready,
-			List<PeerDescriptor> learnedPeers) implements OperationResponseBody {
+			List<String> problems, List<MemberDescriptor> members, boolean ready, List<PeerDescriptor> learnedPeers,
+			@Nullable String leader) implements OperationResponseBody {
 
 		public ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 				boolean running, String lifecycle, boolean authenticated, boolean open,
 				List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
 				List<String> problems, List<MemberDescriptor> members) {
 			this(node, group, protocol, connectionMode, running, lifecycle, authenticated, open, interfaces, peers,
-					refused, problems, members, running, List.of());
+					refused, problems, members, running, List.of(), null);
 		}
 
-		static ClusterDescriptor of(GossipClusterService service) {
+		static ClusterDescriptor of(GossipClusterService service, @Nullable String leader) {
 			GossipStatus status = service.getStatus();
 			NodeName node = service.getNodeName();
 			return new ClusterDescriptor((node != null) ? node.value() : null, describe(status.group()),
@@ -171,7 +189,7 @@ public class GossipEndpoint {
 					status.peers().stream().map(PeerDescriptor::of).toList(),
 					status.refusals().stream().map(RefusalDescriptor::of).toList(), status.problems(),
 					service.getNodes().stream().map(MemberDescriptor::of).toList(), service.isReady(),
-					service.getLearnedPeers().stream().map(PeerDescriptor::of).toList());
+					service.getLearnedPeers().stream().map(PeerDescriptor::of).toList(), leader);
 		}
 
 	}

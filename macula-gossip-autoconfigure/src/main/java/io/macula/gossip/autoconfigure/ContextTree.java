@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.macula.gossip.GossipListener;
@@ -41,6 +42,12 @@ class ContextTree implements ApplicationListener<ApplicationContextEvent> {
 
 	private final List<ApplicationContext> below = new CopyOnWriteArrayList<>();
 
+	/**
+	 * Completes with whether to deliver the events of a service that started before the
+	 * listeners existed.
+	 */
+	private volatile CompletableFuture<Boolean> delivery = CompletableFuture.completedFuture(true);
+
 	ContextTree(ApplicationContext context, ListableBeanFactory beans, ObjectProvider<GossipListener> listeners) {
 		this.context = context;
 		this.beans = beans;
@@ -62,6 +69,9 @@ class ContextTree implements ApplicationListener<ApplicationContextEvent> {
 	}
 
 	void publish(Object event) {
+		if (!this.delivery.join()) {
+			return;
+		}
 		this.context.publishEvent(event);
 		for (ApplicationContext child : this.below) {
 			// Not by the child's publishEvent, which tells the parents once more
@@ -77,6 +87,9 @@ class ContextTree implements ApplicationListener<ApplicationContextEvent> {
 	 */
 	List<GossipListener> listeners() {
 		List<GossipListener> found = new ArrayList<>();
+		if (!this.delivery.join()) {
+			return found;
+		}
 		// Most often there are none, and the provider takes longer to tell than an event
 		// takes otherwise
 		if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, GossipListener.class).length > 0) {
@@ -102,6 +115,13 @@ class ContextTree implements ApplicationListener<ApplicationContextEvent> {
 			parent = parent.getParent();
 		}
 		return parent != null;
+	}
+
+	/**
+	 * Have events wait, in their order, until a future completes.
+	 */
+	void holdUntil(CompletableFuture<Boolean> delivery) {
+		this.delivery = delivery;
 	}
 
 }

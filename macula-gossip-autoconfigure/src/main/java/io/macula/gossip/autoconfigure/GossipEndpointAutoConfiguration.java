@@ -2,11 +2,13 @@ package io.macula.gossip.autoconfigure;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.GossipEndpoint;
+import io.macula.gossip.leader.Leadership;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -75,10 +77,14 @@ public final class GossipEndpointAutoConfiguration {
 	@ConditionalOnBean(GossipClusterService.class)
 	@ConditionalOnAvailableEndpoint(GossipEndpoint.class)
 	@ConditionalOnMissingBean
-	GossipEndpoint gossipEndpoint(ConfigurableListableBeanFactory beanFactory) {
+	GossipEndpoint gossipEndpoint(ConfigurableListableBeanFactory beanFactory, ObjectProvider<Leadership> leadership,
+			ObjectProvider<GossipClusterService> primary) {
 		return new GossipEndpoint(
 				SimpleAutowireCandidateResolver.resolveAutowireCandidates(beanFactory, GossipClusterService.class)
-					.values());
+					.values(),
+				(service) -> Optional.ofNullable(leadership.getIfUnique())
+					.filter((found) -> service == primary.getIfUnique())
+					.flatMap(Leadership::getLeader));
 	}
 
 }

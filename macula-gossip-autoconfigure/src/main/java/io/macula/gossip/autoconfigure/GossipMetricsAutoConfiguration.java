@@ -4,7 +4,10 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.BroadcastMetrics;
 import io.macula.gossip.actuate.GossipMetrics;
 import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.leader.Leadership;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -38,6 +41,16 @@ public final class GossipMetricsAutoConfiguration {
 	@Bean
 	BroadcastMetrics gossipBroadcastMetrics(ObjectProvider<Broadcast> broadcasts) {
 		return new BroadcastMetrics(broadcasts::stream);
+	}
+
+	@Bean
+	MeterBinder gossipLeaderMetrics(ObjectProvider<Leadership> leadership,
+			ObjectProvider<GossipClusterService> cluster) {
+		return (registry) -> leadership.ifUnique((found) -> cluster
+			.ifUnique((service) -> Gauge.builder("macula.gossip.leader", found, (leader) -> leader.isLeader() ? 1 : 0)
+				.description("Whether this instance is the leader of its application")
+				.tag("cluster", String.valueOf(service.getCluster()))
+				.register(registry)));
 	}
 
 }

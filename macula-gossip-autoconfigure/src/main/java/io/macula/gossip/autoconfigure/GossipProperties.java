@@ -146,6 +146,12 @@ public class GossipProperties {
 	@NestedConfigurationProperty
 	private final CacheEvictionProperties cache = new CacheEvictionProperties();
 
+	@NestedConfigurationProperty
+	private final LeaderProperties leader = new LeaderProperties();
+
+	@NestedConfigurationProperty
+	private final HazelcastDiscoveryProperties hazelcast = new HazelcastDiscoveryProperties();
+
 	private final Health health = new Health();
 
 	private final Discovery discovery = new Discovery();
@@ -306,6 +312,14 @@ public class GossipProperties {
 
 	public CacheEvictionProperties getCache() {
 		return this.cache;
+	}
+
+	public LeaderProperties getLeader() {
+		return this.leader;
+	}
+
+	public HazelcastDiscoveryProperties getHazelcast() {
+		return this.hazelcast;
 	}
 
 	/**

@@ -6,6 +6,5 @@
 @NullMarked
 package io.macula.gossip.broadcast;
 
-import org.jspecify.annotations.NullMarked;
-
 import io.macula.gossip.Internal;
+import org.jspecify.annotations.NullMarked;

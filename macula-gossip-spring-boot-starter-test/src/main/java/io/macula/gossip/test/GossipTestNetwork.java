@@ -210,6 +210,24 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
+	 * Make the application the leader, which on this network it otherwise never is. Its
+	 * listeners have run when this method returns. Of several applications that share the
+	 * network, the first is meant.
+	 * @throws IllegalStateException if {@code macula.gossip.leader.enabled} is not set
+	 */
+	public void grantLeadership() {
+		this.integrations.grantLeadership();
+	}
+
+	/**
+	 * End the application's leadership, as {@link #clear()} also does. Its listeners have
+	 * run when this method returns.
+	 */
+	public void revokeLeadership() {
+		this.integrations.revokeLeadership();
+	}
+
+	/**
 	 * Make all simulated nodes leave, and advance time until the services have removed
 	 * them from their node lists.
 	 */

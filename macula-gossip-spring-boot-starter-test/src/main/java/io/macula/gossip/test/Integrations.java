@@ -16,13 +16,14 @@ import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.event.BroadcastEventPublisher;
 import io.macula.gossip.event.EventTypes;
+import io.macula.gossip.leader.GossipLeadership;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.Assert;
 
 /**
- * The test network's access to the cluster events of its applications.
+ * The test network's access to the cluster events and leadership of its applications.
  */
 final class Integrations {
 
@@ -32,9 +33,17 @@ final class Integrations {
 
 	private final List<Object> published = new CopyOnWriteArrayList<>();
 
+	private final Set<GossipLeadership> leaderships = new CopyOnWriteArraySet<>();
+
 	private volatile @Nullable GossipMessageConverter converter;
 
 	void attach(ApplicationContext context) {
+		for (GossipLeadership leadership : context.getBeansOfType(GossipLeadership.class).values()) {
+			// An election would end at a time that the test does not control
+			if (this.leaderships.add(leadership)) {
+				leadership.override(false);
+			}
+		}
 		this.broadcasts.addAll(context.getBeansOfType(Broadcast.class).values());
 		context.getBeansOfType(BroadcastEventPublisher.class)
 			.values()
@@ -48,6 +57,16 @@ final class Integrations {
 
 	void clear() {
 		this.published.clear();
+		revokeLeadership();
+	}
+
+	void grantLeadership() {
+		Assert.state(!this.leaderships.isEmpty(), "Leadership is disabled; set macula.gossip.leader.enabled=true");
+		this.leaderships.iterator().next().override(true);
+	}
+
+	void revokeLeadership() {
+		this.leaderships.forEach((leadership) -> leadership.override(false));
 	}
 
 	/**

@@ -5,6 +5,5 @@
 @NullMarked
 package io.macula.gossip.autoconfigure.event;
 
-import org.jspecify.annotations.NullMarked;
-
 import io.macula.gossip.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,75 @@
+package io.macula.gossip.autoconfigure;
+
+import java.util.concurrent.CompletableFuture;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.Internal;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Starts the service while beans are still being created, for a bean that needs the
+ * members. Its events wait until the time at which it would have started, when all
+ * listeners exist.
+ */
+@Internal
+public final class EarlyStart implements SmartLifecycle, DisposableBean {
+
+	private final GossipClusterService cluster;
+
+	private final ObjectProvider<ContextTree> contextTree;
+
+	private final CompletableFuture<Boolean> delivery = new CompletableFuture<>();
+
+	private volatile boolean running;
+
+	public EarlyStart(GossipClusterService cluster, BeanFactory beans) {
+		this.cluster = cluster;
+		this.contextTree = beans.getBeanProvider(ContextTree.class);
+	}
+
+	/**
+	 * Start the service now, unless it is not to start by itself.
+	 */
+	public void startCluster() {
+		if (this.cluster.isAutoStartup() && !this.cluster.isRunning() && !this.delivery.isDone()) {
+			this.contextTree.ifUnique((tree) -> tree.holdUntil(this.delivery));
+			this.cluster.start();
+		}
+	}
+
+	@Override
+	public void start() {
+		this.running = true;
+		// The web server has its port by now
+		this.cluster.refreshMetadata();
+		this.delivery.complete(true);
+	}
+
+	@Override
+	public void stop() {
+		this.running = false;
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	@Override
+	public int getPhase() {
+		return this.cluster.getPhase();
+	}
+
+	@Override
+	public void destroy() {
+		// Start-up failed, and Spring stops only what it has started
+		if (this.delivery.complete(false)) {
+			this.cluster.stop();
+		}
+	}
+
+}

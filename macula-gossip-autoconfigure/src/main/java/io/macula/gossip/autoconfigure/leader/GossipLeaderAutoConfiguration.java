@@ -1,0 +1,112 @@
+package io.macula.gossip.autoconfigure.leader;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.leader.ElectionSettings;
+import io.macula.gossip.leader.GossipLeadership;
+import io.macula.gossip.leader.IntegrationLeaderEvents;
+import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.LeaderOnlyPostProcessor;
+import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.membership.FailureDetection;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.integration.leader.event.OnGrantedEvent;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for the leader. Its post-processor
+ * is always present, so that {@link LeaderOnly} is never silently ignored.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+public final class GossipLeaderAutoConfiguration {
+
+	@Bean
+	static LeaderOnlyPostProcessor gossipLeaderOnlyPostProcessor(BeanFactory beans) {
+		return new LeaderOnlyPostProcessor(beans);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@Conditional(OnLeaderEnabled.class)
+	@ConditionalOnSingleCandidate(GossipClusterService.class)
+	@EnableConfigurationProperties(GossipProperties.class)
+	static class ElectionConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean(Leadership.class)
+		GossipLeadership gossipLeadership(GossipClusterService cluster, GossipProperties properties,
+				ApplicationContext context) {
+			properties.requireLinks("leader.enabled");
+			int minimum = properties.getLeader().getMinimumNodes();
+			if (minimum < 1) {
+				throw new GossipConfigurationException("leader.minimum-nodes",
+						minimum + " is not a number of instances.", "Use 1 or more; this instance counts too.");
+			}
+			return new GossipLeadership(cluster,
+					new ElectionSettings(minimum, properties.getInterval().multipliedBy(2), maxPause(properties)),
+					context.getEnvironment().getProperty("spring.application.name"), context);
+		}
+
+		/**
+		 * The others take a node down when it has been silent until its probe times out.
+		 * Of that silence, 1.2 intervals may have passed before the pause.
+		 */
+		private static Duration maxPause(GossipProperties properties) {
+			Duration interval = properties.getInterval();
+			FailureDetection defaults = FailureDetection.forInterval(interval);
+			Duration silence = Objects
+				.requireNonNullElse(properties.getFailureDetection().getSuspectAfter(), defaults.suspectAfter())
+				.plus(Objects.requireNonNullElse(properties.getFailureDetection().getProbeTimeout(),
+						defaults.probeTimeout()));
+			return Collections
+				.max(List.of(silence.minus(interval.multipliedBy(5).dividedBy(4)), interval.dividedBy(2)));
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@Conditional(OnLeaderEnabled.class)
+	@ConditionalOnClass(OnGrantedEvent.class)
+	@ConditionalOnBean(GossipProperties.class)
+	static class IntegrationConfiguration {
+
+		@Bean
+		IntegrationLeaderEvents gossipIntegrationLeaderEvents(ApplicationContext context, GossipProperties properties) {
+			return new IntegrationLeaderEvents(context, properties.getLeader().getRole());
+		}
+
+	}
+
+	static class OnLeaderEnabled implements Condition {
+
+		@Override
+		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			return Binder.get(context.getEnvironment())
+				.bind("macula.gossip.leader.enabled", Boolean.class)
+				.orElseGet(() -> false);
+		}
+
+	}
+
+}

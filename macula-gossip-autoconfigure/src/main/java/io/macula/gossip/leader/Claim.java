@@ -1,0 +1,43 @@
+package io.macula.gossip.leader;
+
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.IntegerTerm;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TupleTerm;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a candidate reports of itself.
+ *
+ * @param version grows with each change, so that a late message is recognized
+ * @param ticket its place in the queue, greater than every ticket that it had seen; 0 if
+ * it has none
+ * @param isolated whether it took the ticket alone and nobody has joined it since. Such a
+ * ticket says nothing about who came first.
+ * @param leading whether it is the leader, or is still stepping down
+ */
+record Claim(long version, long ticket, boolean isolated, boolean leading) {
+
+	private static final AtomTerm TAG = AtomTerm.of("claim");
+
+	boolean hasTicket() {
+		return this.ticket != 0;
+	}
+
+	Term toTerm() {
+		return TupleTerm.of(TAG, IntegerTerm.of(this.version), IntegerTerm.of(this.ticket), Term.of(this.isolated),
+				Term.of(this.leading));
+	}
+
+	static @Nullable Claim read(@Nullable Term term) {
+		if (term instanceof TupleTerm tuple && tuple.size() >= 5 && TAG.equals(tuple.get(0))
+				&& tuple.get(1) instanceof IntegerTerm version && version.isLong()
+				&& tuple.get(2) instanceof IntegerTerm ticket && ticket.isLong() && ticket.longValue() >= 0
+				&& ticket.longValue() < Long.MAX_VALUE) {
+			return new Claim(version.longValue(), ticket.longValue(), AtomTerm.TRUE.equals(tuple.get(3)),
+					AtomTerm.TRUE.equals(tuple.get(4)));
+		}
+		return null;
+	}
+
+}

@@ -1,0 +1,23 @@
+package io.macula.gossip.leader;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Runs a method only on the {@link Leadership leader}, and skips it on the other
+ * instances. Meant for {@code @Scheduled} methods. The method must return {@code void},
+ * and must not be private, static or final. As with {@code @Transactional}, a call from
+ * within the same bean is not intercepted.
+ * <p>
+ * A leader that steps down waits up to 20 seconds for running methods before its
+ * successor starts. Start-up fails unless {@code macula.gossip.leader.enabled} is set.
+ */
+@Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+public @interface LeaderOnly {
+
+}

@@ -1,0 +1,33 @@
+package io.macula.gossip.leader;
+
+import java.util.Optional;
+
+import io.macula.gossip.NodeName;
+
+/**
+ * The leader of this application's instances: the ready one that has served longest. It
+ * is not a lock, because each side of a partition has its own. The bean exists if
+ * {@code macula.gossip.leader.enabled} is set. Thread-safe; no method blocks.
+ */
+public interface Leadership {
+
+	/**
+	 * Return whether this instance is the leader. After a long pause of the process, it
+	 * is not until it has checked with the others.
+	 * @return whether it is the leader now
+	 */
+	boolean isLeader();
+
+	/**
+	 * Return the leader, as far as this instance knows.
+	 * @return its node name, or empty if there is none
+	 */
+	Optional<NodeName> getLeader();
+
+	/**
+	 * Give up leadership and queue behind the other instances. The only instance becomes
+	 * the leader again. Has no effect on an instance that is not the leader.
+	 */
+	void yield();
+
+}

@@ -1,0 +1,25 @@
+package io.macula.gossip.leader;
+
+import org.springframework.context.ApplicationEvent;
+
+/**
+ * Published when this instance has stopped being the leader. A connected successor waits
+ * until the listeners have returned. Granted and revoked events alternate, on a thread of
+ * their own.
+ */
+public final class LeadershipRevokedEvent extends ApplicationEvent {
+
+	/**
+	 * Create an event.
+	 * @param source the leadership that has changed
+	 */
+	public LeadershipRevokedEvent(Leadership source) {
+		super(source);
+	}
+
+	@Override
+	public Leadership getSource() {
+		return (Leadership) super.getSource();
+	}
+
+}

@@ -1,0 +1,144 @@
+package io.macula.gossip.leader;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link Election} in seeded simulations. A failure names its seed.
+ */
+class ElectionSimulationTests {
+
+	private static final Duration SETTLE = Duration.ofSeconds(15);
+
+	private static final Runnable NOTHING = () -> {
+	};
+
+	@Test
+	void whenFaultsHaveEndedEachSideShouldHaveOneLeaderUnlessItIsTooSmall() {
+		forSeeds((random) -> {
+			int minimum = 1 + random.nextInt(3);
+			SimulatedElection cluster = new SimulatedElection(random, minimum);
+			for (int round = 0; round < 4; round++) {
+				for (int faults = random.nextInt(8); faults >= 0; faults--) {
+					inject(cluster, random);
+					cluster.run(Duration.ofMillis(random.nextInt(4000)), NOTHING);
+				}
+				assertSettled(cluster, minimum);
+			}
+			cluster.nodes().forEach((node) -> node.side = 0);
+			assertSettled(cluster, minimum);
+		});
+	}
+
+	@Test
+	void whenNothingFailsShouldNeverHaveTwoLeaders() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			for (int change = 0; change < 30; change++) {
+				if (cluster.nodes().size() < 6 && (cluster.nodes().isEmpty() || random.nextBoolean())) {
+					cluster.join(0);
+				}
+				else if (random.nextBoolean()) {
+					cluster.leaders().forEach(SimulatedElection.Node::yield);
+				}
+				else {
+					any(cluster, random).ready ^= true;
+				}
+				cluster.run(Duration.ofMillis(random.nextInt(2) * random.nextInt(2000)),
+						() -> assertThat(cluster.leaders()).hasSizeLessThan(2));
+			}
+		});
+	}
+
+	@Test
+	void whenLeadersCrashShouldFollowTheJoinOrder() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			for (int i = 0; i < 4; i++) {
+				cluster.join(0);
+				cluster.run(Duration.ofSeconds(6), NOTHING);
+			}
+			while (!cluster.nodes().isEmpty()) {
+				assertThat(cluster.leaders()).containsExactly(cluster.nodes().remove(0));
+				cluster.run(Duration.ofSeconds(3), NOTHING);
+			}
+		});
+	}
+
+	@Test
+	void whenANewcomerStartedOutOfReachShouldNotTakeOver() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			IntStream.range(0, 3).forEach((i) -> cluster.join(0));
+			cluster.run(SETTLE, NOTHING);
+			cluster.nodes().removeAll(cluster.leaders());
+			cluster.run(SETTLE, NOTHING);
+			SimulatedElection.Node leader = cluster.leaders().get(0);
+			SimulatedElection.Node newcomer = cluster.join(1);
+			cluster.run(SETTLE, NOTHING);
+			newcomer.side = 0;
+			cluster.run(SETTLE, () -> assertThat(cluster.leaders()).contains(leader));
+			assertThat(cluster.leaders()).containsExactly(leader);
+		});
+	}
+
+	@Test
+	void whenTheLeaderResumesAfterALongPauseShouldNotActAsLeader() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			IntStream.range(0, 3).forEach((i) -> cluster.join(0));
+			cluster.run(SETTLE, NOTHING);
+			SimulatedElection.Node paused = cluster.leaders().get(0);
+			paused.pausedSteps = 62 + random.nextInt(100);
+			cluster.run(SETTLE.multipliedBy(2),
+					() -> assertThat(cluster.leaders()).doesNotContain(paused).hasSizeLessThan(2));
+			assertThat(cluster.leaders()).hasSize(1);
+		});
+	}
+
+	private static void inject(SimulatedElection cluster, Random random) {
+		int fault = (cluster.nodes().size() < 2) ? 0 : random.nextInt(7);
+		switch (fault) {
+			case 0, 1 -> cluster.join(random.nextInt(2));
+			case 2 -> cluster.nodes().remove(any(cluster, random));
+			case 3 -> any(cluster, random).pausedSteps = random.nextInt(140);
+			case 4 -> cluster.nodes().forEach((node) -> node.side = random.nextInt(2));
+			case 5 -> cluster.nodes().forEach((node) -> node.side = 0);
+			default -> any(cluster, random).ready ^= true;
+		}
+	}
+
+	private static void assertSettled(SimulatedElection cluster, int minimum) {
+		cluster.run(SETTLE, NOTHING);
+		cluster.nodes().stream().collect(Collectors.groupingBy((node) -> node.side)).values().forEach((side) -> {
+			List<SimulatedElection.Node> leaders = cluster.leaders().stream().filter(side::contains).toList();
+			boolean expected = side.size() >= minimum && side.stream().anyMatch((node) -> node.ready);
+			assertThat(leaders).as("%s", side).hasSize(expected ? 1 : 0).allMatch((leader) -> leader.ready);
+			assertThat(side).extracting(cluster::leaderAt).containsOnly(expected ? leaders.get(0).name() : null);
+		});
+	}
+
+	private static SimulatedElection.Node any(SimulatedElection cluster, Random random) {
+		return cluster.nodes().get(random.nextInt(cluster.nodes().size()));
+	}
+
+	private static void forSeeds(Consumer<Random> history) {
+		for (int seed = 0; seed < 60; seed++) {
+			try {
+				history.accept(new Random(seed));
+			}
+			catch (AssertionError ex) {
+				throw new AssertionError("Seed " + seed + ": " + ex.getMessage(), ex);
+			}
+		}
+	}
+
+}
