@@ -9,8 +9,15 @@ spring:
 # Everything below macula.gossip has a default; the profile "secured" has a secret as well
 macula:
   gossip:
+    leader:
+      enabled: ${sample.leader.${macula.gossip.connection-mode:distribution}:false}
     metadata:
       version: 1.0.0
+
+# A leader needs links, so the sample has none in heartbeat mode
+sample:
+  leader:
+    distribution: true
 
 management:
   endpoints:

@@ -3,6 +3,7 @@ import { draw } from './picture.js';
 import { STATES } from './states.js';
 import * as details from './details.js';
 import * as instances from './instances.js';
+import * as notes from './notes.js';
 import * as timeline from './timeline.js';
 import * as views from './views.js';
 
@@ -32,7 +33,7 @@ function nodes() {
 	};
 	const told = new Map(seen.map((view) => [view.node, view]));
 	const all = [self, ...cluster.nodes.map((node) => ({ ...node, kind: kindOf(node, told.get(node.name)) }))];
-	return all.map((node) => ({ ...node, sees: told.get(node.name)?.sees }));
+	return all.map((node) => ({ ...node, sees: told.get(node.name)?.sees, leader: node.name === cluster.leader }));
 }
 
 function kindOf(node, view) {
@@ -167,3 +168,4 @@ document.addEventListener('visibilitychange', look);
 listen();
 keepLooking();
 instances.start(ask);
+notes.start(ask);

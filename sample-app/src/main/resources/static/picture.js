@@ -57,7 +57,7 @@ function create(name, onSelect) {
 	const element = svg('g', { class: 'node', role: 'button', tabindex: '0', 'data-node': name, 'aria-controls': 'details' },
 		svg('title', {}, name), svg('circle', { class: 'target', r: 31 }), svg('path', { class: 'shape' }),
 		svg('path', { class: 'cross', d: 'M-9-20 9 20M9-20-9 20' }), svg('text', { class: 'kind', y: 4 }),
-		svg('text', { class: 'name', y: 42 }, labelOf(name)));
+		svg('text', { class: 'name', y: 42 }, labelOf(name)), svg('text', { class: 'leader', y: -34 }, '★ leader'));
 	element.addEventListener('click', () => onSelect(name));
 	element.addEventListener('keydown', (event) => keyPressed(event, name, onSelect));
 	return element;
@@ -83,8 +83,9 @@ function update(element, node, place, isSelected) {
 		transform: `translate(${place.x} ${place.y})`,
 		'data-state': node.state,
 		'data-kind': node.kind,
+		'data-leader': node.leader,
 		'aria-pressed': isSelected,
-		'aria-label': `${node.name}, ${KINDS[node.kind]}, ${state.words}`
+		'aria-label': `${node.name}, ${KINDS[node.kind]}, ${state.words}${node.leader ? ', leader' : ''}`
 	});
 	setAll(element.querySelector('.shape'), { d: state.shape });
 	setText(element.querySelector('.kind'), KINDS[node.kind]);

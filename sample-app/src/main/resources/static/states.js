@@ -26,7 +26,8 @@ const EVENTS = {
 	discovered: (event) => ' was discovered',
 	up: (event) => ' is up',
 	down: (event) => ` is down: ${REASONS[event.reason] ?? event.reason}`,
-	metadata: (event) => ' published its metadata'
+	metadata: (event) => ' published its metadata',
+	note: (event) => ` sent: ${event.text}`
 };
 
 export function describe(event) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.GossipStatus;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import org.jspecify.annotations.Nullable;
 
@@ -22,16 +23,18 @@ import org.jspecify.annotations.Nullable;
  * @param authenticated whether a secret signs the announcements
  * @param problems what keeps this node from hearing or being heard
  * @param nodes the other nodes
+ * @param leader the name of the sample's leader, if there is one
  */
 record ClusterPicture(String self, boolean running, String group, String mode, boolean authenticated,
-		List<String> problems, List<Node> nodes) {
+		List<String> problems, List<Node> nodes, @Nullable String leader) {
 
-	static ClusterPicture of(GossipClusterService cluster, Set<String> down) {
+	static ClusterPicture of(GossipClusterService cluster, Set<String> down, @Nullable NodeName leader) {
 		GossipStatus status = cluster.getStatus();
 		String group = status.group().getAddress().getHostAddress() + " port " + status.group().getPort();
 		return new ClusterPicture(String.valueOf(cluster.getNodeName()), status.running(), group,
 				status.connectionMode().name().toLowerCase(Locale.ROOT), status.authenticated(), status.problems(),
-				cluster.getNodes().stream().map((node) -> Node.of(node, down)).toList());
+				cluster.getNodes().stream().map((node) -> Node.of(node, down)).toList(),
+				(leader != null) ? leader.value() : null);
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 import io.macula.gossip.GossipEvent;
+import io.macula.gossip.event.ClusterEventEnvelope;
 
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.event.ContextClosedEvent;
@@ -42,6 +43,12 @@ class EventStreams {
 	@EventListener
 	void happened(GossipEvent event) {
 		this.timeline.add(event);
+		open().forEach(EventStream::wake);
+	}
+
+	@EventListener
+	void received(ClusterEventEnvelope<Note> note) {
+		this.timeline.addNote(note);
 		open().forEach(EventStream::wake);
 	}
 

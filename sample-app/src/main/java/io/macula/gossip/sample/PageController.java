@@ -2,10 +2,12 @@ package io.macula.gossip.sample;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.leader.Leadership;
 
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -34,16 +36,21 @@ class PageController {
 
 	private final ViewExchange views;
 
-	PageController(GossipClusterService cluster, Timeline timeline, EventStreams streams, ViewExchange views) {
+	private final Optional<Leadership> leadership;
+
+	PageController(GossipClusterService cluster, Timeline timeline, EventStreams streams, ViewExchange views,
+			Optional<Leadership> leadership) {
 		this.cluster = cluster;
 		this.timeline = timeline;
 		this.streams = streams;
 		this.views = views;
+		this.leadership = leadership;
 	}
 
 	@GetMapping
 	ClusterPicture picture() {
-		return ClusterPicture.of(this.cluster, this.timeline.down());
+		return ClusterPicture.of(this.cluster, this.timeline.down(),
+				this.leadership.flatMap(Leadership::getLeader).orElse(null));
 	}
 
 	@GetMapping("/views")

@@ -7,9 +7,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.LongFunction;
 
 import io.macula.gossip.GossipEvent;
 import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.event.ClusterEventEnvelope;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
@@ -36,11 +38,20 @@ class Timeline {
 		this.lastId = System.currentTimeMillis();
 	}
 
-	synchronized void add(GossipEvent event) {
+	void add(GossipEvent event) {
+		add((id) -> Entry.of(id, event));
+	}
+
+	void addNote(ClusterEventEnvelope<Note> note) {
+		add((id) -> new Entry(id, Instant.ofEpochMilli(note.getTimestamp()), "note", String.valueOf(note.getSender()),
+				null, note.getPayload().text()));
+	}
+
+	private synchronized void add(LongFunction<Entry> entry) {
 		if (this.entries.size() == CAPACITY) {
 			removeLeastWanted();
 		}
-		this.entries.add(Entry.of(++this.lastId, event));
+		this.entries.add(entry.apply(++this.lastId));
 	}
 
 	/**
@@ -86,13 +97,14 @@ class Timeline {
 	 * @param kind what happened, such as {@code up}
 	 * @param node name of the node
 	 * @param reason why the node is down; {@code null} if it is not
+	 * @param text the text of a note
 	 */
-	record Entry(long id, Instant at, String kind, String node, @Nullable String reason) {
+	record Entry(long id, Instant at, String kind, String node, @Nullable String reason, @Nullable String text) {
 
 		private static Entry of(long id, GossipEvent event) {
 			String reason = (event instanceof NodeDownEvent down) ? down.getReason().name() : null;
 			return new Entry(id, Instant.ofEpochMilli(event.getTimestamp()), nameOf(event.getKind()),
-					event.getNode().name().value(), reason);
+					event.getNode().name().value(), reason, null);
 		}
 
 		private boolean is(GossipEvent.Kind kind) {

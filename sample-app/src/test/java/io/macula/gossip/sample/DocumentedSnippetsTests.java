@@ -40,6 +40,8 @@ class DocumentedSnippetsTests {
 	private static final String IMPORTS = """
 			import io.macula.gossip.*;
 			import io.macula.gossip.etf.*;
+			import io.macula.gossip.event.*;
+			import io.macula.gossip.leader.*;
 			import io.macula.gossip.service.*;
 			import io.macula.gossip.test.*;
 			import java.net.URI;
@@ -54,6 +56,7 @@ class DocumentedSnippetsTests {
 			import org.springframework.cloud.client.loadbalancer.*;
 			import org.springframework.context.annotation.*;
 			import org.springframework.context.event.*;
+			import org.springframework.scheduling.annotation.*;
 			import org.springframework.stereotype.*;
 			import org.springframework.web.bind.annotation.*;
 			import org.springframework.web.client.*;

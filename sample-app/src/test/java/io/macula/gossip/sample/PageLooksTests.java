@@ -96,8 +96,9 @@ class PageLooksTests {
 			this.browser.await("#picture .node[data-node='prices@127.0.0.1'][data-state=connected][data-kind=BEAM]");
 			invoices.close();
 			this.browser.await("#picture .node[data-node='invoices@127.0.0.1'][data-state=down]").click();
-			this.browser.awaitTrue("document.querySelector('#why').textContent.includes('but is not up')");
+			this.browser.awaitTrue("document.querySelector('#why').textContent.includes('stopped normally')");
 			this.browser.await("#disagreements .agreement");
+			this.browser.await("#picture .node[data-leader=true]");
 			take("page-light.png");
 			this.browser.prefer("prefers-color-scheme", "dark");
 			this.browser.resize(390, 844);

@@ -114,10 +114,31 @@ class PageTests {
 		}
 		assertThat(this.browser.await(node(name)).getDomAttribute("aria-label")).isEqualTo(name + ", JVM, down");
 		this.browser.await(node(name)).click();
-		this.browser.awaitTrue("document.querySelector('#why').textContent.includes('but is not up')");
+		this.browser.awaitTrue("document.querySelector('#why').textContent.includes('crashed or was killed')");
 		assertThat(this.browser.text("#why-title")).contains("missing");
 		this.browser.awaitTrue("document.querySelector(arguments[0]).textContent.includes('its link closed')",
 				event(name, "down"));
+	}
+
+	@Test
+	void whenANoteIsSentShouldShowItArrivingAsTextOnAnotherNode() {
+		ConfigurableApplicationContext other = this.nodes.start("other", 0);
+		this.browser.await(node("other@127.0.0.1") + UP);
+		this.browser.await("#note-text").sendKeys("<b>hello</b>\n");
+		this.browser.awaitTrue("document.querySelector('#note-outcome').textContent.includes('1 other node')");
+		this.browser.open(LinkedNodes.address(other));
+		assertThat(this.browser.await(event("page@127.0.0.1", "note")).getText()).contains("sent: <b>hello</b>");
+		assertThat(this.browser.errors()).isEmpty();
+	}
+
+	@Test
+	void whenLeadershipMovesShouldMarkTheNewLeader() {
+		assertThat(this.browser.await(node("page@127.0.0.1") + "[data-leader=true] .leader").isDisplayed()).isTrue();
+		this.nodes.start("other", 0);
+		AvailabilityChangeEvent.publish(this.page, ReadinessState.REFUSING_TRAFFIC);
+		assertThat(this.browser.await(node("other@127.0.0.1") + "[data-leader=true]").getDomAttribute("aria-label"))
+			.endsWith("leader");
+		assertThat(this.browser.await(node("page@127.0.0.1") + " .leader").isDisplayed()).isFalse();
 	}
 
 	@Test
