@@ -32,6 +32,7 @@
 		<module>eureka-client</module>
 		<module>eureka-server</module>
 		<module>discovery</module>
+		<module>integrations</module>
 		<module>../scale</module>
 	</modules>
 

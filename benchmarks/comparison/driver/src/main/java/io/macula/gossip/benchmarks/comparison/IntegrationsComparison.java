@@ -1,0 +1,165 @@
+package io.macula.gossip.benchmarks.comparison;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Measures cluster events beside Redis and Hazelcast, leader failover, and how long
+ * Hazelcast members take to form a cluster.
+ */
+public final class IntegrationsComparison {
+
+	private static final List<String> PARTS = List.of("events", "leader", "hazelcast");
+
+	private static final int NODES = 5;
+
+	private final boolean brief;
+
+	private final Ports ports = new Ports();
+
+	private final List<NodeProcess> processes = new ArrayList<>();
+
+	private IntegrationsComparison(boolean brief) {
+		this.brief = brief;
+	}
+
+	/**
+	 * Run the comparison.
+	 * @param args the parts to run, by default all, and {@code --short} for a smoke test
+	 * @throws Exception if a node fails
+	 */
+	public static void main(String[] args) throws Exception {
+		List<String> parts = Stream.of(args).filter((argument) -> !argument.equals("--short")).toList();
+		if (!PARTS.containsAll(parts)) {
+			System.err.println("Usage: integrations.sh [--short] [events] [leader] [hazelcast]");
+			System.exit(2);
+		}
+		if (!NetworkNamespace.here()) {
+			System.exit(NetworkNamespace.run(IntegrationsComparison.class, args));
+		}
+		System.out.println(Machine.describe());
+		IntegrationsComparison comparison = new IntegrationsComparison(parts.size() < args.length);
+		for (String part : parts.isEmpty() ? PARTS : parts) {
+			switch (part) {
+				case "events" -> comparison.events();
+				case "leader" -> comparison.leader();
+				default -> comparison.hazelcast();
+			}
+		}
+		System.exit(0);
+	}
+
+	private void events() throws IOException, InterruptedException {
+		int count = this.brief ? 2000 : 200_000;
+		Table table = new Table("System", "Median latency (us)", "Events/s", "Largest heap (MB)",
+				"After ten times the events (MB)");
+		for (String system : List.of("ours", "redis", "hazelcast")) {
+			if (system.equals("redis")) {
+				start("redis", List.of("redis-server", "--bind", "127.0.0.1", "--save", "")).awaitPort(6379,
+						Duration.ofSeconds(20));
+			}
+			List<NodeProcess> nodes = startNodes("EventNode", NODES, system);
+			for (NodeProcess node : nodes) {
+				node.require("ready");
+			}
+			NodeProcess publisher = nodes.get(0);
+			// The first run warms up the JVMs
+			publisher.ask("rate " + count);
+			double heap = largestHeap(nodes);
+			double[] rates = new double[this.brief ? 1 : 9];
+			for (int i = 0; i < rates.length; i++) {
+				rates[i] = Double.parseDouble(publisher.ask("rate " + count));
+			}
+			double laterHeap = largestHeap(nodes);
+			publisher.ask("pace " + (this.brief ? 1000 : 10_000));
+			DoubleStream.Builder latencies = DoubleStream.builder();
+			for (NodeProcess receiver : nodes.subList(1, NODES)) {
+				Stream.of(receiver.ask("latencies").split(","))
+					.forEach((nanos) -> latencies.add(Long.parseLong(nanos) / 1e3));
+			}
+			table.row(system, median(latencies.build().toArray()), median(rates), heap, laterHeap);
+			stopAll();
+		}
+	}
+
+	private void leader() throws InterruptedException {
+		int rounds = this.brief ? 1 : 7;
+		double[] detection = new double[rounds];
+		double[] failover = new double[rounds];
+		Deque<NodeProcess> queue = new ArrayDeque<>();
+		for (int round = 0; round < rounds; round++) {
+			while (queue.size() < 3) {
+				queue.add(startNodes("LeaderNode", 1).get(0));
+				queue.getLast().require("ready");
+				// Until it has queued behind the others
+				queue.getLast().lives(Duration.ofSeconds(4));
+			}
+			NodeProcess leader = queue.remove();
+			leader.require("granted");
+			queue.forEach(NodeProcess::forget);
+			long killed = leader.kill();
+			failover[round] = (queue.getFirst().require("granted") - killed) / 1e6;
+			detection[round] = (Math.max(queue.getFirst().require("detected"), queue.getLast().require("detected"))
+					- killed) / 1e6;
+		}
+		new Table("Crash detected by all (ms)", "Successor is leader (ms)", "Ratio").row(median(detection),
+				median(failover), median(failover) / median(detection));
+		stopAll();
+	}
+
+	private void hazelcast() throws InterruptedException {
+		Table table = new Table("Discovery", "Process start to a cluster of five (s)");
+		for (String discovery : this.brief ? List.of("ours") : List.of("ours", "multicast", "multicast-no-wait")) {
+			double[] times = new double[this.brief ? 1 : 3];
+			for (int round = 0; round < times.length; round++) {
+				List<NodeProcess> nodes = startNodes("MemberNode", NODES, discovery);
+				for (NodeProcess node : nodes) {
+					times[round] = Math.max(times[round],
+							(node.require("members " + NODES) - nodes.get(0).spawned()) / 1e9);
+				}
+				stopAll();
+			}
+			table.row(discovery, median(times));
+		}
+	}
+
+	private List<NodeProcess> startNodes(String mainClass, int count, String... options) {
+		JavaProgram program = JavaProgram.of("integrations", "integrations." + mainClass, options)
+			.withJvmOptions("-Xmx128m");
+		int port = this.ports.next();
+		return IntStream.range(0, count)
+			.mapToObj((index) -> start(mainClass + " " + index, program.command(index, port)))
+			.toList();
+	}
+
+	private NodeProcess start(String name, List<String> command) {
+		NodeProcess process = NodeProcess.start(name, command);
+		this.processes.add(process);
+		return process;
+	}
+
+	private void stopAll() {
+		this.processes.forEach(NodeProcess::close);
+		this.processes.clear();
+	}
+
+	private static double largestHeap(List<NodeProcess> nodes) throws IOException, InterruptedException {
+		long largest = 0;
+		for (NodeProcess node : nodes) {
+			largest = Math.max(largest, Long.parseLong(node.ask("heap")));
+		}
+		return largest / 1024.0 / 1024.0;
+	}
+
+	private static double median(double[] values) {
+		return Samples.median(Samples.sorted(values));
+	}
+
+}

@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# Compares cluster events with Redis pub/sub and Hazelcast's topic, and measures leader failover and
+# the forming of a Hazelcast cluster. Needs redis-server on the PATH. All processes run in a network
+# namespace that has only the loopback interface. An unknown option prints the usage.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+# Maven does not remove the jars of earlier dependency versions
+rm -rf benchmarks/comparison/integrations/target/lib
+mvn -B -ntp -q package -f benchmarks/comparison -DskipTests -Dmaven.source.skip -Dspring-javaformat.validate.skip \
+	-pl :comparison-integrations -am
+exec java -cp "$(echo benchmarks/comparison/driver/target/comparison-driver-*.jar)" \
+	io.macula.gossip.benchmarks.comparison.IntegrationsComparison "$@"
