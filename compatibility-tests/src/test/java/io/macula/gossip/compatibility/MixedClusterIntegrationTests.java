@@ -1,5 +1,6 @@
 package io.macula.gossip.compatibility;
 
+import java.time.Duration;
 import java.util.List;
 
 import io.macula.gossip.testing.Requires;
@@ -47,6 +48,38 @@ class MixedClusterIntegrationTests {
 			assertThat(current.call(baseline)).startsWith(QUOTE + "4.1.");
 			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.members[0].ready")).isTrue();
 			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.authenticated")).isEqualTo(secured);
+		}
+	}
+
+	@Test
+	@Requires(Build.Baseline.class)
+	void whenABaselineNodeIsAmongThemEventsEvictionAndLeadershipShouldWorkAroundIt() throws Exception {
+		Node.Cluster cluster = new Node.Cluster(true);
+		String[] features = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
+				"--macula.gossip.cache.names=prices" };
+		try (Node baseline = Node.of(Build.BASELINE, cluster)) {
+			// It is the longest-serving instance
+			baseline.awaitStart();
+			try (Node first = Node.onSpringBoot3(cluster, features);
+					Node second = Node.onSpringBoot3(cluster, features)) {
+				first.awaitStart();
+				second.awaitStart();
+				List<String> candidates = List.of(first.name(), second.name());
+				Awaitility.await()
+					.atMost(Duration.ofMinutes(1))
+					.ignoreExceptions()
+					.until(() -> first.connected().size() == 2
+							&& candidates.contains(first.<String>read("/actuator/gossip/default", "$.leader")));
+
+				assertThat(first.get("/publish")).contains("delivered=[" + second.name() + "]",
+						"unreachable=[" + baseline.name() + "]");
+				Awaitility.await().until(() -> second.get("/received").equals("hello"));
+				String cached = second.get("/fill");
+				assertThat(second.get("/fill")).isEqualTo(cached);
+				first.get("/evict");
+				Awaitility.await().until(() -> !second.get("/fill").equals(cached));
+				assertThat(baseline.connected()).containsExactlyInAnyOrderElementsOf(candidates);
+			}
 		}
 	}
 

@@ -44,18 +44,21 @@ final class Node implements AutoCloseable {
 	 * Start {@link QuoteApplication} on this module's class path, which has Spring Boot
 	 * 3.5.
 	 */
-	static Node onSpringBoot3(Cluster cluster) {
-		return new Node(new ProcessBuilder(ChildProcess.java(QuoteApplication.class.getName())), cluster);
+	static Node onSpringBoot3(Cluster cluster, String... arguments) {
+		List<String> command = ChildProcess.java(QuoteApplication.class.getName());
+		command.addAll(List.of(arguments));
+		return new Node(new ProcessBuilder(command), cluster);
 	}
 
 	/**
 	 * Start {@link QuoteApplication} with the libraries in a build's sample.
 	 */
-	static Node of(Build build, Cluster cluster) {
+	static Node of(Build build, Cluster cluster, String... arguments) {
 		List<String> command = ChildProcess.java("-Dloader.path=" + Path.of("target", "classes").toAbsolutePath(),
 				"-Dloader.main=" + QuoteApplication.class.getName(),
 				"org.springframework.boot.loader.launch.PropertiesLauncher");
 		command.set(command.indexOf("-cp") + 1, build.jar("sample-app").toString());
+		command.addAll(List.of(arguments));
 		return new Node(new ProcessBuilder(command), cluster);
 	}
 
@@ -68,7 +71,7 @@ final class Node implements AutoCloseable {
 		});
 	}
 
-	private void awaitStart() throws InterruptedException {
+	void awaitStart() throws InterruptedException {
 		this.process.awaitLine((line) -> line.matches(".*Started \\w+Application in .*"));
 	}
 

@@ -4,6 +4,7 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.core.ResolvableType;
 
 /**
  * A cluster event and its sender. A listener declares
@@ -13,6 +14,19 @@ import org.springframework.context.PayloadApplicationEvent;
  * @param <T> the type of the event
  */
 public final class ClusterEventEnvelope<T> extends PayloadApplicationEvent<T> {
+
+	/**
+	 * Spring asks for an event's type for each listener, and resolving it anew is a large
+	 * part of the cost.
+	 */
+	private static final ClassValue<ResolvableType> TYPES = new ClassValue<>() {
+
+		@Override
+		protected ResolvableType computeValue(Class<?> type) {
+			return ResolvableType.forClassWithGenerics(ClusterEventEnvelope.class, type);
+		}
+
+	};
 
 	private final @Nullable NodeName sender;
 
@@ -45,6 +59,11 @@ public final class ClusterEventEnvelope<T> extends PayloadApplicationEvent<T> {
 	 */
 	public boolean isLocal() {
 		return this.local;
+	}
+
+	@Override
+	public ResolvableType getResolvableType() {
+		return TYPES.get(getPayload().getClass());
 	}
 
 }

@@ -50,7 +50,7 @@ class ElectionSimulationTests {
 					cluster.leaders().forEach(SimulatedElection.Node::yield);
 				}
 				else {
-					any(cluster, random).ready ^= true;
+					any(cluster, random).toggleReadiness();
 				}
 				cluster.run(Duration.ofMillis(random.nextInt(2) * random.nextInt(2000)),
 						() -> assertThat(cluster.leaders()).hasSizeLessThan(2));
@@ -97,7 +97,7 @@ class ElectionSimulationTests {
 			IntStream.range(0, 3).forEach((i) -> cluster.join(0));
 			cluster.run(SETTLE, NOTHING);
 			SimulatedElection.Node paused = cluster.leaders().get(0);
-			paused.pausedSteps = 62 + random.nextInt(100);
+			paused.pause(62 + random.nextInt(100));
 			cluster.run(SETTLE.multipliedBy(2),
 					() -> assertThat(cluster.leaders()).doesNotContain(paused).hasSizeLessThan(2));
 			assertThat(cluster.leaders()).hasSize(1);
@@ -109,10 +109,10 @@ class ElectionSimulationTests {
 		switch (fault) {
 			case 0, 1 -> cluster.join(random.nextInt(2));
 			case 2 -> cluster.nodes().remove(any(cluster, random));
-			case 3 -> any(cluster, random).pausedSteps = random.nextInt(140);
+			case 3 -> any(cluster, random).pause(random.nextInt(140));
 			case 4 -> cluster.nodes().forEach((node) -> node.side = random.nextInt(2));
 			case 5 -> cluster.nodes().forEach((node) -> node.side = 0);
-			default -> any(cluster, random).ready ^= true;
+			default -> any(cluster, random).toggleReadiness();
 		}
 	}
 

@@ -133,7 +133,7 @@ final class SimulatedElection {
 
 		int side;
 
-		int pausedSteps;
+		private int pausedSteps;
 
 		boolean ready = true;
 
@@ -144,6 +144,14 @@ final class SimulatedElection {
 
 		NodeName name() {
 			return this.election.self();
+		}
+
+		void pause(int steps) {
+			this.pausedSteps = steps;
+		}
+
+		void toggleReadiness() {
+			this.ready = !this.ready;
 		}
 
 		void yield() {

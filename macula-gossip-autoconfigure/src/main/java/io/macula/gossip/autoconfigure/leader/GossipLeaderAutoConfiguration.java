@@ -17,7 +17,6 @@ import io.macula.gossip.leader.LeaderOnlyPostProcessor;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.membership.FailureDetection;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -32,6 +31,7 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.integration.leader.event.OnGrantedEvent;
 
@@ -40,12 +40,8 @@ import org.springframework.integration.leader.event.OnGrantedEvent;
  * is always present, so that {@link LeaderOnly} is never silently ignored.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@Import(LeaderOnlyPostProcessor.class)
 public final class GossipLeaderAutoConfiguration {
-
-	@Bean
-	static LeaderOnlyPostProcessor gossipLeaderOnlyPostProcessor(BeanFactory beans) {
-		return new LeaderOnlyPostProcessor(beans);
-	}
 
 	@Configuration(proxyBeanMethods = false)
 	@Conditional(OnLeaderEnabled.class)

@@ -1,0 +1,62 @@
+package io.macula.gossip.compatibility;
+
+import java.util.UUID;
+
+import io.macula.gossip.event.ClusterEvent;
+import io.macula.gossip.event.ClusterEventPublisher;
+
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.event.EventListener;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Uses what the baseline release lacks, so it is a bean only where a test asks for it.
+ */
+@RestController
+@EnableCaching
+@ConditionalOnProperty("macula.gossip.cache.names")
+public class Features {
+
+	private final ClusterEventPublisher events;
+
+	private volatile String received = "";
+
+	Features(ClusterEventPublisher events) {
+		this.events = events;
+	}
+
+	@GetMapping("/publish")
+	String publish() {
+		return this.events.publish(new Note("hello")).join().toString();
+	}
+
+	@EventListener
+	void on(Note note) {
+		this.received = note.text();
+	}
+
+	@GetMapping("/received")
+	String received() {
+		return this.received;
+	}
+
+	@GetMapping("/fill")
+	@Cacheable(cacheNames = "prices", key = "'ACME'")
+	public String fill() {
+		return UUID.randomUUID().toString();
+	}
+
+	@GetMapping("/evict")
+	@CacheEvict(cacheNames = "prices", key = "'ACME'")
+	public void evict() {
+	}
+
+	@ClusterEvent("note")
+	record Note(String text) {
+	}
+
+}
