@@ -131,9 +131,9 @@ public class GossipProperties {
 	private Map<String, String> metadata = new LinkedHashMap<>();
 
 	/**
-	 * Whether service discovery lists nodes on other machines although the cluster has no
-	 * secret or cookie. Any host on the network can then receive this application's
-	 * requests.
+	 * Whether service discovery, events, caches, the leader and Hazelcast use nodes on
+	 * other machines although the cluster has no secret or cookie. Any host on the
+	 * network can then receive this application's requests and events.
 	 */
 	private boolean trustOpenCluster;
 

@@ -172,9 +172,7 @@ public final class Broadcast implements SmartLifecycle, ApplicationListener<Goss
 			this.destinations.connected().forEach(Outbox::send);
 		}
 		else if (event instanceof NodeDownEvent down) {
-			if (down.getReason() != NodeDownReason.UNRESPONSIVE) {
-				this.destinations.closed(down.getNode().name());
-			}
+			this.destinations.down(down.getNode(), down.getReason() == NodeDownReason.UNRESPONSIVE);
 			Inbox inbox = this.inbox;
 			if (inbox != null && this.running && this.channel == Channel.CACHES) {
 				inbox.disconnected(down.getNode());

@@ -73,16 +73,31 @@ final class Destinations {
 	}
 
 	synchronized List<Outbox> connected() {
-		update();
+		// An application that publishes nothing is spared the warnings about untrusted
+		// nodes
+		if (!this.published.isEmpty()) {
+			update();
+		}
 		return this.connected.values().stream().map((destination) -> destination.outbox).toList();
 	}
 
 	/**
-	 * A node closed its link, so it has gone rather than become unreachable.
+	 * A node went down.
+	 * @param node the node
+	 * @param silent whether it became unreachable, rather than closing its link
 	 */
-	synchronized void closed(NodeName node) {
-		update();
-		this.silent.remove(node);
+	synchronized void down(GossipNode node, boolean silent) {
+		if (this.published.isEmpty()) {
+			Destination destination = new Destination(this.outboxes.apply(node.name()));
+			destination.application = node.application();
+			disconnect(node.name(), destination);
+		}
+		else {
+			update();
+		}
+		if (!silent) {
+			this.silent.remove(node.name());
+		}
 	}
 
 	private void update() {

@@ -87,7 +87,12 @@ public final class GossipLeadership
 	 */
 	private @Nullable Election granted;
 
-	private @Nullable Boolean override;
+	private volatile @Nullable Boolean override;
+
+	/**
+	 * Read without the lock, which is held while the application's metadata is computed.
+	 */
+	private volatile Outcome outcome = new Outcome(null, false, 0);
 
 	private int runningJobs;
 
@@ -106,19 +111,24 @@ public final class GossipLeadership
 	}
 
 	@Override
-	public synchronized boolean isLeader() {
-		if (this.override != null) {
-			return this.override;
-		}
-		return this.election != null && this.election.isLeader(System.nanoTime());
+	public boolean isLeader() {
+		Boolean override = this.override;
+		Outcome outcome = this.outcome;
+		return (override != null) ? override : outcome.self() && isFresh(outcome);
 	}
 
 	@Override
-	public synchronized Optional<NodeName> getLeader() {
-		if (this.override != null) {
-			return Optional.ofNullable(this.override ? this.cluster.getNodeName() : null);
+	public Optional<NodeName> getLeader() {
+		Boolean override = this.override;
+		if (override != null) {
+			return Optional.ofNullable(override ? this.cluster.getNodeName() : null);
 		}
-		return Optional.ofNullable((this.election != null) ? this.election.leader(System.nanoTime()) : null);
+		Outcome outcome = this.outcome;
+		return Optional.ofNullable(isFresh(outcome) ? outcome.leader() : null);
+	}
+
+	private boolean isFresh(Outcome outcome) {
+		return System.nanoTime() - outcome.at() <= this.settings.maxPause().toNanos();
 	}
 
 	@Override
@@ -254,7 +264,9 @@ public final class GossipLeadership
 					&& this.cluster.getNodes().stream().anyMatch((node) -> !node.isConnected());
 			election.step(links(election.self()), isRunning() && this.cluster.isReady(), connecting, now);
 		}
-		publishChange((election != null && election.isLeader(now)) ? election : null);
+		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
+				election != null && election.isLeader(now), now);
+		publishChange(this.outcome.self() ? election : null);
 		return election;
 	}
 
@@ -349,6 +361,9 @@ public final class GossipLeadership
 		}
 		step();
 		return response;
+	}
+
+	private record Outcome(@Nullable NodeName leader, boolean self, long at) {
 	}
 
 }

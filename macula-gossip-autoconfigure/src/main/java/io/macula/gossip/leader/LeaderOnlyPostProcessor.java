@@ -61,8 +61,15 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	@Override
 	protected boolean isEligible(Class<?> type) {
-		// Looking at every method of the framework's beans would slow down start-up
-		return !type.getName().startsWith("org.springframework.") && super.isEligible(type);
+		try {
+			// Looking at every method of Spring Boot's beans would slow down start-up
+			return !type.getName().startsWith("org.springframework.boot.")
+					&& !type.getName().startsWith("org.springframework.web.") && super.isEligible(type);
+		}
+		catch (IllegalStateException | NoClassDefFoundError ex) {
+			// Its methods refer to an optional dependency that is absent
+			return false;
+		}
 	}
 
 	@Override
