@@ -33,8 +33,7 @@ class DocumentedEndpointTests {
 	private static final Pattern JSON = Pattern.compile("```json\\n(.*?)```", Pattern.DOTALL);
 
 	/** First cells of the table of fields: {@code `peers[].addresses`, `problems[]`}. */
-	private static final Pattern FIELD = Pattern.compile("`(\\w+)\\[\\](?:\\.(\\w+))?`(?=[^|]*\\|[^|]*\\|$)",
-			Pattern.MULTILINE);
+	private static final Pattern FIELD = Pattern.compile("`(\\w+)\\[\\](?:\\.(\\w+))?`");
 
 	private static final Pattern ROW = Pattern.compile("(?m)^\\| `([\\w.\\[\\]]+)` \\|");
 

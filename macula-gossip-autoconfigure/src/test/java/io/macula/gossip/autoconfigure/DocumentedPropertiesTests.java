@@ -78,6 +78,7 @@ class DocumentedPropertiesTests {
 	void everyPropertyThatTheTextNamesIsThere() throws IOException {
 		Set<String> known = new TreeSet<>(properties("!@.deprecation", "name").keySet());
 		known.addAll(meters());
+
 		known.add(ServiceMetadata.HEALTH_PATH);
 		Set<String> unknown = new TreeSet<>();
 		int names = 0;
@@ -138,7 +139,7 @@ class DocumentedPropertiesTests {
 	private static List<String> meters() throws IOException {
 		String list = Files.readString(PROJECT.resolve("docs/operations.md"))
 			.lines()
-			.filter((line) -> line.startsWith("- Meters: ") || line.startsWith("- Observations: "))
+			.filter((line) -> line.matches("- (Meters|Integrations|Observations): .*"))
 			.collect(Collectors.joining());
 		return NAME.matcher(list).results().map((name) -> name.group(1).replace(PREFIX, "")).toList();
 	}

@@ -80,7 +80,7 @@ class InterfaceRulesTests {
 			.contains("IPv4 address", "230.1.1.251", "eth1[fe80:0:0:0:0:0:0:2]", "macula.gossip.addr");
 		assertThat(rules(GROUP, List.of(), List.of(), null).automatic(null, true).problems()).singleElement()
 			.asString()
-			.contains("here are none");
+			.contains("Active interfaces: none");
 	}
 
 	@Test

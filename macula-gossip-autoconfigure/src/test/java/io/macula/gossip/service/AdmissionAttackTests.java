@@ -178,8 +178,9 @@ class AdmissionAttackTests {
 					"a-long-cookie-that-nobody-can-guess");
 			introduce(link);
 			await().until(() -> victim.getConnected().contains(EVIL));
+			long before = unproven(victim);
 			link.close();
-			await().until(() -> lastError(victim, EVIL).contains("did not answer the UDP challenge"));
+			await().until(() -> unproven(victim) > before);
 			assertThatNobodyConnects(server);
 		}
 	}
@@ -261,8 +262,9 @@ class AdmissionAttackTests {
 				server.accept().close();
 			}
 			else {
+				long before = unproven(victim);
 				announce(recorded);
-				await().until(() -> lastError(victim, node).contains("did not answer the UDP challenge"));
+				await().until(() -> unproven(victim) > before);
 				assertThatNobodyConnects(server);
 			}
 		}
@@ -330,6 +332,10 @@ class AdmissionAttackTests {
 
 	private static ConditionFactory await() {
 		return Awaitility.await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(20));
+	}
+
+	private static long unproven(GossipClusterService service) {
+		return service.getLinkStatistics().refused().getOrDefault(ConnectRefusal.UNPROVEN, 0L);
 	}
 
 }

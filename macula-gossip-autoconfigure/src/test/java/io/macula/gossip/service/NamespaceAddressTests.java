@@ -90,7 +90,7 @@ class NamespaceAddressTests {
 		Settings broadcast = Settings.of("broadcast", "addr=255.255.255.255", "port=15901");
 		Settings links = Settings.of("peers", "port=15902", peers);
 		Settings heartbeat = Settings.of("beating-peers", "port=15903", peers, "mode=HEARTBEAT");
-		Settings mixedLinks = Settings.of("mixed", "port=15904");
+		Settings mixedLinks = Settings.of("mixed", "port=15904", "peer-exchange=false");
 		Settings mixedHeartbeat = Settings.of("beating-mixed", "port=15905", "mode=HEARTBEAT");
 		try (HostLan lan = new HostLan(4)) {
 			lan.run("no-multicast", "all");

@@ -110,6 +110,8 @@ class ThreadErrorTests {
 			Stream<String> unknown = debugger.threads()
 				.stream()
 				.filter((name) -> name.matches("(gossip|macula)-.*"))
+				// An error in a handler fails only its message, as MailboxTests shows
+				.filter((name) -> !name.startsWith("gossip-default-handler"))
 				.filter((name) -> PLACES.stream().noneMatch((place) -> name.startsWith(place.thread)));
 			assertThat(unknown).as("threads of which nothing is known here").isEmpty();
 		}
