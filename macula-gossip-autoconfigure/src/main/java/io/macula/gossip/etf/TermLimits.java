@@ -6,9 +6,9 @@ package io.macula.gossip.etf;
  *
  * @param depth the maximum nesting depth of tuples, lists, maps and functions, from 0
  * (none allowed) to {@value #MAX_DEPTH}; 256 by default. A higher limit needs more thread
- * stack: each level uses about 500 bytes for decoding (128 KiB at the default), and up to
- * 700 bytes for comparing, printing and encoding. A lower limit rejects recursive
- * structures from other nodes, such as trees.
+ * stack: decoding, comparing, printing and encoding each use up to 1 KiB per level,
+ * depending on how the JVM has compiled the code. The maximum fits in a default stack of
+ * 1 MiB. A lower limit rejects recursive structures from other nodes, such as trees.
  * @param elements the maximum number of values in a term, including the term itself, 1 or
  * more; 100,000 by default. Each atom, number, tuple and so on counts as one, each map
  * entry as two, the tail of each list as one more, and each byte of a STRING_EXT as one.

@@ -23,6 +23,9 @@ class TermDecoderLimitsTests {
 	private static final TermLimits GENEROUS = new TermLimits(TermLimits.MAX_DEPTH, Integer.MAX_VALUE,
 			TermLimits.MAX_BYTES);
 
+	// 1 KiB per level, as TermLimits documents, and the JVM's own guard and shadow pages
+	private static final int SMALL_STACK = TermLimits.MAX_DEPTH * 1024 + 192 * 1024;
+
 	private static final String FUNCTION = "70" + "%08x" + "00".repeat(21) + "00000001" + "7700" + "6100" + "6100"
 			+ "587700" + "00".repeat(12);
 
@@ -170,7 +173,7 @@ class TermDecoderLimitsTests {
 			catch (Throwable ex) {
 				done.completeExceptionally(ex);
 			}
-		}, "small stack", 512 * 1024);
+		}, "small stack", SMALL_STACK);
 		thread.start();
 		done.get();
 	}
