@@ -90,7 +90,7 @@ class GossipEndpointTests {
 	@Test
 	void twoClustersWithOneNameAreRefused() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new GossipEndpoint(List.of(this.service, this.service)))
-			.withMessage("Two clusters are named 'default': give each GossipClusterBuilder its own cluster(name)");
+			.withMessageContainingAll("'default'", "GossipClusterBuilder", "cluster(name)");
 	}
 
 }

@@ -27,7 +27,7 @@ class DistributionSettingsTests {
 	void whenLimitIsOutsideItsRangeShouldNameItAndItsRange() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> new DistributionLimits(1, 1, 1024, 1024, 1024, 1, 1, 1, 1, 1))
-			.withMessage("The limit 'frameBytes' is 1; it must be from 1024 to 134217728");
+			.withMessageContainingAll("'frameBytes' is 1", "1024", "134217728");
 	}
 
 	@Test

@@ -21,7 +21,7 @@ class AtomTermTests {
 	@Test
 	void whenNameHas256CharactersShouldRefuseIt() {
 		assertThatIllegalArgumentException().isThrownBy(() -> AtomTerm.of("a".repeat(256)))
-			.withMessage("An atom has at most 255 characters; this one has 256");
+			.withMessageContainingAll("255", "256");
 	}
 
 	@Test

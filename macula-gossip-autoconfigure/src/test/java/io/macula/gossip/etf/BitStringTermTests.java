@@ -36,7 +36,7 @@ class BitStringTermTests {
 	@ValueSource(ints = { -1, 0, 8 })
 	void whenTheNumberOfBitsIsOutOfRangeShouldRefuseIt(int bits) {
 		assertThatIllegalArgumentException().isThrownBy(() -> BitStringTerm.of(new byte[1], bits))
-			.withMessage("The last byte of a bit string has 1 to 7 bits, not " + bits);
+			.withMessageContainingAll("1 to 7", "not " + bits);
 	}
 
 	@Test

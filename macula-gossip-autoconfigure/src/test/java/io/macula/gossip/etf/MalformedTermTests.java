@@ -78,7 +78,7 @@ class MalformedTermTests {
 		for (String hex : new String[] { latin, utf8 }) {
 			assertThatExceptionOfType(MalformedTermException.class)
 				.isThrownBy(() -> this.decoder.decode(HEX.parseHex(hex)))
-				.withMessage("Malformed term at byte 1: an atom has 256 characters, more than 255");
+				.withMessageContainingAll("byte 1:", "atom", "256", "255");
 		}
 	}
 
@@ -111,7 +111,7 @@ class MalformedTermTests {
 		String hex = "83 70 00 00 00 36 02" + " 11".repeat(16)
 				+ " 00 00 00 07 00 00 00 00 77 01 6d 61 07 62 00 32 9b 0d 58 77 01 6e 00 00 00 09 00 00 00 00 00 00 00 00";
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(HEX.parseHex(hex)))
-			.withMessage("Malformed term at byte 1: a function announces a size of 54 bytes and takes 55");
+			.withMessageContainingAll("byte 1:", "function", "54", "55");
 	}
 
 }

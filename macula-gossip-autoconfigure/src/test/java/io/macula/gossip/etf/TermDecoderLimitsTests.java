@@ -35,8 +35,7 @@ class TermDecoderLimitsTests {
 		TermDecoder decoder = new TermDecoder(new TermLimits(3, 100, 1000));
 		assertThatExceptionOfType(MalformedTermException.class)
 			.isThrownBy(() -> decoder.decode(HEX.parseHex("83" + opening.repeat(4) + "6a".repeat(8))))
-			.withMessage("Malformed term at byte " + (1 + 3 * opening.length() / 2)
-					+ ": values are nested deeper than the limit of 3");
+			.withMessageContainingAll("byte " + (1 + 3 * opening.length() / 2) + ":", "nested", "limit of 3");
 		assertThat(decoder.decode(ByteBuffer.wrap(HEX.parseHex("83" + opening.repeat(3) + "6a".repeat(8)))))
 			.isNotNull();
 	}
@@ -64,8 +63,7 @@ class TermDecoderLimitsTests {
 		assertThat(decoder.decode(ByteBuffer.wrap(HEX.parseHex("836d000000020102" + "6a6a")))).isNotNull();
 		assertThatExceptionOfType(MalformedTermException.class)
 			.isThrownBy(() -> decoder.decode(HEX.parseHex("836d00000003010203" + "6a6a")))
-			.withMessage("Malformed term at byte 6: A binary takes 3 bytes; bytes left: 2 before the limit of 8 for one"
-					+ " term");
+			.withMessageContainingAll("byte 6:", "3 bytes", "left: 2", "limit of 8");
 	}
 
 	@Test

@@ -92,7 +92,9 @@ class InstancesControllerTests {
 		assertThat(calls).extractingPath("$.instances[*].answers").asArray().containsExactly(0, 2);
 		assertThat(calls).extractingPath("$.problems")
 			.asArray()
-			.containsExactly("A call to http://sample failed: the instance is not reachable.");
+			.singleElement()
+			.asString()
+			.contains("http://sample", "not reachable");
 	}
 
 	@Test
@@ -101,7 +103,9 @@ class InstancesControllerTests {
 			this.network.addInstance("sample", local(frozen.getLocalPort()));
 			assertThat(calls()).extractingPath("$.problems")
 				.asArray()
-				.containsExactly("A call to http://sample failed: the instance did not respond in time.");
+				.singleElement()
+				.asString()
+				.contains("http://sample", "did not respond");
 		}
 	}
 

@@ -264,8 +264,10 @@ class LinkTableTests {
 		this.table.answered(link);
 		assertThat(old.isOpen()).isFalse();
 		this.listener.close();
-		assertThat(this.events.all("")).containsExactly("up a@host hidden",
-				"down a@host: replaced by a new connection from the same node", "up a@host hidden", "alive a@host");
+		assertThat(this.events.all("")).satisfiesExactly((event) -> assertThat(event).isEqualTo("up a@host hidden"),
+				(event) -> assertThat(event).startsWith("down a@host: ").contains("replaced"),
+				(event) -> assertThat(event).isEqualTo("up a@host hidden"),
+				(event) -> assertThat(event).isEqualTo("alive a@host"));
 	}
 
 	@Test

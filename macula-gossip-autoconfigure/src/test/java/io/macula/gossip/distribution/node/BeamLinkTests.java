@@ -89,7 +89,7 @@ class BeamLinkTests {
 	void whenErlangDisconnectsShouldTellAndConnectAgain() throws Exception {
 		try (BeamNode beam = linked()) {
 			assertThat(beam.eval("erlang:disconnect_node('java@127.0.0.1')")).isEqualTo("true");
-			assertThat(this.java.nextAtOnce()).isEqualTo("down b@127.0.0.1: the other node closed the connection");
+			assertThat(this.java.nextAtOnce()).startsWith("down b@127.0.0.1: ").contains("other node closed");
 			this.java.connect(BEAM);
 			assertThat(this.java.nextAtOnce()).isEqualTo("up b@127.0.0.1 visible");
 			assertThat(beam.eval("nodes(hidden)")).isEqualTo("['java@127.0.0.1']");

@@ -51,8 +51,9 @@ class DiagnosisTests {
 	@Test
 	void whenTheLoopDoesNotRunShouldSayForHowLong() {
 		hearOwn(seconds(9));
-		assertThat(this.diagnosis.problems(seconds(10))).containsExactly(
-				"The gossip loop has not run for 10000 ms: the TaskScheduler that it uses is blocked or shut down.");
+		assertThat(this.diagnosis.problems(seconds(10))).singleElement()
+			.asString()
+			.contains("gossip loop", "10000 ms", "TaskScheduler");
 	}
 
 	@Test

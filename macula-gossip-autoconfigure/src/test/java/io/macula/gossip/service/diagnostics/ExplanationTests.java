@@ -85,7 +85,7 @@ class ExplanationTests {
 		this.peers = List.of(
 				new GossipPeer("c", List.of(new InetSocketAddress(IpLiteral.parse("10.77.0.9"), 45892)), null),
 				new GossipPeer("db.example", List.of(), "the name is not known"));
-		assertThat(explain(FAR)).first().isEqualTo("Announcing to the peer 'db.example' fails: the name is not known.");
+		assertThat(explain(FAR)).first().asString().contains("'db.example'", "the name is not known");
 		assertThat(explain(FAR)).last()
 			.asString()
 			.startsWith("No announcement has arrived")

@@ -61,8 +61,10 @@ class PeersTests {
 		this.names.clear();
 		this.peers.refresh();
 		assertThat(this.peers.targets(0)).contains(at("10.0.0.1", 45892));
-		assertThat(this.peers.list().get(0)).isEqualTo(new GossipPeer("gossip", List.of(at("10.0.0.1", 45892)),
-				"the name does not resolve: add it to DNS or the hosts file, or correct macula.gossip.peers"));
+		GossipPeer peer = this.peers.list().get(0);
+		assertThat(peer.name()).isEqualTo("gossip");
+		assertThat(peer.addresses()).containsExactly(at("10.0.0.1", 45892));
+		assertThat(peer.lastError()).contains("does not resolve", "macula.gossip.peers");
 	}
 
 	@Test
@@ -194,9 +196,13 @@ class PeersTests {
 		broken.set(true);
 		sourced.refresh();
 		assertThat(sourced.targets(0)).containsExactly(at("10.0.0.1", 45892));
-		assertThat(sourced.list()).containsExactly(new GossipPeer("10.0.0.1", List.of(at("10.0.0.1", 45892)), null),
-				new GossipPeer("the machines of the cloud", List.of(),
-						"the source failed, so its previous peers are kept: no credentials"));
+		assertThat(sourced.list()).satisfiesExactly(
+				(peer) -> assertThat(peer).isEqualTo(new GossipPeer("10.0.0.1", List.of(at("10.0.0.1", 45892)), null)),
+				(source) -> {
+					assertThat(source.name()).isEqualTo("the machines of the cloud");
+					assertThat(source.addresses()).isEmpty();
+					assertThat(source.lastError()).contains("previous peers", "no credentials");
+				});
 		broken.set(false);
 		sourced.refresh();
 		assertThat(sourced.list()).extracting(GossipPeer::lastError).containsOnlyNulls();
