@@ -79,6 +79,20 @@ class CacheEvictionTests {
 	}
 
 	@Test
+	void whenEvictedOnOthersShouldKeepTheLocalEntry() {
+		start("macula.gossip.cache.names=prices");
+		prices(this.here).get("a");
+		List.of("a", "b").forEach(prices(this.there)::get);
+		ClusterCaches caches = this.here.getBean(ClusterCaches.class);
+		caches.evictOnOthers("prices", "a");
+		Awaitility.await().until(() -> !has(this.there, "a"));
+		assertThat(has(this.there, "b")).isTrue();
+		assertThat(has(this.here, "a")).isTrue();
+		assertThatIllegalArgumentException().isThrownBy(() -> caches.evictOnOthers("users", "a"))
+			.withMessageContaining("macula.gossip.cache.names");
+	}
+
+	@Test
 	void whenInATransactionShouldEvictElsewhereAfterTheCommit() {
 		start("macula.gossip.cache.names=prices");
 		List.of("a", "b").forEach(prices(this.there)::get);
