@@ -72,8 +72,7 @@ public class GossipEndpoint {
 	@ReadOperation
 	public GossipDescriptor gossip() {
 		Map<String, ClusterDescriptor> clusters = new LinkedHashMap<>();
-		this.services.forEach((name, service) -> clusters.put(name,
-				ClusterDescriptor.of(service, this.leaders.apply(service).map(NodeName::value).orElse(null))));
+		this.services.forEach((name, service) -> clusters.put(name, describe(service)));
 		return new GossipDescriptor(clusters);
 	}
 
@@ -85,8 +84,11 @@ public class GossipEndpoint {
 	@ReadOperation
 	public @Nullable ClusterDescriptor cluster(@Selector String cluster) {
 		GossipClusterService service = this.services.get(cluster);
-		return (service != null)
-				? ClusterDescriptor.of(service, this.leaders.apply(service).map(NodeName::value).orElse(null)) : null;
+		return (service != null) ? describe(service) : null;
+	}
+
+	private ClusterDescriptor describe(GossipClusterService service) {
+		return ClusterDescriptor.of(service, this.leaders.apply(service).map(NodeName::value).orElse(null));
 	}
 
 	/**
