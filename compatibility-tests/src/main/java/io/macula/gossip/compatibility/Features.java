@@ -11,10 +11,11 @@ import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.event.EventListener;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Uses what the baseline release lacks, so it is a bean only where a test asks for it.
+ * Uses what older releases lack, so it is a bean only where a test asks for it.
  */
 @RestController
 @EnableCaching
@@ -30,13 +31,13 @@ public class Features {
 	}
 
 	@GetMapping("/publish")
-	String publish() {
-		return this.events.publish(new Note("hello")).join().toString();
+	String publish(@RequestParam String text) {
+		return this.events.publish(new Note(text)).join().toString();
 	}
 
 	@EventListener
 	void on(Note note) {
-		this.received = note.text();
+		this.received = note.noteText();
 	}
 
 	@GetMapping("/received")
@@ -56,7 +57,7 @@ public class Features {
 	}
 
 	@ClusterEvent("note")
-	record Note(String text) {
+	record Note(String noteText) {
 	}
 
 }

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.jayway.jsonpath.JsonPath;
+import io.macula.gossip.Internal;
 import io.macula.gossip.testing.Requires;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
@@ -20,11 +21,13 @@ import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiSemanticVersionLevel;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The public API and the properties, compared with those of the baseline release.
+ * The public API and the properties, compared with those of earlier releases.
  */
 @Requires(Build.Baseline.class)
 class BaselineApiIntegrationTests {
@@ -33,23 +36,29 @@ class BaselineApiIntegrationTests {
 
 	private static final String TEST_STARTER = "macula-gossip-spring-boot-starter-test";
 
-	private static final Pattern API = Pattern.compile("io\\.macula\\.gossip\\.((etf|service|test)\\.)?[A-Z].*");
+	private static final Pattern API = Pattern.compile("io\\.macula\\.gossip\\.((cache|etf|event|leader|service|test)\\.)?[A-Z].*");
 
-	@Test
-	void apiIsSourceAndBinaryCompatible() {
-		List<JApiClass> types = compare(Build.BASELINE, Build.CURRENT);
+	static List<Build> releases() {
+		return List.of(Build.BASELINE, Build.OLDER);
+	}
+
+	@ParameterizedTest
+	@MethodSource("releases")
+	void apiIsSourceAndBinaryCompatible(Build release) {
+		List<JApiClass> types = compare(release, Build.CURRENT);
 		assertThat(types).hasSizeGreaterThan(60);
 		assertThat(incompatible(types)).as(() -> report(incompatible(types))).isEmpty();
 	}
 
 	@Test
 	void whenComparedBackwardsShouldFindRemovedMembers() {
-		assertThat(report(incompatible(compare(Build.CURRENT, Build.BASELINE)))).contains("DEFAULT_PORT");
+		assertThat(report(incompatible(compare(Build.CURRENT, Build.OLDER)))).contains("DEFAULT_PORT");
 	}
 
-	@Test
-	void propertiesKeepTheirTypesAndDefaults() throws IOException {
-		assertThat(properties(Build.BASELINE)).hasSizeGreaterThan(30).isSubsetOf(properties(Build.CURRENT));
+	@ParameterizedTest
+	@MethodSource("releases")
+	void propertiesKeepTheirTypesAndDefaults(Build release) throws IOException {
+		assertThat(properties(release)).hasSizeGreaterThan(30).isSubsetOf(properties(Build.CURRENT));
 	}
 
 	private static List<JApiClass> compare(Build older, Build newer) {
@@ -64,7 +73,15 @@ class BaselineApiIntegrationTests {
 		return new JarArchiveComparator(options).compare(archives(older), archives(newer))
 			.stream()
 			.filter((type) -> API.matcher(type.getFullyQualifiedName()).matches())
+			.filter((type) -> !isInternal(type))
 			.toList();
+	}
+
+	/**
+	 * Return whether the older release marked a type as internal.
+	 */
+	private static boolean isInternal(JApiClass type) {
+		return type.getOldClass().filter((old) -> old.hasAnnotation(Internal.class.getName())).isPresent();
 	}
 
 	private static List<JApiCmpArchive> archives(Build build) {

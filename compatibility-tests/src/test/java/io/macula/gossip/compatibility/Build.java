@@ -23,7 +23,12 @@ record Build(Path directory) {
 
 	static final Build CURRENT = new Build(Path.of("..").toAbsolutePath().normalize());
 
-	static final Build BASELINE = new Build(CACHE.resolve("baseline"));
+	static final Build BASELINE = new Build(CACHE.resolve("release-2a8e999a"));
+
+	/**
+	 * The release before the baseline. It has no readiness, events, eviction or leader.
+	 */
+	static final Build OLDER = new Build(CACHE.resolve("release-ba10d3b"));
 
 	Path jar(String module) {
 		try (Stream<Path> files = Files.list(this.directory.resolve(module).resolve("target"))) {
@@ -37,14 +42,14 @@ record Build(Path directory) {
 	}
 
 	/**
-	 * The packaged baseline release.
+	 * The packaged earlier releases.
 	 */
 	static final class Baseline implements Need {
 
 		@Override
 		public Optional<String> missing() {
-			return Files.isDirectory(BASELINE.directory()) ? Optional.empty()
-					: Optional.of("the baseline release: run .ci/baseline");
+			return (Files.isDirectory(BASELINE.directory()) && Files.isDirectory(OLDER.directory())) ? Optional.empty()
+					: Optional.of("the earlier releases: run .ci/baseline");
 		}
 
 	}

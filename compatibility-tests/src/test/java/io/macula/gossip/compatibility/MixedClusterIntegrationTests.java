@@ -8,7 +8,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,26 +38,53 @@ class MixedClusterIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
+	@CsvSource({ "true,true", "true,false", "false,true" })
 	@Requires(Build.Baseline.class)
-	void whenOneNodeRunsTheBaselineReleaseShouldLinkAndCall(boolean secured) throws Exception {
+	void whenOneNodeRunsAnEarlierReleaseShouldLinkAndCall(boolean latest, boolean secured) throws Exception {
 		Node.Cluster cluster = new Node.Cluster(secured);
-		try (Node baseline = Node.of(Build.BASELINE, cluster); Node current = Node.of(Build.CURRENT, cluster)) {
+		try (Node baseline = Node.of(latest ? Build.BASELINE : Build.OLDER, cluster); Node current = Node.of(Build.CURRENT, cluster)) {
 			baseline.awaitLinkWith(current);
 			assertThat(baseline.call(current)).startsWith(QUOTE + "4.2.");
-			assertThat(current.call(baseline)).startsWith(QUOTE + "4.1.");
-			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.members[0].ready")).isTrue();
+			assertThat(current.call(baseline)).startsWith(QUOTE + (latest ? "4.2." : "4.1."));
+			Awaitility.await().until(() -> current.<Boolean>read("/actuator/gossip/default", "$.members[0].ready"));
 			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.authenticated")).isEqualTo(secured);
 		}
 	}
 
 	@Test
 	@Requires(Build.Baseline.class)
-	void whenABaselineNodeIsAmongThemEventsEvictionAndLeadershipShouldWorkAroundIt() throws Exception {
+	void whenOneInstanceRunsTheBaselineShouldExchangeEventsAndEvictionsAndShareALeader() throws Exception {
+		Node.Cluster cluster = new Node.Cluster(true);
+		String[] features = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
+				"--macula.gossip.cache.names=prices", "--spring.jackson.property-naming-strategy=SNAKE_CASE" };
+		try (Node baseline = Node.of(Build.BASELINE, cluster, features);
+				Node current = Node.of(Build.CURRENT, cluster, features)) {
+			baseline.awaitLinkWith(current);
+			for (Node sender : List.of(baseline, current)) {
+				Node receiver = (sender != baseline) ? baseline : current;
+				String text = "from-" + sender.name();
+				assertThat(sender.get("/publish?text=" + text)).contains("delivered=[" + receiver.name() + "]");
+				Awaitility.await().until(() -> receiver.get("/received").equals(text));
+				String cached = receiver.get("/fill");
+				assertThat(receiver.get("/fill")).isEqualTo(cached);
+				sender.get("/evict");
+				Awaitility.await().until(() -> !receiver.get("/fill").equals(cached));
+			}
+			Awaitility.await()
+				.atMost(Duration.ofMinutes(1))
+				.ignoreExceptions()
+				.until(() -> baseline.<String>read("/actuator/gossip/default", "$.leader")
+					.equals(current.read("/actuator/gossip/default", "$.leader")));
+		}
+	}
+
+	@Test
+	@Requires(Build.Baseline.class)
+	void whenAnOlderNodeIsAmongThemEventsEvictionAndLeadershipShouldWorkAroundIt() throws Exception {
 		Node.Cluster cluster = new Node.Cluster(true);
 		String[] features = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
 				"--macula.gossip.cache.names=prices" };
-		try (Node baseline = Node.of(Build.BASELINE, cluster)) {
+		try (Node baseline = Node.of(Build.OLDER, cluster)) {
 			// It is the longest-serving instance
 			baseline.awaitStart();
 			try (Node first = Node.onSpringBoot3(cluster, features);
@@ -71,7 +98,7 @@ class MixedClusterIntegrationTests {
 					.until(() -> first.connected().size() == 2
 							&& candidates.contains(first.<String>read("/actuator/gossip/default", "$.leader")));
 
-				assertThat(first.get("/publish")).contains("delivered=[" + second.name() + "]",
+				assertThat(first.get("/publish?text=hello")).contains("delivered=[" + second.name() + "]",
 						"unreachable=[" + baseline.name() + "]");
 				Awaitility.await().until(() -> second.get("/received").equals("hello"));
 				String cached = second.get("/fill");
