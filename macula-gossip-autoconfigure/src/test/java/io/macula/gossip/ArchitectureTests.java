@@ -28,12 +28,12 @@ class ArchitectureTests {
 	private static final String ROOT = "io.macula.gossip";
 
 	private static final List<String> TOP_TO_BOTTOM = List.of("autoconfigure.cloud", "autoconfigure.event",
-			"autoconfigure.hazelcast", "autoconfigure.leader", "autoconfigure", "autoconfigure.binding", "actuate",
-			"cloud", "event", "cache", "bus", "leader", "hazelcast", "broadcast", "service", "service.runtime",
-			"service.linking", "service.loop", "service.dispatch", "service.diagnostics", "service.config",
-			"service.peers", "transport", "multicast", "distribution.node", "distribution.process", "distribution.link",
-			"distribution", "distribution.frame", "distribution.epmd", "distribution.handshake", "membership",
-			"announcement", "message", "etf", "net", "concurrent");
+			"autoconfigure.hazelcast", "autoconfigure.leader", "autoconfigure", "autoconfigure.binding",
+			"autoconfigure.json", "actuate", "cloud", "event", "cache", "bus", "leader", "hazelcast", "broadcast",
+			"service", "service.runtime", "service.linking", "service.loop", "service.dispatch", "service.diagnostics",
+			"service.config", "service.peers", "transport", "multicast", "distribution.node", "distribution.process",
+			"distribution.link", "distribution", "distribution.frame", "distribution.epmd", "distribution.handshake",
+			"membership", "announcement", "message", "etf", "net", "concurrent");
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
@@ -155,7 +155,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void integrationsUseOnlyThePublicApi() {
+	void integrationsUseOnlyThePublicApiAndThreadUtilities() {
 		String[] integrations = Stream.of("event", "cache", "bus", "broadcast", "leader", "hazelcast")
 			.map((name) -> ROOT + "." + name)
 			.toArray(String[]::new);
@@ -165,7 +165,7 @@ class ArchitectureTests {
 			.should()
 			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(ROOT + ".*..")
 				.and(JavaClass.Predicates.resideOutsideOfPackages(integrations))
-				.and(JavaClass.Predicates.resideOutsideOfPackage(ROOT + ".etf"))));
+				.and(JavaClass.Predicates.resideOutsideOfPackages(ROOT + ".etf", ROOT + ".concurrent"))));
 	}
 
 	@Test

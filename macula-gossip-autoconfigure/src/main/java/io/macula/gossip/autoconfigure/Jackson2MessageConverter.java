@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.autoconfigure.json.Jackson2NamingModule;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * cannot name a class, and a fraction is not cut off a number.
  */
 class Jackson2MessageConverter implements GossipMessageConverter {
+
+	private final Jackson2NamingModule naming = new Jackson2NamingModule();
 
 	private final ObjectMapper mapper;
 
@@ -38,6 +41,7 @@ class Jackson2MessageConverter implements GossipMessageConverter {
 				&& JsonFactory.FORMAT_NAME_JSON.equals(applicationMapper.getFactory().getFormatName()))
 						? applicationMapper : defaultMapper();
 		this.mapper = new MapperCopy(source).deactivateDefaultTyping()
+			.registerModule(this.naming)
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 		this.valueMapper = new MapperCopy(this.mapper).enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
@@ -77,12 +81,13 @@ class Jackson2MessageConverter implements GossipMessageConverter {
 	@Override
 	public @Nullable Object readLeniently(byte[] json, Type type) {
 		try {
-			return this.mapper.readerFor(this.mapper.constructType(type))
+			Object value = this.mapper.readerFor(this.mapper.constructType(type))
 				.withoutFeatures(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 						DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
 						DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
 						DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
 				.readValue(json);
+			return this.naming.checked(value, json, this.mapper);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex.getMessage(), ex);
@@ -94,9 +99,9 @@ class Jackson2MessageConverter implements GossipMessageConverter {
 		return read(this.valueMapper, write(value), type);
 	}
 
-	private static @Nullable Object read(ObjectMapper mapper, byte[] json, Type type) {
+	private @Nullable Object read(ObjectMapper mapper, byte[] json, Type type) {
 		try {
-			return mapper.readValue(json, mapper.constructType(type));
+			return this.naming.checked(mapper.readValue(json, mapper.constructType(type)), json, mapper);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex.getMessage(), ex);

@@ -3,6 +3,7 @@ package io.macula.gossip.autoconfigure;
 import java.lang.reflect.Type;
 
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.autoconfigure.json.NamingModule;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
@@ -15,6 +16,8 @@ import tools.jackson.databind.module.SimpleModule;
  * a number.
  */
 class JacksonMessageConverter implements GossipMessageConverter {
+
+	private final NamingModule naming = new NamingModule();
 
 	private final JsonMapper mapper;
 
@@ -29,6 +32,7 @@ class JacksonMessageConverter implements GossipMessageConverter {
 			// By which the message would choose classes
 			.deactivateDefaultTyping()
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+			.addModule(this.naming)
 			.build();
 		this.valueMapper = this.mapper.rebuild()
 			.disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
@@ -44,22 +48,27 @@ class JacksonMessageConverter implements GossipMessageConverter {
 
 	@Override
 	public @Nullable Object read(byte[] json, Type type) {
-		return this.mapper.readValue(json, this.mapper.constructType(type));
+		return read(this.mapper, json, type);
 	}
 
 	@Override
 	public @Nullable Object readLeniently(byte[] json, Type type) {
-		return this.mapper.readerFor(this.mapper.constructType(type))
+		Object value = this.mapper.readerFor(this.mapper.constructType(type))
 			.withoutFeatures(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
 					DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
 			.readValue(json);
+		return this.naming.checked(value, json, this.mapper);
 	}
 
 	@Override
 	public @Nullable Object convert(Object value, Type type) {
-		return this.valueMapper.readValue(write(value), this.valueMapper.constructType(type));
+		return read(this.valueMapper, write(value), type);
+	}
+
+	private @Nullable Object read(JsonMapper mapper, byte[] json, Type type) {
+		return this.naming.checked(mapper.readValue(json, mapper.constructType(type)), json, mapper);
 	}
 
 }

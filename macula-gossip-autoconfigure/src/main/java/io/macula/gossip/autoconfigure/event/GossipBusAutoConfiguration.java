@@ -7,6 +7,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.json.NamingModule;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
 import io.macula.gossip.bus.GossipBusBridge;
@@ -73,9 +74,9 @@ public final class GossipBusAutoConfiguration {
 			.get("packagesToScan") instanceof String[] scanned) {
 			packages.addAll(List.of(scanned));
 		}
-		return new GossipBusBridge(
-				broadcast, mapper.getIfUnique(JsonMapper::shared), PackageScan.find(packages,
-						new AssignableTypeFilter(RemoteApplicationEvent.class), beans.getBeanClassLoader()),
+		return new GossipBusBridge(broadcast,
+				mapper.getIfUnique(JsonMapper::shared).rebuild().addModule(new NamingModule()).build(), PackageScan
+					.find(packages, new AssignableTypeFilter(RemoteApplicationEvent.class), beans.getBeanClassLoader()),
 				consumer::getObject, environment);
 	}
 

@@ -1,0 +1,94 @@
+package io.macula.gossip.autoconfigure.json;
+
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * The JSON field names that each Java type accepts. Thread-safe.
+ */
+final class FieldNames {
+
+	private static final Pattern WORD_START = Pattern.compile("(?<=[^A-Z_])(?=[A-Z])");
+
+	/**
+	 * Jackson's kebab and dot cases also end a word after an abbreviation.
+	 */
+	private static final Pattern WORD_START_OR_ABBREVIATION_END = Pattern
+		.compile("(?<=[^A-Z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
+
+	private static final Pattern ACCESSOR_PREFIX = Pattern.compile("^(set|get|with)(?=[A-Z])");
+
+	private final Map<Class<?>, Set<String>> accepted = new ConcurrentHashMap<>();
+
+	/**
+	 * Return the name of a property under each of Jackson's naming strategies.
+	 * @param member a field or an accessor, or what declares a parameter
+	 * @param parameter the index of the parameter, or -1
+	 */
+	static List<String> spellings(@Nullable Member member, int parameter) {
+		String name = javaName(member, parameter);
+		if (name.isEmpty()) {
+			return List.of();
+		}
+		String snake = WORD_START.matcher(name).replaceAll("_").toLowerCase(Locale.ROOT);
+		String kebab = WORD_START_OR_ABBREVIATION_END.matcher(name).replaceAll("-").toLowerCase(Locale.ROOT);
+		return Stream
+			.of(name, StringUtils.capitalize(name), name.toLowerCase(Locale.ROOT), snake,
+					snake.toUpperCase(Locale.ROOT), kebab, kebab.replace('-', '.'))
+			.distinct()
+			.toList();
+	}
+
+	private static String javaName(@Nullable Member member, int index) {
+		if (member instanceof Executable executable && index >= 0) {
+			Parameter parameter = executable.getParameters()[index];
+			return parameter.isNamePresent() ? parameter.getName() : "";
+		}
+		if (member instanceof Method method) {
+			return StringUtils.uncapitalize(ACCESSOR_PREFIX.matcher(method.getName()).replaceFirst(""));
+		}
+		return (member instanceof Field field) ? field.getName() : "";
+	}
+
+	/**
+	 * Record the names of a type that is read field by field.
+	 */
+	void register(Class<?> type, Collection<String> names) {
+		if (!names.isEmpty()) {
+			Set<String> set = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+			set.addAll(names);
+			this.accepted.put(type, set);
+		}
+	}
+
+	/**
+	 * Return the names of a value's type, or none if it is not read field by field.
+	 */
+	Set<String> of(@Nullable Object value) {
+		return (value != null) ? this.accepted.getOrDefault(value.getClass(), Set.of()) : Set.of();
+	}
+
+	static IllegalArgumentException noneMatches(@Nullable Object value) {
+		return new IllegalArgumentException(
+				"None of the JSON's fields belongs to %s. Use the same field names on both nodes."
+					.formatted(ClassUtils.getDescriptiveType(value)));
+	}
+
+}
