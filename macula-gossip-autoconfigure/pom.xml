@@ -113,6 +113,16 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
+			<groupId>org.springframework.data</groupId>
+			<artifactId>spring-data-commons</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>javax.cache</groupId>
+			<artifactId>cache-api</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.cloud</groupId>
 			<artifactId>spring-cloud-bus</artifactId>
 			<version>${spring-cloud-bus.version}</version>
@@ -256,6 +266,8 @@
 					<classpathDependencyExcludes>
 						<exclude>org.springframework.cloud:*</exclude>
 						<exclude>org.springframework.integration:*</exclude>
+						<exclude>org.springframework.data:*</exclude>
+						<exclude>javax.cache:*</exclude>
 						<exclude>com.hazelcast:*</exclude>
 						<exclude>org.springframework.boot:spring-boot-hazelcast</exclude>
 					</classpathDependencyExcludes>

@@ -9,8 +9,10 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -77,7 +80,7 @@ class BusTests {
 	@Test
 	void whenTheApplicationPublishesItsOwnEventShouldReachItsDestination() {
 		ApplicationContext sender = start("orders");
-		ApplicationContext billing = start("billing");
+		ApplicationContext billing = start("billing", "spring.jackson.property-naming-strategy=SNAKE_CASE");
 		sender.publishEvent(new Greeting(id(sender), () -> "shipping:**", "not for billing"));
 		sender.publishEvent(new Greeting(id(sender), () -> "billing:**", "hello"));
 		Awaitility.await()
@@ -104,6 +107,15 @@ class BusTests {
 				"spring.cloud.bus.shutdown.enabled=true");
 		sendDangerousEvents(sender);
 		Awaitility.await().until(() -> Cluster.count(open, "bus", "refused") == 2);
+	}
+
+	@Test
+	void whenShutDownThroughTheBusShouldNotInterruptTheBeansDestruction() {
+		ApplicationContext sender = start("orders");
+		Application stopped = start("billing", "spring.cloud.bus.shutdown.enabled=true").getBean(Application.class);
+		sender.getBean(BusBridge.class)
+			.send(new ShutdownRemoteApplicationEvent(sender, id(sender), () -> "billing:**"));
+		assertThat(stopped.interrupted).succeedsWithin(Duration.ofSeconds(15)).isEqualTo(false);
 	}
 
 	@Test
@@ -168,7 +180,9 @@ class BusTests {
 	}
 
 	@EnableAutoConfiguration
-	static class Application {
+	static class Application implements DisposableBean {
+
+		private final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
 
 		private final AtomicInteger refreshes = new AtomicInteger();
 
@@ -182,6 +196,11 @@ class BusTests {
 		@EventListener
 		void greeted(Greeting greeting) {
 			this.greetings.add(greeting.getText());
+		}
+
+		@Override
+		public void destroy() {
+			this.interrupted.complete(Thread.currentThread().isInterrupted());
 		}
 
 	}

@@ -18,6 +18,7 @@ import io.macula.gossip.GossipPeer;
 import io.macula.gossip.GossipRefusal;
 import io.macula.gossip.GossipStatus;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.cache.CacheCoverage;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -36,6 +37,8 @@ public class GossipEndpoint {
 
 	private final Function<GossipClusterService, Optional<NodeName>> leaders;
 
+	private final Function<GossipClusterService, List<CacheCoverage>> caches;
+
 	/**
 	 * Create an endpoint.
 	 * @param services the services to expose
@@ -52,7 +55,20 @@ public class GossipEndpoint {
 	 */
 	public GossipEndpoint(Collection<GossipClusterService> services,
 			Function<GossipClusterService, Optional<NodeName>> leaders) {
+		this(services, leaders, (service) -> List.of());
+	}
+
+	/**
+	 * Create an endpoint that also shows the leader and the caches.
+	 * @param services the clusters
+	 * @param leaders returns this application's leader in a cluster
+	 * @param caches returns the caches whose evictions travel in a cluster
+	 */
+	public GossipEndpoint(Collection<GossipClusterService> services,
+			Function<GossipClusterService, Optional<NodeName>> leaders,
+			Function<GossipClusterService, List<CacheCoverage>> caches) {
 		this.leaders = leaders;
+		this.caches = caches;
 		for (GossipClusterService service : services) {
 			if (Mocks.isUntold(service)) {
 				continue;
@@ -88,7 +104,8 @@ public class GossipEndpoint {
 	}
 
 	private ClusterDescriptor describe(GossipClusterService service) {
-		return ClusterDescriptor.of(service, this.leaders.apply(service).map(NodeName::value).orElse(null));
+		return ClusterDescriptor.of(service, this.leaders.apply(service).map(NodeName::value).orElse(null),
+				this.caches.apply(service));
 	}
 
 	/**
@@ -166,12 +183,22 @@ public class GossipEndpoint {
 	 * @param learnedPeers members that other nodes reported, and that are reached by
 	 * unicast
 	 * @param leader node name of this application's leader; {@code null} if there is none
+	 * @param caches the application's caches, if cache eviction is enabled
 	 */
 	public record ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 			boolean running, String lifecycle, boolean authenticated, boolean open,
 			List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
 			List<String> problems, List<MemberDescriptor> members, boolean ready, List<PeerDescriptor> learnedPeers,
-			@Nullable String leader) implements OperationResponseBody {
+			@Nullable String leader, List<CacheDescriptor> caches) implements OperationResponseBody {
+
+		public ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
+				boolean running, String lifecycle, boolean authenticated, boolean open,
+				List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
+				List<String> problems, List<MemberDescriptor> members, boolean ready, List<PeerDescriptor> learnedPeers,
+				@Nullable String leader) {
+			this(node, group, protocol, connectionMode, running, lifecycle, authenticated, open, interfaces, peers,
+					refused, problems, members, ready, learnedPeers, leader, List.of());
+		}
 
 		public ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 				boolean running, String lifecycle, boolean authenticated, boolean open,
@@ -181,7 +208,7 @@ public class GossipEndpoint {
 					refused, problems, members, running, List.of(), null);
 		}
 
-		static ClusterDescriptor of(GossipClusterService service, @Nullable String leader) {
+		static ClusterDescriptor of(GossipClusterService service, @Nullable String leader, List<CacheCoverage> caches) {
 			GossipStatus status = service.getStatus();
 			NodeName node = service.getNodeName();
 			return new ClusterDescriptor((node != null) ? node.value() : null, describe(status.group()),
@@ -191,7 +218,24 @@ public class GossipEndpoint {
 					status.peers().stream().map(PeerDescriptor::of).toList(),
 					status.refusals().stream().map(RefusalDescriptor::of).toList(), status.problems(),
 					service.getNodes().stream().map(MemberDescriptor::of).toList(), service.isReady(),
-					service.getLearnedPeers().stream().map(PeerDescriptor::of).toList(), leader);
+					service.getLearnedPeers().stream().map(PeerDescriptor::of).toList(), leader,
+					caches.stream().map(CacheDescriptor::of).toList());
+		}
+
+	}
+
+	/**
+	 * Description of a cache.
+	 *
+	 * @param name name of the cache
+	 * @param manager bean name of its manager; {@code null} if a resolver provided it
+	 * @param covered whether evictions from other instances reach it
+	 * @param reason why they do not; {@code null} if they do
+	 */
+	public record CacheDescriptor(String name, @Nullable String manager, boolean covered, @Nullable String reason) {
+
+		static CacheDescriptor of(CacheCoverage cache) {
+			return new CacheDescriptor(cache.name(), cache.manager(), cache.skipped() == null, cache.skipped());
 		}
 
 	}

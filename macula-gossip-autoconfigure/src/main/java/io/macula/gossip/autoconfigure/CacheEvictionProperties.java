@@ -10,7 +10,7 @@ public class CacheEvictionProperties {
 
 	/**
 	 * Caches whose entries are evicted on all instances of this application, or "*" for
-	 * all Caffeine and simple caches.
+	 * all in-process caches.
 	 */
 	private List<String> names = new ArrayList<>();
 

@@ -165,6 +165,11 @@ public final class GossipAutoConfiguration {
 	}
 
 	@Bean
+	LeaveLast gossipLeaveLast(ApplicationContext context, ConfigurableListableBeanFactory beans) {
+		return new LeaveLast(context, beans);
+	}
+
+	@Bean
 	ConfiguredMetadata gossipConfiguredMetadata(ApplicationContext context, GossipProperties properties) {
 		return new ConfiguredMetadata(context, properties.getMetadata());
 	}

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.GossipEndpoint;
+import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.leader.Leadership;
 import org.jspecify.annotations.Nullable;
 
@@ -78,13 +79,17 @@ public final class GossipEndpointAutoConfiguration {
 	@ConditionalOnAvailableEndpoint(GossipEndpoint.class)
 	@ConditionalOnMissingBean
 	GossipEndpoint gossipEndpoint(ConfigurableListableBeanFactory beanFactory, ObjectProvider<Leadership> leadership,
-			ObjectProvider<GossipClusterService> primary) {
+			ObjectProvider<BroadcastCaches> caches, ObjectProvider<GossipClusterService> primary) {
 		return new GossipEndpoint(
 				SimpleAutowireCandidateResolver.resolveAutowireCandidates(beanFactory, GossipClusterService.class)
 					.values(),
 				(service) -> Optional.ofNullable(leadership.getIfUnique())
 					.filter((found) -> service == primary.getIfUnique())
-					.flatMap(Leadership::getLeader));
+					.flatMap(Leadership::getLeader),
+				(service) -> Optional.ofNullable(caches.getIfUnique())
+					.filter((found) -> service == primary.getIfUnique())
+					.map(BroadcastCaches::coverage)
+					.orElseGet(List::of));
 	}
 
 }

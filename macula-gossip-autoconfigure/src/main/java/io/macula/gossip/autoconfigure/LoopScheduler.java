@@ -1,5 +1,7 @@
 package io.macula.gossip.autoconfigure;
 
+import io.macula.gossip.concurrent.OwnedThreads;
+
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -17,11 +19,11 @@ record LoopScheduler(TaskScheduler taskScheduler, Runnable shutdown) implements 
 
 	static LoopScheduler ofOneThread(String threadNamePrefix) {
 		ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
-		scheduler.setThreadNamePrefix(threadNamePrefix);
-		scheduler.setDaemon(true);
 		scheduler.setRemoveOnCancelPolicy(true);
+		OwnedThreads threads = new OwnedThreads();
+		scheduler.setThreadFactory(threads.daemons(threadNamePrefix));
 		scheduler.initialize();
-		return new LoopScheduler(scheduler, scheduler::shutdown);
+		return new LoopScheduler(scheduler, () -> threads.shutDown(scheduler.getScheduledExecutor()));
 	}
 
 	static LoopScheduler ofVirtualThreads(String threadNamePrefix) {

@@ -11,18 +11,19 @@ import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.GossipStatus;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeMetadataEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.util.Assert;
 import org.springframework.util.unit.DataSize;
 
@@ -55,6 +56,8 @@ public final class Broadcast implements SmartLifecycle, ApplicationListener<Goss
 
 	private final Statistics statistics = new Statistics();
 
+	private final OwnedThreads threads = new OwnedThreads();
+
 	private final ThreadPoolExecutor thread;
 
 	private volatile @Nullable Receiver receiver;
@@ -62,6 +65,10 @@ public final class Broadcast implements SmartLifecycle, ApplicationListener<Goss
 	private volatile @Nullable Inbox inbox;
 
 	private volatile boolean running;
+
+	private volatile boolean stopsLate;
+
+	private volatile boolean refusing;
 
 	public Broadcast(GossipClusterService cluster, Channel channel, @Nullable GossipMessageConverter converter,
 			DataSize maxMessageSize) {
@@ -73,9 +80,8 @@ public final class Broadcast implements SmartLifecycle, ApplicationListener<Goss
 				(node) -> new Outbox(node, cluster.getMessenger(), channel.process(), this.format),
 				channel == Channel.CACHES);
 		this.trust = new SenderTrust(cluster);
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("gossip-broadcast-" + channel.label() + "-");
-		threads.setDaemon(true);
-		this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), threads,
+		this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(),
+				this.threads.daemons("gossip-broadcast-" + channel.label() + "-"),
 				new ThreadPoolExecutor.DiscardPolicy());
 		this.thread.allowCoreThreadTimeOut(true);
 	}
@@ -96,14 +102,58 @@ public final class Broadcast implements SmartLifecycle, ApplicationListener<Goss
 
 	/**
 	 * Send an item to the other nodes of an audience, without blocking.
-	 * @return completes when each node has queued the item or counts as unreachable
+	 * @return completes when each node has queued the item or counts as unreachable;
+	 * fails if this node has left the cluster
 	 */
 	public CompletableFuture<Receipt> send(Item item, Audience audience) {
 		checkSize(item);
 		this.statistics.count(Statistics.Result.PUBLISHED, 1);
 		Receipt receipt = new Receipt(this.statistics);
 		this.destinations.offer(item, audience, receipt).forEach(Outbox::send);
-		return receipt.seal();
+		CompletableFuture<Receipt> result = receipt.seal();
+		GossipStatus.Lifecycle lifecycle = lifecycle();
+		if (lifecycle == GossipStatus.Lifecycle.STOPPED) {
+			String message = "%s was not sent, because this node has left the cluster. Finish such work in an executor bean or a SmartLifecycle, not in a destroy method."
+				.formatted(describe(item));
+			this.statistics.warn("left", item.name(), message);
+			return CompletableFuture.failedFuture(new IllegalStateException(message));
+		}
+		// Earlier evictions count as missed when a node connects
+		if (lifecycle == GossipStatus.Lifecycle.NOT_STARTED && this.channel != Channel.CACHES
+				&& this.cluster.isAutoStartup()) {
+			this.statistics.warn("early", item.name(),
+					"%s was not sent, because this node has not joined the cluster yet. Publish it on a NodeUpEvent or later."
+						.formatted(describe(item)));
+		}
+		return result;
+	}
+
+	private GossipStatus.Lifecycle lifecycle() {
+		// A mock has no status
+		@Nullable GossipStatus status = this.cluster.isRunning() ? null : this.cluster.getStatus();
+		return (status != null) ? status.lifecycle() : GossipStatus.Lifecycle.RUNNING;
+	}
+
+	private String describe(Item item) {
+		return ((this.channel == Channel.CACHES) ? "An eviction from the cache '%s'" : "The event '%s'")
+			.formatted(Statistics.quote(item.name()));
+	}
+
+	/**
+	 * Handle one of this node's own items on the channel's thread. If the queue is full,
+	 * the item is reported as missed.
+	 */
+	public void handleLater(Item item, Runnable handler) {
+		Inbox inbox = this.inbox;
+		NodeName self = this.cluster.getNodeName();
+		if (inbox == null || this.thread.isShutdown()) {
+			handler.run();
+		}
+		else if (!inbox.acceptOwn(self, item, handler)) {
+			this.statistics.warn("full", item.name(),
+					"%s did not reach the local listeners, because their queue is full. Move slow work out of the listeners."
+						.formatted(describe(item)));
+		}
 	}
 
 	/**
@@ -137,8 +187,11 @@ public final class Broadcast implements SmartLifecycle, ApplicationListener<Goss
 	 */
 	public void awaitIdle(Duration timeout) throws InterruptedException {
 		Inbox inbox = this.inbox;
-		if (inbox != null) {
-			inbox.awaitIdle(System.nanoTime() + timeout.toNanos());
+		Receiver receiver = this.receiver;
+		if (inbox != null && receiver != null && !this.threads.includesCurrent()) {
+			long deadline = System.nanoTime() + timeout.toNanos();
+			inbox.awaitIdle(deadline);
+			receiver.awaitIdle(deadline);
 		}
 	}
 
@@ -148,6 +201,10 @@ public final class Broadcast implements SmartLifecycle, ApplicationListener<Goss
 			this.statistics.discarded(Statistics.Result.REFUSED, sender.value(),
 					"Refusing the %s of %s, because the cluster is open and the node is not on this machine. Set macula.gossip.secret on every node."
 						.formatted(this.channel.label(), sender));
+			return 0;
+		}
+		if (this.refusing) {
+			// The sender reports them as unreachable, because no listener would get them
 			return 0;
 		}
 		Batch batch;
@@ -183,25 +240,51 @@ public final class Broadcast implements SmartLifecycle, ApplicationListener<Goss
 	@Override
 	public void start() {
 		this.running = true;
+		this.refusing = false;
+	}
+
+	/**
+	 * Ignore the stop that Spring requests in this bean's phase. The caller calls
+	 * {@link #stop()} just before the node leaves.
+	 */
+	public void stopLate() {
+		this.stopsLate = true;
+	}
+
+	@Override
+	public void stop(Runnable callback) {
+		if (!this.stopsLate) {
+			stop();
+		}
+		callback.run();
 	}
 
 	@Override
 	public void stop() {
 		this.running = false;
+		// The other instances would warn about evictions that no longer matter
+		this.refusing = this.channel != Channel.CACHES && this.stopsLate;
 		Receiver receiver = this.receiver;
-		if (receiver != null) {
+		if (receiver != null && this.cluster.isRunning()) {
 			receiver.stopping();
 		}
-		long deadline = System.nanoTime() + FLUSH_TIMEOUT.toNanos();
 		try {
-			for (Outbox outbox : this.destinations.connected()) {
-				outbox.awaitEmpty(deadline);
-			}
-			awaitIdle(Duration.ofNanos(deadline - System.nanoTime()));
+			flush(System.nanoTime() + FLUSH_TIMEOUT.toNanos());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	private void flush(long deadline) throws InterruptedException {
+		for (Outbox outbox : this.destinations.connected()) {
+			if (!outbox.awaitEmpty(deadline)) {
+				this.statistics.warn("unsent", outbox.node().value(),
+						"Leaving although %s has not confirmed this node's last items on the channel '%s'; they may be lost."
+							.formatted(outbox.node(), this.channel.label()));
+			}
+		}
+		awaitIdle(Duration.ofNanos(deadline - System.nanoTime()));
 	}
 
 	@Override
@@ -219,10 +302,17 @@ public final class Broadcast implements SmartLifecycle, ApplicationListener<Goss
 
 	@Override
 	public void destroy() {
-		if (this.inbox != null) {
+		Inbox inbox = this.inbox;
+		if (inbox != null) {
 			this.cluster.getMessenger().unregister(this.channel.process());
+			int dropped = inbox.discard();
+			if (dropped > 0 && this.channel != Channel.CACHES) {
+				this.statistics.warn("dropped", "",
+						"Dropped %d received %s at shutdown, because a listener was still busy. Move slow work out of the listeners."
+							.formatted(dropped, (this.channel == Channel.BUS) ? "bus events" : "events"));
+			}
 		}
-		this.thread.shutdownNow();
+		this.threads.shutDown(this.thread);
 	}
 
 }

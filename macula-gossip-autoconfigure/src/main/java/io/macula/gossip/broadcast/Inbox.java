@@ -39,6 +39,8 @@ final class Inbox {
 
 	private final Map<NodeName, Sender> senders = new LinkedHashMap<>(16, 0.75f, true);
 
+	private final Sender own = new Sender(0, 0);
+
 	private final Deque<Task> queue = new ArrayDeque<>();
 
 	/**
@@ -87,6 +89,33 @@ final class Inbox {
 		sender.last = Math.max(sender.last, batch.last());
 		this.statistics.count(Statistics.Result.RECEIVED, accepted);
 		return accepted;
+	}
+
+	/**
+	 * Queue one of this node's own items, without waiting for room.
+	 * @return {@code false} if the queue is full
+	 */
+	synchronized boolean acceptOwn(@Nullable NodeName self, Item item, Runnable handler) {
+		if (this.bytes + item.size() <= MAX_BYTES) {
+			this.own.gap = null;
+			add(item.size(), handler);
+			return true;
+		}
+		if (self != null) {
+			missed(self, this.own, 1);
+		}
+		return false;
+	}
+
+	/**
+	 * Empty the queue, because the listeners are being destroyed.
+	 * @return how many items it held
+	 */
+	synchronized int discard() {
+		int items = (int) this.queue.stream().filter((task) -> task.size() > 0).count();
+		this.queue.forEach((task) -> this.bytes -= task.size());
+		this.queue.clear();
+		return items;
 	}
 
 	synchronized void disconnected(GossipNode node) {

@@ -150,10 +150,19 @@ final class Outbox {
 		}
 	}
 
-	synchronized void awaitEmpty(long deadline) throws InterruptedException {
+	NodeName node() {
+		return this.node;
+	}
+
+	/**
+	 * Wait until every item has an outcome.
+	 * @return whether that happened in time
+	 */
+	synchronized boolean awaitEmpty(long deadline) throws InterruptedException {
 		while ((this.inFlight || !this.queue.isEmpty()) && deadline - System.nanoTime() > 0) {
 			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
 		}
+		return !this.inFlight && this.queue.isEmpty();
 	}
 
 	private record Waiting(Batch.Entry entry, Receipt receipt) {

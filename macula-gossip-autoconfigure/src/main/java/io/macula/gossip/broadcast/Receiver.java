@@ -31,4 +31,11 @@ public interface Receiver {
 	default void stopping() {
 	}
 
+	/**
+	 * Wait for work that was passed on to other threads. Called on any thread.
+	 * @param deadline when to give up, as a {@link System#nanoTime()}
+	 */
+	default void awaitIdle(long deadline) throws InterruptedException {
+	}
+
 }

@@ -1,10 +1,9 @@
 package io.macula.gossip.broadcast;
 
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
@@ -13,20 +12,18 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what became of the items of a channel, and warns once about each kind of
- * problem. Thread-safe.
+ * Counts what became of the items of a channel, and logs problems at a limited rate.
+ * Thread-safe.
  */
 public final class Statistics {
 
 	private static final Log logger = LogFactory.getLog(Broadcast.class);
 
-	private static final int MAX_WARNINGS = 256;
-
 	private static final int MAX_QUOTED = 300;
 
 	private final Map<Result, LongAdder> counts = new EnumMap<>(Result.class);
 
-	private final Set<String> warned = ConcurrentHashMap.newKeySet();
+	private final Map<String, WarningLimiter> limiters = new HashMap<>();
 
 	Statistics() {
 		Stream.of(Result.values()).forEach((result) -> this.counts.put(result, new LongAdder()));
@@ -41,17 +38,28 @@ public final class Statistics {
 	}
 
 	/**
-	 * Count an item that was not handed to the application, and warn if it is the first
-	 * of its subject.
+	 * Count an item that was not handed to the application, and warn about it.
 	 */
 	public void discarded(Result result, String subject, String message) {
 		count(result, 1);
-		warnOnce(result + " " + subject, message);
+		warn(result.name(), subject, message);
 	}
 
-	public void warnOnce(String subject, String message) {
-		if (this.warned.size() < MAX_WARNINGS && this.warned.add(quote(subject))) {
-			logger.warn(message);
+	/**
+	 * Log a warning, unless its subject was reported recently.
+	 * @param kind a constant; each kind has its own rate limit
+	 * @param subject the node, cache or event that the warning is about
+	 * @param message the warning
+	 */
+	public void warn(String kind, String subject, String message) {
+		String line;
+		synchronized (this.limiters) {
+			long now = System.nanoTime();
+			line = this.limiters.computeIfAbsent(kind, (key) -> new WarningLimiter(now))
+				.line(quote(subject), message, now);
+		}
+		if (line != null) {
+			logger.warn(line);
 		}
 	}
 

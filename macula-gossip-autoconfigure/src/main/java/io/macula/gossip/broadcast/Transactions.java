@@ -29,6 +29,14 @@ public final class Transactions {
 	}
 
 	/**
+	 * Return whether the thread is still bound to a transaction that has ended. Code that
+	 * joins it can write, but is never committed.
+	 */
+	public static boolean isCompleted() {
+		return PRESENT && Synchronization.isCompleted();
+	}
+
+	/**
 	 * Uses {@code afterCompletion}, because {@code afterCommit} is not called on a
 	 * synchronization that another one's {@code afterCommit} registers.
 	 */
@@ -41,6 +49,11 @@ public final class Transactions {
 				TransactionSynchronizationManager.registerSynchronization(new Synchronization(action, rolledBack));
 			}
 			return active;
+		}
+
+		static boolean isCompleted() {
+			return TransactionSynchronizationManager.isActualTransactionActive()
+					&& !TransactionSynchronizationManager.isSynchronizationActive();
 		}
 
 		@Override

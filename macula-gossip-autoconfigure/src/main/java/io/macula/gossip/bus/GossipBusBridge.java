@@ -92,7 +92,7 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 		this.broadcast.send(new Item(name, this.mapper.writeValueAsBytes(event)), Audience.ALL)
 			.thenAccept((receipt) -> receipt.unreachable()
 				.forEach((node) -> this.broadcast.statistics()
-					.warnOnce("unreachable " + node,
+					.warn("unreachable", node.value(),
 							"The bus event %s did not reach %s: its link is lost, or it does not run the bus."
 								.formatted(name, node))));
 	}

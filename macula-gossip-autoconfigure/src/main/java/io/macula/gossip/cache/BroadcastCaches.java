@@ -1,6 +1,7 @@
 package io.macula.gossip.cache;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 import io.macula.gossip.GossipNode;
@@ -15,6 +16,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cache.Cache;
 import org.springframework.util.Assert;
@@ -24,7 +26,7 @@ import org.springframework.util.Assert;
  * lost, all caches are cleared.
  */
 @Internal
-public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInitializingSingleton {
+public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInitializingSingleton, DisposableBean {
 
 	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
 
@@ -40,6 +42,8 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 
 	private final Audience instances;
 
+	private final EvictionQueues evictions;
+
 	/**
 	 * The instances whose last item was {@link #STOPPING}. Used only by the channel's
 	 * thread.
@@ -50,11 +54,22 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 		this.broadcast = broadcast;
 		this.caches = caches;
 		this.instances = Audience.of(application);
+		this.evictions = new EvictionQueues(broadcast.statistics());
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		// Logs the caches that are skipped
+		this.caches.find((name) -> true);
 		this.broadcast.open(this);
+	}
+
+	/**
+	 * Describe the caches that exist.
+	 * @return whether each is covered
+	 */
+	public List<CacheCoverage> coverage() {
+		return this.caches.coverage();
 	}
 
 	@Override
@@ -79,16 +94,13 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 	 * Return the cache to use for an annotated operation.
 	 */
 	Cache resolve(Cache cache, boolean changes) {
-		if (!this.caches.includes(cache)) {
-			return cache;
-		}
-		this.caches.resolved(cache);
-		return changes ? new NotifyingCache(cache, (key) -> send(cache.getName(), key)) : cache;
+		return (this.caches.resolved(cache) && changes) ? new NotifyingCache(cache, (key) -> send(cache.getName(), key))
+				: cache;
 	}
 
-	private Set<Cache> named(String cache) {
+	private List<Cache> named(String cache) {
 		check(cache);
-		return this.caches.find(cache::equals);
+		return this.caches.named(cache);
 	}
 
 	private void check(String cache) {
@@ -106,25 +118,25 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 
 	private byte[] encode(String cache, @Nullable Object key) {
 		try {
-			return (key != null) ? KeyPattern.encode(key) : new byte[0];
+			return (key != null) ? KeyPattern.encode(key) : EvictionQueues.ALL;
 		}
 		catch (IllegalArgumentException ex) {
 			warnOfClearing(cache, ex);
-			return new byte[0];
+			return EvictionQueues.ALL;
 		}
 	}
 
 	private void warnOfUnreachable(NodeName node) {
 		this.broadcast.statistics()
-			.warnOnce("unreachable " + node,
+			.warn("unreachable", node.value(),
 					"A cache eviction did not reach %s. If its link was lost, it clears its caches. If it runs an older release or lacks macula.gossip.cache.names, its entries stay until they expire."
 						.formatted(node));
 	}
 
 	private void warnOfClearing(String cache, IllegalArgumentException cause) {
 		this.broadcast.statistics()
-			.warnOnce("key " + cache,
-					"Evictions clear the whole cache '%s' on other instances, because %s. Use strings, numbers, UUIDs, enums or records as keys."
+			.warn("key", cache,
+					"Evictions clear the whole cache '%s' on other instances, because %s. Use strings, numbers, UUIDs, dates, enums or records as keys."
 						.formatted(cache, cause.getMessage()));
 	}
 
@@ -135,22 +147,7 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 			return;
 		}
 		this.stopping.remove(sender);
-		for (Cache cache : this.caches.find(item.name()::equals)) {
-			if (item.payload().length == 0 || !evict(cache, item.payload())) {
-				cache.invalidate();
-			}
-		}
-	}
-
-	private boolean evict(Cache cache, byte[] key) {
-		try {
-			LocalCaches.evict(cache, KeyPattern.decode(key));
-			return true;
-		}
-		catch (IllegalArgumentException ex) {
-			warnOfClearing(cache.getName(), ex);
-			return false;
-		}
+		this.caches.find(item.name()::equals).forEach((cache) -> this.evictions.add(cache, item.payload()));
 	}
 
 	@Override
@@ -170,9 +167,19 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 		this.broadcast.send(STOPPING, this.instances);
 	}
 
+	@Override
+	public void awaitIdle(long deadline) throws InterruptedException {
+		this.evictions.awaitIdle(deadline);
+	}
+
+	@Override
+	public void destroy() {
+		this.evictions.close();
+	}
+
 	private void clearAll(String reason) {
-		Set<Cache> all = this.caches.find((name) -> true);
-		all.forEach(Cache::invalidate);
+		List<Cache> all = this.caches.find((name) -> true);
+		all.forEach((cache) -> this.evictions.add(cache, EvictionQueues.ALL));
 		if (!all.isEmpty()) {
 			logger.info("Cleared the caches %s, because %s"
 				.formatted(all.stream().map(Cache::getName).sorted().toList(), reason));

@@ -13,13 +13,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.data.domain.PageRequest;
+import org.springframework.data.domain.Pageable;
+import org.springframework.data.domain.Sort;
 import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * Reads the components of a composite cache key.
  */
 final class KeyComponents {
+
+	private static final boolean SPRING_DATA = ClassUtils.isPresent("org.springframework.data.domain.PageRequest",
+			KeyComponents.class.getClassLoader());
 
 	private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
 
@@ -54,6 +61,9 @@ final class KeyComponents {
 			FIELDS.get(key.getClass()).forEach((field) -> components.add(ReflectionUtils.getField(field, key)));
 			return components;
 		}
+		if (key != null && isPaging(key)) {
+			return Paging.components(key);
+		}
 		return (key instanceof List<?> list) ? list : List.of();
 	}
 
@@ -65,6 +75,34 @@ final class KeyComponents {
 		Method equals = (key instanceof Record) ? ReflectionUtils.findMethod(key.getClass(), "equals", Object.class)
 				: null;
 		return equals != null && Modifier.isFinal(equals.getModifiers());
+	}
+
+	/**
+	 * Return whether a key is a page request or a sort order of Spring Data.
+	 */
+	static boolean isPaging(@Nullable Object key) {
+		return SPRING_DATA && Paging.includes(key);
+	}
+
+	/**
+	 * Leaves out case and null handling. Keys that differ only in those are evicted
+	 * together.
+	 */
+	private static final class Paging {
+
+		static boolean includes(@Nullable Object key) {
+			return key instanceof Sort || key instanceof PageRequest
+					|| (key instanceof Pageable page && page.isUnpaged());
+		}
+
+		static List<?> components(Object key) {
+			if (key instanceof Pageable page) {
+				return page.isPaged() ? List.of(page.getPageNumber(), page.getPageSize(), page.getSort())
+						: List.of(page.getSort());
+			}
+			return ((Sort) key).stream().map((order) -> order.getProperty() + " " + order.getDirection()).toList();
+		}
+
 	}
 
 }

@@ -7,10 +7,20 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,9 +28,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.util.Assert;
 
@@ -48,7 +60,18 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 			Map.entry(Double.class, Double::valueOf), Map.entry(BigInteger.class, BigInteger::new),
 			Map.entry(BigDecimal.class, BigDecimal::new), Map.entry(UUID.class, UUID::fromString),
 			Map.entry(Instant.class, Instant::parse), Map.entry(LocalDate.class, LocalDate::parse),
-			Map.entry(LocalDateTime.class, LocalDateTime::parse));
+			Map.entry(LocalDateTime.class, LocalDateTime::parse), Map.entry(LocalTime.class, LocalTime::parse),
+			Map.entry(OffsetDateTime.class, OffsetDateTime::parse), Map.entry(OffsetTime.class, OffsetTime::parse),
+			Map.entry(ZonedDateTime.class, ZonedDateTime::parse),
+			Map.entry(Year.class, (text) -> Year.of(Integer.parseInt(text))),
+			Map.entry(YearMonth.class, YearMonth::parse), Map.entry(MonthDay.class, MonthDay::parse),
+			Map.entry(Duration.class, Duration::parse), Map.entry(Period.class, Period::parse),
+			Map.entry(Date.class, (text) -> new Date(Long.parseLong(text))));
+
+	/**
+	 * The kinds that cannot be rebuilt, and are found by a search of the cache's keys.
+	 */
+	private static final Set<String> SEARCHED = Set.of("enum", "record", "date", "paging");
 
 	private static final Map<String, Function<String, Object>> PARSERS = SCALARS.entrySet()
 		.stream()
@@ -107,6 +130,13 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 		if (key instanceof List) {
 			return "List";
 		}
+		if (key instanceof Date) {
+			// A subclass, such as the Timestamp that JPA returns
+			return "date";
+		}
+		if (KeyComponents.isPaging(key)) {
+			return "paging";
+		}
 		Assert.isTrue(key instanceof Enum || KeyComponents.isPlainRecord(key),
 				() -> "other instances cannot identify a key of " + key.getClass());
 		return (key instanceof Enum) ? "enum" : "record";
@@ -115,6 +145,9 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 	private static String textOf(@Nullable Object key) {
 		if (key instanceof Enum<?> constant) {
 			return constant.getDeclaringClass().getSimpleName() + "." + constant.name();
+		}
+		if (key instanceof Date date) {
+			return Long.toString(date.getTime());
 		}
 		if (key instanceof Record) {
 			return key.getClass().getSimpleName();
@@ -131,17 +164,32 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 			parts.add(read(in, depth + 1));
 		}
 		Function<String, Object> parser = PARSERS.get(kind);
-		Assert.isTrue(parser != null || Set.of("null", "SimpleKey", "List", "enum", "record").contains(kind),
+		Assert.isTrue(parser != null || SEARCHED.contains(kind) || Set.of("null", "SimpleKey", "List").contains(kind),
 				"a key is of an unknown kind");
 		return new KeyPattern(kind, text, (parser != null) ? parser.apply(text) : null, parts);
+	}
+
+	/**
+	 * Evict the entry that this describes.
+	 * @throws IllegalArgumentException if the key cannot be found in this kind of cache
+	 */
+	void evictFrom(Cache cache) {
+		if (isComplete()) {
+			Object key = toKey();
+			Assert.isTrue(key != null, "a key is null");
+			cache.evictIfPresent(key);
+			return;
+		}
+		Iterable<?> keys = CacheStore.keysOf(cache.getNativeCache());
+		Assert.isTrue(keys != null, "the cache cannot be searched for a key");
+		StreamSupport.stream(keys.spliterator(), false).filter(this::matches).toList().forEach(cache::evictIfPresent);
 	}
 
 	/**
 	 * Return whether {@link #toKey()} can rebuild the key, which spares a search.
 	 */
 	boolean isComplete() {
-		return !this.kind.equals("enum") && !this.kind.equals("record")
-				&& this.parts.stream().allMatch(KeyPattern::isComplete);
+		return !SEARCHED.contains(this.kind) && this.parts.stream().allMatch(KeyPattern::isComplete);
 	}
 
 	@Nullable Object toKey() {
@@ -158,6 +206,8 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 		return switch (this.kind) {
 			case "enum" -> key instanceof Enum && this.text.equals(textOf(key));
 			case "record" -> key instanceof Record && this.text.equals(textOf(key)) && partsMatch(key);
+			case "date" -> key instanceof Date && this.text.equals(textOf(key));
+			case "paging" -> KeyComponents.isPaging(key) && partsMatch(key);
 			case "SimpleKey" -> key instanceof SimpleKey && partsMatch(key);
 			case "List" -> key instanceof List && partsMatch(key);
 			default -> Objects.equals(this.value, key);

@@ -1,56 +1,69 @@
 package io.macula.gossip.cache;
 
 import java.util.Collection;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.macula.gossip.Internal;
+import io.macula.gossip.broadcast.Statistics;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
-import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The caches of this application that take part in eviction. Thread-safe.
+ * Finds the caches of this application, and decides which of them take part in eviction.
+ * Thread-safe.
  */
 @Internal
 public final class LocalCaches {
 
-	private static final boolean CAFFEINE = ClassUtils.isPresent("com.github.benmanes.caffeine.cache.Cache",
-			LocalCaches.class.getClassLoader());
+	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
 
 	private static final String LOAD_BALANCER = "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager";
 
+	private static final String NOT_NAMED = "macula.gossip.cache.names does not include it.";
+
 	private final Set<String> names;
 
-	private final Supplier<List<CacheManager>> managers;
+	private final Supplier<Map<String, CacheManager>> managers;
 
 	/**
-	 * The caches that annotations have used, which a resolver may have from elsewhere.
+	 * Whether each cache that has been seen is covered.
 	 */
-	private final Set<Cache> resolved = Collections
-		.newSetFromMap(new ConcurrentReferenceHashMap<>(16, ConcurrentReferenceHashMap.ReferenceType.WEAK));
+	private final Map<StoreKey, Boolean> covered = new ConcurrentHashMap<>();
+
+	/**
+	 * The caches that annotations have used and no manager bean has. A manager's caches
+	 * are not kept, because it may replace them.
+	 */
+	private final Map<StoreKey, Cache> unmanaged = new ConcurrentHashMap<>();
+
+	private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Create the set.
-	 * @param names the names of the caches, or {@code *} for all that are in this JVM's
-	 * heap
-	 * @param managers returns the application's cache managers
+	 * @param names the names of the caches, or {@code *} for all that are in this JVM
+	 * @param managers returns the application's cache managers by their bean names
 	 */
-	public LocalCaches(Collection<String> names, Supplier<Stream<CacheManager>> managers) {
+	public LocalCaches(Collection<String> names, Supplier<Map<String, CacheManager>> managers) {
 		this.names = Set.copyOf(names);
-		this.managers = SingletonSupplier
-			.of(() -> managers.get().filter((manager) -> !isLoadBalancers(manager)).toList());
+		this.managers = SingletonSupplier.of(() -> {
+			Map<String, CacheManager> found = new LinkedHashMap<>(managers.get());
+			found.values().removeIf(LocalCaches::isLoadBalancers);
+			return found;
+		});
 	}
 
 	private static boolean isLoadBalancers(CacheManager manager) {
@@ -59,70 +72,131 @@ public final class LocalCaches {
 			.anyMatch((type) -> type.getName().equals(LOAD_BALANCER));
 	}
 
+	/**
+	 * Describe the caches that exist.
+	 * @return whether each is covered
+	 */
+	public List<CacheCoverage> coverage() {
+		return all((name) -> true).stream()
+			.map((found) -> new CacheCoverage(found.cache().getName(), found.manager(), whySkipped(found.cache())))
+			.toList();
+	}
+
 	boolean includes(String name) {
 		return this.names.contains(name) || this.names.contains("*");
 	}
 
 	/**
-	 * A wildcard leaves out a shared cache, such as Redis, which a lost link must not
-	 * clear.
+	 * Note a cache that an annotation uses.
+	 * @return whether it is covered
 	 */
-	boolean includes(Cache cache) {
-		return this.names.contains(cache.getName()) || (this.names.contains("*") && keysOf(cache) != null);
-	}
-
-	void resolved(Cache cache) {
-		if (!this.resolved.contains(cache)) {
-			this.resolved.add(cache);
+	boolean resolved(Cache cache) {
+		if (!includes(cache.getName())) {
+			return false;
 		}
+		StoreKey key = new StoreKey(cache);
+		Boolean known = this.covered.get(key);
+		if (known != null) {
+			return known;
+		}
+		Found found = all(cache.getName()::equals).stream()
+			.filter((candidate) -> key.equals(new StoreKey(candidate.cache())))
+			.findFirst()
+			.orElse(new Found(cache, null));
+		// Without a stable native cache, it would be kept once for each call
+		if (found.manager() == null && key.equals(new StoreKey(cache))) {
+			this.unmanaged.putIfAbsent(key, cache);
+		}
+		return isCovered(found);
 	}
 
 	/**
-	 * Return the caches that exist, without creating any.
+	 * Return the covered caches that exist, without creating any.
 	 */
-	Set<Cache> find(Predicate<String> name) {
-		Stream<Cache> managed = this.managers.get()
-			.stream()
-			.flatMap((manager) -> manager.getCacheNames()
-				.stream()
-				.filter(name)
-				.flatMap((found) -> Stream.ofNullable(manager.getCache(found))));
-		return Stream.concat(managed, this.resolved.stream().filter((cache) -> name.test(cache.getName())))
-			.filter(this::includes)
-			.collect(Collectors.toSet());
+	List<Cache> find(Predicate<String> name) {
+		return all(name.and(this::includes)).stream().filter(this::isCovered).map(Found::cache).toList();
 	}
 
 	/**
-	 * Evict the entry that a pattern describes.
-	 * @throws IllegalArgumentException if the key cannot be found in this kind of cache
+	 * Return the caches that a call to {@link ClusterCaches} changes here: the covered
+	 * ones of that name, or else the skipped ones.
 	 */
-	static void evict(Cache cache, KeyPattern pattern) {
-		if (pattern.isComplete()) {
-			Object key = pattern.toKey();
-			Assert.isTrue(key != null, "a key is null");
-			cache.evictIfPresent(key);
-			return;
-		}
-		Set<?> keys = keysOf(cache);
-		Assert.isTrue(keys != null, "the cache cannot be searched for an enum or record key");
-		keys.stream().filter(pattern::matches).toList().forEach(cache::evictIfPresent);
+	List<Cache> named(String name) {
+		List<Cache> covered = find(name::equals);
+		return covered.isEmpty() ? all(name::equals).stream().map(Found::cache).toList() : covered;
 	}
 
-	private static @Nullable Set<?> keysOf(Cache cache) {
-		Object store = cache.getNativeCache();
-		if (store instanceof ConcurrentHashMap<?, ?> map) {
-			return map.keySet();
-		}
-		return CAFFEINE ? CaffeineKeys.of(store) : null;
+	private Collection<Found> all(Predicate<String> name) {
+		Map<StoreKey, Found> all = new LinkedHashMap<>();
+		this.managers.get().forEach((bean, manager) -> {
+			try {
+				manager.getCacheNames()
+					.stream()
+					.filter(name)
+					.flatMap((found) -> Stream.ofNullable(manager.getCache(found)))
+					.forEach((cache) -> all.putIfAbsent(new StoreKey(cache), new Found(cache, bean)));
+			}
+			catch (RuntimeException ex) {
+				warnOnce(
+						"Skipping the caches of '%s', which cannot be listed (%s). Make that cache manager a singleton."
+							.formatted(bean, ex.getClass().getName()));
+			}
+		});
+		this.unmanaged.forEach((key, cache) -> {
+			if (name.test(cache.getName())) {
+				all.putIfAbsent(key, new Found(cache, null));
+			}
+		});
+		return all.values();
 	}
 
-	private static final class CaffeineKeys {
-
-		static @Nullable Set<?> of(Object store) {
-			return (store instanceof com.github.benmanes.caffeine.cache.Cache<?, ?> cache) ? cache.asMap().keySet()
-					: null;
+	private boolean isCovered(Found found) {
+		StoreKey key = new StoreKey(found.cache());
+		Boolean known = this.covered.get(key);
+		if (known != null) {
+			return known;
 		}
+		String skipped = whySkipped(found.cache());
+		String cache = "the cache '%s' of '%s'".formatted(Statistics.quote(found.cache().getName()),
+				Objects.requireNonNullElse(found.manager(), "a CacheResolver"));
+		CacheStore store = CacheStore.of(found.cache());
+		if (store == CacheStore.UNKNOWN) {
+			warnOnce((skipped != null) ? "Skipping %s. %s".formatted(cache, skipped)
+					: "Assuming that %s is local to this instance. If the instances share its store, remove it from macula.gossip.cache.names."
+						.formatted(cache));
+		}
+		else if (skipped != null && this.logged.add(cache)) {
+			logger.info("Skipping %s. %s".formatted(cache, skipped));
+		}
+		this.covered.keySet().removeIf(StoreKey::isCollected);
+		this.covered.put(key, skipped == null);
+		return skipped == null;
+	}
 
+	/**
+	 * A shared store must not be cleared when a link is lost, so an unknown one is
+	 * covered only by its name.
+	 */
+	private @Nullable String whySkipped(Cache cache) {
+		if (!includes(cache.getName())) {
+			return NOT_NAMED;
+		}
+		return switch (CacheStore.of(cache)) {
+			case LOCAL -> null;
+			case SHARED -> "The instances share its store, so it needs no eviction.";
+			case UNKNOWN -> this.names.contains(cache.getName()) ? null
+					: "Its store, %s, may be shared. If it is local, add the cache's name to macula.gossip.cache.names."
+						.formatted(cache.getNativeCache().getClass().getName());
+		};
+	}
+
+	private void warnOnce(String message) {
+		if (this.logged.add(message)) {
+			logger.warn(message);
+		}
+	}
+
+	private record Found(Cache cache, @Nullable String manager) {
 	}
 
 }

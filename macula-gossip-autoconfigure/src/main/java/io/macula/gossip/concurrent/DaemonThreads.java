@@ -15,6 +15,8 @@ public final class DaemonThreads {
 
 	private static final int IDLE_SECONDS = 5;
 
+	private final OwnedThreads owned = new OwnedThreads();
+
 	private final ThreadFactory factory;
 
 	/**
@@ -22,7 +24,14 @@ public final class DaemonThreads {
 	 * @param factory makes the threads, which are given their names here
 	 */
 	public DaemonThreads(ThreadFactory factory) {
-		this.factory = factory;
+		this.factory = this.owned.tracking(factory);
+	}
+
+	/**
+	 * Return the threads of all pools that were created here.
+	 */
+	public OwnedThreads owned() {
+		return this.owned;
 	}
 
 	public ThreadPoolExecutor pool(String threadName, int threads, int capacity) {

@@ -13,7 +13,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -28,6 +27,7 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.broadcast.Audience;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import org.apache.commons.logging.Log;
@@ -39,7 +39,6 @@ import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.scheduling.support.TaskUtils;
 
 /**
@@ -71,12 +70,18 @@ public final class GossipLeadership
 
 	private final ApplicationEventPublisher publisher;
 
-	private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(daemon("gossip-leader-"));
+	private final OwnedThreads timerThread = new OwnedThreads();
+
+	private final ScheduledExecutorService timer = Executors
+		.newSingleThreadScheduledExecutor(this.timerThread.daemons("gossip-leader-"));
+
+	private final OwnedThreads eventThread = new OwnedThreads();
 
 	/**
 	 * Runs listeners, which would otherwise look like a pause to the election.
 	 */
-	private final ExecutorService events = Executors.newSingleThreadExecutor(daemon("gossip-leader-events-"));
+	private final ExecutorService events = Executors
+		.newSingleThreadExecutor(this.eventThread.daemons("gossip-leader-events-"));
 
 	private @Nullable ScheduledFuture<?> steps;
 
@@ -102,12 +107,6 @@ public final class GossipLeadership
 		this.settings = settings;
 		this.instances = Audience.of(application);
 		this.publisher = publisher;
-	}
-
-	private static ThreadFactory daemon(String prefix) {
-		CustomizableThreadFactory threads = new CustomizableThreadFactory(prefix);
-		threads.setDaemon(true);
-		return threads;
 	}
 
 	@Override
@@ -198,6 +197,11 @@ public final class GossipLeadership
 			this.steps = null;
 		}
 		step();
+		if (this.eventThread.includesCurrent()) {
+			// A listener is closing the context, and the successor starts when the node
+			// leaves
+			return;
+		}
 		try {
 			// Behind the revoked event and the wait for jobs
 			this.events.submit(() -> this.cluster.getMessenger().unregister(PROCESS))
@@ -227,8 +231,8 @@ public final class GossipLeadership
 
 	@Override
 	public void destroy() {
-		this.timer.shutdownNow();
-		this.events.shutdownNow();
+		this.timerThread.shutDown(this.timer);
+		this.eventThread.shutDown(this.events);
 	}
 
 	@Override

@@ -129,9 +129,9 @@ final class GossipOptions {
 		if (this.secret == null && !this.acceptedSecrets.isEmpty()) {
 			SettingChecks.acceptedSecretsAlone(this.protocol, cookies);
 		}
-		if (this.threads != null) {
-			this.links.useThreads(this.threads);
-		}
+		DaemonThreads threads = new DaemonThreads((this.threads != null) ? this.threads : Thread::new);
+		LinkSettings links = new LinkSettings(this.links);
+		links.useThreads(threads.owned().tracking((this.threads != null) ? this.threads : links.threads()));
 		String group = (this.addr != null) ? this.addr : this.protocol.defaultAddr();
 		NodeName name = SettingChecks.nodeName(this.nodeName);
 		return new GossipSettings(this.cluster, this.autoStartup, name, this.applicationName,
@@ -142,10 +142,9 @@ final class GossipOptions {
 				SettingChecks.format(this.protocol, secrets, 2 * this.maxNodes), !secrets.isEmpty(),
 				SettingChecks.membership(this.connectionMode, this.interval, this.failureDetection, this.protocol,
 						this.maxNodes, !secrets.isEmpty()),
-				this.links, cookies, this.transport, new MessageCodec(this.messageConverter), this.messageObserver,
-				this.metadata, this.defaultMetadata, this.ready, this.trustOpenCluster, this.taskScheduler,
-				new DaemonThreads((this.threads != null) ? this.threads : Thread::new), this.clock, this.listeners,
-				this.readinessListeners);
+				links, cookies, this.transport, new MessageCodec(this.messageConverter), this.messageObserver,
+				this.metadata, this.defaultMetadata, this.ready, this.trustOpenCluster, this.taskScheduler, threads,
+				this.clock, this.listeners, this.readinessListeners);
 	}
 
 }

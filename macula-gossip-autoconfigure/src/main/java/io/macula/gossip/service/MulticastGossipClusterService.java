@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
@@ -39,15 +41,17 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.DisposableBean;
+
 /**
  * The {@link GossipClusterService} that speaks UDP multicast.
  */
-final class MulticastGossipClusterService implements GossipClusterService {
+final class MulticastGossipClusterService implements GossipClusterService, DisposableBean {
 
 	/**
 	 * Between Spring Boot's graceful web shutdown ({@code MAX_VALUE - 1024}) and its
 	 * management and web servers ({@code - 1536} and {@code - 2048}). The node joins once
-	 * the ports are known, and leaves after the last request has finished.
+	 * the ports are known. {@link LateLeave} lets it leave in a later phase.
 	 */
 	private static final int PHASE = Integer.MAX_VALUE - 1280;
 
@@ -69,6 +73,8 @@ final class MulticastGossipClusterService implements GossipClusterService {
 
 	private final RateLimitedLog warnings;
 
+	private final ThreadPoolExecutor eventThread;
+
 	private final EventDispatcher dispatcher;
 
 	private final Object lifecycle = new Object();
@@ -76,6 +82,8 @@ final class MulticastGossipClusterService implements GossipClusterService {
 	private volatile @Nullable RunningService running;
 
 	private volatile boolean startedOnce;
+
+	private volatile boolean leavesLate;
 
 	private final Messenger messenger;
 
@@ -94,11 +102,9 @@ final class MulticastGossipClusterService implements GossipClusterService {
 	MulticastGossipClusterService(GossipSettings settings) {
 		this.settings = settings;
 		this.warnings = new RateLimitedLog(this.logger, System::nanoTime);
-		this.dispatcher = new EventDispatcher(
-				settings.transport()
-					.watched(settings.threads().pool("gossip-" + settings.cluster() + "-events", 1, Integer.MAX_VALUE)),
-				MAX_WAITING_DISCOVERIES, settings.listeners(), settings.readinessListeners(), this.logger,
-				this.warnings);
+		this.eventThread = settings.threads().pool("gossip-" + settings.cluster() + "-events", 1, Integer.MAX_VALUE);
+		this.dispatcher = new EventDispatcher(settings.transport().watched(this.eventThread), MAX_WAITING_DISCOVERIES,
+				settings.listeners(), settings.readinessListeners(), this.logger, this.warnings);
 		this.messenger = new Messenger(settings.cluster(), settings.codec(), settings.observer());
 		this.name = new OwnName(settings);
 		this.local = new LocalState(settings);
@@ -162,6 +168,26 @@ final class MulticastGossipClusterService implements GossipClusterService {
 		if (!this.dispatcher.awaitDelivery(DELIVERY_TIMEOUT)) {
 			this.logger.debug("Some events have not been delivered yet");
 		}
+	}
+
+	@Override
+	public void stop(Runnable callback) {
+		if (!this.leavesLate) {
+			stop();
+		}
+		callback.run();
+	}
+
+	void leaveLate() {
+		this.leavesLate = true;
+	}
+
+	@Override
+	public void destroy() {
+		stop();
+		// Not a shutdown, because events behind a blocked listener are still delivered
+		this.eventThread.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
+		this.settings.threads().owned().awaitEnd();
 	}
 
 	@Override

@@ -34,7 +34,7 @@ class KeyPatternTests {
 	void whenAKeyIsEvictedShouldRemoveOnlyItsEntry(Object key) {
 		ConcurrentMapCache cache = new ConcurrentMapCache("prices");
 		KEYS.forEach((other) -> cache.put(other, "value"));
-		LocalCaches.evict(cache, KeyPattern.decode(KeyPattern.encode(key)));
+		KeyPattern.decode(KeyPattern.encode(key)).evictFrom(cache);
 		assertThat(cache.getNativeCache()).hasSize(KEYS.size() - 1).doesNotContainKey(key);
 	}
 

@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +105,7 @@ final class UnknownProperties {
 		if (typed.endsWith(prefix)) {
 			return typed.equals(prefix) || typed.equals("spring" + prefix);
 		}
-		return distance(typed, prefix) <= MAX_PREFIX_TYPOS || (!variables && typed.equals("macula"));
+		return EditDistance.between(typed, prefix) <= MAX_PREFIX_TYPOS || (!variables && typed.equals("macula"));
 	}
 
 	/**
@@ -139,7 +138,7 @@ final class UnknownProperties {
 	private String nearest(String name) {
 		String typed = letters(name.replaceFirst("^(spring\\.)?[^.]+\\.(gos[^.]*\\.)?", ""));
 		return Collections.min(this.known.keySet(), Comparator.<String>comparingInt((real) -> difference(typed, real))
-			.thenComparingInt((real) -> distance(typed, letters(real))));
+			.thenComparingInt((real) -> EditDistance.between(typed, letters(real))));
 	}
 
 	/**
@@ -149,28 +148,12 @@ final class UnknownProperties {
 	private static int difference(String typed, String real) {
 		String whole = letters(real);
 		String last = letters(real.substring(real.lastIndexOf('.') + 1));
-		int asPrefix = distance(typed.substring(0, Math.min(typed.length(), whole.length())), whole) + 1;
-		return Math.min(Math.min(distance(typed, whole), distance(typed, last) + 1), asPrefix);
+		int asPrefix = EditDistance.between(typed.substring(0, Math.min(typed.length(), whole.length())), whole) + 1;
+		return Math.min(Math.min(EditDistance.between(typed, whole), EditDistance.between(typed, last) + 1), asPrefix);
 	}
 
 	private static String letters(String name) {
 		return NOT_A_LETTER.matcher(name).replaceAll("");
-	}
-
-	/**
-	 * Return the Levenshtein distance.
-	 */
-	private static int distance(String first, String second) {
-		int[] row = IntStream.rangeClosed(0, second.length()).toArray();
-		for (int i = 1; i <= first.length(); i++) {
-			int diagonal = row[0]++;
-			for (int j = 1; j < row.length; j++) {
-				int replaced = diagonal + ((first.charAt(i - 1) == second.charAt(j - 1)) ? 0 : 1);
-				diagonal = row[j];
-				row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
-			}
-		}
-		return row[second.length()];
 	}
 
 }

@@ -1,6 +1,8 @@
 package io.macula.gossip.autoconfigure.event;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 import io.macula.gossip.GossipClusterService;
@@ -13,11 +15,14 @@ import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.LocalCaches;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -56,9 +61,28 @@ public final class GossipCacheAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(ClusterCaches.class)
 	BroadcastCaches gossipClusterCaches(@Qualifier("gossipCacheBroadcast") Broadcast broadcast,
-			GossipProperties properties, ObjectProvider<CacheManager> managers, Environment environment) {
-		return new BroadcastCaches(broadcast, new LocalCaches(properties.getCache().getNames(), managers::stream),
+			GossipProperties properties, ListableBeanFactory beans, Environment environment) {
+		return new BroadcastCaches(broadcast,
+				new LocalCaches(properties.getCache().getNames(), () -> cacheManagers(beans)),
 				environment.getProperty("spring.application.name"));
+	}
+
+	/**
+	 * An annotation can name a manager that is no candidate for autowiring.
+	 */
+	private static Map<String, CacheManager> cacheManagers(ListableBeanFactory beans) {
+		Map<String, CacheManager> managers = new LinkedHashMap<>();
+		for (String name : BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, CacheManager.class)) {
+			if (!ScopedProxyUtils.isScopedTarget(name)) {
+				managers.put(name, beans.getBean(name, CacheManager.class));
+			}
+		}
+		return managers;
+	}
+
+	@Bean
+	CacheNameCheck gossipCacheNameCheck(GossipProperties properties, ConfigurableListableBeanFactory beans) {
+		return new CacheNameCheck(properties.getCache().getNames(), beans);
 	}
 
 	@Bean

@@ -51,6 +51,10 @@ final class NetworkFollower implements Runnable {
 		this.thread.setDaemon(true);
 	}
 
+	Thread thread() {
+		return this.thread;
+	}
+
 	void start() {
 		this.thread.start();
 	}

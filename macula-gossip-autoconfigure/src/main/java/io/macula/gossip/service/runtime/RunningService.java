@@ -131,6 +131,7 @@ public final class RunningService {
 		openSession();
 		logStart();
 		logProblems();
+		this.settings.threads().owned().add(this.follower.thread());
 		this.follower.start();
 		this.follower.wakeUp();
 	}

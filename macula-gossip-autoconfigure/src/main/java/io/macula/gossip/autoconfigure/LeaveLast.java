@@ -1,0 +1,135 @@
+package io.macula.gossip.autoconfigure;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.concurrent.Teardown;
+import io.macula.gossip.service.LateLeave;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
+
+/**
+ * Keeps the links of a closing context until its message listeners and executors have
+ * stopped, so that their last evictions and events are still sent. Used by the thread
+ * that closes the context.
+ */
+class LeaveLast implements SmartLifecycle, SmartApplicationListener {
+
+	private static final String AFTER_EXECUTORS = "gossipLeaveAfterExecutors";
+
+	private final ApplicationContext context;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	/**
+	 * The stops that were taken over from Spring, in order.
+	 */
+	private final List<Runnable> stops = new CopyOnWriteArrayList<>();
+
+	LeaveLast(ApplicationContext context, ConfigurableListableBeanFactory beans) {
+		this.context = context;
+		this.beans = beans;
+	}
+
+	@Override
+	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+		return ContextClosedEvent.class.isAssignableFrom(type);
+	}
+
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
+	/**
+	 * Run early, because a listener that throws keeps the event from the later ones.
+	 */
+	@Override
+	public int getOrder() {
+		return Ordered.HIGHEST_PRECEDENCE + 1;
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		if (event.getSource() == this.context) {
+			singletons(GossipClusterService.class).values().forEach(this::takeOver);
+		}
+	}
+
+	private void takeOver(GossipClusterService service) {
+		if (!service.isRunning() || !LateLeave.enable(service)) {
+			return;
+		}
+		for (Broadcast broadcast : singletons(Broadcast.class).values()) {
+			if (broadcast.cluster() == service) {
+				broadcast.stopLate();
+				this.stops.add(broadcast::stop);
+			}
+		}
+		this.stops.add(service::stop);
+	}
+
+	@Override
+	public void start() {
+	}
+
+	@Override
+	public boolean isRunning() {
+		return !this.stops.isEmpty();
+	}
+
+	@Override
+	public int getPhase() {
+		return Integer.MIN_VALUE;
+	}
+
+	/**
+	 * Leave now, unless Spring waits for an executor only when it destroys it, as with
+	 * {@code await-termination} or virtual threads. Spring destroys the latest
+	 * registration first, and a bean's dependents before the bean. So those executors are
+	 * destroyed, then the node leaves, and then the other beans are destroyed.
+	 */
+	@Override
+	public void stop() {
+		Runnable[] steps = this.stops.toArray(Runnable[]::new);
+		this.stops.clear();
+		List<String> executors = activeExecutors();
+		if (!executors.isEmpty() && this.beans instanceof DefaultSingletonBeanRegistry registry) {
+			registry.registerDisposableBean(AFTER_EXECUTORS, () -> Teardown.run(steps));
+			executors.forEach((executor) -> registry.registerDependentBean(AFTER_EXECUTORS, executor));
+		}
+		else {
+			Teardown.run(steps);
+		}
+	}
+
+	private List<String> activeExecutors() {
+		List<String> names = new ArrayList<>();
+		for (String name : this.beans.getSingletonNames()) {
+			Object bean = this.beans.getSingleton(name);
+			if (bean instanceof SimpleAsyncTaskExecutor
+					|| (bean instanceof ExecutorConfigurationSupport executor && executor.isRunning())) {
+				names.add(name);
+			}
+		}
+		return names;
+	}
+
+	private <T> Map<String, T> singletons(Class<T> type) {
+		return this.beans.getBeansOfType(type, false, false);
+	}
+
+}

@@ -1,0 +1,69 @@
+package io.macula.gossip.autoconfigure.event;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import io.macula.gossip.autoconfigure.binding.EditDistance;
+import io.macula.gossip.cache.BroadcastCaches;
+import io.macula.gossip.cache.ClusterCaches;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.interceptor.CacheOperationSource;
+
+/**
+ * Warns about each entry of {@code macula.gossip.cache.names} that names no cache. Most
+ * cache managers create a cache on first use, so the annotations are read as well.
+ */
+final class CacheNameCheck implements SmartInitializingSingleton {
+
+	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
+
+	private final List<String> configured;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	CacheNameCheck(List<String> configured, ConfigurableListableBeanFactory beans) {
+		this.configured = configured;
+		this.beans = beans;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		Set<String> real = new TreeSet<>();
+		this.beans.getBeanProvider(BroadcastCaches.class)
+			.ifUnique((caches) -> caches.coverage().forEach((cache) -> real.add(cache.name())));
+		List<String> unknown = new ArrayList<>(this.configured);
+		unknown.removeIf((name) -> name.equals("*") || name.isBlank() || real.contains(name));
+		if (!unknown.isEmpty()) {
+			this.beans.getBeanProvider(CacheOperationSource.class).forEach((source) -> addAnnotated(source, real));
+			unknown.removeAll(real);
+			unknown.forEach((name) -> warn(name, real));
+		}
+	}
+
+	private void addAnnotated(CacheOperationSource source, Set<String> names) {
+		ApplicationMethods.forEach(this.beans,
+				(type, method) -> Stream.ofNullable(source.getCacheOperations(method, type))
+					.flatMap(Collection::stream)
+					.forEach((operation) -> names.addAll(operation.getCacheNames())));
+	}
+
+	private static void warn(String name, Set<String> real) {
+		String advice = real.stream()
+			.min(Comparator.comparingInt((candidate) -> EditDistance.between(name, candidate)))
+			.map("Did you mean '%s'?"::formatted)
+			.orElse("Check the name.");
+		logger.warn(
+				"macula.gossip.cache.names includes '%s', but no cache manager or annotation has a cache of that name yet. %s"
+					.formatted(name, advice));
+	}
+
+}

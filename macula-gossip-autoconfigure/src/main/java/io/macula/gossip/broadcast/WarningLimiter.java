@@ -1,0 +1,61 @@
+package io.macula.gossip.broadcast;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the warnings of one kind. A subject, such as a node, is reported once an hour.
+ * New subjects are reported at one per second after an initial burst. Not thread-safe.
+ */
+final class WarningLimiter {
+
+	private static final int BURST = 32;
+
+	private static final int MAX_SUBJECTS = 1024;
+
+	private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	private static final long REPEAT_NANOS = TimeUnit.HOURS.toNanos(1);
+
+	private final Map<String, Long> loggedAt = new LinkedHashMap<>();
+
+	/**
+	 * When the whole burst is available again.
+	 */
+	private long refilledAt;
+
+	private long suppressed;
+
+	WarningLimiter(long now) {
+		this.refilledAt = now;
+	}
+
+	/**
+	 * Return the line to log, or {@code null} for none. A subject that is suppressed by
+	 * the rate is reported when it occurs again.
+	 */
+	@Nullable String line(String subject, String message, long now) {
+		Long before = this.loggedAt.get(subject);
+		if (before != null && now - before < REPEAT_NANOS) {
+			return null;
+		}
+		long debt = Math.max(0, this.refilledAt - now);
+		if (debt > (BURST - 1) * INTERVAL_NANOS) {
+			this.suppressed++;
+			return null;
+		}
+		this.refilledAt = now + debt + INTERVAL_NANOS;
+		this.loggedAt.remove(subject);
+		this.loggedAt.put(subject, now);
+		if (this.loggedAt.size() > MAX_SUBJECTS) {
+			this.loggedAt.remove(this.loggedAt.keySet().iterator().next());
+		}
+		long skipped = this.suppressed;
+		this.suppressed = 0;
+		return (skipped > 0) ? "%s (%d similar messages were suppressed)".formatted(message, skipped) : message;
+	}
+
+}

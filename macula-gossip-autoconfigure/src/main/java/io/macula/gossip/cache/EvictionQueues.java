@@ -1,0 +1,153 @@
+package io.macula.gossip.cache;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.concurrent.OwnedThreads;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+
+/**
+ * Applies other instances' evictions, with one queue for each cache. An eviction blocks
+ * while its entry is being loaded, and must not delay those of other caches. Thread-safe.
+ */
+final class EvictionQueues {
+
+	/**
+	 * The eviction that clears a cache.
+	 */
+	static final byte[] ALL = new byte[0];
+
+	private static final int MAX_THREADS = 32;
+
+	/**
+	 * Beyond this, a cache's waiting evictions are replaced by one that clears it.
+	 */
+	private static final int MAX_QUEUE_BYTES = 1024 * 1024;
+
+	private static final int OVERHEAD_BYTES = 24;
+
+	private final OwnedThreads threads = new OwnedThreads();
+
+	private final ThreadPoolExecutor executor = new ThreadPoolExecutor(0, MAX_THREADS, 1, TimeUnit.MINUTES,
+			new SynchronousQueue<>(), this.threads.daemons("gossip-cache-eviction-"), (task, pool) -> task.run());
+
+	/**
+	 * The queues of the caches on which a thread is working.
+	 */
+	private final Map<StoreKey, Backlog> backlogs = new HashMap<>();
+
+	private final Statistics statistics;
+
+	EvictionQueues(Statistics statistics) {
+		this.statistics = statistics;
+	}
+
+	/**
+	 * Evict an entry soon.
+	 * @param cache the cache
+	 * @param key an encoded {@link KeyPattern}, or {@link #ALL}
+	 */
+	void add(Cache cache, byte[] key) {
+		StoreKey store = new StoreKey(cache);
+		boolean idle;
+		boolean fits;
+		synchronized (this) {
+			idle = !this.backlogs.containsKey(store);
+			fits = this.backlogs.computeIfAbsent(store, (absent) -> new Backlog()).add(key);
+		}
+		if (!fits) {
+			this.statistics.warn("backlog", cache.getName(),
+					"Clearing the cache '%s', because evictions arrive faster than they can be applied."
+						.formatted(cache.getName()));
+		}
+		if (idle) {
+			this.executor.execute(() -> drain(cache, store));
+		}
+	}
+
+	private void drain(Cache cache, StoreKey store) {
+		for (byte[] key = next(store); key != null; key = next(store)) {
+			try {
+				if (key.length == 0 || !evict(cache, key)) {
+					cache.invalidate();
+				}
+			}
+			catch (RuntimeException | Error ex) {
+				this.statistics.warn("failed", cache.getName(),
+						"Failed to clear the cache '%s', which may now be stale: %s".formatted(cache.getName(), ex));
+			}
+		}
+	}
+
+	private synchronized byte @Nullable [] next(StoreKey store) {
+		byte[] key = Objects.requireNonNull(this.backlogs.get(store)).poll();
+		if (key == null) {
+			this.backlogs.remove(store);
+			notifyAll();
+		}
+		return key;
+	}
+
+	private boolean evict(Cache cache, byte[] key) {
+		try {
+			KeyPattern.decode(key).evictFrom(cache);
+			return true;
+		}
+		catch (RuntimeException ex) {
+			this.statistics.warn("unreadable key", cache.getName(),
+					"Evictions from other instances clear the whole cache '%s', because %s. Use strings, numbers, UUIDs or dates as keys."
+						.formatted(cache.getName(), Statistics.quote(ex.getMessage())));
+			return false;
+		}
+	}
+
+	synchronized void awaitIdle(long deadline) throws InterruptedException {
+		while (!this.backlogs.isEmpty() && deadline - System.nanoTime() > 0) {
+			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+		}
+	}
+
+	void close() {
+		this.threads.shutDown(this.executor);
+	}
+
+	private static final class Backlog {
+
+		private final Deque<byte[]> keys = new ArrayDeque<>();
+
+		private int bytes;
+
+		/**
+		 * Queue an eviction.
+		 * @return {@code false} if the queue overflowed
+		 */
+		boolean add(byte[] key) {
+			boolean fits = this.bytes + key.length <= MAX_QUEUE_BYTES;
+			if (key.length == 0 || !fits) {
+				this.keys.clear();
+				this.bytes = 0;
+			}
+			byte[] queued = fits ? key : ALL;
+			this.keys.add(queued);
+			this.bytes += OVERHEAD_BYTES + queued.length;
+			return fits;
+		}
+
+		byte @Nullable [] poll() {
+			byte[] key = this.keys.poll();
+			this.bytes -= (key != null) ? OVERHEAD_BYTES + key.length : 0;
+			return key;
+		}
+
+	}
+
+}
