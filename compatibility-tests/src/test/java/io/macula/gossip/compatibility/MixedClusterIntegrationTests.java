@@ -42,7 +42,8 @@ class MixedClusterIntegrationTests {
 	@Requires(Build.Baseline.class)
 	void whenOneNodeRunsAnEarlierReleaseShouldLinkAndCall(boolean latest, boolean secured) throws Exception {
 		Node.Cluster cluster = new Node.Cluster(secured);
-		try (Node baseline = Node.of(latest ? Build.BASELINE : Build.OLDER, cluster); Node current = Node.of(Build.CURRENT, cluster)) {
+		try (Node baseline = Node.of(latest ? Build.BASELINE : Build.OLDER, cluster);
+				Node current = Node.of(Build.CURRENT, cluster)) {
 			baseline.awaitLinkWith(current);
 			assertThat(baseline.call(current)).startsWith(QUOTE + "4.2.");
 			assertThat(current.call(baseline)).startsWith(QUOTE + (latest ? "4.2." : "4.1."));

@@ -6,14 +6,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.macula.gossip.GossipListener;
+import io.macula.gossip.Internal;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.BeanCreationNotAllowedException;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ApplicationEventMulticaster;
@@ -28,7 +33,10 @@ import org.springframework.core.annotation.AnnotationAwareOrderComparator;
  * {@code ApplicationEventPublisher}: a test that replaces that by a mock would replace
  * this. Thread-safe.
  */
-class ContextTree implements ApplicationListener<ApplicationContextEvent> {
+@Internal
+public class ContextTree implements ApplicationListener<ApplicationContextEvent> {
+
+	private static final Log logger = LogFactory.getLog(ContextTree.class);
 
 	private final ApplicationContext context;
 
@@ -68,10 +76,32 @@ class ContextTree implements ApplicationListener<ApplicationContextEvent> {
 		}
 	}
 
+	/**
+	 * Return a publisher for a context and those below it.
+	 * @param context the context
+	 * @return the publisher, which takes only an {@link ApplicationEvent}
+	 */
+	public static ApplicationEventPublisher publisherOf(ApplicationContext context) {
+		ContextTree tree = context.getBeanProvider(ContextTree.class).getIfUnique();
+		return (tree != null) ? tree::publishNow : context;
+	}
+
 	void publish(Object event) {
-		if (!this.delivery.join()) {
-			return;
+		try {
+			if (this.delivery.join()) {
+				publishNow(event);
+			}
 		}
+		catch (BeanCreationNotAllowedException ex) {
+			// The node left after an executor, and Spring destroyed the listener with it
+			logger.debug("A listener of a membership event is already destroyed", ex);
+		}
+	}
+
+	/**
+	 * Publish an event in all contexts, even while membership events are held back.
+	 */
+	private void publishNow(Object event) {
 		this.context.publishEvent(event);
 		for (ApplicationContext child : this.below) {
 			// Not by the child's publishEvent, which tells the parents once more

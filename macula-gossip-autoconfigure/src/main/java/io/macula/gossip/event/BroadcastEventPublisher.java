@@ -1,5 +1,6 @@
 package io.macula.gossip.event;
 
+import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.ResolvableTypeProvider;
 import org.springframework.util.Assert;
 
 /**
@@ -26,6 +29,8 @@ import org.springframework.util.Assert;
  */
 @Internal
 public final class BroadcastEventPublisher implements ClusterEventPublisher, SmartInitializingSingleton {
+
+	private static final String TYPE_ARGUMENTS = "macula-type-arguments";
 
 	private final Broadcast broadcast;
 
@@ -82,7 +87,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 
 	@Override
 	public void register(Class<?> type) {
-		this.types.register(type);
+		this.types.register(ResolvableType.forClass(type));
 	}
 
 	/**
@@ -106,6 +111,9 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 			throw new IllegalArgumentException(
 					"The event '%s' cannot be serialized to JSON: %s".formatted(name, ex.getMessage()), ex);
 		}
+		if (event instanceof ResolvableTypeProvider) {
+			item.headers().put(TYPE_ARGUMENTS, EventTypes.argumentsOf(ResolvableType.forInstance(event)));
+		}
 		this.broadcast.checkSize(item);
 		return item;
 	}
@@ -126,14 +134,34 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 	private void send(Object event, Item item, Audience audience, CompletableFuture<PublishResult> result) {
 		EventObservations.run(this.observations.publishing(item.name(), item.headers()), () -> {
 			this.recorder.accept(event);
-			this.broadcast.send(item, audience)
-				.thenAccept(
-						(receipt) -> result.complete(new PublishResult(receipt.delivered(), receipt.unreachable())));
+			this.broadcast.send(item, audience).whenComplete((receipt, failure) -> {
+				if (failure != null) {
+					result.completeExceptionally(failure);
+				}
+				else {
+					result.complete(new PublishResult(receipt.delivered(), receipt.unreachable()));
+				}
+			});
 			if (audience.includes(this.application)) {
-				this.local.publishEvent(
-						new ClusterEventEnvelope<>(this, event, this.broadcast.cluster().getNodeName(), true));
+				publishLocally(event, item);
 			}
 		});
+	}
+
+	/**
+	 * After a commit, a transactional listener on this thread would join the finished
+	 * transaction and lose its changes. A new transaction would need a second connection
+	 * while the first is still held, which can exhaust the pool.
+	 */
+	private void publishLocally(Object event, Item item) {
+		NodeName self = this.broadcast.cluster().getNodeName();
+		Runnable publish = () -> this.local.publishEvent(new ClusterEventEnvelope<>(this, event, self, true));
+		if (Transactions.isCompleted()) {
+			this.broadcast.handleLater(item, this.observations.inCurrentScope(publish));
+		}
+		else {
+			publish.run();
+		}
 	}
 
 	private void receive(NodeName sender, Item item) {
@@ -145,7 +173,16 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 	}
 
 	private @Nullable Object deserialize(NodeName sender, Item item) {
-		Class<?> type = this.types.find(item.name());
+		String arguments = item.headers().getOrDefault(TYPE_ARGUMENTS, "");
+		Type type = this.types.find(item.name(), arguments);
+		if (type == null && this.types.includes(item.name())) {
+			String event = Statistics.quote(item.name() + arguments);
+			this.broadcast.statistics()
+				.discarded(Statistics.Result.UNKNOWN, event,
+						"Ignoring the generic events '%s', first from %s: no @EventListener declares those type arguments. Add one, and let the sender's event implement ResolvableTypeProvider."
+							.formatted(event, sender));
+			return null;
+		}
 		if (type == null) {
 			this.broadcast.statistics()
 				.discarded(Statistics.Result.UNKNOWN, item.name(),
@@ -161,7 +198,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 			this.broadcast.statistics()
 				.discarded(Statistics.Result.UNREADABLE, item.name(),
 						"Ignoring events named '%s' that cannot be converted to %s, first from %s: %s"
-							.formatted(item.name(), type.getName(), sender, Statistics.quote(ex.getMessage())));
+							.formatted(item.name(), type.getTypeName(), sender, Statistics.quote(ex.getMessage())));
 			return null;
 		}
 	}

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.ResolvableTypeProvider;
 
 /**
  * A cluster event and its sender. A listener declares
@@ -63,6 +64,9 @@ public final class ClusterEventEnvelope<T> extends PayloadApplicationEvent<T> {
 
 	@Override
 	public ResolvableType getResolvableType() {
+		if (getPayload() instanceof ResolvableTypeProvider) {
+			return super.getResolvableType();
+		}
 		return TYPES.get(getPayload().getClass());
 	}
 

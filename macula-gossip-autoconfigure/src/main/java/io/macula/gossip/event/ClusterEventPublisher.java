@@ -6,9 +6,10 @@ import java.util.concurrent.CompletableFuture;
  * Publishes {@link ClusterEvent cluster events} to {@code @EventListener} methods on
  * other nodes and on this one. Delivery is at most once, and in order for each sender.
  * <p>
- * Local listeners run on the publishing thread, and their exceptions reach the caller. No
- * method waits for another node. The futures are completed by a shared thread, so their
- * callbacks must not block. Thread-safe.
+ * Local listeners run on the publishing thread, and their exceptions reach the caller.
+ * After a commit they run on the thread of remote events instead, outside the finished
+ * transaction. No method waits for another node. The futures are completed by a shared
+ * thread, so their callbacks must not block. Thread-safe.
  */
 public interface ClusterEventPublisher {
 
@@ -16,7 +17,8 @@ public interface ClusterEventPublisher {
 	 * Publish an event to every instance of this application.
 	 * @param event the event
 	 * @return the outcome, once each node has confirmed the event or counts as
-	 * unreachable
+	 * unreachable; it fails with an {@link IllegalStateException} if this node has left
+	 * the cluster
 	 * @throws IllegalArgumentException if the event's type is not a {@link ClusterEvent},
 	 * or the event cannot be serialized or exceeds 1 MiB; no listener is called then
 	 */

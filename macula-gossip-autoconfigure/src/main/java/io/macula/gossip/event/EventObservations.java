@@ -42,6 +42,14 @@ final class EventObservations {
 		}).highCardinalityKeyValue("node", sender.value());
 	}
 
+	/**
+	 * Return an action that continues the current trace on another thread.
+	 */
+	Runnable inCurrentScope(Runnable action) {
+		Observation current = this.registry.getCurrentObservation();
+		return (current != null) ? () -> current.scoped(action) : action;
+	}
+
 	static void run(Observation observation, Runnable action) {
 		try (Observation.Scope scope = observation.openScope()) {
 			action.run();

@@ -1,8 +1,11 @@
 package io.macula.gossip.event;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -46,6 +49,11 @@ public final class EventTypes {
 	private final Map<String, Class<?>> types = new ConcurrentHashMap<>();
 
 	/**
+	 * The declared types by name and type arguments, which are empty for a raw type.
+	 */
+	private final Map<Form, Type> forms = new ConcurrentHashMap<>();
+
+	/**
 	 * Return the wire name of a type.
 	 * @param type the type
 	 * @return its name
@@ -60,23 +68,52 @@ public final class EventTypes {
 	 * @param listener the method
 	 * @return the types, possibly none
 	 */
-	public static Stream<Class<?>> declaredBy(Method listener) {
+	public static Stream<ResolvableType> declaredBy(Method listener) {
 		EventListener annotation = AnnotatedElementUtils.findMergedAnnotation(listener, EventListener.class);
 		if (annotation == null) {
 			return Stream.empty();
 		}
-		Stream<Class<?>> parameters = IntStream.range(0, listener.getParameterCount())
+		Stream<ResolvableType> parameters = IntStream.range(0, listener.getParameterCount())
 			.mapToObj((index) -> ResolvableType.forMethodParameter(listener, index))
 			.map((type) -> PayloadApplicationEvent.class.isAssignableFrom(type.toClass())
-					? type.as(PayloadApplicationEvent.class).getGeneric().toClass() : type.toClass());
-		return Stream.concat(Stream.of(annotation.classes()), parameters)
+					? type.as(PayloadApplicationEvent.class).getGeneric() : type);
+		return Stream.concat(Stream.of(annotation.classes()).map(ResolvableType::forClass), parameters)
 			.flatMap(EventTypes::withSubtypes)
-			.filter((type) -> type.isAnnotationPresent(ClusterEvent.class));
+			.filter((type) -> type.toClass().isAnnotationPresent(ClusterEvent.class))
+			.map(EventTypes::resolved);
 	}
 
-	private static Stream<Class<?>> withSubtypes(Class<?> type) {
-		return type.isSealed() ? Stream.concat(Stream.of(type),
-				Stream.of(type.getPermittedSubclasses()).flatMap(EventTypes::withSubtypes)) : Stream.of(type);
+	/**
+	 * Return a type without variables or wildcards, which a JSON converter can read. It
+	 * is raw unless all arguments are known.
+	 */
+	private static ResolvableType resolved(ResolvableType type) {
+		return argumentsOf(type).isEmpty() ? ResolvableType.forClass(type.toClass())
+				: ResolvableType.forClassWithGenerics(type.toClass(),
+						Stream.of(type.getGenerics()).map(EventTypes::resolved).toArray(ResolvableType[]::new));
+	}
+
+	private static Stream<ResolvableType> withSubtypes(ResolvableType type) {
+		return Stream.concat(Stream.of(type),
+				Stream.ofNullable(type.toClass().getPermittedSubclasses())
+					.flatMap(Stream::of)
+					.map(ResolvableType::forClass)
+					.flatMap(EventTypes::withSubtypes));
+	}
+
+	/**
+	 * Describe the type arguments of a generic event by their simple names, such as
+	 * {@code <Price>}. A receiver only compares the text with what its listeners declare.
+	 * @return the text, which is empty unless all arguments are known
+	 */
+	static String argumentsOf(ResolvableType type) {
+		if (type.getType() instanceof Class || !type.hasGenerics() || Stream.of(type.getGenerics())
+			.anyMatch((argument) -> argument.resolve() == null || argument.getType() instanceof WildcardType)) {
+			return "";
+		}
+		return Stream.of(type.getGenerics())
+			.map((argument) -> argument.toClass().getSimpleName() + argumentsOf(argument))
+			.collect(Collectors.joining(",", "<", ">"));
 	}
 
 	/**
@@ -85,16 +122,29 @@ public final class EventTypes {
 	 * @throws IllegalArgumentException if it is not a valid cluster event, or its name is
 	 * taken
 	 */
-	public void register(Class<?> type) {
-		Class<?> other = this.types.putIfAbsent(nameOf(type), type);
-		if (other != null && other != type) {
+	public void register(ResolvableType type) {
+		Class<?> raw = type.toClass();
+		Class<?> other = this.types.putIfAbsent(nameOf(raw), raw);
+		if (other != null && other != raw) {
 			throw new IllegalArgumentException("%s and %s are both named '%s'. Change the name in one @ClusterEvent."
-				.formatted(other.getName(), type.getName(), nameOf(type)));
+				.formatted(other.getName(), raw.getName(), nameOf(raw)));
 		}
+		this.forms.putIfAbsent(new Form(nameOf(raw), argumentsOf(type)), type.getType());
 	}
 
-	@Nullable Class<?> find(String name) {
-		return this.types.get(name);
+	/**
+	 * Return the type to read an event as, or {@code null} if no listener would get it.
+	 */
+	@Nullable Type find(String name, String arguments) {
+		Type exact = this.forms.get(new Form(name, arguments));
+		return (exact != null) ? exact : this.forms.get(new Form(name, ""));
+	}
+
+	boolean includes(String name) {
+		return this.types.containsKey(name);
+	}
+
+	private record Form(String name, String arguments) {
 	}
 
 }

@@ -14,7 +14,6 @@ import org.springframework.beans.factory.aot.BeanFactoryInitializationAotProcess
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Registers binding hints for the cluster events that listeners declare, and for those in
@@ -25,13 +24,9 @@ class ClusterEventAotProcessor implements BeanFactoryInitializationAotProcessor 
 	@Override
 	public @Nullable BeanFactoryInitializationAotContribution processAheadOfTime(
 			ConfigurableListableBeanFactory beanFactory) {
-		Set<Class<?>> types = new LinkedHashSet<>();
-		for (String name : beanFactory.getBeanDefinitionNames()) {
-			Class<?> bean = beanFactory.getType(name, false);
-			if (bean != null && !bean.getName().startsWith("org.springframework.")) {
-				ReflectionUtils.doWithMethods(bean, (method) -> EventTypes.declaredBy(method).forEach(types::add));
-			}
-		}
+		Set<Type> types = new LinkedHashSet<>();
+		ApplicationMethods.forEach(beanFactory,
+				(bean, method) -> EventTypes.declaredBy(method).forEach((type) -> types.add(type.getType())));
 		if (AutoConfigurationPackages.has(beanFactory)) {
 			types.addAll(PackageScan.find(AutoConfigurationPackages.get(beanFactory),
 					new AnnotationTypeFilter(ClusterEvent.class), beanFactory.getBeanClassLoader()));

@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure.event;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.autoconfigure.ContextTree;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.broadcast.Broadcast;
@@ -18,7 +19,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for cluster events.
@@ -33,6 +36,19 @@ public final class GossipEventAutoConfiguration {
 		return new ListenerTypeCollector();
 	}
 
+	/**
+	 * Spring offers a child context's listeners only to the child's own factories.
+	 */
+	@Bean
+	ApplicationListener<ContextRefreshedEvent> gossipChildListenerScanner(ListenerTypeCollector collector,
+			ApplicationContext context) {
+		return (event) -> {
+			if (event.getApplicationContext() != context) {
+				ApplicationMethods.forEach(event.getApplicationContext(), (type, method) -> collector.register(method));
+			}
+		};
+	}
+
 	@Bean
 	Broadcast gossipEventBroadcast(GossipClusterService cluster, ObjectProvider<GossipMessageConverter> converter,
 			GossipProperties properties) {
@@ -45,8 +61,8 @@ public final class GossipEventAutoConfiguration {
 	BroadcastEventPublisher gossipClusterEventPublisher(@Qualifier("gossipEventBroadcast") Broadcast broadcast,
 			ListenerTypeCollector collector, ObjectProvider<GossipMessageConverter> converter,
 			ApplicationContext context, ObjectProvider<ObservationRegistry> observations) {
-		return new BroadcastEventPublisher(broadcast, collector.types(), converter.getIfUnique(), context,
-				context.getEnvironment().getProperty("spring.application.name"),
+		return new BroadcastEventPublisher(broadcast, collector.types(), converter.getIfUnique(),
+				ContextTree.publisherOf(context), context.getEnvironment().getProperty("spring.application.name"),
 				observations.getIfUnique(() -> ObservationRegistry.NOOP));
 	}
 

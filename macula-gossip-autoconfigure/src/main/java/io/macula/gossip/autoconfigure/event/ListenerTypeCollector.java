@@ -1,12 +1,20 @@
 package io.macula.gossip.autoconfigure.event;
 
 import java.lang.reflect.Method;
+import java.util.List;
 
+import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.EventTypes;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.EventListener;
 import org.springframework.context.event.EventListenerFactory;
 import org.springframework.core.Ordered;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
 
 /**
  * Registers the cluster events that {@code @EventListener} methods declare. Spring offers
@@ -14,6 +22,8 @@ import org.springframework.core.Ordered;
  * listener itself.
  */
 final class ListenerTypeCollector implements EventListenerFactory, Ordered {
+
+	private static final Log logger = LogFactory.getLog(ClusterEventPublisher.class);
 
 	private final EventTypes types = new EventTypes();
 
@@ -23,8 +33,26 @@ final class ListenerTypeCollector implements EventListenerFactory, Ordered {
 
 	@Override
 	public boolean supportsMethod(Method method) {
-		EventTypes.declaredBy(method).forEach(this.types::register);
+		register(method);
 		return false;
+	}
+
+	void register(Method method) {
+		List<ResolvableType> declared = EventTypes.declaredBy(method).toList();
+		declared.forEach(this.types::register);
+		if (!declared.isEmpty() && needsTransaction(method)) {
+			logger.warn(
+					"The transactional listener %s will not receive cluster events from other nodes or from publishAfterCommit, because they arrive outside a transaction. Set fallbackExecution = true on its @TransactionalEventListener, or use @EventListener."
+						.formatted(ClassUtils.getQualifiedMethodName(method)));
+		}
+	}
+
+	/**
+	 * {@code fallbackExecution} is an alias of {@code defaultExecution}.
+	 */
+	private static boolean needsTransaction(Method method) {
+		EventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
+		return annotation != null && !annotation.defaultExecution();
 	}
 
 	@Override

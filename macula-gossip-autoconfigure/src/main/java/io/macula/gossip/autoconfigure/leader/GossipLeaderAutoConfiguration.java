@@ -7,6 +7,7 @@ import java.util.Objects;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.autoconfigure.ContextTree;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.leader.ElectionSettings;
@@ -61,7 +62,7 @@ public final class GossipLeaderAutoConfiguration {
 			}
 			return new GossipLeadership(cluster,
 					new ElectionSettings(minimum, properties.getInterval().multipliedBy(2), maxPause(properties)),
-					context.getEnvironment().getProperty("spring.application.name"), context);
+					context.getEnvironment().getProperty("spring.application.name"), ContextTree.publisherOf(context));
 		}
 
 		/**
