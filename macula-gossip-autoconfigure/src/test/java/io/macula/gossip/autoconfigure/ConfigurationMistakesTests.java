@@ -53,9 +53,9 @@ class ConfigurationMistakesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "secret=${UNSET}", "secret=hush-${UNSET}", "accepted-secrets=hush,${UNSET}",
-			"accepted-secrets[0]=${UNSET}", "distribution.cookie=${UNSET}", "node-name=a@${UNSET}",
-			"metadata.zone=${UNSET}", "interfaces=${UNSET}", "port=${UNSET}", "interval=${OTHER:${UNSET}}" })
+	@ValueSource(strings = { "secret=${UNSET}", "accepted-secrets=hush,${UNSET}", "accepted-secrets[0]=${UNSET}",
+			"distribution.cookie=${UNSET}", "node-name=a@${UNSET}", "metadata.zone=${UNSET}", "interfaces=${UNSET}",
+			"port=${UNSET}", "interval=${OTHER:${UNSET}}" })
 	void whenVariableIsUnsetShouldFailAndNameIt(String line) {
 		properties(line).run((context) -> {
 			assertThat(context).getFailure()
@@ -73,9 +73,46 @@ class ConfigurationMistakesTests {
 		SpringApplication application = new SpringApplication(GossipAutoConfiguration.class);
 		application.setWebApplicationType(WebApplicationType.NONE);
 		assertThatException().isThrownBy(
-				() -> application.run("--macula.gossip.auto-startup=false", "--macula.gossip.secret=hush${UNSET}"));
-		assertThat(this.output).contains("APPLICATION FAILED TO START", "'macula.gossip.secret'", "'UNSET'")
+				() -> application.run("--macula.gossip.auto-startup=false", "--macula.gossip.secret=ab${hush}cd"));
+		assertThat(this.output).contains("APPLICATION FAILED TO START", "'macula.gossip.secret'", "placeholder")
 			.doesNotContain("hush");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "secret=${KEY}", "accepted-secrets=${KEY}", "distribution.accepted-cookies[0]=${KEY}" })
+	void whenAKeyFromAVariableContainsAPlaceholderShouldShowNoPartOfIt(String line) {
+		environment(properties(line), Map.of("KEY", "ab${hush}cd")).run((context) -> {
+			assertThat(context).getFailure().hasRootCauseInstanceOf(GossipConfigurationException.class);
+			for (Throwable cause = context.getStartupFailure(); cause != null; cause = cause.getCause()) {
+				assertThat(cause.toString()).doesNotContain("hush");
+			}
+		});
+	}
+
+	@Test
+	void whenTheVariableComesFromAFileOrSystemPropertyShouldNotWarn() {
+		assertThat(
+				warnings(properties("secret=${MACULA_GOSSIP_SECRET}").withPropertyValues("MACULA_GOSSIP_SECRET=hush")))
+			.isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "hush,hush", "hush\n" })
+	void whenAcceptedSecretsAreSplitOrTrimmedShouldNameTheIndexedForm(String value) {
+		assertThat(warnings(environment(this.contextRunner,
+				Map.of("MACULA_GOSSIP_SECRET", "new", "MACULA_GOSSIP_ACCEPTEDSECRETS", value))))
+			.singleElement()
+			.asString()
+			.contains("MACULA_GOSSIP_ACCEPTEDSECRETS_0")
+			.doesNotContain("hush");
+	}
+
+	@Test
+	void whenAnAcceptedSecretIsIndexedShouldKeepItAsItIs() {
+		environment(this.contextRunner,
+				Map.of("MACULA_GOSSIP_SECRET", "new", "MACULA_GOSSIP_ACCEPTEDSECRETS_0", "a,b\n"))
+			.run((context) -> assertThat(context.getBean(GossipProperties.class).getAcceptedSecrets())
+				.containsExactly("a,b\n"));
 	}
 
 	@Test

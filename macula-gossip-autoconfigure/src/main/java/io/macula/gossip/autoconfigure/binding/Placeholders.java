@@ -2,8 +2,10 @@ package io.macula.gossip.autoconfigure.binding;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +24,7 @@ final class Placeholders {
 
 	private final Environment environment;
 
-	private final Set<ConfigurationPropertyName> referenced = new HashSet<>();
+	private final Set<String> referenced = new HashSet<>();
 
 	Placeholders(Environment environment) {
 		this.environment = environment;
@@ -34,8 +36,7 @@ final class Placeholders {
 	 */
 	@Nullable String findUnresolved(Setting setting) {
 		String raw = setting.property().getValue().toString();
-		variables(raw)
-			.forEach((name) -> this.referenced.add(ConfigurationPropertyName.adapt(name.replace('_', '.'), '.')));
+		variables(raw).forEach((name) -> this.referenced.add(uniform(name)));
 		try {
 			this.environment.resolveRequiredPlaceholders(raw);
 			return null;
@@ -51,7 +52,23 @@ final class Placeholders {
 	 * variable.
 	 */
 	boolean isReferenced(ConfigurationPropertyName name) {
-		return this.referenced.contains(name);
+		return this.referenced.contains(uniform(name.toString()));
+	}
+
+	/**
+	 * Return whether a variable's name may be shown. Within a key, text that looks like a
+	 * placeholder may be part of the key.
+	 */
+	static boolean mayShow(Setting setting, String variable) {
+		return !setting.isKey() || Stream.of(setting.property().getValue().toString().split(","))
+			.anyMatch((entry) -> entry.strip().equals("${" + variable + "}"));
+	}
+
+	/**
+	 * Only the system environment turns underscores into dots. Other sources drop them.
+	 */
+	private static String uniform(String name) {
+		return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
 	}
 
 	private static List<String> variables(String text) {

@@ -131,14 +131,16 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 			if (variable == null) {
 				return;
 			}
+			boolean shown = Placeholders.mayShow(setting, variable);
+			String problem = shown ? "refers to the variable '%s', which is not set.".formatted(variable)
+					: "contains a ${...} placeholder that is not set. It is not shown, because it may be part of the key.";
 			if (PropertyChecks.this.placeholdersRequired) {
-				throw new GossipConfigurationException(setting.shortName(),
-						"The value refers to the variable '%s', which is not set.".formatted(variable),
-						"Set %1$s in the environment, or give a default as in ${%1$s:default}. To keep the text as it is, write \\${%1$s}."
-							.formatted(variable));
+				throw new GossipConfigurationException(setting.shortName(), "The value " + problem, shown
+						? "Set %1$s in the environment, or give a default as in ${%1$s:default}. To keep the text as it is, write \\${%1$s}."
+							.formatted(variable)
+						: "Set the variable, or use a key that does not contain '${'.");
 			}
-			logger.warn("%s refers to the variable '%s', which is not set. Outside tests this fails at start-up."
-				.formatted(setting.describe(), variable));
+			logger.warn("%s %s Outside tests this fails at start-up.".formatted(setting.describe(), problem));
 		}
 
 		private static @Nullable Object clean(ConfigurationPropertyName name, Object value) {

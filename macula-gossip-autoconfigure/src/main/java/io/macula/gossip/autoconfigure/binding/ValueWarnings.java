@@ -3,6 +3,7 @@ package io.macula.gossip.autoconfigure.binding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -46,6 +47,13 @@ final class ValueWarnings {
 		}
 		if (setting.isKey() && setting.target().getType().toClass() == String.class && !text.isBlank()) {
 			addKeyProblems(text, problems);
+		}
+		if (setting.isKey() && setting.target().getType().toClass() == List.class && !text.isBlank()
+				&& (text.contains(",") || !text.equals(text.trim()))) {
+			problems.add(
+					"is split at commas, and whitespace around each key is removed, unlike a single key. To keep a key as it is, set %s[0], or the variable MACULA_GOSSIP_%s_0."
+						.formatted(setting.property().getName(),
+								setting.shortName().replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT)));
 		}
 		if (Setting.isMetadata(setting.property().getName()) && text.endsWith(" ")) {
 			problems.add("ends with a space, which other nodes receive as part of the value.");
