@@ -100,6 +100,16 @@ public interface GossipClusterService extends SmartLifecycle {
 	Optional<GossipNode> getNode(NodeName name);
 
 	/**
+	 * Return whether a node has been discovered that is not up yet. Nodes that have gone
+	 * down, have stopped announcing themselves or belong to another environment do not
+	 * count.
+	 * @return whether more nodes may come up soon
+	 */
+	default boolean isConnecting() {
+		return getNodes().stream().anyMatch((node) -> !node.isConnected() && node.lastError() == null);
+	}
+
+	/**
 	 * Replace this node's metadata and publish it to connected nodes. Its readiness and
 	 * the default entries, such as {@code http.port}, are retained.
 	 * @param metadata at most 64 entries of at most 1024 characters each and 48 KB in

@@ -10,7 +10,6 @@ import io.macula.gossip.service.DistinctClusters;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.macula.gossip.service.ObservedMessages;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -32,7 +31,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.scheduling.TaskScheduler;
-import org.springframework.util.StringUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that makes the application a member
@@ -75,7 +73,7 @@ public final class GossipAutoConfiguration {
 		Environment environment = context.getEnvironment();
 		GossipClusterBuilder builder = new GossipClusterBuilder(
 				taskScheduler.getIfAvailable(() -> loopScheduler.getObject().taskScheduler()))
-			.applicationName(applicationName(environment))
+			.applicationName(ApplicationName.of(environment))
 			.autoStartup(properties.isAutoStartup())
 			.addr(properties.getAddr())
 			.port(properties.getPort())
@@ -83,6 +81,7 @@ public final class GossipAutoConfiguration {
 			.ttl(properties.getTtl())
 			.secret(properties.getSecret())
 			.acceptedSecrets(properties.getAcceptedSecrets())
+			.environment(properties.getEnvironment())
 			.nodeName(properties.getNodeName())
 			.interfaces(properties.getInterfaces())
 			.peers(properties.getPeers())
@@ -172,11 +171,6 @@ public final class GossipAutoConfiguration {
 	@Bean
 	ConfiguredMetadata gossipConfiguredMetadata(ApplicationContext context, GossipProperties properties) {
 		return new ConfiguredMetadata(context, properties.getMetadata());
-	}
-
-	private static @Nullable String applicationName(Environment environment) {
-		String name = environment.getProperty("spring.application.name");
-		return StringUtils.hasText(name) ? name : null;
 	}
 
 }

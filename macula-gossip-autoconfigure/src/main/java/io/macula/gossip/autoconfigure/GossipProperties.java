@@ -72,6 +72,12 @@ public class GossipProperties {
 	private List<String> acceptedSecrets = new ArrayList<>();
 
 	/**
+	 * Name of this node's environment, such as staging. Two nodes whose names differ do
+	 * not link. If not set, the node links with any.
+	 */
+	private @Nullable String environment;
+
+	/**
 	 * Unique name of this node, in the form name@host. If not set, it is generated from
 	 * the application name, the process ID and the address of the selected interface.
 	 */
@@ -220,6 +226,14 @@ public class GossipProperties {
 
 	public void setAcceptedSecrets(List<String> acceptedSecrets) {
 		this.acceptedSecrets = acceptedSecrets;
+	}
+
+	public @Nullable String getEnvironment() {
+		return this.environment;
+	}
+
+	public void setEnvironment(@Nullable String environment) {
+		this.environment = environment;
 	}
 
 	public @Nullable String getNodeName() {

@@ -12,6 +12,7 @@ import io.macula.gossip.distribution.handshake.DistributionFlags;
 import io.macula.gossip.distribution.handshake.HandshakeMessages;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.net.ListeningScope;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All that a node has to know. Immutable, as it keeps a copy of the links' settings,
@@ -25,9 +26,10 @@ import io.macula.gossip.net.ListeningScope;
  * @param open whether the cookie keeps nobody out, so that a node has to connect from the
  * host that its name tells
  * @param scope where this node listens
+ * @param environment the name of this node's environment, if it has one
  */
 public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings links, DistributionLimits limits,
-		Executor handlers, boolean open, ListeningScope scope) {
+		Executor handlers, boolean open, ListeningScope scope, @Nullable String environment) {
 
 	/**
 	 * The most that the handshake of either side may take, as in Erlang.
@@ -58,7 +60,7 @@ public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings 
 	 */
 	public DistributionSettings(NodeName name, Cookies cookies, LinkSettings links, DistributionLimits limits,
 			Executor handlers) {
-		this(name, cookies, links, limits, handlers, false, ListeningScope.everywhere());
+		this(name, cookies, links, limits, handlers, false, ListeningScope.everywhere(), null);
 	}
 
 	/**
@@ -67,7 +69,7 @@ public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings 
 	 * @return what it says
 	 */
 	public HandshakeNode self(long creation) {
-		return new HandshakeNode(this.name, DistributionFlags.ours(this.links.isHidden()), creation);
+		return new HandshakeNode(this.name, DistributionFlags.ours(this.links.isHidden()), creation, this.environment);
 	}
 
 	public EpmdSettings epmd() {

@@ -84,6 +84,16 @@ public interface LinkLayer extends AutoCloseable {
 	void disconnect(NodeName node, String reason);
 
 	/**
+	 * Close the link to a node without a reset, so that the node can finish its
+	 * handshake.
+	 * @param node the node
+	 * @param reason why, for the listener
+	 */
+	default void closeGracefully(NodeName node, String reason) {
+		disconnect(node, reason);
+	}
+
+	/**
 	 * Ask a linked node for a sign of life, of which the listener hears.
 	 * @param node the node
 	 * @return whether there is a link to it

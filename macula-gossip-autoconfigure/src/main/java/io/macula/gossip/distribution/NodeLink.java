@@ -4,6 +4,7 @@ import java.net.InetAddress;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.handshake.Cookie;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A link that stands.
@@ -16,8 +17,17 @@ import io.macula.gossip.distribution.handshake.Cookie;
  * do
  * @param takesReadiness whether it reads and acknowledges readiness
  * @param cookie the cookie that both ends have proven
+ * @param environment the name of its environment, if it has one
  */
 public record NodeLink(NodeName node, long incarnation, InetAddress remote, boolean hidden, boolean introducesItself,
-		boolean takesReadiness, Cookie cookie) {
+		boolean takesReadiness, Cookie cookie, @Nullable String environment) {
+
+	/**
+	 * Return whether the node belongs with the nodes of an environment. It does unless
+	 * both have a name and the names differ.
+	 */
+	public boolean belongsTo(@Nullable String environment) {
+		return environment == null || this.environment == null || this.environment.equals(environment);
+	}
 
 }

@@ -109,6 +109,10 @@ final class LinkRule implements ConnectionRule {
 			}
 			return false;
 		}
+		if (entry.excluded) {
+			entry.heardFrom(source);
+			return false;
+		}
 		boolean back = entry.isBack(source, now, this.interval / 2);
 		entry.heardFrom(source);
 		entry.announces = true;
@@ -147,6 +151,7 @@ final class LinkRule implements ConnectionRule {
 		entry.connecting = false;
 		entry.wanted = false;
 		entry.lost = false;
+		entry.excluded = false;
 		entry.failedConnects = 0;
 		entry.lastAliveAt = now;
 		boolean stays = entry.isAt(address) || isBehindProxy(entry, entry.snapshot().address());
@@ -226,7 +231,7 @@ final class LinkRule implements ConnectionRule {
 
 	@Override
 	public void linkRefused(MemberEntry entry, String cause) {
-		if (!entry.isUp()) {
+		if (!entry.isUp() && !entry.excluded) {
 			entry.down(cause);
 		}
 	}

@@ -79,6 +79,12 @@ final class MemberEntry {
 
 	boolean connecting;
 
+	/**
+	 * Whether it belongs to another environment. It is then not dialled, but may dial
+	 * this node after a restart.
+	 */
+	volatile boolean excluded;
+
 	/** When an attempt to connect counts as lost. */
 	long connectingUntil;
 
@@ -257,7 +263,7 @@ final class MemberEntry {
 	 * by then or not.
 	 */
 	boolean isSought(long now) {
-		return !isUp() && !this.connecting && (this.wanted || now - this.keepUntil < 0);
+		return !isUp() && !this.connecting && !this.excluded && (this.wanted || now - this.keepUntil < 0);
 	}
 
 	/**

@@ -185,6 +185,28 @@ public final class Membership {
 	}
 
 	/**
+	 * A node has authenticated, but belongs to another environment. It stays listed while
+	 * it announces itself, and is not dialled again.
+	 * @param node the node
+	 * @param address the remote address of its connection
+	 * @param cause the explanation
+	 * @param now the time now
+	 */
+	public void excluded(NodeName node, InetAddress address, String cause, long now) {
+		MemberEntry entry = this.table.get(node);
+		if (entry == null && this.table.makeRoom(address, now) == null) {
+			entry = add(node, address, now);
+		}
+		if (entry != null && !entry.isUp()) {
+			entry.excluded = true;
+			entry.connecting = false;
+			entry.wanted = false;
+			entry.down(cause);
+			settle(entry, now);
+		}
+	}
+
+	/**
 	 * The link to a node has ended.
 	 * @param node the node
 	 * @param cause why, in words

@@ -47,6 +47,16 @@ public final class MembershipView {
 	}
 
 	/**
+	 * Return whether a node belongs to another environment.
+	 * @param node name of the node
+	 * @return {@code false} also if it is not in the table
+	 */
+	public boolean isExcluded(NodeName node) {
+		MemberEntry entry = this.entries.get(node);
+		return entry != null && entry.excluded;
+	}
+
+	/**
 	 * Return one node of the table.
 	 * @param node name of the node
 	 * @return the node, or {@code null} if it is not there

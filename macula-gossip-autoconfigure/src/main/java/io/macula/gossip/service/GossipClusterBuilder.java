@@ -111,6 +111,19 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
+	 * Set the name of this node's environment. Two nodes whose names differ do not link.
+	 * A node without one links with any. This prevents accidents, and is not a security
+	 * boundary. It needs links.
+	 * @param environment 1 to 64 ASCII letters, digits, dots, hyphens or underscores, or
+	 * {@code null} (the default) for none
+	 * @return this builder
+	 */
+	public GossipClusterBuilder environment(@Nullable String environment) {
+		this.options.environment = environment;
+		return this;
+	}
+
+	/**
 	 * Set the multicast group.
 	 * @param addr an IPv4 or IPv6 multicast address literal with an optional scope, or
 	 * 255.255.255.255 to broadcast; {@code null} for the protocol's default

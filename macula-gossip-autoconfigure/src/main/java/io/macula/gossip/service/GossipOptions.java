@@ -59,6 +59,8 @@ final class GossipOptions {
 
 	@Nullable String applicationName;
 
+	@Nullable String environment;
+
 	@Nullable String addr;
 
 	int port = DEFAULT_PORT;
@@ -135,6 +137,7 @@ final class GossipOptions {
 		String group = (this.addr != null) ? this.addr : this.protocol.defaultAddr();
 		NodeName name = SettingChecks.nodeName(this.nodeName);
 		return new GossipSettings(this.cluster, this.autoStartup, name, this.applicationName,
+				SettingChecks.environment(this.environment, this.connectionMode),
 				SettingChecks.group(group, this.port, this.ttl), this.ttl,
 				SettingChecks.interfaces(group, this.interfaces),
 				SettingChecks.peerSources(this.peers, this.port, this.peerSources), this.peerExchange,

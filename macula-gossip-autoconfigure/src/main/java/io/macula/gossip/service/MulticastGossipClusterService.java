@@ -243,6 +243,12 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	}
 
 	@Override
+	public boolean isConnecting() {
+		GossipSession current = session();
+		return current != null && current.isConnecting();
+	}
+
+	@Override
 	public void updateMetadata(Map<String, String> metadata) {
 		this.local.replaceMetadata(metadata);
 		refreshMetadata();

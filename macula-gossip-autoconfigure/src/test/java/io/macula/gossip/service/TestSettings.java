@@ -51,9 +51,9 @@ public final class TestSettings {
 
 	static GossipSettings of(String group, @Nullable NodeName nodeName, List<GossipPeerSource> peers,
 			Transport transport) {
-		return new GossipSettings("test", true, nodeName, "orders", new InetSocketAddress(IpLiteral.parse(group), PORT),
-				1, List.of(), peers, true, AdvertisedAddress.NONE, Protocol.MACULA, new MaculaFormat(List.of(), 10),
-				false,
+		return new GossipSettings("test", true, nodeName, "orders", null,
+				new InetSocketAddress(IpLiteral.parse(group), PORT), 1, List.of(), peers, true, AdvertisedAddress.NONE,
+				Protocol.MACULA, new MaculaFormat(List.of(), 10), false,
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 10),
 				new LinkSettings(), null, transport, new MessageCodec(null), MessageObserver.NONE, Map::of, Map::of,
 				true, false, new ThreadPoolTaskScheduler(), new DaemonThreads(Thread::new), Clock.systemUTC(),

@@ -7,8 +7,8 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
 
 /**
- * The bytes of the handshake's messages, version 6. RegisteredProcesses are in ISO
- * 8859-1, as OTP has them.
+ * The bytes of the handshake's messages, version 6. Names are in ISO 8859-1, as OTP has
+ * them.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Distribution Handshake".
  */
@@ -34,12 +34,13 @@ public final class HandshakeMessages {
 
 	static byte[] name(HandshakeNode node) {
 		byte[] name = encode(node.name());
-		return ByteBuffer.allocate(15 + name.length)
+		return ByteBuffer.allocate(15 + name.length + environment(node).length)
 			.put(NAME)
 			.putLong(node.flags())
 			.putInt((int) node.creation())
 			.putShort((short) name.length)
 			.put(name)
+			.put(environment(node))
 			.array();
 	}
 
@@ -49,13 +50,14 @@ public final class HandshakeMessages {
 
 	static byte[] challenge(HandshakeNode node, int challenge) {
 		byte[] name = encode(node.name());
-		return ByteBuffer.allocate(19 + name.length)
+		return ByteBuffer.allocate(19 + name.length + environment(node).length)
 			.put(NAME)
 			.putLong(node.flags())
 			.putInt(challenge)
 			.putInt((int) node.creation())
 			.putShort((short) name.length)
 			.put(name)
+			.put(environment(node))
 			.array();
 	}
 
@@ -71,7 +73,7 @@ public final class HandshakeMessages {
 		expect(message, NAME, 15, "name");
 		long flags = message.getLong();
 		long creation = Integer.toUnsignedLong(message.getInt());
-		return new HandshakeNode(readNodeName(message), DistributionFlags.expand(flags), creation);
+		return readNode(message, flags, creation);
 	}
 
 	static String readStatus(ByteBuffer message) throws HandshakeException {
@@ -84,8 +86,7 @@ public final class HandshakeMessages {
 		long flags = message.getLong();
 		int challenge = message.getInt();
 		long creation = Integer.toUnsignedLong(message.getInt());
-		NodeName name = readNodeName(message);
-		return new Challenge(new HandshakeNode(name, DistributionFlags.expand(flags), creation), challenge);
+		return new Challenge(readNode(message, flags, creation), challenge);
 	}
 
 	static Reply readReply(ByteBuffer message) throws HandshakeException {
@@ -115,13 +116,37 @@ public final class HandshakeMessages {
 		return digest;
 	}
 
-	// Bytes after the name are for later versions of the protocol
+	/**
+	 * The protocol lets a node ignore bytes after the name. A JVM node puts its
+	 * environment there, after a length byte.
+	 */
+	private static byte[] environment(HandshakeNode node) {
+		String environment = node.environment();
+		return (environment != null) ? ((char) environment.length() + environment).getBytes(StandardCharsets.ISO_8859_1)
+				: new byte[0];
+	}
+
+	private static HandshakeNode readNode(ByteBuffer message, long flags, long creation) throws HandshakeException {
+		NodeName name = readNodeName(message);
+		boolean jvm = (flags & DistributionFlags.INTRODUCES_ITSELF) != 0;
+		int length = (jvm && message.hasRemaining()) ? Byte.toUnsignedInt(message.get()) : 0;
+		String environment = (length <= message.remaining()) ? readText(message, length) : "";
+		return new HandshakeNode(name, DistributionFlags.expand(flags), creation,
+				HandshakeNode.isValidEnvironment(environment) ? environment : null);
+	}
+
+	private static String readText(ByteBuffer message, int length) {
+		byte[] text = new byte[length];
+		message.get(text);
+		return new String(text, StandardCharsets.ISO_8859_1);
+	}
+
 	private static NodeName readNodeName(ByteBuffer message) throws HandshakeException {
 		int length = Short.toUnsignedInt(message.getShort());
 		if (length > message.remaining()) {
 			throw new HandshakeException(Reason.MALFORMED, "the remote node sent a truncated name");
 		}
-		String name = StandardCharsets.ISO_8859_1.decode(message.limit(message.position() + length)).toString();
+		String name = readText(message, length);
 		if (!NodeName.isValid(name)) {
 			throw new HandshakeException(Reason.MALFORMED,
 					"the remote node sent an invalid node name of %d bytes".formatted(length));

@@ -1,6 +1,9 @@
 package io.macula.gossip.distribution.handshake;
 
+import java.util.regex.Pattern;
+
 import io.macula.gossip.NodeName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one side of a handshake says of itself.
@@ -8,8 +11,19 @@ import io.macula.gossip.NodeName;
  * @param name its name
  * @param flags its {@link DistributionFlags}
  * @param creation its incarnation, 32 bits without a sign
+ * @param environment the name of its environment, if it has one
  */
-public record HandshakeNode(NodeName name, long flags, long creation) {
+public record HandshakeNode(NodeName name, long flags, long creation, @Nullable String environment) {
+
+	private static final Pattern ENVIRONMENT = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+
+	public HandshakeNode(NodeName name, long flags, long creation) {
+		this(name, flags, creation, null);
+	}
+
+	public static boolean isValidEnvironment(String environment) {
+		return ENVIRONMENT.matcher(environment).matches();
+	}
 
 	public boolean isHidden() {
 		return (this.flags & DistributionFlags.PUBLISHED) == 0;

@@ -116,7 +116,7 @@ public final class Link {
 
 	public NodeLink toNodeLink() {
 		return new NodeLink(name(), this.peer.creation(), remote(), this.peer.isHidden(), this.peer.introducesItself(),
-				this.peer.takesReadiness(), this.cookie);
+				this.peer.takesReadiness(), this.cookie, this.peer.environment());
 	}
 
 	/** Return what processes of the other node watch here. */

@@ -317,6 +317,14 @@ public final class DistributionNode implements LinkLayer {
 	 * @return the links
 	 */
 	@Override
+	public void closeGracefully(NodeName node, String reason) {
+		Link link = this.table.link(node);
+		if (link != null) {
+			link.close(reason);
+		}
+	}
+
+	@Override
 	public List<NodeLink> links() {
 		return this.table.links().stream().map(Link::toNodeLink).toList();
 	}

@@ -30,12 +30,12 @@ import org.springframework.scheduling.TaskScheduler;
  * where nodes do not link.
  */
 public record GossipSettings(String cluster, boolean autoStartup, @Nullable NodeName nodeName,
-		@Nullable String applicationName, InetSocketAddress group, int ttl, List<String> interfaces,
-		List<GossipPeerSource> peerSources, boolean peerExchange, AdvertisedAddress advertised, Protocol protocol,
-		AnnouncementFormat format, boolean authenticated, MembershipSettings membership, LinkSettings links,
-		@Nullable CookieChoice cookies, Transport transport, MessageCodec codec, MessageObserver observer,
-		Supplier<Map<String, String>> metadata, Supplier<Map<String, String>> defaultMetadata, boolean ready,
-		boolean trustOpenCluster, TaskScheduler taskScheduler, DaemonThreads threads, Clock clock,
+		@Nullable String applicationName, @Nullable String environment, InetSocketAddress group, int ttl,
+		List<String> interfaces, List<GossipPeerSource> peerSources, boolean peerExchange, AdvertisedAddress advertised,
+		Protocol protocol, AnnouncementFormat format, boolean authenticated, MembershipSettings membership,
+		LinkSettings links, @Nullable CookieChoice cookies, Transport transport, MessageCodec codec,
+		MessageObserver observer, Supplier<Map<String, String>> metadata, Supplier<Map<String, String>> defaultMetadata,
+		boolean ready, boolean trustOpenCluster, TaskScheduler taskScheduler, DaemonThreads threads, Clock clock,
 		List<Supplier<List<Consumer<GossipEvent>>>> listeners,
 		List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners) {
 

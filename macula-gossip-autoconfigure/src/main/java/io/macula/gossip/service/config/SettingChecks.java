@@ -21,6 +21,7 @@ import io.macula.gossip.announcement.AnnouncementFormat;
 import io.macula.gossip.announcement.LibclusterFormat;
 import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.announcement.Secret;
+import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.membership.FailureDetection;
 import io.macula.gossip.membership.MembershipSettings;
 import io.macula.gossip.net.IpLiteral;
@@ -243,6 +244,19 @@ public final class SettingChecks {
 		if (!condition) {
 			throw new GossipConfigurationException(setting, problem, remedy);
 		}
+	}
+
+	public static @Nullable String environment(@Nullable String environment, ConnectionMode mode) {
+		if (environment != null && !HandshakeNode.isValidEnvironment(environment)) {
+			throw new GossipConfigurationException("environment", "'%s' is not a valid name.".formatted(environment),
+					"Use 1 to 64 ASCII letters, digits, dots, hyphens or underscores.");
+		}
+		if (environment != null && mode == ConnectionMode.HEARTBEAT) {
+			throw new GossipConfigurationException("environment",
+					"Nodes compare environments when they link, and heartbeat mode has no links.",
+					"Remove the property, and give each environment its own macula.gossip.secret.");
+		}
+		return environment;
 	}
 
 }

@@ -65,7 +65,11 @@ public final class Links {
 
 	private final StalledLinks stalls;
 
+	private final LearnedPeers learned;
+
 	private final NodeName self;
+
+	private final @Nullable String environment;
 
 	private final LocalState local;
 
@@ -101,7 +105,9 @@ public final class Links {
 			DistributionListener listener, LocalState local, Registration registration, Reporting reporting,
 			LearnedPeers learned, Runnable announceSoon) {
 		this.self = self;
+		this.environment = settings.environment();
 		this.local = local;
+		this.learned = learned;
 		this.registration = registration;
 		this.time = settings.transport()::nanoTime;
 		this.configuredPort = settings.links().getPort();
@@ -112,7 +118,7 @@ public final class Links {
 		this.handlers = settings.threads().elastic("gossip-" + settings.cluster() + "-handler");
 		this.node = settings.transport()
 			.createLinks(new DistributionSettings(self, cookies.cookies(), settings.links(), limits(settings),
-					this.handlers, cookies.open(), scope(settings, channel)), listener);
+					this.handlers, cookies.open(), scope(settings, channel), settings.environment()), listener);
 		ProofFormat format = settings.transport().needsProof() ? new ProofFormat(cookies.secrets()) : null;
 		this.questions = format;
 		this.asks = (format != null && !cookies.keys().isEmpty()) ? new Asks(format, channel, this.groupPort,
@@ -200,6 +206,14 @@ public final class Links {
 	}
 
 	/**
+	 * Close a new link to another environment, and stop announcing to its node.
+	 */
+	public void exclude(NodeLink link, String reason) {
+		this.learned.exclude(link.node(), new InetSocketAddress(link.remote(), this.groupPort));
+		this.node.closeGracefully(link.node(), reason);
+	}
+
+	/**
 	 * A link has ended.
 	 */
 	public void unlinked(NodeName node) {
@@ -245,7 +259,11 @@ public final class Links {
 	 * Tell all nodes the metadata of this one.
 	 */
 	public void tellMetadata() {
-		this.introductions.tell(this.node.links().stream().map(NodeLink::node).toList());
+		this.introductions.tell(this.node.links()
+			.stream()
+			.filter((link) -> link.belongsTo(this.environment))
+			.map(NodeLink::node)
+			.toList());
 	}
 
 	/**

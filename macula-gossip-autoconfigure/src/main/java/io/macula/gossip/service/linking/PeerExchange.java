@@ -5,9 +5,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -23,6 +25,7 @@ import io.macula.gossip.service.config.AdvertisedAddress;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.peers.LearnedPeers;
 import io.macula.gossip.service.peers.MemberAddress;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends linked JVM nodes the addresses of this node's members, and learns theirs. A node
@@ -64,7 +67,7 @@ final class PeerExchange {
 		Map<NodeName, NodeLink> links = links();
 		NodeLink link = links.get(node);
 		if (link != null && link.introducesItself()) {
-			this.node.tell(node, LinkLayer.PEERS, message(addresses(members, links)));
+			this.node.tell(node, LinkLayer.PEERS, message(addresses(members, links), links, link.environment()));
 		}
 	}
 
@@ -85,15 +88,24 @@ final class PeerExchange {
 			.collect(Collectors.toMap(MemberAddress::node, MemberAddress::address));
 		if (!current.equals(this.published)) {
 			this.published = current;
-			Term message = message(addresses);
+			Map<Optional<String>, Term> messages = new HashMap<>();
 			links.values()
 				.stream()
 				.filter(NodeLink::introducesItself)
-				.forEach((link) -> this.node.tell(link.node(), LinkLayer.PEERS, message));
+				.forEach((link) -> this.node.tell(link.node(), LinkLayer.PEERS,
+						messages.computeIfAbsent(Optional.ofNullable(link.environment()),
+								(key) -> message(addresses, links, link.environment()))));
 		}
 	}
 
-	private Term message(List<MemberAddress> members) {
+	/**
+	 * A node without an environment may be linked with several, and reports to each only
+	 * its own.
+	 */
+	private Term message(List<MemberAddress> all, Map<NodeName, NodeLink> links, @Nullable String environment) {
+		List<MemberAddress> members = all.stream()
+			.filter((member) -> Objects.requireNonNull(links.get(member.node())).belongsTo(environment))
+			.toList();
 		AdvertisedAddress own = this.settings.advertised();
 		return new PeerList(own.address(), Objects.requireNonNullElse(own.port(), this.settings.group().getPort()),
 				members)
@@ -152,7 +164,10 @@ final class PeerExchange {
 	}
 
 	private Map<NodeName, NodeLink> links() {
-		return this.node.links().stream().collect(Collectors.toMap(NodeLink::node, (link) -> link));
+		return this.node.links()
+			.stream()
+			.filter((link) -> link.belongsTo(this.settings.environment()))
+			.collect(Collectors.toMap(NodeLink::node, (link) -> link));
 	}
 
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,11 @@ public final class LearnedPeers {
 
 	private final Map<NodeName, Long> multicastAt = new LinkedHashMap<>();
 
+	/**
+	 * Nodes of other environments, which a node without an environment may report.
+	 */
+	private final Set<NodeName> excluded = new LinkedHashSet<>();
+
 	private long round;
 
 	/**
@@ -62,7 +68,7 @@ public final class LearnedPeers {
 		boolean found = false;
 		for (MemberAddress member : members) {
 			boolean known = this.peers.containsKey(member.node());
-			Peer peer = peer(member, now);
+			Peer peer = this.excluded.contains(member.node()) ? null : peer(member, now);
 			if (peer != null) {
 				peer.reporters.add(reporter);
 				peer.neededAt = now;
@@ -84,6 +90,7 @@ public final class LearnedPeers {
 		Set<InetSocketAddress> inUse = new HashSet<>();
 		for (MemberAddress member : connected) {
 			inUse.add(member.address());
+			this.excluded.remove(member.node());
 			Peer peer = peer(member, now);
 			if (peer != null) {
 				peer.member = member;
@@ -110,6 +117,20 @@ public final class LearnedPeers {
 		Peer peer = this.peers.get(node);
 		if (peer != null) {
 			peer.unreachable = unreachable && !isHeardByMulticast(node, now);
+		}
+	}
+
+	/**
+	 * Forget a node of another environment, and any vanished member whose address it now
+	 * has.
+	 */
+	public synchronized void exclude(NodeName node, InetSocketAddress address) {
+		this.peers.remove(node);
+		this.peers.values()
+			.removeIf((peer) -> !peer.connected && peer.reporters.isEmpty() && peer.member.address().equals(address));
+		this.excluded.add(node);
+		if (this.excluded.size() > this.max) {
+			this.excluded.remove(this.excluded.iterator().next());
 		}
 	}
 

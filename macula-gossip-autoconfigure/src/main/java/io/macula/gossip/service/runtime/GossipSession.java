@@ -31,6 +31,7 @@ import io.macula.gossip.etf.Term;
 import io.macula.gossip.membership.Introduction;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.Membership;
+import io.macula.gossip.membership.MembershipView;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.multicast.InterfaceBinding;
 import io.macula.gossip.service.config.GossipSettings;
@@ -93,6 +94,8 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 
 	private final TrustedNodes trusted;
 
+	private final Environments environments;
+
 	private final GossipLoop loop;
 
 	private final @Nullable Links links;
@@ -116,6 +119,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		this.interval = settings.interval();
 		this.reporting = reporting;
 		this.trusted = new TrustedNodes(settings, self, local, reporting.logger());
+		this.environments = new Environments(settings, reporting.logger());
 		this.dropping = new DroppingLog(reporting.warnings());
 		this.wallClock = new WallClock(settings.clock(), this.transport::nanoTime);
 		this.departures = new Departures(this.wallClock);
@@ -247,6 +251,19 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		return List.copyOf(sentences);
 	}
 
+	/**
+	 * Return whether a node is announcing itself that is not up yet and may still be.
+	 */
+	public boolean isConnecting() {
+		long now = this.transport.nanoTime();
+		MembershipView view = this.loop.view();
+		return view.members()
+			.stream()
+			.anyMatch((member) -> member.state() == NodeState.DISCOVERED
+					&& now - member.lastHeardAt() < 2 * this.interval.toNanos() && this.departures.cause(member) == null
+					&& !view.isExcluded(member.name()));
+	}
+
 	public Optional<GossipNode> node(NodeName name) {
 		return Optional.ofNullable(this.loop.view().member(name)).map(this::current);
 	}
@@ -284,8 +301,15 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	@Override
 	public void linkUp(NodeLink link) {
 		NodeName node = link.node();
-		this.trusted.linked(node, link.remote());
 		this.reporting.connectTimes().linked(node);
+		String refusal = this.environments.check(link);
+		if (refusal != null && this.links != null) {
+			this.departures.up(node);
+			this.loop.input((membership, now) -> membership.excluded(node, link.remote(), refusal, now));
+			this.links.exclude(link, refusal);
+			return;
+		}
+		this.trusted.linked(node, link.remote());
 		if (this.links != null) {
 			this.links.linked(link);
 		}
@@ -308,6 +332,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	@Override
 	public void linkDown(NodeName node, String reason) {
 		this.trusted.unlinked(node);
+		this.environments.unlinked(node);
 		if (this.links != null) {
 			this.links.unlinked(node);
 		}

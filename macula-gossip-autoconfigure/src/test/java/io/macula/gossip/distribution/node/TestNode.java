@@ -144,7 +144,7 @@ public final class TestNode implements AutoCloseable {
 
 		DistributionSettings settings(NodeName name) {
 			return new DistributionSettings(name, this.cookies, this.links, this.limits, this.handlers, this.open,
-					ListeningScope.everywhere());
+					ListeningScope.everywhere(), null);
 		}
 
 	}

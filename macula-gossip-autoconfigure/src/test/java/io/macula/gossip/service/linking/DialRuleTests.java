@@ -196,7 +196,8 @@ class DialRuleTests {
 	}
 
 	private static NodeLink link(String host, boolean introducesItself) throws Exception {
-		return new NodeLink(NODE, 17, InetAddress.getByName(host), true, introducesItself, false, Cookie.of("cookie"));
+		return new NodeLink(NODE, 17, InetAddress.getByName(host), true, introducesItself, false, Cookie.of("cookie"),
+				null);
 	}
 
 	/**

@@ -29,7 +29,7 @@ class FormerNodesTests {
 	}
 
 	private void link(String name) {
-		this.former.linked(new NodeLink(NodeName.of(name), 17, ADDRESS, true, false, false, Cookie.of("cookie")));
+		this.former.linked(new NodeLink(NodeName.of(name), 17, ADDRESS, true, false, false, Cookie.of("cookie"), null));
 	}
 
 	private boolean wasLinked(String name) {

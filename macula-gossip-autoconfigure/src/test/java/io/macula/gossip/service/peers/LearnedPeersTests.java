@@ -1,5 +1,6 @@
 package io.macula.gossip.service.peers;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashSet;
@@ -85,6 +86,21 @@ class LearnedPeersTests {
 
 	private static MemberAddress member(int host) {
 		return new MemberAddress(NodeName.of("n@10.0.0." + host), new InetSocketAddress("10.0.0." + host, 45892), 0);
+	}
+
+	@Test
+	void whenAnotherEnvironmentTakesAVanishedMembersAddressShouldStopAnnouncingToIt() {
+		LearnedPeers peers = new LearnedPeers(10, Duration.ofSeconds(30));
+		InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 45892);
+		MemberAddress vanished = new MemberAddress(NodeName.of("production@host"), address, 0);
+		MemberAddress foreign = new MemberAddress(NodeName.of("staging@host"), address, 0);
+		peers.review(List.of(vanished), Set.of(vanished.node()), 0);
+		peers.down(vanished.node(), true, 0);
+		peers.review(List.of(), Set.of(), 0);
+		assertThat(peers.list(0)).containsExactly(vanished);
+		peers.exclude(foreign.node(), address);
+		peers.reported(NodeName.of("older@host"), List.of(foreign), 0);
+		assertThat(peers.list(0)).isEmpty();
 	}
 
 }

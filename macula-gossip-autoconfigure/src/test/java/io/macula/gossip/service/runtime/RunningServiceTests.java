@@ -83,7 +83,7 @@ class RunningServiceTests {
 
 	private GossipSettings settings() {
 		GossipSettings loopback = TestSettings.of("230.1.1.251", null);
-		return new GossipSettings(loopback.cluster(), true, null, "orders",
+		return new GossipSettings(loopback.cluster(), true, null, "orders", null,
 				new InetSocketAddress(loopback.group().getAddress(), Loopback.freePort()), 0, Loopback.INTERFACES,
 				List.of(), true, loopback.advertised(), loopback.protocol(), new FailingFormat(loopback.format()),
 				false, loopback.membership(), loopback.links(), null, loopback.transport(), loopback.codec(),
