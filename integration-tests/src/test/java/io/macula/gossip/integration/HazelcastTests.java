@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.hazelcast.config.Config;
+import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
@@ -75,6 +76,16 @@ class HazelcastTests {
 	}
 
 	@Test
+	void whenAnApplicationHasTwoMembersEachShouldJoinItsOwnCluster() {
+		this.cluster.start("orders", WithTwoMembers.class, ENABLED);
+		ApplicationContext second = this.cluster.start("orders", WithTwoMembers.class, ENABLED);
+		assertThat(second.getBeansOfType(HazelcastInstance.class).values()).hasSize(2).allSatisfy((member) -> {
+			assertThat(member.getCluster().getMembers()).hasSize(2);
+			assertThat(member.getConfig().getProperty("hazelcast.shutdownhook.enabled")).isEqualTo("false");
+		});
+	}
+
+	@Test
 	void whenAutoStartupIsOffShouldRunAloneWithoutStartingTheNode() {
 		ApplicationContext context = this.cluster.start("orders", Application.class, ENABLED,
 				"macula.gossip.auto-startup=false");
@@ -138,6 +149,31 @@ class HazelcastTests {
 			this.earlyState = (cluster.isRunning() ? "running" : "stopped")
 					+ (cluster.isReady() ? ", ready" : ", not ready");
 			return hazelcast.getName();
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class WithTwoMembers {
+
+		@Bean
+		Config sessionsConfig() {
+			return new Config().setClusterName("sessions");
+		}
+
+		@Bean
+		Config locksConfig() {
+			return new Config().setClusterName("locks");
+		}
+
+		@Bean
+		HazelcastInstance sessions(Config sessionsConfig) {
+			return Hazelcast.newHazelcastInstance(sessionsConfig);
+		}
+
+		@Bean
+		HazelcastInstance locks(Config locksConfig) {
+			return Hazelcast.newHazelcastInstance(locksConfig);
 		}
 
 	}

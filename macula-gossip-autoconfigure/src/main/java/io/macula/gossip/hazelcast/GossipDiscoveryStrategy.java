@@ -17,7 +17,6 @@ import com.hazelcast.spi.discovery.DiscoveryStrategy;
 import com.hazelcast.spi.discovery.SimpleDiscoveryNode;
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Statistics;
@@ -33,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class GossipDiscoveryStrategy implements DiscoveryStrategy {
 
 	private static final Log logger = LogFactory.getLog(GossipDiscoveryStrategy.class);
-
-	private static final String PROCESS = "macula_gossip_hazelcast";
 
 	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
 
@@ -53,27 +50,28 @@ final class GossipDiscoveryStrategy implements DiscoveryStrategy {
 
 	private final GossipClusterService cluster;
 
+	private final LocalMembers local;
+
 	private final Duration initialDelay;
 
 	private final AtomicReference<@Nullable List<MemberState>> firstMembers = new AtomicReference<>();
 
 	private volatile MemberState self;
 
-	GossipDiscoveryStrategy(GossipClusterService cluster, Duration initialDelay, String clusterName, Address address) {
+	GossipDiscoveryStrategy(GossipClusterService cluster, LocalMembers local, Duration initialDelay, String clusterName,
+			Address address) {
 		this.cluster = cluster;
+		this.local = local;
 		this.initialDelay = initialDelay;
 		this.self = new MemberState(clusterName, address.getHost(), address.getPort(), false);
 	}
 
 	@Override
 	public void start() {
-		@Nullable GossipMessenger messenger = this.cluster.getMessenger();
-		// A mock has none
-		if (messenger != null) {
-			messenger.register(PROCESS, (message) -> this.self.toMessage());
-		}
+		this.local.put(this, this.self);
 		this.firstMembers.set(this.cluster.isRunning() ? awaitMembers() : List.of());
 		this.self = new MemberState(this.self.cluster(), this.self.host(), this.self.port(), true);
+		this.local.put(this, this.self);
 	}
 
 	/**
@@ -84,7 +82,7 @@ final class GossipDiscoveryStrategy implements DiscoveryStrategy {
 		long begun = System.nanoTime();
 		while (!Thread.currentThread().isInterrupted()) {
 			Duration waited = Duration.ofNanos(System.nanoTime() - begun);
-			boolean connecting = this.cluster.getNodes().stream().anyMatch((node) -> !node.isConnected());
+			boolean connecting = this.cluster.isConnecting();
 			Survey survey = survey();
 			if (!survey.joinable().isEmpty() || (survey.first()
 					&& waited.compareTo(this.initialDelay.multipliedBy(connecting ? MAX_DELAYS : 1)) >= 0)) {
@@ -105,10 +103,11 @@ final class GossipDiscoveryStrategy implements DiscoveryStrategy {
 		Map<NodeName, CompletableFuture<@Nullable Object>> calls = new HashMap<>();
 		for (GossipNode node : this.cluster.getTrustedNodes()) {
 			if (!node.name().equals(own)) {
-				calls.put(node.name(), this.cluster.getMessenger().call(node.name(), PROCESS, null, CALL_TIMEOUT));
+				calls.put(node.name(), this.cluster.getMessenger()
+					.call(node.name(), LocalMembers.PROCESS, this.self.cluster(), CALL_TIMEOUT));
 			}
 		}
-		List<MemberState> joinable = new ArrayList<>();
+		List<MemberState> joinable = new ArrayList<>(this.local.joinableBy(this.self));
 		boolean first = true;
 		for (Map.Entry<NodeName, CompletableFuture<@Nullable Object>> call : calls.entrySet()) {
 			try {
@@ -147,10 +146,7 @@ final class GossipDiscoveryStrategy implements DiscoveryStrategy {
 
 	@Override
 	public void destroy() {
-		@Nullable GossipMessenger messenger = this.cluster.getMessenger();
-		if (messenger != null) {
-			messenger.unregister(PROCESS);
-		}
+		this.local.remove(this);
 	}
 
 	@Override

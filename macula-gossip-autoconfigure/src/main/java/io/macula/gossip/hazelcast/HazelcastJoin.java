@@ -28,6 +28,8 @@ public final class HazelcastJoin {
 
 	private final GossipClusterService cluster;
 
+	private final LocalMembers members;
+
 	private final Runnable startCluster;
 
 	private final Duration initialDelay;
@@ -42,6 +44,7 @@ public final class HazelcastJoin {
 	 */
 	public HazelcastJoin(GossipClusterService cluster, Runnable startCluster, Duration initialDelay) {
 		this.cluster = cluster;
+		this.members = new LocalMembers(cluster);
 		this.startCluster = startCluster;
 		this.initialDelay = initialDelay;
 	}
@@ -58,6 +61,8 @@ public final class HazelcastJoin {
 		join.getAutoDetectionConfig().setEnabled(false);
 		join.getDiscoveryConfig().addDiscoveryStrategyConfig(new DiscoveryStrategyConfig(new Factory(config)));
 		config.setProperty("hazelcast.discovery.enabled", "true");
+		// Spring closes the member after the drain; the hook would end it at SIGTERM
+		setDefault(config, "hazelcast.shutdownhook.enabled", "false");
 		// The strategy does the waiting
 		setDefault(config, "hazelcast.wait.seconds.before.join", "0");
 		// Members that started on both sides of a partition would merge only after
@@ -124,8 +129,8 @@ public final class HazelcastJoin {
 		@SuppressWarnings("rawtypes")
 		public DiscoveryStrategy newDiscoveryStrategy(DiscoveryNode member, ILogger logger,
 				Map<String, Comparable> properties) {
-			return new GossipDiscoveryStrategy(HazelcastJoin.this.cluster, HazelcastJoin.this.initialDelay,
-					this.config.getClusterName(), member.getPrivateAddress());
+			return new GossipDiscoveryStrategy(HazelcastJoin.this.cluster, HazelcastJoin.this.members,
+					HazelcastJoin.this.initialDelay, this.config.getClusterName(), member.getPrivateAddress());
 		}
 
 		@Override

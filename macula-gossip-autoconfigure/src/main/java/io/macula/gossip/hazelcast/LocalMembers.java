@@ -1,0 +1,62 @@
+package io.macula.gossip.hazelcast;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessenger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Hazelcast members of this application, which it reports to other nodes. A request
+ * names a Hazelcast cluster; that of an older release is empty. Thread-safe.
+ */
+final class LocalMembers {
+
+	static final String PROCESS = "macula_gossip_hazelcast";
+
+	private final GossipClusterService cluster;
+
+	private final Map<Object, MemberState> members = new LinkedHashMap<>();
+
+	LocalMembers(GossipClusterService cluster) {
+		this.cluster = cluster;
+	}
+
+	synchronized void put(Object owner, MemberState state) {
+		@Nullable GossipMessenger messenger = this.cluster.getMessenger();
+		// A mock has none
+		if (this.members.isEmpty() && messenger != null) {
+			messenger.register(PROCESS, (message) -> describe(message.body()));
+		}
+		this.members.put(owner, state);
+	}
+
+	synchronized void remove(Object owner) {
+		@Nullable GossipMessenger messenger = this.cluster.getMessenger();
+		if (this.members.remove(owner) != null && this.members.isEmpty() && messenger != null) {
+			messenger.unregister(PROCESS);
+		}
+	}
+
+	/**
+	 * Return the other members here that a member can join.
+	 */
+	synchronized List<MemberState> joinableBy(MemberState self) {
+		return this.members.values()
+			.stream()
+			.filter((member) -> member.joinable() && member.cluster().equals(self.cluster()) && !member.equals(self))
+			.toList();
+	}
+
+	private synchronized @Nullable Object describe(@Nullable Object clusterName) {
+		return this.members.values()
+			.stream()
+			.filter((member) -> clusterName == null || member.cluster().equals(clusterName))
+			.findFirst()
+			.map(MemberState::toMessage)
+			.orElse(null);
+	}
+
+}
