@@ -4,7 +4,9 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.BroadcastMetrics;
 import io.macula.gossip.actuate.GossipMetrics;
 import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.leader.LeaderOnlyPostProcessor;
 import io.macula.gossip.leader.Leadership;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -51,6 +53,17 @@ public final class GossipMetricsAutoConfiguration {
 				.description("Whether this instance is the leader of its application")
 				.tag("cluster", String.valueOf(service.getCluster()))
 				.register(registry)));
+	}
+
+	@Bean
+	MeterBinder gossipLeaderJobMetrics(ObjectProvider<Leadership> leadership,
+			ObjectProvider<LeaderOnlyPostProcessor> jobs, ObjectProvider<GossipClusterService> cluster) {
+		return (registry) -> leadership
+			.ifUnique((enabled) -> jobs.ifUnique((found) -> cluster.ifUnique((service) -> FunctionCounter
+				.builder("macula.gossip.leader.skipped", found, LeaderOnlyPostProcessor::skippedRuns)
+				.description("Calls of @LeaderOnly methods that this instance skipped")
+				.tag("cluster", String.valueOf(service.getCluster()))
+				.register(registry))));
 	}
 
 }

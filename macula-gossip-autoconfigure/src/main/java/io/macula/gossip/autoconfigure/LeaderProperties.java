@@ -12,8 +12,8 @@ public class LeaderProperties {
 	private boolean enabled;
 
 	/**
-	 * Number of connected instances with leadership enabled, including this one, below
-	 * which there is no leader.
+	 * Number of instances with leadership enabled, including the leader, that must
+	 * support it.
 	 */
 	private int minimumNodes = 1;
 

@@ -65,7 +65,10 @@ public final class ServiceCatalog {
 		Set<String> problems = new HashSet<>();
 		for (GossipNode node : nodes) {
 			String serviceId = node.application();
-			if (node.isReady() && serviceId != null && node.metadata().containsKey(ServiceMetadata.HTTP_PORT)) {
+			if (!node.isReady() || !node.metadata().containsKey(ServiceMetadata.HTTP_PORT)) {
+				continue;
+			}
+			if (serviceId != null) {
 				try {
 					ServiceInstance instance = GossipServiceInstance.of(node, serviceId);
 					instances.computeIfAbsent(serviceId.toLowerCase(Locale.ROOT), (id) -> new ArrayList<>())
@@ -74,6 +77,10 @@ public final class ServiceCatalog {
 				catch (IllegalArgumentException ex) {
 					problems.add("Leaving %s out of service discovery: %s.".formatted(node.name(), ex.getMessage()));
 				}
+			}
+			else if (!node.name().equals(this.cluster.getNodeName())) {
+				problems.add("Leaving %s out of service discovery: it has no spring.application.name."
+					.formatted(node.name()));
 			}
 		}
 		problems.stream().filter((problem) -> !this.snapshot.problems().contains(problem)).forEach(logger::warn);

@@ -67,7 +67,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 
 	@Override
 	public CompletableFuture<PublishResult> publish(Object event) {
-		return send(event, serialize(event), this.instances);
+		return send(event, serialize(event), instances());
 	}
 
 	@Override
@@ -77,7 +77,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 
 	@Override
 	public CompletableFuture<PublishResult> publishAfterCommit(Object event) {
-		return sendAfterCommit(event, this.instances);
+		return sendAfterCommit(event, instances());
 	}
 
 	@Override
@@ -96,6 +96,15 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 	 */
 	public void recordWith(Consumer<Object> recorder) {
 		this.recorder = recorder;
+	}
+
+	private Audience instances() {
+		if (this.application == null) {
+			this.broadcast.statistics()
+				.warn("unnamed", "",
+						"This application has no name, so its events reach every other unnamed application. Set spring.application.name.");
+		}
+		return this.instances;
 	}
 
 	private Item serialize(Object event) {

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param isolated whether it took the ticket alone and nobody has joined it since. Such a
  * ticket says nothing about who came first.
  * @param leading whether it is the leader, or is still stepping down
+ * @param vote whom it supports; {@code null} from a release that does not vote
  */
-record Claim(long version, long ticket, boolean isolated, boolean leading) {
+record Claim(long version, long ticket, boolean isolated, boolean leading, @Nullable Vote vote) {
 
 	private static final AtomTerm TAG = AtomTerm.of("claim");
 
@@ -26,7 +27,7 @@ record Claim(long version, long ticket, boolean isolated, boolean leading) {
 
 	Term toTerm() {
 		return TupleTerm.of(TAG, IntegerTerm.of(this.version), IntegerTerm.of(this.ticket), Term.of(this.isolated),
-				Term.of(this.leading));
+				Term.of(this.leading), (this.vote != null) ? this.vote.toTerm() : AtomTerm.UNDEFINED);
 	}
 
 	static @Nullable Claim read(@Nullable Term term) {
@@ -35,7 +36,7 @@ record Claim(long version, long ticket, boolean isolated, boolean leading) {
 				&& tuple.get(2) instanceof IntegerTerm ticket && ticket.isLong() && ticket.longValue() >= 0
 				&& ticket.longValue() < Long.MAX_VALUE) {
 			return new Claim(version.longValue(), ticket.longValue(), AtomTerm.TRUE.equals(tuple.get(3)),
-					AtomTerm.TRUE.equals(tuple.get(4)));
+					AtomTerm.TRUE.equals(tuple.get(4)), (tuple.size() > 5) ? Vote.read(tuple.get(5)) : null);
 		}
 		return null;
 	}

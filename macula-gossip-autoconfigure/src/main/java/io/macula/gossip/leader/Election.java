@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
@@ -12,8 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One node's part in the election, after Lamport's bakery algorithm. A ready node takes a
- * ticket above all that it knows, and the lowest ticket leads. A node takes a ticket, and
- * later the lead, only after every peer has confirmed its previous step.
+ * ticket above all that it knows. It takes a ticket, and later the lead, only after every
+ * peer has confirmed its previous step.
+ * <p>
+ * Each node supports one candidate: the leader, or else the lowest ticket that reaches
+ * enough nodes. A candidate leads while it has the minimum number of supporters. A node
+ * supports another candidate only after the previous one has confirmed the withdrawal, so
+ * no vote counts twice.
  * <p>
  * It has no I/O, thread or clock. Not thread-safe.
  */
@@ -37,16 +43,31 @@ final class Election {
 
 	private final Map<NodeName, Peer> peers = new HashMap<>();
 
-	private Claim claim = new Claim(1, 0, false, false);
+	private Claim claim = new Claim(1, 0, false, false, new Vote(null, false, 1));
 
 	/**
 	 * The version with which the ticket last changed.
 	 */
 	private long ticketVersion = 1;
 
+	/**
+	 * The candidate that may still count this node's support.
+	 */
+	private @Nullable NodeName supported;
+
+	/**
+	 * The version that withdrew that support, or 0.
+	 */
+	private long withdrawnVersion;
+
 	private long highestTicket;
 
 	private long listeningSince;
+
+	/**
+	 * Whether this node has had time to find the other candidates, or has found them.
+	 */
+	private boolean listened;
 
 	private long steppedAt;
 
@@ -75,8 +96,18 @@ final class Election {
 		if (wasPaused(now)) {
 			return null;
 		}
-		return this.leader ? this.self
-				: claims().filter((entry) -> entry.getValue().leading()).min(RANK).map(Map.Entry::getKey).orElse(null);
+		return this.leader ? this.self : otherLeaders().findFirst().orElse(null);
+	}
+
+	/**
+	 * Return the other nodes that lead, as seen from here or by a peer.
+	 */
+	Stream<NodeName> otherLeaders() {
+		Stream<NodeName> reported = claims().flatMap((entry) -> Stream.ofNullable(entry.getValue().vote()))
+			.filter(Vote::leading)
+			.flatMap((vote) -> Stream.ofNullable(vote.candidate()))
+			.filter((node) -> !node.equals(this.self) && !this.peers.containsKey(node));
+		return Stream.concat(linkedLeaders().sorted(RANK).map(Map.Entry::getKey), reported).distinct();
 	}
 
 	/**
@@ -90,6 +121,7 @@ final class Election {
 	void step(Map<NodeName, ?> links, boolean ready, boolean connecting, long now) {
 		if (wasPaused(now)) {
 			this.listeningSince = now;
+			this.listened = false;
 			dropTicket();
 		}
 		this.steppedAt = now;
@@ -100,17 +132,95 @@ final class Election {
 			dropTicket();
 		}
 		long delay = this.settings.initialDelay().toNanos() * (connecting ? MAX_DELAYS : 1);
-		if (!this.claim.hasTicket() && ready && now - this.listeningSince >= delay && isConfirmed()) {
+		this.listened |= now - this.listeningSince >= delay || hasFoundAll();
+		if (!this.claim.hasTicket() && ready && this.listened && isConfirmed()) {
 			setTicket(++this.highestTicket, claims().findAny().isEmpty());
 		}
+		vote();
 
-		if (!this.claim.hasTicket() || isOutranked() || claims().count() + 1 < this.settings.minimumNodes()) {
+		if (!this.claim.hasTicket() || supporters() < this.settings.minimumNodes()
+				|| linkedLeaders().anyMatch(this::outranksSelf)) {
 			this.leader = false;
 		}
-		else if (!this.claim.leading() && isConfirmed() && claims().noneMatch((entry) -> entry.getValue().leading())) {
+		else if (!this.claim.leading() && isConfirmed() && otherLeaders().findAny().isEmpty()) {
 			this.leader = true;
 			change(this.claim.ticket(), this.claim.isolated(), true);
+			vote();
 		}
+	}
+
+	/**
+	 * Return whether this node reaches as many candidates as one that is already queued.
+	 * A newcomer then need not listen any longer, and can take over at once.
+	 */
+	private boolean hasFoundAll() {
+		return isConfirmed() && claims().map(Map.Entry::getValue)
+			.filter((claim) -> claim.hasTicket() || claim.leading())
+			.flatMap((claim) -> Stream.ofNullable(claim.vote()))
+			.mapToLong(Vote::reach)
+			.max()
+			.orElse(Long.MAX_VALUE) <= reach();
+	}
+
+	private void vote() {
+		NodeName preferred = preferred();
+		Peer previous = (this.supported != null) ? this.peers.get(this.supported) : null;
+		boolean free = previous == null || previous.claim == null
+				|| (this.withdrawnVersion != 0 && previous.confirmed >= this.withdrawnVersion);
+		if (free || Objects.equals(preferred, this.supported)) {
+			this.supported = preferred;
+			this.withdrawnVersion = 0;
+			setVote(new Vote(preferred, preferred != null && isLeading(preferred), reach()));
+		}
+		else {
+			setVote(new Vote(null, false, reach()));
+			this.withdrawnVersion = (this.withdrawnVersion != 0) ? this.withdrawnVersion : this.claim.version();
+		}
+	}
+
+	/**
+	 * Support stays with a leader until it has finished stepping down.
+	 */
+	private @Nullable NodeName preferred() {
+		if (this.claim.leading()) {
+			return this.self;
+		}
+		if (this.supported != null && isLeading(this.supported)) {
+			return this.supported;
+		}
+		Map.Entry<NodeName, Claim> own = Map.entry(this.self, this.claim);
+		return linkedLeaders().min(RANK)
+			.or(() -> Stream.concat(claims(), Stream.of(own))
+				.filter((entry) -> entry.getValue().hasTicket() && reachesEnough(entry))
+				.min(RANK))
+			.map(Map.Entry::getKey)
+			.orElse(null);
+	}
+
+	private boolean reachesEnough(Map.Entry<NodeName, Claim> entry) {
+		Vote vote = entry.getValue().vote();
+		return vote == null
+				|| (entry.getKey().equals(this.self) ? reach() : vote.reach()) >= this.settings.minimumNodes();
+	}
+
+	private boolean isLeading(NodeName node) {
+		return node.equals(this.self) ? this.claim.leading()
+				: linkedLeaders().anyMatch((entry) -> entry.getKey().equals(node));
+	}
+
+	/**
+	 * Count this node's supporters. It has none unless it supports itself. A release that
+	 * does not vote counts while it is linked.
+	 */
+	private long supporters() {
+		return !this.self.equals(this.supported) ? 0
+				: 1 + claims().map(Map.Entry::getValue)
+					.filter((claim) -> claim.vote() == null || this.self.equals(claim.vote().candidate()))
+					.count();
+	}
+
+	private long reach() {
+		return claims().count() + 1;
 	}
 
 	/**
@@ -139,7 +249,7 @@ final class Election {
 		this.peers.forEach((node, peer) -> {
 			if (!peer.calling && !peer.absent && peer.confirmed < this.claim.version()) {
 				peer.calling = true;
-				calls.add(new Call(node, peer, this.claim));
+				calls.add(new Call(node, peer, this.claim, peer.received));
 			}
 		});
 		return calls;
@@ -169,15 +279,20 @@ final class Election {
 	/**
 	 * A call failed.
 	 * @param call the call
-	 * @param absent whether the node is no candidate; if it becomes one, it calls
+	 * @param absent whether the node is no candidate, or no longer; if it becomes one, it
+	 * calls
 	 */
 	void failed(Call call, boolean absent) {
 		call.peer().calling = false;
-		call.peer().absent = absent && call.peer().claim == null;
+		if (absent && call.peer().received == call.received()) {
+			call.peer().absent = true;
+			call.peer().claim = null;
+		}
 	}
 
 	private void record(Peer peer, Claim claim) {
 		peer.absent = false;
+		peer.received++;
 		if (peer.claim == null || claim.version() > peer.claim.version()) {
 			peer.claim = claim;
 		}
@@ -186,6 +301,9 @@ final class Election {
 			// It will queue behind this node
 			change(this.claim.ticket(), false, this.claim.leading());
 		}
+		// The response must count the caller
+		Vote vote = Objects.requireNonNull(this.claim.vote());
+		setVote(new Vote(vote.candidate(), vote.leading(), reach()));
 	}
 
 	private boolean wasPaused(long now) {
@@ -197,7 +315,15 @@ final class Election {
 	}
 
 	private boolean isOutranked() {
-		return claims().anyMatch((entry) -> RANK.compare(entry, Map.entry(this.self, this.claim)) < 0);
+		return claims().anyMatch(this::outranksSelf);
+	}
+
+	private boolean outranksSelf(Map.Entry<NodeName, Claim> entry) {
+		return RANK.compare(entry, Map.entry(this.self, this.claim)) < 0;
+	}
+
+	private Stream<Map.Entry<NodeName, Claim>> linkedLeaders() {
+		return claims().filter((entry) -> entry.getValue().leading());
 	}
 
 	private Stream<Map.Entry<NodeName, Claim>> claims() {
@@ -213,7 +339,14 @@ final class Election {
 	}
 
 	private void change(long ticket, boolean isolated, boolean leading) {
-		this.claim = new Claim(this.claim.version() + 1, ticket, isolated, leading);
+		this.claim = new Claim(this.claim.version() + 1, ticket, isolated, leading, this.claim.vote());
+	}
+
+	private void setVote(Vote vote) {
+		if (!vote.equals(this.claim.vote())) {
+			this.claim = new Claim(this.claim.version() + 1, this.claim.ticket(), this.claim.isolated(),
+					this.claim.leading(), vote);
+		}
 	}
 
 	/**
@@ -222,8 +355,9 @@ final class Election {
 	 * @param node the node to call
 	 * @param peer its state on the link that the call uses
 	 * @param claim the claim
+	 * @param received how many claims had come from the node
 	 */
-	record Call(NodeName node, Peer peer, Claim claim) {
+	record Call(NodeName node, Peer peer, Claim claim, long received) {
 	}
 
 	static final class Peer {
@@ -236,6 +370,8 @@ final class Election {
 		 * The version of this node's claim that it has confirmed.
 		 */
 		private long confirmed;
+
+		private long received;
 
 		private boolean calling;
 

@@ -99,6 +99,8 @@ public final class GossipLeadership
 	 */
 	private volatile Outcome outcome = new Outcome(null, false, 0);
 
+	private final RivalLeaders rivals = new RivalLeaders();
+
 	private int runningJobs;
 
 	public GossipLeadership(GossipClusterService cluster, ElectionSettings settings, @Nullable String application,
@@ -264,9 +266,9 @@ public final class GossipLeadership
 		}
 		Election election = this.election;
 		if (election != null) {
-			boolean connecting = !election.claim().hasTicket()
-					&& this.cluster.getNodes().stream().anyMatch((node) -> !node.isConnected());
+			boolean connecting = !election.claim().hasTicket() && this.cluster.isConnecting();
 			election.step(links(election.self()), isRunning() && this.cluster.isReady(), connecting, now);
+			this.rivals.check(election, now);
 		}
 		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
 				election != null && election.isLeader(now), now);

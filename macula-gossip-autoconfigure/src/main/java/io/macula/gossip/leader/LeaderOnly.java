@@ -12,6 +12,11 @@ import java.lang.annotation.Target;
  * and must not be private, static or final. As with {@code @Transactional}, a call from
  * within the same bean is not intercepted.
  * <p>
+ * A {@code fixedDelay} or {@code fixedRate} job, or a start-up task such as a listener
+ * for {@code ApplicationReadyEvent}, that an instance has skipped and never run is run
+ * once when that instance becomes the leader. A {@code cron} job is not. The annotation
+ * has no effect on {@code @PostConstruct} methods.
+ * <p>
  * A leader that steps down waits up to 20 seconds for running methods before its
  * successor starts. Start-up fails unless {@code macula.gossip.leader.enabled} is set.
  */

@@ -2,13 +2,11 @@ package io.macula.gossip.leader;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.function.Supplier;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.Internal;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
-import org.jspecify.annotations.Nullable;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
@@ -16,27 +14,34 @@ import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Proxies the beans that have {@link LeaderOnly} methods.
  */
 @Internal
-public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
+public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
+		implements ApplicationListener<LeadershipGrantedEvent>, DisposableBean {
+
+	private static final Log logger = LogFactory.getLog(Leadership.class);
+
+	private final LeaderJobs jobs;
 
 	private final BeanFactory beans;
 
 	public LeaderOnlyPostProcessor(BeanFactory beans) {
 		this.beans = beans;
-		Supplier<Leadership> leadership = SingletonSupplier.of(() -> beans.getBean(Leadership.class));
+		this.jobs = new LeaderJobs(beans);
 		this.advisor = new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, LeaderOnly.class, true),
-				(MethodInterceptor) (invocation) -> invoke(leadership.get(), invocation));
+				this.jobs);
 		setProxyTargetClass(true);
 		// A skipped method opens no transaction
 		setBeforeExistingAdvisors(true);
@@ -44,19 +49,22 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 		setOrder(Ordered.LOWEST_PRECEDENCE - 1);
 	}
 
-	private static @Nullable Object invoke(Leadership leadership, MethodInvocation invocation) throws Throwable {
-		if (!(leadership instanceof GossipLeadership jobs)) {
-			return leadership.isLeader() ? invocation.proceed() : null;
-		}
-		if (!jobs.beginJob()) {
-			return null;
-		}
-		try {
-			return invocation.proceed();
-		}
-		finally {
-			jobs.endJob();
-		}
+	/**
+	 * Return how many calls were skipped.
+	 * @return a number that never falls
+	 */
+	public long skippedRuns() {
+		return this.jobs.skipped();
+	}
+
+	@Override
+	public void onApplicationEvent(LeadershipGrantedEvent event) {
+		this.jobs.granted();
+	}
+
+	@Override
+	public void destroy() {
+		this.jobs.close();
 	}
 
 	@Override
@@ -90,6 +98,11 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 					"The method %s is @LeaderOnly, but leadership is disabled.".formatted(name),
 					"Set macula.gossip.leader.enabled=true and leave macula.gossip.enabled on, or remove the annotation.");
 		}
+		if (isLifecycleCallback(type, method)) {
+			logger.warn(
+					"@LeaderOnly has no effect on the lifecycle callback %s, which runs on every instance. For a start-up task, use @EventListener(ApplicationReadyEvent.class) instead."
+						.formatted(name));
+		}
 		int modifiers = method.getModifiers();
 		Assert.state(method.getReturnType() == void.class,
 				() -> "The @LeaderOnly method %s must return void, because it has no result when it is skipped."
@@ -99,6 +112,16 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 						&& !Modifier.isFinal(modifiers | type.getModifiers()),
 				() -> "The @LeaderOnly method %s cannot be intercepted. It must not be private, static or final, nor in a final class."
 					.formatted(name));
+	}
+
+	/**
+	 * Spring calls these on the bean itself, and not through its proxy.
+	 */
+	private static boolean isLifecycleCallback(Class<?> type, Method method) {
+		return AnnotatedElementUtils.isAnnotated(method, "jakarta.annotation.PostConstruct")
+				|| AnnotatedElementUtils.isAnnotated(method, "jakarta.annotation.PreDestroy")
+				|| (InitializingBean.class.isAssignableFrom(type) && method.getName().equals("afterPropertiesSet"))
+				|| (DisposableBean.class.isAssignableFrom(type) && method.getName().equals("destroy"));
 	}
 
 }

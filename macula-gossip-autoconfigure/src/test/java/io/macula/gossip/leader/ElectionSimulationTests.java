@@ -104,6 +104,76 @@ class ElectionSimulationTests {
 		});
 	}
 
+	@Test
+	void whenConnectivityIsArbitraryAMajorityShouldHaveOneLeaderIfAnyNodeReachesIt() {
+		forSeeds((random) -> {
+			int size = 3 + random.nextInt(5);
+			SimulatedElection cluster = joined(random, size, size / 2 + 1);
+			for (int round = 0; round < 6; round++) {
+				cluster.heal();
+				for (int cuts = random.nextInt(size * size); cuts > 0; cuts--) {
+					int first = random.nextInt(size);
+					cluster.cut(cluster.nodes().get(first),
+							cluster.nodes().get((first + 1 + random.nextInt(size - 1)) % size));
+				}
+				cluster.run(SETTLE, NOTHING);
+				List<SimulatedElection.Node> leaders = cluster.leaders();
+				assertThat(leaders).as("%s", cluster.nodes())
+					.hasSize(cluster.nodes().stream().anyMatch((node) -> cluster.reach(node) > size / 2) ? 1 : 0);
+				cluster.run(Duration.ofSeconds(2), () -> assertThat(cluster.working()).isEqualTo(leaders));
+			}
+		});
+	}
+
+	@Test
+	void whenOnlyTheLeaderAndItsSuccessorAreCutApartShouldKeepTheLeader() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 3, 1 + random.nextInt(2));
+			SimulatedElection.Node leader = cluster.nodes().get(0);
+			cluster.cut(leader, cluster.nodes().get(1));
+			cluster.run(SETTLE, () -> assertThat(cluster.working()).containsExactly(leader));
+			assertThat(cluster.nodes()).extracting(cluster::leaderAt).containsOnly(leader.name());
+		});
+	}
+
+	@Test
+	void whenTheOldestReachesTooFewShouldElectTheNext() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 5, 3);
+			cluster.nodes().subList(2, 5).forEach((node) -> cluster.cut(cluster.nodes().get(0), node));
+			cluster.run(SETTLE, () -> assertThat(cluster.working()).hasSizeLessThan(2));
+			assertThat(cluster.leaders()).containsExactly(cluster.nodes().get(1));
+		});
+	}
+
+	@Test
+	void whenAPartitionHealsTheOldLeaderShouldWaitForTheCurrentOne() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 3, 2);
+			cluster.nodes().get(0).side = 1;
+			cluster.run(SETTLE, NOTHING);
+			cluster.releaseSteps = 40;
+			cluster.nodes().get(0).side = 0;
+			for (int round = 0; round < 10; round++) {
+				cluster.run(Duration.ofMillis(random.nextInt(2000)),
+						() -> assertThat(cluster.working()).hasSizeLessThan(2));
+				cluster.leaders().forEach(SimulatedElection.Node::yield);
+			}
+		});
+	}
+
+	/**
+	 * Start nodes one after the other, so that the first leads and the second is next.
+	 */
+	private static SimulatedElection joined(Random random, int size, int minimum) {
+		SimulatedElection cluster = new SimulatedElection(random, minimum);
+		for (int i = 0; i < size; i++) {
+			cluster.join(0);
+			cluster.run(Duration.ofSeconds(6), NOTHING);
+		}
+		return cluster;
+	}
+
 	private static void inject(SimulatedElection cluster, Random random) {
 		int fault = (cluster.nodes().size() < 2) ? 0 : random.nextInt(7);
 		switch (fault) {

@@ -4,11 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 
 import io.macula.gossip.NodeName;
 
@@ -26,6 +28,8 @@ final class SimulatedElection {
 
 	private final List<Runnable> inFlight = new LinkedList<>();
 
+	private final Set<Set<Node>> cuts = new HashSet<>();
+
 	private final Random random;
 
 	private final ElectionSettings settings;
@@ -33,6 +37,11 @@ final class SimulatedElection {
 	private long now;
 
 	private int names;
+
+	/**
+	 * How long jobs take to finish, on average.
+	 */
+	int releaseSteps = 4;
 
 	SimulatedElection(Random random, int minimumNodes) {
 		this.random = random;
@@ -45,6 +54,28 @@ final class SimulatedElection {
 
 	List<Node> leaders() {
 		return this.nodes.stream().filter((node) -> node.pausedSteps == 0 && node.election.isLeader(this.now)).toList();
+	}
+
+	/**
+	 * Return the nodes that lead, or are still finishing their jobs.
+	 */
+	List<Node> working() {
+		return this.nodes.stream().filter((node) -> node.election.claim().leading()).toList();
+	}
+
+	void cut(Node first, Node second) {
+		this.cuts.add(Set.of(first, second));
+	}
+
+	void heal() {
+		this.cuts.clear();
+	}
+
+	/**
+	 * Return how many nodes one reaches, including itself.
+	 */
+	long reach(Node node) {
+		return 1 + this.nodes.stream().filter((other) -> other != node && reaches(node, other)).count();
 	}
 
 	NodeName leaderAt(Node node) {
@@ -79,7 +110,8 @@ final class SimulatedElection {
 		Map<NodeName, Long> links = new HashMap<>();
 		node.links.forEach((other, link) -> links.put(other.name(), link));
 		node.election.step(links, node.ready, false, this.now);
-		if (node.election.claim().leading() && !node.election.isLeader(this.now) && this.random.nextInt(4) == 0) {
+		if (node.election.claim().leading() && !node.election.isLeader(this.now)
+				&& this.random.nextInt(this.releaseSteps) == 0) {
 			node.election.released();
 		}
 		node.election.takeCalls().forEach((call) -> this.inFlight.add(() -> deliver(node, call)));
@@ -102,7 +134,8 @@ final class SimulatedElection {
 	}
 
 	private boolean reaches(Node from, Node to) {
-		return this.nodes.contains(to) && from.side == to.side && to.pausedSteps == 0;
+		return this.nodes.contains(to) && from.side == to.side && !this.cuts.contains(Set.of(from, to))
+				&& to.pausedSteps == 0;
 	}
 
 	private void deliver(Node from, Election.Call call) {
@@ -111,7 +144,8 @@ final class SimulatedElection {
 			.filter((node) -> node.name().equals(call.node()))
 			.findFirst()
 			.orElse(null);
-		boolean counts = to != null && reaches(from, to) && to.election.received(from.name(), call.claim());
+		boolean counts = to != null && reaches(from, to)
+				&& to.election.received(from.name(), Claim.read(call.claim().toTerm()));
 		Claim response = counts ? to.election.claim() : null;
 		this.inFlight.add(() -> {
 			if (counts) {

@@ -1,6 +1,7 @@
 package io.macula.gossip.autoconfigure.cloud;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.autoconfigure.ApplicationName;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.cloud.DiscoveryEventPublisher;
@@ -51,7 +52,10 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 public final class GossipDiscoveryAutoConfiguration {
 
 	@Bean
-	ServiceCatalog gossipServiceCatalog(GossipClusterService cluster) {
+	ServiceCatalog gossipServiceCatalog(GossipClusterService cluster, ApplicationContext context) {
+		if (context.containsBean("servletContext") || context.containsBean("httpHandler")) {
+			ApplicationName.expected(context.getEnvironment(), "other applications cannot discover it");
+		}
 		return new ServiceCatalog(cluster);
 	}
 

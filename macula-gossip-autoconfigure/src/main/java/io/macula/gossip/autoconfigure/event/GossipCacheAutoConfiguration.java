@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.autoconfigure.ApplicationName;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.broadcast.Broadcast;
@@ -63,8 +64,8 @@ public final class GossipCacheAutoConfiguration {
 	BroadcastCaches gossipClusterCaches(@Qualifier("gossipCacheBroadcast") Broadcast broadcast,
 			GossipProperties properties, ListableBeanFactory beans, Environment environment) {
 		return new BroadcastCaches(broadcast,
-				new LocalCaches(properties.getCache().getNames(), () -> cacheManagers(beans)),
-				environment.getProperty("spring.application.name"));
+				new LocalCaches(properties.getCache().getNames(), () -> cacheManagers(beans)), ApplicationName
+					.expected(environment, "it shares cache evictions with every other unnamed application"));
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure.event;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.autoconfigure.ApplicationName;
 import io.macula.gossip.autoconfigure.ContextTree;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
@@ -62,7 +63,7 @@ public final class GossipEventAutoConfiguration {
 			ListenerTypeCollector collector, ObjectProvider<GossipMessageConverter> converter,
 			ApplicationContext context, ObjectProvider<ObservationRegistry> observations) {
 		return new BroadcastEventPublisher(broadcast, collector.types(), converter.getIfUnique(),
-				ContextTree.publisherOf(context), context.getEnvironment().getProperty("spring.application.name"),
+				ContextTree.publisherOf(context), ApplicationName.of(context.getEnvironment()),
 				observations.getIfUnique(() -> ObservationRegistry.NOOP));
 	}
 

@@ -7,6 +7,7 @@ import java.util.Objects;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.autoconfigure.ApplicationName;
 import io.macula.gossip.autoconfigure.ContextTree;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
@@ -62,7 +63,9 @@ public final class GossipLeaderAutoConfiguration {
 			}
 			return new GossipLeadership(cluster,
 					new ElectionSettings(minimum, properties.getInterval().multipliedBy(2), maxPause(properties)),
-					context.getEnvironment().getProperty("spring.application.name"), ContextTree.publisherOf(context));
+					ApplicationName.expected(context.getEnvironment(),
+							"it shares its leader with every other unnamed application, and may never run its jobs"),
+					ContextTree.publisherOf(context));
 		}
 
 		/**
