@@ -1,0 +1,203 @@
+package io.macula.gossip.integration.deployment;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.Lan;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Seed;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Deploys three instances of {@link Shop} on hosts of their own, and applies a seeded
+ * sequence of changes and faults. Each kind occurs once, or repeatedly for
+ * {@code -Dgossip.deployment.minutes}.
+ */
+@Requires(Lan.Possible.class)
+class DeploymentIntegrationTests {
+
+	private static final int INSTANCES = 3;
+
+	private static final int DATABASE_HOST = 4;
+
+	private static final String DATABASE = "jdbc:h2:tcp://10.77.0.4/mem:shop;DB_CLOSE_DELAY=-1;USER=sa;"
+			+ "INIT=create table if not exists price_change (item int)\\;create index if not exists items on price_change (item)";
+
+	/**
+	 * Longer than the clients' timeouts, so that requests of a fault have ended.
+	 */
+	private static final Duration RECOVERY = Duration.ofSeconds(6);
+
+	private final Random random = new Random(Seed.of(getClass()));
+
+	private final History history = new History();
+
+	private final ShopProcess[] shops = new ShopProcess[INSTANCES];
+
+	private Lan lan;
+
+	@Test
+	@Timeout(value = 2, unit = TimeUnit.HOURS)
+	void whenInstancesRestartAndFailShouldLoseNothingInSilence() throws Exception {
+		long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("gossip.deployment.minutes", 0));
+		try (Lan hosts = new Lan(DATABASE_HOST); ChildProcess database = startDatabase(hosts)) {
+			this.lan = hosts;
+			database.awaitLine((line) -> line.contains("TCP server running"));
+			deploy();
+			do {
+				List<Change> changes = new ArrayList<>(List.of(Change.values()));
+				Collections.shuffle(changes, this.random);
+				for (Change change : changes) {
+					apply(change);
+					assertConsistentOnceQuiet();
+				}
+			}
+			while (System.nanoTime() - end < 0);
+			this.history.assertNoRequestFailedWithoutAFault();
+			this.history.assertTheJobRanOnOneInstanceAtATime();
+			this.history.assertEveryEventWasReceivedOrReported();
+			assertThat(this.history.counts()).containsKeys("request", "orderly handovers", "events reported as missed");
+		}
+		finally {
+			System.out.println(this.history.counts());
+			this.history.processes().forEach(ShopProcess::close);
+		}
+	}
+
+	private static ChildProcess startDatabase(Lan lan) {
+		return new ChildProcess(
+				Stream
+					.concat(lan.command(DATABASE_HOST).stream(),
+							ChildProcess
+								.java("-Dh2.bindAddress=10.77.0.4", "org.h2.tools.Server", "-tcp", "-tcpAllowOthers",
+										"-ifNotExists")
+								.stream())
+					.toList());
+	}
+
+	/**
+	 * Three JVMs that start at once can pause each other, which counts as a fault.
+	 */
+	private void deploy() {
+		long begun = System.nanoTime();
+		start(0).name();
+		IntStream.range(1, INSTANCES).forEach(this::start);
+		awaitAgreement();
+		this.history.fault(begun, System.nanoTime());
+	}
+
+	private void apply(Change change) throws Exception {
+		this.history.count(change.name().toLowerCase(Locale.ROOT), 1);
+		int index = this.random.nextBoolean() ? leader() : this.random.nextInt(INSTANCES);
+		System.out.println(Instant.now() + " " + change + " of " + this.shops[index].name());
+		if (change == Change.ROLLING_RESTART) {
+			for (int i = 0; i < INSTANCES; i++) {
+				restart((index + i) % INSTANCES);
+			}
+			return;
+		}
+		long begun = System.nanoTime();
+		inject(change, index);
+		awaitAgreement();
+		hold(RECOVERY);
+		// A request or a run may have begun just before
+		this.history.fault(begun - TimeUnit.SECONDS.toNanos(1), System.nanoTime());
+	}
+
+	private void restart(int index) throws InterruptedException {
+		ShopProcess old = this.shops[index];
+		// Unlike Process.destroy, this leaves its output open
+		old.signal("TERM");
+		old.awaitExit();
+		Awaitility.await("the last event of a stopped instance")
+			.until(() -> Stream.of(this.shops).allMatch((shop) -> shop == old || History.isUpToDate(shop, old)));
+		start(index);
+		awaitAgreement();
+	}
+
+	private void inject(Change fault, int index) throws InterruptedException {
+		int host = index + 1;
+		switch (fault) {
+			case CRASH -> {
+				this.shops[index].kill();
+				start(index);
+			}
+			case PAUSE -> {
+				this.shops[index].signal("STOP");
+				hold(Duration.ofSeconds(1 + this.random.nextInt(9)));
+				this.shops[index].signal("CONT");
+			}
+			case PARTITION -> partition(host, "1 2 3".replace(String.valueOf(host), ""));
+			default -> partition(host, String.valueOf((host + this.random.nextInt(2)) % INSTANCES + 1));
+		}
+	}
+
+	private void partition(int host, String others) {
+		this.lan.run("partition", host, others);
+		hold(Duration.ofSeconds(7 + this.random.nextInt(6)));
+		this.lan.run("heal");
+	}
+
+	private void assertConsistentOnceQuiet() throws InterruptedException {
+		for (ShopProcess shop : this.shops) {
+			shop.ask("quiet");
+		}
+		for (ShopProcess shop : this.shops) {
+			Awaitility.await().untilAsserted(() -> {
+				assertThat(shop.ask("stale")).as(() -> "stale entries\n" + shop.log()).isEqualTo("0");
+				assertThat(Stream.of(this.shops).allMatch((sender) -> History.isUpToDate(shop, sender)))
+					.as(() -> "last events\n" + shop.log())
+					.isTrue();
+			});
+			this.history.count("cache entries compared", Shop.ITEMS);
+		}
+		for (ShopProcess shop : this.shops) {
+			shop.ask("write");
+		}
+	}
+
+	private ShopProcess start(int index) {
+		this.shops[index] = new ShopProcess(this.lan, index + 1, DATABASE);
+		this.history.started(this.shops[index]);
+		return this.shops[index];
+	}
+
+	private void awaitAgreement() {
+		List<String> names = Stream.of(this.shops).map(ShopProcess::name).toList();
+		Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+			String leader = this.shops[0].ask("leader");
+			for (ShopProcess shop : this.shops) {
+				assertThat(shop.ask("ready")).as(shop::log).isEqualTo(String.valueOf(INSTANCES));
+				assertThat(shop.ask("leader")).as(shop::log).isEqualTo(leader).isIn(names);
+			}
+		});
+	}
+
+	private int leader() throws InterruptedException {
+		return Math.max(0, Stream.of(this.shops).map(ShopProcess::name).toList().indexOf(this.shops[0].ask("leader")));
+	}
+
+	private static void hold(Duration time) {
+		Awaitility.await().pollDelay(time).atMost(time.plusMinutes(1)).until(() -> true);
+	}
+
+	private enum Change {
+
+		ROLLING_RESTART, CRASH, PAUSE, PARTITION, PARTIAL_PARTITION
+
+	}
+
+}
