@@ -86,6 +86,14 @@ class LeaderJobTests {
 	}
 
 	@Test
+	void whenTheOldestInstanceCanNeverReachItsMinimumShouldElectAnother() {
+		ApplicationContext laptop = this.cluster.start("orders", Jobs.class, LEADER,
+				"macula.gossip.leader.minimum-nodes=1000", "macula.gossip.interval=100ms");
+		awaitRuns(laptop, "construct");
+		Awaitility.await().until(this.cluster.start("orders", Jobs.class, LEADER).getBean(Leadership.class)::isLeader);
+	}
+
+	@Test
 	void whenANodeHasLeftShouldNotCountItAsConnecting() {
 		GossipClusterService service = this.cluster.start("orders", Jobs.class, LEADER)
 			.getBean(GossipClusterService.class);

@@ -43,7 +43,7 @@ final class Election {
 
 	private final Map<NodeName, Peer> peers = new HashMap<>();
 
-	private Claim claim = new Claim(1, 0, false, false, new Vote(null, false, 1));
+	private Claim claim = new Claim(1, 0, false, false, new Vote(null, false, 1, false));
 
 	/**
 	 * The version with which the ticket last changed.
@@ -170,10 +170,10 @@ final class Election {
 		if (free || Objects.equals(preferred, this.supported)) {
 			this.supported = preferred;
 			this.withdrawnVersion = 0;
-			setVote(new Vote(preferred, preferred != null && isLeading(preferred), reach()));
+			setVote(preferred, preferred != null && isLeading(preferred));
 		}
 		else {
-			setVote(new Vote(null, false, reach()));
+			setVote(null, false);
 			this.withdrawnVersion = (this.withdrawnVersion != 0) ? this.withdrawnVersion : this.claim.version();
 		}
 	}
@@ -199,8 +199,8 @@ final class Election {
 
 	private boolean reachesEnough(Map.Entry<NodeName, Claim> entry) {
 		Vote vote = entry.getValue().vote();
-		return vote == null
-				|| (entry.getKey().equals(this.self) ? reach() : vote.reach()) >= this.settings.minimumNodes();
+		return entry.getKey().equals(this.self) ? reach() >= this.settings.minimumNodes()
+				: vote == null || vote.eligible();
 	}
 
 	private boolean isLeading(NodeName node) {
@@ -303,7 +303,7 @@ final class Election {
 		}
 		// The response must count the caller
 		Vote vote = Objects.requireNonNull(this.claim.vote());
-		setVote(new Vote(vote.candidate(), vote.leading(), reach()));
+		setVote(vote.candidate(), vote.leading());
 	}
 
 	private boolean wasPaused(long now) {
@@ -342,7 +342,8 @@ final class Election {
 		this.claim = new Claim(this.claim.version() + 1, ticket, isolated, leading, this.claim.vote());
 	}
 
-	private void setVote(Vote vote) {
+	private void setVote(@Nullable NodeName candidate, boolean leading) {
+		Vote vote = new Vote(candidate, leading, reach(), reach() >= this.settings.minimumNodes());
 		if (!vote.equals(this.claim.vote())) {
 			this.claim = new Claim(this.claim.version() + 1, this.claim.ticket(), this.claim.isolated(),
 					this.claim.leading(), vote);

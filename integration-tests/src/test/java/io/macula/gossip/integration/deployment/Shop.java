@@ -49,7 +49,7 @@ import org.springframework.web.client.RestClient;
 @EnableScheduling
 @Import({ Shop.Prices.class, Shop.Traffic.class })
 @RestController
-class Shop {
+public class Shop {
 
 	static final int ITEMS = 20;
 
