@@ -13,6 +13,12 @@ public final class ServiceMetadata {
 	public static final String HTTP_PORT = "http.port";
 
 	/**
+	 * Takes the place of {@link #HTTP_PORT} while the node is out of rotation, so that no
+	 * caller finds it.
+	 */
+	public static final String HTTP_INACTIVE_PORT = "http.inactive-port";
+
+	/**
 	 * Host of the web server. By default the address of the node's link.
 	 */
 	public static final String HTTP_HOST = "http.host";

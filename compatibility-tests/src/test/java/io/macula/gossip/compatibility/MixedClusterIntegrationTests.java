@@ -2,6 +2,8 @@ package io.macula.gossip.compatibility;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
@@ -20,11 +22,17 @@ class MixedClusterIntegrationTests {
 	@Test
 	void whenSpringBootVersionsDifferShouldLinkCallAndReport() throws Exception {
 		Node.Cluster cluster = new Node.Cluster(true);
-		try (Node boot3 = Node.onSpringBoot3(cluster); Node boot4 = Node.of(Build.CURRENT, cluster)) {
+		try (Node boot3 = Node.onSpringBoot3(cluster, "--spring.application.name=orders",
+				"--management.endpoint.health.probes.enabled=true", "--macula.gossip.discovery.health-group=readiness");
+				Node boot4 = Node.of(Build.CURRENT, cluster)) {
 			boot3.awaitLinkWith(boot4);
 			assertThat(boot3.call(boot4)).startsWith(QUOTE + "4.2.");
 			assertThat(boot4.call(boot3)).startsWith(QUOTE + "3.5.");
+			Awaitility.await().until(() -> boot4.get("/actuator/gossip/default").contains("\"http.port\""));
 			for (Node node : List.of(boot3, boot4)) {
+				assertThat(node.get("/actuator/gossipdashboard")).contains("dashboard.js");
+				assertThat(node.<List<String>>read("/actuator/gossipdashboard/data", "$..application"))
+					.containsExactlyInAnyOrder("orders", "sample");
 				assertThat(node.<String>read("/actuator/health", "$.components.gossip.status")).isEqualTo("UP");
 				Awaitility.await().until(() -> node.<Boolean>read("/actuator/gossip/default", "$.members[0].ready"));
 				assertThat(node.<Integer>read("/actuator/health", "$.components.gossip.details.connected")).isOne();
@@ -59,8 +67,15 @@ class MixedClusterIntegrationTests {
 		String[] features = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
 				"--macula.gossip.cache.names=prices", "--spring.jackson.property-naming-strategy=SNAKE_CASE" };
 		try (Node baseline = Node.of(Build.BASELINE, cluster, features);
-				Node current = Node.of(Build.CURRENT, cluster, features)) {
+				Node current = Node.of(Build.CURRENT, cluster,
+						Stream
+							.concat(Stream.of(features), Stream.of("--macula.gossip.discovery.register=false",
+									"--macula.gossip.environment=staging"))
+							.toArray(String[]::new))) {
 			baseline.awaitLinkWith(current);
+			assertThat(baseline.<Map<String, String>>read("/actuator/gossip/default", "$.members[0].metadata"))
+				.containsKey("http.host")
+				.doesNotContainKey("http.port");
 			for (Node sender : List.of(baseline, current)) {
 				Node receiver = (sender != baseline) ? baseline : current;
 				String text = "from-" + sender.name();

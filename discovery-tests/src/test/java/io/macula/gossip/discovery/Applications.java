@@ -8,13 +8,19 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Loopback;
+import org.awaitility.Awaitility;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.MediaType;
+import org.springframework.web.client.RestClient;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Real applications in one cluster on the loopback interface.
@@ -64,6 +70,42 @@ final class Applications implements AutoCloseable {
 
 	static int port(ConfigurableApplicationContext context) {
 		return context.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
+	}
+
+	List<String> common() {
+		return this.common;
+	}
+
+	/**
+	 * Send a GET request, and return the status and the body.
+	 */
+	static String get(int port, String path, String... headers) {
+		return RestClient.create("http://127.0.0.1:" + port).get().uri(path).headers((all) -> {
+			for (int i = 0; i < headers.length; i += 2) {
+				all.add(headers[i], headers[i + 1]);
+			}
+		}).exchange((request, response) -> response.getStatusCode().value() + " " + response.bodyTo(String.class));
+	}
+
+	static int post(ConfigurableApplicationContext server, String path, String json) {
+		return RestClient.create("http://127.0.0.1:" + port(server))
+			.post()
+			.uri(path)
+			.contentType(MediaType.APPLICATION_JSON)
+			.body(json)
+			.exchange((request, response) -> response.getStatusCode().value());
+	}
+
+	/**
+	 * Wait until ten calls to {@code orders} are answered by exactly these instances.
+	 */
+	static void awaitAnswersFrom(ConfigurableApplicationContext caller, String... labels) {
+		RestClient client = caller.getBean(RestClient.Builder.class).build();
+		Awaitility.await()
+			.ignoreExceptions()
+			.untilAsserted(() -> assertThat(IntStream.range(0, 10)
+				.mapToObj((call) -> client.get().uri("http://orders/label").retrieve().body(String.class)))
+				.containsOnly(labels));
 	}
 
 	@Override

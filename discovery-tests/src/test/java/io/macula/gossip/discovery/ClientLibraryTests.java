@@ -92,6 +92,27 @@ class ClientLibraryTests {
 	}
 
 	@Test
+	void whenAnotherApplicationHasAnOddNameOrMetadataShouldStillRoute() {
+		try (ConfigurableApplicationContext spaced = applications.start("My Orders", OrdersApplication.class,
+				"label=spaced", "macula.gossip.metadata.cors=yes", "macula.gossip.metadata.response-timeout=soon",
+				"macula.gossip.metadata.weight=heavy");
+				ConfigurableApplicationContext odd = applications.start("b\u00fccher_1.", OrdersApplication.class);
+				ConfigurableApplicationContext invalid = applications.start("a{b}(", OrdersApplication.class);
+				ConfigurableApplicationContext gateway = applications.start("gateway", Gateway.class,
+						"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
+						"spring.cloud.gateway.server.webflux.discovery.locator.enabled=true");
+				ConfigurableApplicationContext admin = applications.start("admin", Admin.class)) {
+			Awaitility.await()
+				.until(() -> gateway.getBean(DiscoveryClient.class).getServices().contains("b\u00fccher_1."));
+			awaitAnswer(gateway, "/My-Orders/label", "200 spaced");
+			awaitAnswer(gateway, "/orders/label", "200 orders");
+			Awaitility.await().untilAsserted(() -> assertThat(healthUrls(admin, "orders")).hasSize(1));
+			assertThat(caller.getBean(OrdersFeignClient.class).label()).isEqualTo("orders");
+			assertThat(caller.getBean(DiscoveryClient.class).getInstances("My Orders")).hasSize(1);
+		}
+	}
+
+	@Test
 	void springBootAdminFollowsTheCluster() {
 		try (ConfigurableApplicationContext admin = applications.start("admin", Admin.class)) {
 			String healthUrl = "http://127.0.0.1:%s/manage/health"
@@ -119,11 +140,7 @@ class ClientLibraryTests {
 	}
 
 	private static String get(ConfigurableApplicationContext server, String path) {
-		return RestClient.create("http://127.0.0.1:" + Applications.port(server))
-			.get()
-			.uri(path)
-			.header("Accept", "application/json")
-			.exchange((request, response) -> response.getStatusCode().value() + " " + response.bodyTo(String.class));
+		return Applications.get(Applications.port(server), path, "Accept", "application/json");
 	}
 
 	interface OrdersExchange {

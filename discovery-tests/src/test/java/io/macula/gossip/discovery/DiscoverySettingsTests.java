@@ -20,6 +20,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.serviceregistry.Registration;
+import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.cloud.netflix.eureka.serviceregistry.EurekaRegistration;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -74,9 +75,9 @@ class DiscoverySettingsTests {
 		HttpServer eureka = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		eureka.createContext("/", DiscoverySettingsTests::sendRegistry);
 		eureka.start();
-		try (ConfigurableApplicationContext context = this.applications.start("orders", OrdersApplication.class,
-				property, "eureka.client.enabled=true", "eureka.client.register-with-eureka=false",
-				"eureka.client.service-url.defaultZone=http://127.0.0.1:%d/"
+		try (ConfigurableApplicationContext context = this.applications.start("orders",
+				MigrationTests.EurekaListener.class, property, "eureka.client.enabled=true",
+				"eureka.client.register-with-eureka=false", "eureka.client.service-url.defaultZone=http://127.0.0.1:%d/"
 					.formatted(eureka.getAddress().getPort()))) {
 			assertThat(context.getBean(DiscoveryClient.class).getInstances("orders"))
 				.extracting(ServiceInstance::getHost)
@@ -86,6 +87,9 @@ class DiscoverySettingsTests {
 				.containsExactly(host);
 			assertThat(context.getBean(LoadBalancerClient.class).choose("orders").getHost()).isEqualTo(host);
 			assertThat(context.getBean(Registration.class)).isInstanceOf(EurekaRegistration.class);
+			assertThat(context.getBeansOfType(ServiceRegistry.class)).containsOnlyKeys("eurekaServiceRegistry");
+			assertThat(context.getBean(MigrationTests.EurekaListener.class).seen).containsExactlyInAnyOrder("orders",
+					"any");
 		}
 		finally {
 			eureka.stop(0);

@@ -322,7 +322,8 @@ public class GossipEndpoint {
 	 * @param connectedAt when it last came up; {@code null} if it is not up
 	 * @param lastHeardAt when its last announcement was received
 	 * @param lastError why it is not up; {@code null} if it is up
-	 * @param metadata the metadata that it published over its link
+	 * @param metadata the metadata that it published over its link, with credentials
+	 * masked
 	 * @param application name of its application; {@code null} if it published none
 	 * @param ready whether it is connected and its application accepts traffic
 	 */
@@ -339,8 +340,8 @@ public class GossipEndpoint {
 
 		static MemberDescriptor of(GossipNode node) {
 			return new MemberDescriptor(node.name().value(), lowerCase(node.state()), node.address().getHostAddress(),
-					node.discoveredAt(), node.connectedAt(), node.lastHeardAt(), node.lastError(), node.metadata(),
-					node.application(), node.isReady());
+					node.discoveredAt(), node.connectedAt(), node.lastHeardAt(), node.lastError(),
+					MaskedMetadata.of(node.metadata()), node.application(), node.isReady());
 		}
 
 	}

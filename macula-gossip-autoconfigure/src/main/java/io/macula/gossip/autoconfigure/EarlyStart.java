@@ -4,10 +4,10 @@ import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -20,23 +20,28 @@ public final class EarlyStart implements SmartLifecycle, DisposableBean {
 
 	private final GossipClusterService cluster;
 
-	private final ObjectProvider<ContextTree> contextTree;
+	private final @Nullable ContextTree contextTree;
 
 	private final CompletableFuture<Boolean> delivery = new CompletableFuture<>();
+
+	private volatile boolean startedEarly;
 
 	private volatile boolean running;
 
 	public EarlyStart(GossipClusterService cluster, BeanFactory beans) {
 		this.cluster = cluster;
-		this.contextTree = beans.getBeanProvider(ContextTree.class);
+		this.contextTree = beans.getBeanProvider(ContextTree.class).getIfUnique();
 	}
 
 	/**
 	 * Start the service now, unless it is not to start by itself.
 	 */
-	public void startCluster() {
+	public synchronized void startCluster() {
 		if (this.cluster.isAutoStartup() && !this.cluster.isRunning() && !this.delivery.isDone()) {
-			this.contextTree.ifUnique((tree) -> tree.holdUntil(this.delivery));
+			this.startedEarly = true;
+			if (this.contextTree != null) {
+				this.contextTree.holdUntil(this.delivery);
+			}
 			this.cluster.start();
 		}
 	}
@@ -44,8 +49,10 @@ public final class EarlyStart implements SmartLifecycle, DisposableBean {
 	@Override
 	public void start() {
 		this.running = true;
-		// The web server has its port by now
-		this.cluster.refreshMetadata();
+		if (this.startedEarly) {
+			// The web server has its port by now
+			this.cluster.refreshMetadata();
+		}
 		this.delivery.complete(true);
 	}
 
@@ -67,7 +74,7 @@ public final class EarlyStart implements SmartLifecycle, DisposableBean {
 	@Override
 	public void destroy() {
 		// Start-up failed, and Spring stops only what it has started
-		if (this.delivery.complete(false)) {
+		if (this.delivery.complete(false) && this.startedEarly) {
 			this.cluster.stop();
 		}
 	}

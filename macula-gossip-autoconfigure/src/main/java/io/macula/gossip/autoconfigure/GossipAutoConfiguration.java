@@ -1,12 +1,17 @@
 package io.macula.gossip.autoconfigure;
 
+import java.util.HashSet;
+import java.util.Set;
+
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.autoconfigure.binding.PropertyChecks;
+import io.macula.gossip.cloud.Rotation;
 import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.service.DistinctClusters;
+import io.macula.gossip.service.FilteredMetadata;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.macula.gossip.service.ObservedMessages;
@@ -21,6 +26,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.system.JavaVersion;
 import org.springframework.context.ApplicationContext;
@@ -64,7 +70,7 @@ public final class GossipAutoConfiguration {
 	@Scope("prototype")
 	@ConditionalOnMissingBean
 	GossipClusterBuilder gossipClusterBuilder(GossipProperties properties, ApplicationContext context,
-			ConfiguredMetadata metadata, ReadinessListener readiness,
+			ConfiguredMetadata metadata, ReadinessListener readiness, Rotation rotation,
 			@Qualifier("gossipTaskScheduler") ObjectProvider<TaskScheduler> taskScheduler,
 			ObjectProvider<LoopScheduler> loopScheduler, ContextTree contextTree, ObjectProvider<SslBundles> sslBundles,
 			ObjectProvider<GossipPeerSource> peerSources, ObjectProvider<GossipMessageConverter> messageConverter,
@@ -101,6 +107,7 @@ public final class GossipAutoConfiguration {
 			.messageConverter(messageConverter.getIfUnique())
 			.publishTo(contextTree::publish)
 			.listeners(contextTree::listeners);
+		FilteredMetadata.by(rotation::filter, builder);
 		messageObserver.ifUnique((observer) -> ObservedMessages.by(observer, builder));
 		DistributionProperties.Ssl ssl = properties.getDistribution().getSsl();
 		if (ssl.getBundle() != null) {
@@ -154,13 +161,30 @@ public final class GossipAutoConfiguration {
 	}
 
 	@Bean
-	KeepAliveAdvice gossipKeepAliveAdvice(ObjectProvider<GossipClusterService> services) {
-		return new KeepAliveAdvice(services);
+	NoWebServerAdvice gossipNoWebServerAdvice(ObjectProvider<GossipClusterService> services) {
+		return new NoWebServerAdvice(services);
 	}
 
 	@Bean
 	ReadinessListener gossipReadinessListener(ApplicationContext context, GossipProperties properties) {
 		return new ReadinessListener(context, properties.getDrain());
+	}
+
+	@Bean
+	Rotation gossipRotation(ApplicationContext context, GossipProperties properties) {
+		Set<Rotation.Reason> reasons = new HashSet<>();
+		if (!properties.getDiscovery().isRegister() || !Binder.get(context.getEnvironment())
+			.bind("spring.cloud.service-registry.auto-registration.enabled", Boolean.class)
+			.orElseGet(() -> true)) {
+			reasons.add(Rotation.Reason.UNREGISTERED);
+		}
+		if (properties.getDiscovery().getHealthGroup() != null) {
+			reasons.add(Rotation.Reason.UNHEALTHY);
+		}
+		return new Rotation(reasons,
+				() -> context.getBeansOfType(GossipClusterService.class, false, false)
+					.values()
+					.forEach(GossipClusterService::refreshMetadata));
 	}
 
 	@Bean

@@ -381,6 +381,24 @@ public class GossipProperties {
 		private boolean enabled = true;
 
 		/**
+		 * Whether other applications discover this instance. If false, it can still call
+		 * them. Also turned off by
+		 * spring.cloud.service-registry.auto-registration.enabled=false.
+		 */
+		private boolean register = true;
+
+		/**
+		 * Health group, such as readiness, that takes this instance out of rotation while
+		 * it is down. If not set, health is ignored.
+		 */
+		private @Nullable String healthGroup;
+
+		/**
+		 * Time between checks of the health group.
+		 */
+		private Duration healthInterval = Duration.ofSeconds(2);
+
+		/**
 		 * Order of the discovery clients. Eureka's and Consul's clients have order 0. The
 		 * client with the lowest order that knows a service is used.
 		 */
@@ -404,6 +422,30 @@ public class GossipProperties {
 
 		public void setEnabled(boolean enabled) {
 			this.enabled = enabled;
+		}
+
+		public boolean isRegister() {
+			return this.register;
+		}
+
+		public void setRegister(boolean register) {
+			this.register = register;
+		}
+
+		public @Nullable String getHealthGroup() {
+			return this.healthGroup;
+		}
+
+		public void setHealthGroup(@Nullable String healthGroup) {
+			this.healthGroup = healthGroup;
+		}
+
+		public Duration getHealthInterval() {
+			return this.healthInterval;
+		}
+
+		public void setHealthInterval(Duration healthInterval) {
+			this.healthInterval = healthInterval;
 		}
 
 		public int getOrder() {

@@ -92,7 +92,8 @@ class ReadinessListener implements SmartApplicationListener {
 			service.drain(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
 			routedTo |= !service.getConnected().isEmpty();
 		}
-		if (routedTo && this.wasReady && this.context.getEnvironment().containsProperty("local.server.port")) {
+		if (routedTo && this.wasReady && (this.context.getEnvironment().containsProperty("local.server.port")
+				|| WebServerMetadata.isInContainer(this.context))) {
 			// A caller may have chosen this instance just before its node acknowledged
 			pause(Math.min(this.delay.toNanos(), deadline - System.nanoTime()));
 		}

@@ -16,8 +16,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 
 /**
- * Describes the running web server as {@link ServiceMetadata}. The ports are known when
- * the service starts, which is after the servers.
+ * Describes the running web server as {@link ServiceMetadata}. A node that starts before
+ * the servers publishes their ports if those are fixed.
  */
 final class WebServerMetadata implements Supplier<Map<String, String>> {
 
@@ -45,21 +45,24 @@ final class WebServerMetadata implements Supplier<Map<String, String>> {
 
 	@Override
 	public Map<String, String> get() {
-		String serverPort = property("local.server.port", "");
+		String serverPort = property("local.server.port",
+				isEmbedded(this.context) ? fixedPort("server.port", "8080") : "");
 		if (serverPort.isEmpty() && this.port == null) {
 			return Map.of();
 		}
 		Map<String, String> metadata = new HashMap<>();
 		String scheme = scheme("server.ssl", "http");
 		boolean servlet = this.context.containsBean("servletContext");
-		String contextPath = path(servlet ? "server.servlet.context-path" : "spring.webflux.base-path", "");
+		String contextPath = isInContainer(this.context) ? this.context.getApplicationName()
+				: path(servlet ? "server.servlet.context-path" : "spring.webflux.base-path", "");
 		metadata.put(ServiceMetadata.HTTP_PORT, (this.port != null) ? this.port.toString() : serverPort);
 		put(metadata, ServiceMetadata.HTTP_HOST, (this.host != null) ? this.host : address("server.address"), "");
 		put(metadata, ServiceMetadata.HTTP_SCHEME, scheme, "http");
 		put(metadata, ServiceMetadata.HTTP_CONTEXT_PATH, contextPath, "");
-		String managementPort = property("local.management.port", serverPort);
+		String managementPort = property("local.management.port",
+				isEmbedded(this.context) ? fixedPort("management.server.port", "") : "");
 		String managementPath = contextPath + (servlet ? path("spring.mvc.servlet.path", "") : "");
-		if (!managementPort.equals(serverPort)) {
+		if (!managementPort.isEmpty() && !managementPort.equals(serverPort)) {
 			managementPath = path("management.server.base-path", "");
 			metadata.put(ServiceMetadata.MANAGEMENT_PORT, managementPort);
 			put(metadata, ServiceMetadata.MANAGEMENT_SCHEME, scheme("management.server.ssl", scheme), scheme);
@@ -71,6 +74,27 @@ final class WebServerMetadata implements Supplier<Map<String, String>> {
 		put(metadata, ServiceMetadata.HEALTH_PATH,
 				path("management.endpoints.web.path-mapping.health", "/health").replaceFirst("^/", ""), "health");
 		return metadata;
+	}
+
+	/**
+	 * Return whether the application is a WAR in a stand-alone servlet container.
+	 */
+	static boolean isInContainer(ApplicationContext context) {
+		return context.containsBean("servletContext") && !isEmbedded(context)
+				&& !context.getEnvironment().containsProperty("local.server.port");
+	}
+
+	/**
+	 * Spring Boot registers this bean when it creates a server, before the application's
+	 * beans.
+	 */
+	private static boolean isEmbedded(ApplicationContext context) {
+		return context.containsBean("webServerStartStop");
+	}
+
+	private String fixedPort(String name, String defaultPort) {
+		String port = property(name, defaultPort);
+		return port.matches("[1-9]\\d*") ? port : "";
 	}
 
 	private static void put(Map<String, String> metadata, String key, String value, String defaultValue) {

@@ -16,14 +16,16 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeMetadataEvent;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.context.ApplicationListener;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.util.Assert;
 import org.springframework.util.unit.DataSize;
 
@@ -31,7 +33,7 @@ import org.springframework.util.unit.DataSize;
  * One channel to the trusted nodes. Each channel has its own queues and thread, so a
  * blocked event listener delays no cache eviction. Thread-safe.
  */
-public final class Broadcast implements SmartLifecycle, ApplicationListener<GossipEvent>, DisposableBean {
+public final class Broadcast implements SmartLifecycle, SmartApplicationListener, DisposableBean {
 
 	/**
 	 * The largest payload, unless the maximum message size is smaller.
@@ -221,11 +223,20 @@ public final class Broadcast implements SmartLifecycle, ApplicationListener<Goss
 	}
 
 	@Override
-	public void onApplicationEvent(GossipEvent event) {
+	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+		return GossipEvent.class.isAssignableFrom(type) || NodeReadinessEvent.class.isAssignableFrom(type);
+	}
+
+	/**
+	 * A node that joined before its channel was open learns what it missed once it is
+	 * ready.
+	 */
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
 		if (event.getSource() != this.cluster) {
 			return;
 		}
-		if (event instanceof NodeUpEvent || event instanceof NodeMetadataEvent) {
+		if (event instanceof NodeUpEvent || event instanceof NodeMetadataEvent || event instanceof NodeReadinessEvent) {
 			this.destinations.connected().forEach(Outbox::send);
 		}
 		else if (event instanceof NodeDownEvent down) {

@@ -17,15 +17,19 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
+import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.ResolvableTypeProvider;
 
 /**
  * Publishes the events that discovery health, Gateway and Spring Boot Admin wait for: an
- * {@link InstanceRegisteredEvent} once the node is ready, then a {@link HeartbeatEvent}
- * with a new value whenever the instances change.
+ * {@link InstanceRegisteredEvent} once the node is ready, unless another registry
+ * publishes it, then a {@link HeartbeatEvent} with a new value whenever the instances
+ * change.
  */
 public class DiscoveryEventPublisher implements SmartApplicationListener {
 
@@ -68,11 +72,14 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 		if (event instanceof ContextClosedEvent closing && closing.getApplicationContext() == this.context) {
 			this.closed = true;
 		}
+		if (this.closed || this.cluster.isReady()) {
+			this.catalog.startUp().finished();
+		}
 		if (this.closed) {
 			return;
 		}
-		if (this.cluster.isReady() && this.registered.compareAndSet(false, true)) {
-			this.context.publishEvent(new InstanceRegisteredEvent<>(this, this.cluster));
+		if (this.cluster.isReady() && this.registered.compareAndSet(false, true) && !hasAnotherRegistry()) {
+			this.context.publishEvent(new NodeRegisteredEvent(this, this.cluster));
 		}
 		if (this.registered.get()) {
 			Map<String, List<ServiceInstance>> instances = this.catalog.all();
@@ -80,6 +87,31 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 				this.context.publishEvent(new HeartbeatEvent(this, this.version.incrementAndGet()));
 			}
 		}
+	}
+
+	private boolean hasAnotherRegistry() {
+		return this.context.getBeansOfType(AutoServiceRegistration.class, false, false)
+			.values()
+			.stream()
+			.anyMatch((registry) -> !(registry instanceof GossipServiceRegistry));
+	}
+
+	/**
+	 * Declares its type argument, so that Spring Cloud 2025.0 does not pass it to a
+	 * listener for another registry's event.
+	 */
+	private static final class NodeRegisteredEvent extends InstanceRegisteredEvent<GossipClusterService>
+			implements ResolvableTypeProvider {
+
+		NodeRegisteredEvent(Object source, GossipClusterService cluster) {
+			super(source, cluster);
+		}
+
+		@Override
+		public ResolvableType getResolvableType() {
+			return ResolvableType.forClassWithGenerics(InstanceRegisteredEvent.class, GossipClusterService.class);
+		}
+
 	}
 
 }

@@ -31,12 +31,13 @@ public class GossipDiscoveryClient implements DiscoveryClient {
 
 	@Override
 	public List<ServiceInstance> getInstances(String serviceId) {
-		return this.catalog.instances(serviceId);
+		List<ServiceInstance> instances = this.catalog.instances(serviceId);
+		return instances.isEmpty() ? this.catalog.startUp().await(() -> this.catalog.instances(serviceId)) : instances;
 	}
 
 	@Override
 	public List<String> getServices() {
-		return this.catalog.services();
+		return this.catalog.startUp().await(this.catalog::services);
 	}
 
 	@Override

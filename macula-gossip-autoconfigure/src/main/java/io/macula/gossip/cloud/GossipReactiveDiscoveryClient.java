@@ -1,6 +1,7 @@
 package io.macula.gossip.cloud;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -48,8 +49,17 @@ public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
 
 	@Override
 	public Flux<ServiceInstance> getInstances(String serviceId) {
-		return Flux.defer(() -> this.catalog.instances(serviceId).isEmpty() ? Flux.empty() : isKnownEarlier(serviceId)
-			.flatMapIterable((known) -> known ? List.of() : this.catalog.instances(serviceId)));
+		return Flux.defer(() -> (this.catalog.instances(serviceId).isEmpty() && this.catalog.startUp().isFinished())
+				? Flux.empty() : isKnownEarlier(serviceId)
+					.flatMapMany((known) -> known ? Flux.empty() : await(() -> this.catalog.instances(serviceId))));
+	}
+
+	private <T> Flux<T> await(Supplier<List<T>> lookUp) {
+		return Flux.defer(() -> {
+			List<T> found = lookUp.get();
+			return (found.isEmpty() && this.catalog.startUp().mayFindMore())
+					? Mono.delay(StartUpLookUps.POLL).thenMany(await(lookUp)) : Flux.fromIterable(found);
+		});
 	}
 
 	private Mono<Boolean> isKnownEarlier(String serviceId) {
@@ -60,6 +70,7 @@ public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
 
 	@Override
 	public Flux<String> getServices() {
+		// Gateway asks during every start, and asks again when the instances change
 		return Flux.defer(() -> Flux.fromIterable(this.catalog.services()));
 	}
 

@@ -58,10 +58,23 @@ public record GossipServiceInstance(String instanceId, String serviceId, URI uri
 		URI uri = URI.create(metadata.getOrDefault(ServiceMetadata.HTTP_SCHEME, "http") + "://"
 				+ ServiceAddresses.toUriHost(host(node)) + ":" + port);
 		metadata.computeIfPresent(ServiceMetadata.MANAGEMENT_ADDRESS, (key, host) -> ServiceAddresses.toUriHost(host));
-		metadata.putIfAbsent(ServiceMetadata.MANAGEMENT_PORT, String.valueOf(uri.getPort()));
+		addManagementDefaults(metadata, uri.getPort());
+		// Gateway copies the metadata to its routes, and fails on all if this is text
+		metadata.remove("cors");
+		return new GossipServiceInstance(node.name().value(), toServiceId(serviceId), uri, Map.copyOf(metadata));
+	}
+
+	static void addManagementDefaults(Map<String, String> metadata, int port) {
+		metadata.putIfAbsent(ServiceMetadata.MANAGEMENT_PORT, String.valueOf(port));
 		metadata.putIfAbsent(ServiceMetadata.MANAGEMENT_CONTEXT_PATH, "/actuator");
 		metadata.putIfAbsent(ServiceMetadata.HEALTH_PATH, "health");
-		return new GossipServiceInstance(node.name().value(), serviceId, uri, Map.copyOf(metadata));
+	}
+
+	/**
+	 * Clients put the service id into a URI. Gateway loses all routes if one is invalid.
+	 */
+	static String toServiceId(String application) {
+		return application.replace(' ', '-');
 	}
 
 	private static void check(Map<String, String> metadata, String expected, Predicate<String> valid, String... keys) {
@@ -77,7 +90,7 @@ public record GossipServiceInstance(String instanceId, String serviceId, URI uri
 		return PATH_CHARACTERS.matcher(path).matches() && !path.contains("//") && !path.contains("..");
 	}
 
-	private static String host(GossipNode node) {
+	static String host(GossipNode node) {
 		String published = node.metadata().get(ServiceMetadata.HTTP_HOST);
 		if (published == null) {
 			return isProxied(node) ? IpLiteral.withoutScope(node.name().host())

@@ -1,5 +1,6 @@
 package io.macula.gossip.cloud;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +27,8 @@ public final class ServiceCatalog {
 
 	private final GossipClusterService cluster;
 
+	private final StartUpLookUps startUp;
+
 	private volatile Snapshot snapshot = new Snapshot(List.of(), Map.of(), List.of(), Set.of());
 
 	/**
@@ -33,11 +36,26 @@ public final class ServiceCatalog {
 	 * @param cluster the cluster whose nodes are listed
 	 */
 	public ServiceCatalog(GossipClusterService cluster) {
+		this(cluster, new StartUpLookUps(cluster, () -> {
+		}, Duration.ZERO));
+	}
+
+	/**
+	 * Create a catalog that can be used while the application is starting.
+	 * @param cluster the cluster whose nodes are listed
+	 * @param startUp starts the node, and waits for others
+	 */
+	public ServiceCatalog(GossipClusterService cluster, StartUpLookUps startUp) {
 		this.cluster = cluster;
+		this.startUp = startUp;
+	}
+
+	StartUpLookUps startUp() {
+		return this.startUp;
 	}
 
 	List<ServiceInstance> instances(String serviceId) {
-		return snapshot().instances().getOrDefault(serviceId.toLowerCase(Locale.ROOT), List.of());
+		return snapshot().instances().getOrDefault(key(serviceId), List.of());
 	}
 
 	List<String> services() {
@@ -49,6 +67,10 @@ public final class ServiceCatalog {
 	 */
 	Map<String, List<ServiceInstance>> all() {
 		return snapshot().instances();
+	}
+
+	private static String key(String serviceId) {
+		return GossipServiceInstance.toServiceId(serviceId).toLowerCase(Locale.ROOT);
 	}
 
 	private Snapshot snapshot() {
@@ -71,8 +93,7 @@ public final class ServiceCatalog {
 			if (serviceId != null) {
 				try {
 					ServiceInstance instance = GossipServiceInstance.of(node, serviceId);
-					instances.computeIfAbsent(serviceId.toLowerCase(Locale.ROOT), (id) -> new ArrayList<>())
-						.add(instance);
+					instances.computeIfAbsent(key(serviceId), (id) -> new ArrayList<>()).add(instance);
 				}
 				catch (IllegalArgumentException ex) {
 					problems.add("Leaving %s out of service discovery: %s.".formatted(node.name(), ex.getMessage()));

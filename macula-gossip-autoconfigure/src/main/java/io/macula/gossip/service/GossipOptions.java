@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.FailureDetectionSettings;
@@ -99,6 +100,8 @@ final class GossipOptions {
 
 	Supplier<Map<String, String>> defaultMetadata = Map::of;
 
+	UnaryOperator<Map<String, String>> metadataFilter = UnaryOperator.identity();
+
 	boolean ready = true;
 
 	boolean trustOpenCluster;
@@ -146,8 +149,8 @@ final class GossipOptions {
 				SettingChecks.membership(this.connectionMode, this.interval, this.failureDetection, this.protocol,
 						this.maxNodes, !secrets.isEmpty()),
 				links, cookies, this.transport, new MessageCodec(this.messageConverter), this.messageObserver,
-				this.metadata, this.defaultMetadata, this.ready, this.trustOpenCluster, this.taskScheduler, threads,
-				this.clock, this.listeners, this.readinessListeners);
+				this.metadata, this.defaultMetadata, this.metadataFilter, this.ready, this.trustOpenCluster,
+				this.taskScheduler, threads, this.clock, this.listeners, this.readinessListeners);
 	}
 
 }

@@ -160,6 +160,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 			ended = RegisteredHandler.awaitEnd(handlers, HANDLING_TIMEOUT);
 			this.running = null;
 			stopping.close();
+			this.logger.info("Cluster '%s': this node has left".formatted(getCluster()));
 		}
 		// Those that wait for another node go on once there are none
 		if (!ended && !RegisteredHandler.awaitEnd(handlers, HANDLING_WITHOUT_LINKS_TIMEOUT)) {

@@ -65,6 +65,7 @@ class PropertyBindingTests {
 		bind("ttl", "0", setting("ttl"), 0);
 		bind("secret", "new", setting("authenticated"), true);
 		bind("accepted-secrets", "old", PropertyBindingTests::acceptsTwoSecrets, true);
+		bind("environment", "staging", setting("environment"), "staging");
 		bind("node-name", "bound@127.0.0.1", setting("nodeName", "value"), "bound@127.0.0.1");
 		bind("interfaces", "127.0.0.1", setting("interfaces"), List.of("127.0.0.1"));
 		bind("peers", "127.0.0.9", PropertyBindingTests::awaitPeer, "127.0.0.9");
@@ -119,6 +120,9 @@ class PropertyBindingTests {
 		// In the module discovery-tests
 		names.remove("discovery.enabled");
 		names.remove("discovery.order");
+		names.remove("discovery.register");
+		names.remove("discovery.health-group");
+		names.remove("discovery.health-interval");
 		// In the module integration-tests
 		names.removeIf((name) -> name.matches("(cache|leader|hazelcast)\\..*"));
 		assertThat(this.bound.keySet()).containsExactlyInAnyOrderElementsOf(names);

@@ -5,6 +5,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
@@ -56,8 +57,8 @@ public final class TestSettings {
 				Protocol.MACULA, new MaculaFormat(List.of(), 10), false,
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 10),
 				new LinkSettings(), null, transport, new MessageCodec(null), MessageObserver.NONE, Map::of, Map::of,
-				true, false, new ThreadPoolTaskScheduler(), new DaemonThreads(Thread::new), Clock.systemUTC(),
-				List.of(), List.of());
+				UnaryOperator.identity(), true, false, new ThreadPoolTaskScheduler(), new DaemonThreads(Thread::new),
+				Clock.systemUTC(), List.of(), List.of());
 	}
 
 	public static GossipClusterService service(GossipSettings settings) {

@@ -1,7 +1,10 @@
 package io.macula.gossip.autoconfigure.cloud;
 
+import java.util.Optional;
+
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.ApplicationName;
+import io.macula.gossip.autoconfigure.EarlyStart;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.cloud.DiscoveryEventPublisher;
@@ -9,7 +12,9 @@ import io.macula.gossip.cloud.GossipDiscoveryClient;
 import io.macula.gossip.cloud.GossipLoadBalancerCacheManager;
 import io.macula.gossip.cloud.GossipReactiveDiscoveryClient;
 import io.macula.gossip.cloud.ServiceCatalog;
+import io.macula.gossip.cloud.StartUpLookUps;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -18,6 +23,7 @@ import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
@@ -29,6 +35,7 @@ import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.health.DiscoveryClientHealthIndicatorProperties;
 import org.springframework.cloud.client.discovery.health.reactive.ReactiveDiscoveryClientHealthIndicator;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -36,6 +43,7 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.StringUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for Spring Cloud's discovery
@@ -52,11 +60,19 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 public final class GossipDiscoveryAutoConfiguration {
 
 	@Bean
-	ServiceCatalog gossipServiceCatalog(GossipClusterService cluster, ApplicationContext context) {
+	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+	EarlyStart gossipEarlyStart(GossipClusterService cluster, BeanFactory beans) {
+		return new EarlyStart(cluster, beans);
+	}
+
+	@Bean
+	ServiceCatalog gossipServiceCatalog(GossipClusterService cluster, ApplicationContext context, EarlyStart earlyStart,
+			GossipProperties properties) {
 		if (context.containsBean("servletContext") || context.containsBean("httpHandler")) {
 			ApplicationName.expected(context.getEnvironment(), "other applications cannot discover it");
 		}
-		return new ServiceCatalog(cluster);
+		return new ServiceCatalog(cluster,
+				new StartUpLookUps(cluster, earlyStart::startCluster, properties.getInterval().multipliedBy(2)));
 	}
 
 	@Bean
@@ -117,6 +133,25 @@ public final class GossipDiscoveryAutoConfiguration {
 				public Object postProcessAfterInitialization(Object bean, String name) {
 					return (bean instanceof LoadBalancerCacheManager caches)
 							? new GossipLoadBalancerCacheManager(caches) : bean;
+				}
+
+			};
+		}
+
+		/**
+		 * Like Eureka's client, default the caller's zone to the one that it publishes.
+		 */
+		@Bean
+		static BeanPostProcessor gossipLoadBalancerZonePostProcessor(ObjectProvider<GossipProperties> properties) {
+			return new BeanPostProcessor() {
+
+				@Override
+				public Object postProcessAfterInitialization(Object bean, String name) {
+					if (bean instanceof LoadBalancerZoneConfig config && !StringUtils.hasText(config.getZone())) {
+						Optional.ofNullable(properties.getObject().getMetadata().get("zone"))
+							.ifPresent(config::setZone);
+					}
+					return bean;
 				}
 
 			};

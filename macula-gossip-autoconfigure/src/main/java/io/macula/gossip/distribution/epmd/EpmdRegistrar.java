@@ -214,7 +214,7 @@ public final class EpmdRegistrar implements AutoCloseable {
 		try {
 			this.embedded = EmbeddedEpmd.start(this.settings.port(), this.settings.bindAddresses(),
 					this.settings.scope(), this.settings.limits());
-			logger.info("No EPMD answered on port " + this.settings.port() + "; started the embedded EPMD");
+			logger.debug("No EPMD answered on port " + this.settings.port() + "; started the embedded EPMD");
 			return null;
 		}
 		catch (EpmdException ex) {

@@ -122,8 +122,8 @@ public final class AcceptingHandshake {
 				return new Proof(cookie, cookie.digest(reply.challenge()));
 			}
 		}
-		throw new HandshakeException(Reason.WRONG_COOKIE,
-				"the cookies differ: the remote node's challenge response was made with another cookie");
+		throw new HandshakeException(Reason.WRONG_COOKIE, HandshakeException.COOKIES_DIFFER
+				+ ": the remote node's challenge response was made with another cookie");
 	}
 
 	/**

@@ -112,8 +112,8 @@ public final class ConnectingHandshake {
 		try {
 			this.channel.write(HandshakeMessages.reply(ourChallenge, cookie.digest(challenge.number())));
 			if (!cookie.answers(ourChallenge, readAck())) {
-				throw new HandshakeException(Reason.WRONG_COOKIE,
-						"the cookies differ: the remote node's challenge response was made with another cookie");
+				throw new HandshakeException(Reason.WRONG_COOKIE, HandshakeException.COOKIES_DIFFER
+						+ ": the remote node's challenge response was made with another cookie");
 			}
 		}
 		finally {
@@ -129,7 +129,8 @@ public final class ConnectingHandshake {
 		catch (HandshakeException ex) {
 			if (ex.getReason() == Reason.CLOSED) {
 				throw new HandshakeException(Reason.WRONG_COOKIE,
-						"the cookies differ, or the remote node rejected this node (see its log): it closed the "
+						HandshakeException.COOKIES_DIFFER
+								+ ", or the remote node rejected this node (see its log): it closed the "
 								+ "connection after the challenge response",
 						ex);
 			}

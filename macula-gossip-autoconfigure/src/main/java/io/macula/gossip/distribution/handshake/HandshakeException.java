@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("serial")
 public final class HandshakeException extends IOException {
 
+	/**
+	 * How the message of a {@link Reason#WRONG_COOKIE} begins.
+	 */
+	public static final String COOKIES_DIFFER = "the cookies differ";
+
 	private final Reason reason;
 
 	public HandshakeException(Reason reason, String message, @Nullable Throwable cause) {

@@ -38,6 +38,10 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 
 	private static final String NO_SECRET = "";
 
+	private static final String DERIVED = "macula.gossip.secret";
+
+	private static final String NONE = "the open cluster";
+
 	private static final List<String> VARIABLES = List.of("MACULA_COOKIE", "RELEASE_COOKIE", "ERLANG_COOKIE");
 
 	/**
@@ -72,13 +76,13 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 				proven.add(check("distribution.cookie", source, value));
 			}
 			else if (secret != null) {
-				source = "macula.gossip.secret, from which it is derived";
+				source = DERIVED;
 				derived = true;
 				proven.add(derive(secret));
 				acceptedSecrets.forEach((former) -> proven.add(derive(former)));
 			}
 			else {
-				source = "the open cluster";
+				source = NONE;
 				proven.add(OPEN_CLUSTER);
 				cookieFiles(environment, home).filter(Files::exists)
 					.findFirst()
@@ -109,6 +113,13 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	public List<Secret> secrets() {
 		return this.keys.isEmpty() ? List.of(ProofFormat.key(NO_SECRET, OPEN_CLUSTER))
 				: this.keys.stream().map(Key::secret).toList();
+	}
+
+	/**
+	 * Return whether the user set a cookie, and so knows the term.
+	 */
+	public boolean isExplicit() {
+		return !this.source.equals(DERIVED) && !this.source.equals(NONE);
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipPeerSource;
@@ -35,7 +36,8 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 		Protocol protocol, AnnouncementFormat format, boolean authenticated, MembershipSettings membership,
 		LinkSettings links, @Nullable CookieChoice cookies, Transport transport, MessageCodec codec,
 		MessageObserver observer, Supplier<Map<String, String>> metadata, Supplier<Map<String, String>> defaultMetadata,
-		boolean ready, boolean trustOpenCluster, TaskScheduler taskScheduler, DaemonThreads threads, Clock clock,
+		UnaryOperator<Map<String, String>> metadataFilter, boolean ready, boolean trustOpenCluster,
+		TaskScheduler taskScheduler, DaemonThreads threads, Clock clock,
 		List<Supplier<List<Consumer<GossipEvent>>>> listeners,
 		List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners) {
 

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import io.macula.gossip.membership.Readiness;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +17,15 @@ public final class LocalState {
 
 	private final Supplier<Map<String, String>> defaults;
 
+	private final UnaryOperator<Map<String, String>> filter;
+
 	private volatile Layers layers;
 
 	private volatile Readiness readiness;
 
 	public LocalState(GossipSettings settings) {
 		this.defaults = settings.defaultMetadata();
+		this.filter = settings.metadataFilter();
 		this.layers = new Layers(settings.metadata(), Map.of());
 		this.readiness = new Readiness(settings.ready(), 0);
 	}
@@ -46,7 +50,7 @@ public final class LocalState {
 	 * Return the metadata. Calls the application's suppliers, which may block or throw.
 	 */
 	public Map<String, String> metadata() {
-		return merge(this.layers);
+		return this.filter.apply(merge(this.layers));
 	}
 
 	public synchronized void replaceMetadata(Map<String, String> metadata) {

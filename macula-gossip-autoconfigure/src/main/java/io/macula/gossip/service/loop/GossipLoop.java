@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.membership.AnnouncementSchedule;
@@ -284,7 +285,7 @@ public final class GossipLoop {
 		if (effect instanceof Effect.Up up) {
 			this.membershipLog.add(up.member().name() + " is up");
 		}
-		else if (effect instanceof Effect.Down down) {
+		else if (effect instanceof Effect.Down down && down.reason() != NodeDownReason.STOPPED) {
 			this.membershipLog.add(down.member().name() + " is down (" + down.member().downCause() + ")");
 		}
 		this.outbox.add(() -> {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +35,7 @@ import io.macula.gossip.membership.Membership;
 import io.macula.gossip.membership.MembershipView;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.multicast.InterfaceBinding;
+import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.config.Metadata;
@@ -41,6 +43,7 @@ import io.macula.gossip.service.diagnostics.Departures;
 import io.macula.gossip.service.diagnostics.Diagnosis;
 import io.macula.gossip.service.diagnostics.DroppingLog;
 import io.macula.gossip.service.diagnostics.Explanation;
+import io.macula.gossip.service.diagnostics.KeyMismatch;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.service.diagnostics.Refusals;
 import io.macula.gossip.service.diagnostics.Reporting;
@@ -66,6 +69,8 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	private final String cluster;
 
 	private final Duration interval;
+
+	private final @Nullable CookieChoice cookies;
 
 	private final Announcer announcer;
 
@@ -117,6 +122,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		long now = this.transport.nanoTime();
 		this.cluster = settings.cluster();
 		this.interval = settings.interval();
+		this.cookies = settings.cookies();
 		this.reporting = reporting;
 		this.trusted = new TrustedNodes(settings, self, local, reporting.logger());
 		this.environments = new Environments(settings, reporting.logger());
@@ -343,7 +349,13 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	@Override
 	public void connectFailed(NodeName node, String reason) {
 		this.reporting.connectTimes().failed(node);
-		this.loop.input((membership, now) -> membership.connectFailed(node, reason, now));
+		String mismatch = KeyMismatch.explain(reason, this.cookies);
+		if (mismatch != null) {
+			this.reporting.warnings()
+				.warn(RateLimitedLog.Kind.LINK, () -> "Cannot link with " + node + ": " + mismatch);
+		}
+		this.loop
+			.input((membership, now) -> membership.connectFailed(node, (mismatch != null) ? mismatch : reason, now));
 	}
 
 	@Override
@@ -352,7 +364,8 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	}
 
 	@Override
-	public void refused(NodeName node, InetAddress remote, HandshakeException.Reason cause, String reason) {
+	public void refused(NodeName node, InetAddress remote, HandshakeException.Reason cause, String detail) {
+		String reason = Objects.requireNonNullElse(KeyMismatch.explain(detail, this.cookies), detail);
 		this.reporting.warnings()
 			.warn(RateLimitedLog.Kind.LINK,
 					() -> "Refused a link to " + node + " from " + remote.getHostAddress() + ": " + reason);

@@ -373,12 +373,26 @@ public final class RunningService {
 		}
 		List<String> peers = this.settings.peerSources().stream().map(RunningService::describe).toList();
 		this.reporting.logger()
-			.info("Cluster '" + this.settings.cluster() + "': " + this.name.get() + " announces itself to "
-					+ this.settings.group().getAddress().getHostAddress() + " port " + this.settings.group().getPort()
-					+ (peers.isEmpty() ? "" : " and to " + String.join(", ", peers)) + " every "
-					+ this.settings.interval().toMillis() + " ms, "
-					+ (this.settings.authenticated() ? "signed" : "not signed") + ", on " + describeInterfaces()
-					+ ((cookies != null) ? ", and links with the cookie of " + cookies.source() : ""));
+			.info("Cluster '%s': joined as %s on %s. Announcing to %s port %d%s every %d ms. %s".formatted(
+					this.settings.cluster(), this.name.get(), describeInterfaces(),
+					this.settings.group().getAddress().getHostAddress(), this.settings.group().getPort(),
+					peers.isEmpty() ? "" : " and to " + String.join(", ", peers), this.settings.interval().toMillis(),
+					describeAdmission()));
+	}
+
+	private String describeAdmission() {
+		CookieChoice cookies = this.settings.cookies();
+		List<String> needed = new ArrayList<>();
+		if (this.settings.authenticated()) {
+			needed.add("the same secret");
+		}
+		if (cookies != null && cookies.isExplicit()) {
+			needed.add("the cookie from " + cookies.source());
+		}
+		if (this.settings.environment() != null) {
+			needed.add("the environment '%s' or none".formatted(this.settings.environment()));
+		}
+		return needed.isEmpty() ? "Any node can join." : "Other nodes need %s.".formatted(String.join(" and ", needed));
 	}
 
 	private static String describe(GossipPeerSource source) {

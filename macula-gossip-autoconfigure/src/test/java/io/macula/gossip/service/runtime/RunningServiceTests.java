@@ -87,8 +87,8 @@ class RunningServiceTests {
 				new InetSocketAddress(loopback.group().getAddress(), Loopback.freePort()), 0, Loopback.INTERFACES,
 				List.of(), true, loopback.advertised(), loopback.protocol(), new FailingFormat(loopback.format()),
 				false, loopback.membership(), loopback.links(), null, loopback.transport(), loopback.codec(),
-				loopback.observer(), loopback.metadata(), Map::of, true, false, loopback.taskScheduler(),
-				loopback.threads(), loopback.clock(), List.of(), List.of());
+				loopback.observer(), loopback.metadata(), Map::of, loopback.metadataFilter(), true, false,
+				loopback.taskScheduler(), loopback.threads(), loopback.clock(), List.of(), List.of());
 	}
 
 	/**

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * decides.
  */
 @Tag("slow")
-class KeepAliveAdviceTests {
+class NoWebServerAdviceTests {
 
 	private static final String ADVICE = "Set spring.main.keep-alive=true";
 

@@ -1,6 +1,7 @@
 package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.ServiceMetadata;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -10,28 +11,44 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Tells whoever starts an application that nothing keeps alive what it needs: our own
- * threads do not, so that a batch job may take part in a cluster and end.
+ * Warns about an application without an embedded web server. On its own it exits, because
+ * our threads are daemons so that a batch job can end. In a servlet container its port is
+ * not known.
  */
-class KeepAliveAdvice implements ApplicationListener<ApplicationReadyEvent> {
+class NoWebServerAdvice implements ApplicationListener<ApplicationReadyEvent> {
 
-	private static final Log logger = LogFactory.getLog(KeepAliveAdvice.class);
+	private static final Log logger = LogFactory.getLog(NoWebServerAdvice.class);
 
 	private final ObjectProvider<GossipClusterService> services;
 
-	KeepAliveAdvice(ObjectProvider<GossipClusterService> services) {
+	NoWebServerAdvice(ObjectProvider<GossipClusterService> services) {
 		this.services = services;
 	}
 
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
 		ConfigurableEnvironment environment = event.getApplicationContext().getEnvironment();
+		if (WebServerMetadata.isInContainer(event.getApplicationContext())) {
+			warnOfMissingPort();
+			return;
+		}
 		// A test keeps it for as long as it needs it
 		boolean kept = environment.getProperty("spring.main.keep-alive", Boolean.class, false)
 				|| environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME);
 		if (!kept && isAnyRunning() && !isAnotherThreadAlive()) {
 			logger.warn("Nothing keeps this application running: it will leave the cluster and exit when main() "
 					+ "returns. Set spring.main.keep-alive=true to keep it running");
+		}
+	}
+
+	private void warnOfMissingPort() {
+		if (this.services.stream(ObjectProvider.UNFILTERED)
+			.filter(GossipClusterService::isRunning)
+			.map(GossipClusterService::getMetadata)
+			.anyMatch((metadata) -> !metadata.containsKey(ServiceMetadata.HTTP_PORT)
+					&& !metadata.containsKey(ServiceMetadata.HTTP_INACTIVE_PORT))) {
+			logger.warn(
+					"Other applications cannot discover this one, because the port of its servlet container is not known. Set macula.gossip.discovery.port.");
 		}
 	}
 

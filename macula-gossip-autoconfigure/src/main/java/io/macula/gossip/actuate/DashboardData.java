@@ -1,0 +1,127 @@
+package io.macula.gossip.actuate;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.GossipStatus;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeState;
+import io.macula.gossip.ServiceMetadata;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects what the dashboard shows. The result consists of maps and lists, so the
+ * application's JSON naming strategy does not change it. Thread-safe.
+ */
+final class DashboardData {
+
+	/**
+	 * A node that is slower is shown without its facts.
+	 */
+	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
+
+	/**
+	 * Forged announcements can fill the table, and each explanation reads the status.
+	 */
+	private static final int MAX_MISSING = 300;
+
+	private final Function<GossipClusterService, InstanceFacts> local;
+
+	DashboardData(Function<GossipClusterService, InstanceFacts> local) {
+		this.local = local;
+	}
+
+	Map<String, Object> describe(List<GossipClusterService> services) {
+		return Map.of("clusters", services.stream().map(this::describe).toList());
+	}
+
+	private Map<String, Object> describe(GossipClusterService service) {
+		GossipStatus status = service.getStatus();
+		Map<Boolean, List<GossipNode>> nodes = service.getNodes()
+			.stream()
+			.collect(Collectors.partitioningBy(GossipNode::isConnected));
+		List<GossipNode> missing = nodes.getOrDefault(false, List.of());
+		return Map.of("name", service.getCluster(), "node", Objects.toString(service.getNodeName(), ""), "instances",
+				instances(service, nodes.getOrDefault(true, List.of())), "missingCount", missing.size(), "missing",
+				missing.stream()
+					.limit(MAX_MISSING)
+					.map((node) -> Map.of("node", node.name().value(), "why",
+							String.join(" ", service.explain(node.name()))))
+					.toList(),
+				"refused",
+				status.refusals()
+					.stream()
+					.map((refusal) -> Map.of("node", refusal.source().getHostAddress(), "why",
+							"Its datagrams are refused: " + refusal.explanation()))
+					.toList(),
+				"problems", problems(status));
+	}
+
+	private List<Map<String, Object>> instances(GossipClusterService service, List<GossipNode> connected) {
+		List<GossipNode> trusted = service.getTrustedNodes();
+		Set<NodeName> trustedNames = trusted.stream().map(GossipNode::name).collect(Collectors.toSet());
+		List<CompletableFuture<Map<String, Object>>> rows = new ArrayList<>();
+		trusted.stream()
+			.filter((node) -> node.name().equals(service.getNodeName()))
+			.forEach((self) -> rows.add(CompletableFuture.completedFuture(row(self, true, this.local.apply(service)))));
+		for (GossipNode node : connected) {
+			rows.add(service.getMessenger()
+				.call(node.name(), InstanceFacts.PROCESS, null, CALL_TIMEOUT)
+				.handle((facts, failure) -> row(node, trustedNames.contains(node.name()), InstanceFacts.read(facts))));
+		}
+		return rows.stream().map(CompletableFuture::join).toList();
+	}
+
+	private static Map<String, Object> row(GossipNode node, boolean trusted, @Nullable InstanceFacts facts) {
+		Map<String, String> metadata = MaskedMetadata.of(node.metadata());
+		Instant connectedAt = Objects.requireNonNullElseGet(node.connectedAt(), Instant::now);
+		return Map.of("node", node.name().value(), "application", Objects.toString(node.application(), ""), "state",
+				state(node, trusted), "address", node.address().getHostAddress(), "version",
+				metadata.getOrDefault("version", (facts != null) ? facts.version() : ""), "leader",
+				facts != null && facts.leader(), "uptime",
+				(facts != null) ? facts.uptime() : Duration.between(connectedAt, Instant.now()).toMillis(),
+				"uptimeKnown", facts != null, "metadata", metadata);
+	}
+
+	private static String state(GossipNode node, boolean trusted) {
+		if (node.state() == NodeState.SUSPECTED) {
+			return "suspected";
+		}
+		if (!trusted) {
+			return "not trusted";
+		}
+		if (!node.isReady()) {
+			return "not ready";
+		}
+		return (node.metadata().containsKey(ServiceMetadata.HTTP_INACTIVE_PORT)
+				&& !node.metadata().containsKey(ServiceMetadata.HTTP_PORT)) ? "out of rotation" : "ready";
+	}
+
+	private static List<String> problems(GossipStatus status) {
+		List<String> problems = new ArrayList<>(status.problems());
+		if (!status.running()) {
+			problems.add("This node is not running.");
+		}
+		if (status.open()) {
+			problems
+				.add("The cluster is open: any host on the network can join. Set macula.gossip.secret on every node.");
+		}
+		status.peers()
+			.stream()
+			.filter((peer) -> peer.lastError() != null)
+			.forEach((peer) -> problems
+				.add("Announcing to the peer '%s' fails: %s.".formatted(peer.name(), peer.lastError())));
+		return problems;
+	}
+
+}

@@ -1,0 +1,78 @@
+package io.macula.gossip.autoconfigure.cloud;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+
+import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.cloud.HealthGroups;
+import io.macula.gossip.cloud.Rotation;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.StringUtils;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for
+ * {@code macula.gossip.discovery.health-group}. It does not need Spring Cloud.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@ConditionalOnBean(Rotation.class)
+@Conditional(GossipHealthGroupAutoConfiguration.OnHealthGroup.class)
+public final class GossipHealthGroupAutoConfiguration {
+
+	@Bean
+	HealthGroupMonitor gossipHealthGroupMonitor(GossipProperties properties, ObjectProvider<HealthGroups> groups,
+			Rotation rotation) {
+		Duration interval = properties.getDiscovery().getHealthInterval();
+		if (interval.toMillis() < 10) {
+			throw new GossipConfigurationException("discovery.health-interval", interval + " is too short.",
+					"Use a duration of at least 10ms.");
+		}
+		return new HealthGroupMonitor(Objects.requireNonNull(properties.getDiscovery().getHealthGroup()), interval,
+				groups.getIfAvailable(() -> {
+					throw new GossipConfigurationException("discovery.health-group",
+							"Actuator's health support is missing.",
+							"Add spring-boot-starter-actuator, or remove the property.");
+				}), rotation);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(HealthEndpoint.class)
+	static class SpringBoot4Configuration {
+
+		@Bean
+		HealthGroups gossipHealthGroups(ObjectProvider<HealthEndpoint> endpoint) {
+			return (group) -> Optional.ofNullable(endpoint.getIfAvailable())
+				.map((health) -> health.healthForPath(group))
+				.map((health) -> health.getStatus().getCode())
+				.orElse(null);
+		}
+
+	}
+
+	static class OnHealthGroup implements Condition {
+
+		@Override
+		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			return StringUtils.hasText(Binder.get(context.getEnvironment())
+				.bind("macula.gossip.discovery.health-group", String.class)
+				.orElseGet(() -> ""));
+		}
+
+	}
+
+}

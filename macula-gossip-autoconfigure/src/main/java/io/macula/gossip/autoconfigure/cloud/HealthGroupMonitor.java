@@ -1,0 +1,109 @@
+package io.macula.gossip.autoconfigure.cloud;
+
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+
+import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.cloud.HealthGroups;
+import io.macula.gossip.cloud.Rotation;
+import io.macula.gossip.concurrent.OwnedThreads;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Takes this instance out of rotation while a health group is down. It polls on its own
+ * thread, because a health indicator may block.
+ */
+final class HealthGroupMonitor
+		implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<?>>, DisposableBean {
+
+	private static final Log logger = LogFactory.getLog(Rotation.class);
+
+	private final String group;
+
+	private final Duration interval;
+
+	private final HealthGroups groups;
+
+	private final Rotation rotation;
+
+	private final OwnedThreads threads = new OwnedThreads();
+
+	private final ScheduledExecutorService timer = Executors
+		.newSingleThreadScheduledExecutor(this.threads.daemons("gossip-health-"));
+
+	private volatile @Nullable ScheduledFuture<?> checks;
+
+	HealthGroupMonitor(String group, Duration interval, HealthGroups groups, Rotation rotation) {
+		this.group = group;
+		this.interval = interval;
+		this.groups = groups;
+		this.rotation = rotation;
+	}
+
+	@Override
+	public void start() {
+		if (this.groups.status(this.group) == null) {
+			throw new GossipConfigurationException("discovery.health-group",
+					"There is no health group named '%s'.".formatted(this.group),
+					"Define it with management.endpoint.health.group.%s.include. For 'readiness', set management.endpoint.health.probes.enabled=true."
+						.formatted(this.group));
+		}
+		this.checks = this.timer.scheduleWithFixedDelay(this::check, 0, this.interval.toNanos(), TimeUnit.NANOSECONDS);
+	}
+
+	/**
+	 * The readiness group follows this event, so the instance need not wait for the next
+	 * poll.
+	 */
+	@Override
+	public void onApplicationEvent(AvailabilityChangeEvent<?> event) {
+		if (isRunning() && event.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
+			this.timer.execute(this::check);
+		}
+	}
+
+	private void check() {
+		boolean down = true;
+		try {
+			String status = this.groups.status(this.group);
+			down = "DOWN".equals(status) || "OUT_OF_SERVICE".equals(status);
+		}
+		catch (RuntimeException | Error ex) {
+			if (!this.rotation.has(Rotation.Reason.UNHEALTHY)) {
+				logger.warn("Failed to evaluate the health group '%s'".formatted(this.group), ex);
+			}
+		}
+		this.rotation.set(Rotation.Reason.UNHEALTHY, down);
+	}
+
+	@Override
+	public void stop() {
+		ScheduledFuture<?> running = this.checks;
+		this.checks = null;
+		if (running != null) {
+			running.cancel(false);
+		}
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.checks != null;
+	}
+
+	@Override
+	public void destroy() {
+		this.threads.shutDown(this.timer);
+	}
+
+}

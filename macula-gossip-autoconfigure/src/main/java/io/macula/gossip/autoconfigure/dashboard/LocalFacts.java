@@ -1,0 +1,54 @@
+package io.macula.gossip.autoconfigure.dashboard;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.actuate.InstanceFacts;
+import io.macula.gossip.leader.Leadership;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ApplicationContext;
+
+/**
+ * Reports this instance's uptime, leadership and version to dashboards. Thread-safe.
+ */
+final class LocalFacts implements SmartInitializingSingleton, DisposableBean {
+
+	private final ApplicationContext context;
+
+	private final List<GossipMessenger> messengers = new CopyOnWriteArrayList<>();
+
+	LocalFacts(ApplicationContext context) {
+		this.context = context;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		for (GossipClusterService service : this.context.getBeansOfType(GossipClusterService.class).values()) {
+			@Nullable GossipMessenger messenger = service.getMessenger();
+			// A mock has none, and a service may be a bean under two names
+			if (messenger != null && !this.messengers.contains(messenger)) {
+				messenger.register(InstanceFacts.PROCESS, (message) -> in(service).toMessage());
+				this.messengers.add(messenger);
+			}
+		}
+	}
+
+	InstanceFacts in(GossipClusterService service) {
+		Leadership leadership = this.context.getBeanProvider(Leadership.class).getIfUnique();
+		boolean primary = this.context.getBeanProvider(GossipClusterService.class).getIfUnique() == service;
+		return new InstanceFacts(System.currentTimeMillis() - this.context.getStartupDate(),
+				primary && leadership != null && leadership.isLeader(),
+				this.context.getEnvironment().getProperty("spring.application.version", ""));
+	}
+
+	@Override
+	public void destroy() {
+		this.messengers.forEach((messenger) -> messenger.unregister(InstanceFacts.PROCESS));
+	}
+
+}

@@ -1,0 +1,168 @@
+// Text from other nodes is only ever added as text nodes, never as markup.
+
+const REFRESH_MILLIS = 2000;
+
+const TIMEOUT_MILLIS = 5000;
+
+const byId = (id) => document.getElementById(id);
+
+// Rows are kept between refreshes, so that focus, selection and open details survive
+const rows = new Map();
+
+let clusters = [];
+
+function element(tag, ...children) {
+	const created = document.createElement(tag);
+	created.append(...children);
+	return created;
+}
+
+function setText(target, text) {
+	if (target.textContent !== text) {
+		target.textContent = text;
+	}
+}
+
+/**
+ * Replace the children of an element, unless the items are those that it shows.
+ */
+function show(target, items, render) {
+	const json = JSON.stringify(items);
+	if (target.shown !== json) {
+		target.shown = json;
+		target.replaceChildren(...items.flatMap(render));
+	}
+}
+
+function count(number, noun) {
+	return `${number} ${noun}${number === 1 ? '' : 's'}`;
+}
+
+function duration(millis) {
+	const seconds = Math.max(0, Math.floor(millis / 1000));
+	const [size, unit] = [[86400, 'd'], [3600, 'h'], [60, 'min']].find(([each]) => seconds >= 2 * each) ?? [1, 's'];
+	return `${Math.floor(seconds / size)} ${unit}`;
+}
+
+function matches(...texts) {
+	const text = texts.join(' ').toLowerCase();
+	return byId('filter').value.toLowerCase().split(/\s+/).every((word) => text.includes(word));
+}
+
+function createRow(node) {
+	const details = element('details', element('summary', node), element('dl'));
+	const row = element('tr', element('th'), element('td', details), ...Array.from({ length: 5 }, () => element('td')));
+	row.cells[0].scope = 'row';
+	row.dataset.node = node;
+	return row;
+}
+
+function updateRow(row, instance, self) {
+	const [application, node, state, version, zone, leader, uptime] = row.cells;
+	row.dataset.state = instance.state;
+	row.classList.toggle('self', instance.node === self);
+	row.hidden = !matches(instance.application, instance.node, instance.state, instance.version, instance.address,
+		instance.leader ? 'leader' : '', ...Object.values(instance.metadata ?? {}));
+	setText(application, instance.application || '(no name)');
+	setText(state, instance.state);
+	setText(version, instance.version ?? '');
+	setText(zone, instance.metadata?.zone ?? '');
+	setText(leader, instance.leader ? '★ leader' : '');
+	// Other nodes report no uptime, so the age of the link is a lower bound
+	setText(uptime, (instance.uptimeKnown ? '' : '≥ ') + duration(instance.uptime ?? 0));
+	show(node.querySelector('dl'), [['address', instance.address], ...Object.entries(instance.metadata ?? {})],
+		([key, value]) => [element('dt', key), element('dd', value)]);
+}
+
+function renderInstances(cluster) {
+	const order = (instance) => `${instance.application ? 0 : 1} ${instance.application} ${instance.node}`;
+	const instances = [...cluster.instances ?? []].sort((a, b) => order(a).localeCompare(order(b), 'en', { numeric: true }));
+	const names = new Set(instances.map((instance) => instance.node));
+	for (const [name, row] of rows) {
+		if (!names.has(name)) {
+			row.remove();
+			rows.delete(name);
+		}
+	}
+	const body = byId('instances');
+	instances.forEach((instance, index) => {
+		const row = rows.get(instance.node) ?? createRow(instance.node);
+		rows.set(instance.node, row);
+		updateRow(row, instance, cluster.node);
+		if (body.children[index] !== row) {
+			body.insertBefore(row, body.children[index] ?? null);
+		}
+	});
+	const shown = instances.filter((instance) => !rows.get(instance.node).hidden);
+	const applications = new Set(shown.map((instance) => instance.application?.toLowerCase()).filter(Boolean));
+	const ready = shown.filter((instance) => instance.state === 'ready').length;
+	setText(byId('summary'), (shown.length < instances.length ? `${shown.length} of ` : '')
+		+ `${count(instances.length, 'node')}, ${ready} ready, in ${count(applications.size, 'application')}`);
+}
+
+function renderMissing(cluster) {
+	const missing = [...cluster.missing ?? [], ...cluster.refused ?? []];
+	show(byId('missing'), missing.filter(({ node, why }) => matches(node, why)), ({ node, why }) => {
+		const item = element('li', element('b', node), ' ', why);
+		item.dataset.node = node;
+		return item;
+	});
+	const more = (cluster.missingCount ?? 0) - (cluster.missing?.length ?? 0);
+	setText(byId('missing-summary'), more > 0 ? `${more} more are not listed.`
+		: missing.length ? '' : 'Every node that was seen recently is connected.');
+}
+
+function render() {
+	show(byId('cluster'), clusters.map((each) => each.name), (name) => new Option(name, name));
+	byId('cluster').hidden = clusters.length < 2;
+	const cluster = clusters.find((each) => each.name === byId('cluster').value);
+	if (cluster) {
+		setText(byId('self'), `as seen by ${cluster.node || 'this node'}`);
+		byId('problems-section').hidden = !cluster.problems?.length;
+		show(byId('problems'), cluster.problems ?? [], (problem) => element('li', problem));
+		renderInstances(cluster);
+		renderMissing(cluster);
+	}
+}
+
+async function request(path) {
+	const response = await fetch(new URL(path, import.meta.url),
+		{ headers: { Accept: 'application/json' }, cache: 'no-store', signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
+	if (!response.ok || response.redirected) {
+		throw Object.assign(new Error(), { denied: response.redirected || [401, 403].includes(response.status) });
+	}
+	return response.json();
+}
+
+function setStatus(state, text) {
+	byId('status').dataset.state = state;
+	document.body.dataset.state = state;
+	setText(byId('status'), text);
+}
+
+async function refresh() {
+	if (!document.hidden) {
+		try {
+			clusters = (await request('data')).clusters ?? [];
+			render();
+			setStatus('live', 'Live');
+		}
+		catch (error) {
+			setStatus('away', error.denied ? 'Access was denied. Reload the page to sign in.'
+				: 'This node is not responding. Retrying …');
+		}
+	}
+	setTimeout(refresh, REFRESH_MILLIS);
+}
+
+async function explain(event) {
+	event.preventDefault();
+	const path = [byId('cluster').value, byId('ask-name').value.trim()].map(encodeURIComponent).join('/');
+	setText(byId('why'), await request(path).then((sentences) => sentences.join(' '),
+		() => 'No explanation is available. A node name has the form name@host.'));
+}
+
+byId('filter').addEventListener('input', render);
+byId('cluster').addEventListener('change', render);
+byId('ask').addEventListener('submit', explain);
+refresh();

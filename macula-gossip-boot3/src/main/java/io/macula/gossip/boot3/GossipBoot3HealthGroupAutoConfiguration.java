@@ -1,0 +1,34 @@
+package io.macula.gossip.boot3;
+
+import java.util.Optional;
+
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.cloud.HealthGroups;
+import io.macula.gossip.cloud.Rotation;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.health.HealthEndpoint;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} that reads health groups on Spring
+ * Boot 3.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@ConditionalOnClass(HealthEndpoint.class)
+@ConditionalOnBean(Rotation.class)
+public final class GossipBoot3HealthGroupAutoConfiguration {
+
+	@Bean
+	HealthGroups gossipHealthGroups(ObjectProvider<HealthEndpoint> endpoint) {
+		return (group) -> Optional.ofNullable(endpoint.getIfAvailable())
+			.map((health) -> health.healthForPath(group))
+			.map((health) -> health.getStatus().getCode())
+			.orElse(null);
+	}
+
+}
