@@ -23,7 +23,7 @@ management:
   endpoints:
     web:
       exposure:
-        include: health, gossip, metrics, prometheus
+        include: health, gossip, gossipdashboard, metrics, prometheus
   endpoint:
     gossip:
       access: unrestricted

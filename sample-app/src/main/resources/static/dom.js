@@ -1,7 +1,5 @@
 // What other nodes say of themselves becomes text, never markup.
 
-const SVG = 'http://www.w3.org/2000/svg';
-
 export function byId(id) {
 	return document.getElementById(id);
 }
@@ -10,11 +8,7 @@ export function html(tag, attributes = {}, ...children) {
 	return fill(document.createElement(tag), attributes, children);
 }
 
-export function svg(tag, attributes = {}, ...children) {
-	return fill(document.createElementNS(SVG, tag), attributes, children);
-}
-
-export function setAll(element, attributes) {
+function setAll(element, attributes) {
 	for (const [name, value] of Object.entries(attributes)) {
 		if (element.getAttribute(name) !== String(value)) {
 			element.setAttribute(name, value);

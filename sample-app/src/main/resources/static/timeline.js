@@ -1,7 +1,22 @@
 import { byId, html, timeOf } from './dom.js';
-import { describe } from './states.js';
 
 const MOST = 200;
+
+const REASONS = {
+	LEFT: 'it left the cluster',
+	SILENT: 'its announcements timed out',
+	LINK_CLOSED: 'its link closed: it stopped, crashed or was disconnected',
+	UNRESPONSIVE: 'its announcements stopped and it did not respond to a probe',
+	STOPPED: 'this node left the cluster'
+};
+
+const EVENTS = {
+	discovered: (event) => ' was discovered',
+	up: (event) => ' is up',
+	down: (event) => ` is down: ${REASONS[event.reason] ?? event.reason}`,
+	metadata: (event) => ' published its metadata',
+	note: (event) => ` sent: ${event.text}`
+};
 
 const list = byId('timeline');
 
@@ -21,4 +36,8 @@ export function add(event) {
 	while (list.children.length > MOST) {
 		list.lastElementChild.remove();
 	}
+}
+
+function describe(event) {
+	return (EVENTS[event.kind] ?? (() => ` ${event.kind}`))(event);
 }

@@ -3,10 +3,8 @@ package io.macula.gossip.sample;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.LongFunction;
 
 import io.macula.gossip.GossipEvent;
@@ -18,7 +16,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * What happened in the cluster, for pages that are opened later or were away: the last
- * events, and which nodes are down rather than not up yet. Thread-safe.
+ * events. Thread-safe.
  */
 @Component
 class Timeline {
@@ -59,22 +57,6 @@ class Timeline {
 	 */
 	synchronized List<Entry> after(long id) {
 		return this.entries.stream().filter((entry) -> entry.id() > id).toList();
-	}
-
-	/**
-	 * Return the nodes that were up, and went down since.
-	 */
-	synchronized Set<String> down() {
-		Set<String> down = new HashSet<>();
-		for (Entry entry : this.entries) {
-			if (entry.is(GossipEvent.Kind.DOWN)) {
-				down.add(entry.node());
-			}
-			else if (entry.is(GossipEvent.Kind.UP)) {
-				down.remove(entry.node());
-			}
-		}
-		return down;
 	}
 
 	/**

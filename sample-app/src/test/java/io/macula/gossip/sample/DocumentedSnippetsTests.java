@@ -54,6 +54,8 @@ class DocumentedSnippetsTests {
 			import org.springframework.beans.factory.annotation.*;
 			import org.springframework.boot.test.context.*;
 			import org.springframework.cloud.client.loadbalancer.*;
+			import org.springframework.cloud.loadbalancer.core.*;
+			import org.springframework.context.ConfigurableApplicationContext;
 			import org.springframework.context.annotation.*;
 			import org.springframework.context.event.*;
 			import org.springframework.scheduling.annotation.*;

@@ -63,27 +63,11 @@ class PageControllerTests {
 
 	@Test
 	void aBrowserMayLoadAndRunNothingFromElsewhere() throws Exception {
-		for (String path : List.of("/", "/index.html", "/page.js", "/cluster")) {
+		for (String path : List.of("/", "/index.html", "/page.js", "/cluster/views")) {
 			assertThat(get(path, "Accept", "text/html,*/*").headers().firstValue("Content-Security-Policy")).as(path)
 				.hasValueSatisfying((policy) -> assertThat(policy).startsWith("default-src 'none'; script-src 'self';")
 					.doesNotContain("unsafe"));
 		}
-	}
-
-	@Test
-	void thePictureTellsWhatThisNodeKnows() throws Exception {
-		JsonContent picture = new JsonContent(get("/cluster").body());
-		assertThat(picture).extractingPath("$.self").isEqualTo("page@127.0.0.1");
-		assertThat(picture).extractingPath("$.running").isEqualTo(true);
-		assertThat(picture).extractingPath("$.mode").isEqualTo("heartbeat");
-		assertThat(picture).extractingPath("$.nodes").asArray().isEmpty();
-	}
-
-	@Test
-	void anExplanationIsGivenForAnyNameThatIsOne() throws Exception {
-		assertThat(get("/cluster/explanation?node=page%40127.0.0.1").body()).isEqualTo("[\"It is this node itself.\"]");
-		assertThat(get("/cluster/explanation?node=%3Cb%3Ex%3C%2Fb%3E%40host").statusCode()).isEqualTo(200);
-		assertThat(get("/cluster/explanation?node=nobody").statusCode()).isEqualTo(400);
 	}
 
 	@Test
@@ -92,7 +76,6 @@ class PageControllerTests {
 		this.cluster.stop();
 		try {
 			assertThat(announce()).isEqualTo(409);
-			assertThat(new JsonContent(get("/cluster").body())).extractingPath("$.running").isEqualTo(false);
 		}
 		finally {
 			this.cluster.start();

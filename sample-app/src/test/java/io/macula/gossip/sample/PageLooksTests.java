@@ -23,8 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -60,10 +62,10 @@ class PageLooksTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "light", "dark" })
-	void whatIsWrittenStandsOutFromWhatItIsWrittenOn(String scheme) {
+	@CsvSource({ "light,''", "dark,''", "light,actuator/gossipdashboard", "dark,actuator/gossipdashboard" })
+	void whatIsWrittenStandsOutFromWhatItIsWrittenOn(String scheme, String path) {
 		this.browser.prefer("prefers-color-scheme", scheme);
-		this.browser.open(LinkedNodes.address(this.nodes.start("page", 0)));
+		this.browser.open(LinkedNodes.address(this.nodes.start("page", 0)) + path);
 		for (String ground : List.of("--page", "--card")) {
 			for (String text : List.of("--text", "--quiet", "--down")) {
 				assertThat(contrast(text, ground)).as("%s on %s", text, ground).isGreaterThanOrEqualTo(4.5);
@@ -73,38 +75,40 @@ class PageLooksTests {
 			assertThat(contrast("--on-colour", colour)).as("text on %s", colour).isGreaterThanOrEqualTo(4.5);
 			assertThat(contrast(colour, "--card")).as("shape in %s", colour).isGreaterThanOrEqualTo(3);
 		}
-		assertThat(contrast("--heard", "--card")).isGreaterThanOrEqualTo(3);
+		if (path.isEmpty()) {
+			assertThat(contrast("--heard", "--card")).isGreaterThanOrEqualTo(3);
+		}
 		assertThat(contrast("--border", "--card")).isGreaterThanOrEqualTo(3);
 	}
 
 	@Test
 	@RequiresBeam
 	void aClusterOfJavaAndErlangIsAPicture() throws Exception {
-		ConfigurableApplicationContext page = this.nodes.start("orders", 0, "--macula.gossip.metadata.version=2.4.0");
-		this.nodes.start("billing", 0, "--macula.gossip.metadata.version=1.9.1");
-		this.nodes.start("stock", 0, "--macula.gossip.metadata.version=3.0.2");
-		ConfigurableApplicationContext invoices = this.nodes.start("invoices", 0);
+		ConfigurableApplicationContext page = start("orders-1", "2.4.0", "a");
+		start("orders-2", "2.4.1", "b");
+		AvailabilityChangeEvent.publish(start("billing-1", "1.9.1", "a"), ReadinessState.REFUSING_TRAFFIC);
+		start("billing-2", "1.9.1", "b");
+		ConfigurableApplicationContext invoices = start("invoices-1", "3.0.2", "a");
 		try (BeamNode beam = BeamNode.start(this.nodes.epmdPort(), "-name", "prices@127.0.0.1")) {
-			for (String name : List.of("orders", "billing", "stock")) {
-				assertThat(beam.eval("net_kernel:connect_node('%s@127.0.0.1')".formatted(name))).isEqualTo("true");
-			}
+			assertThat(beam.eval("net_kernel:connect_node('orders-1@127.0.0.1')")).isEqualTo("true");
 			this.browser.prefer("prefers-color-scheme", "light");
-			this.browser.resize(1100, 690);
-			this.browser.open(LinkedNodes.address(page));
-			this.browser
-				.awaitTrue("document.querySelectorAll('.node[data-state=connected][data-kind=JVM]').length === 3");
-			this.browser.await("#picture .node[data-node='prices@127.0.0.1'][data-state=connected][data-kind=BEAM]");
+			this.browser.resize(1100, 640);
+			this.browser.open(LinkedNodes.address(page) + "actuator/gossipdashboard");
+			this.browser.awaitTrue("document.querySelectorAll('#instances tr').length === 6");
 			invoices.close();
-			this.browser.await("#picture .node[data-node='invoices@127.0.0.1'][data-state=down]").click();
-			this.browser.awaitTrue("document.querySelector('#why').textContent.includes('stopped normally')");
-			this.browser.await("#disagreements .agreement");
-			this.browser.await("#picture .node[data-leader=true]");
+			this.browser.awaitTrue("document.querySelector('#missing').textContent.includes('stopped normally')");
+			this.browser.awaitTrue("document.querySelector('#instances').textContent.split('leader').length === 3");
 			take("page-light.png");
 			this.browser.prefer("prefers-color-scheme", "dark");
 			this.browser.resize(390, 844);
 			this.browser.run("scrollTo(0, 0)");
 			take("page-dark-phone.png");
 		}
+	}
+
+	private ConfigurableApplicationContext start(String name, String version, String zone) {
+		return this.nodes.start(name, 0, "--spring.application.name=" + name.substring(0, name.indexOf('-')),
+				"--macula.gossip.metadata.version=" + version, "--macula.gossip.metadata.zone=zone-" + zone);
 	}
 
 	private void take(String name) throws Exception {

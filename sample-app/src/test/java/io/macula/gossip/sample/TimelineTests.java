@@ -33,18 +33,6 @@ class TimelineTests {
 	}
 
 	@Test
-	void aNodeIsDownUntilItIsUpAgain() {
-		up("a@host");
-		up("b@host");
-		assertThat(this.timeline.down()).isEmpty();
-		down("a@host");
-		down("b@host");
-		assertThat(this.timeline.down()).containsExactlyInAnyOrder("a@host", "b@host");
-		up("b@host");
-		assertThat(this.timeline.down()).containsExactly("a@host");
-	}
-
-	@Test
 	void aFloodOfDiscoveriesPushesOutNeitherUpsNorDowns() {
 		up("a@host");
 		down("a@host");
@@ -54,7 +42,6 @@ class TimelineTests {
 		assertThat(this.timeline.after(0)).hasSize(Timeline.CAPACITY)
 			.extracting(Timeline.Entry::kind)
 			.startsWith("up", "down", "discovered");
-		assertThat(this.timeline.down()).containsExactly("a@host");
 	}
 
 	@Test
