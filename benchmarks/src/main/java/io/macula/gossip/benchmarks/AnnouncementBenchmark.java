@@ -14,7 +14,7 @@ import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.announcement.Secret;
 import io.macula.gossip.membership.FailureDetection;
-import io.macula.gossip.membership.Hearing;
+import io.macula.gossip.membership.AnnouncementOutcome;
 import io.macula.gossip.membership.Membership;
 import io.macula.gossip.membership.MembershipSettings;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -95,7 +95,7 @@ public class AnnouncementBenchmark {
 	 * @return what it was to the table
 	 */
 	@Benchmark
-	public Hearing known() {
+	public AnnouncementOutcome known() {
 		this.next = (this.next + 1) % this.nodes;
 		return accept(this.remembering, this.datagrams[this.next], this.membership);
 	}
@@ -106,7 +106,7 @@ public class AnnouncementBenchmark {
 	 * @return what it was to the table
 	 */
 	@Benchmark
-	public Hearing first() {
+	public AnnouncementOutcome first() {
 		this.nextStranger = (this.nextStranger + 1) % STRANGERS;
 		if (this.nextStranger == 1) {
 			this.newcomers = membership(STRANGERS);
@@ -114,7 +114,7 @@ public class AnnouncementBenchmark {
 		return accept(this.forgetful, this.strangers[this.nextStranger], this.newcomers);
 	}
 
-	private Hearing accept(AnnouncementDecoder decoder, byte[] datagram, Membership membership) {
+	private AnnouncementOutcome accept(AnnouncementDecoder decoder, byte[] datagram, Membership membership) {
 		Decoded.Announcement announcement = (Decoded.Announcement) decoder.decode(datagram, datagram.length);
 		return membership.heard(announcement.node(), this.source, announcement.linkPort(), System.nanoTime());
 	}

@@ -12,7 +12,7 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.membership.Effect;
 import io.macula.gossip.membership.FailureDetection;
-import io.macula.gossip.membership.Hearing;
+import io.macula.gossip.membership.AnnouncementOutcome;
 import io.macula.gossip.membership.Membership;
 import io.macula.gossip.membership.MembershipSettings;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -92,8 +92,8 @@ public class MembershipBenchmark {
 	 * @return what it was to the table
 	 */
 	@Benchmark
-	public Hearing heard() {
-		Hearing hearing = hear();
+	public AnnouncementOutcome heard() {
+		AnnouncementOutcome hearing = hear();
 		if (this.now - this.membership.nextDeadline() >= 0) {
 			this.membership.tick(this.now);
 		}
@@ -122,7 +122,7 @@ public class MembershipBenchmark {
 		}
 	}
 
-	private Hearing hear() {
+	private AnnouncementOutcome hear() {
 		this.next = (this.next + 1) % this.nodes;
 		this.now += INTERVAL.toNanos() / this.nodes;
 		return this.membership.heard(this.names.get(this.next), this.source, 0, this.now);

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.membership.FailureDetection;
-import io.macula.gossip.membership.Hearing;
+import io.macula.gossip.membership.AnnouncementOutcome;
 import io.macula.gossip.membership.Membership;
 import io.macula.gossip.membership.MembershipSettings;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -80,7 +80,7 @@ public class StrangerBenchmark {
 	 * @return what it was to the table
 	 */
 	@Benchmark
-	public Hearing refused() {
+	public AnnouncementOutcome refused() {
 		return this.full.heard(stranger(), this.source, 0, ++this.now);
 	}
 
@@ -90,9 +90,9 @@ public class StrangerBenchmark {
 	 * @return what it was to the table
 	 */
 	@Benchmark
-	public Hearing displacing() {
+	public AnnouncementOutcome displacing() {
 		NodeName stranger = stranger();
-		Hearing hearing = this.unlinked.heard(stranger, this.source, 0, ++this.now);
+		AnnouncementOutcome hearing = this.unlinked.heard(stranger, this.source, 0, ++this.now);
 		this.unlinked.connectFailed(stranger, "refused", this.now);
 		return hearing;
 	}

@@ -42,7 +42,7 @@ final class HeartbeatRule implements ConnectionRule {
 
 	private final Transitions transitions;
 
-	private final Attention attention;
+	private final LocalHealth attention;
 
 	private final long interval;
 
@@ -59,7 +59,7 @@ final class HeartbeatRule implements ConnectionRule {
 
 	private final long forgetAfter;
 
-	HeartbeatRule(Transitions transitions, Attention attention, MembershipSettings settings) {
+	HeartbeatRule(Transitions transitions, LocalHealth attention, MembershipSettings settings) {
 		FailureDetection limits = settings.limits();
 		this.transitions = transitions;
 		this.attention = attention;
@@ -137,7 +137,7 @@ final class HeartbeatRule implements ConnectionRule {
 	}
 
 	private void learn(MemberEntry entry, long gap) {
-		Gaps gaps = entry.gaps();
+		ArrivalIntervals gaps = entry.gaps();
 		gaps.add(gap, (long) (LONG_GAP * this.expectedGap));
 		long usual = Math.min(gaps.usual(), MAX_GAP_INTERVALS * this.interval);
 		entry.usualGap = (usual > DELAYED_GAP * this.interval) ? usual : 0;

@@ -59,7 +59,7 @@ final class MemberEntry {
 	/** How long its next announcement may take, if longer than with our interval. */
 	long usualGap;
 
-	private @Nullable Gaps gaps;
+	private @Nullable ArrivalIntervals gaps;
 
 	private volatile @Nullable Duration announcesEvery;
 
@@ -179,10 +179,10 @@ final class MemberEntry {
 		return this.lastHeardAt;
 	}
 
-	Gaps gaps() {
-		Gaps known = this.gaps;
+	ArrivalIntervals gaps() {
+		ArrivalIntervals known = this.gaps;
 		if (known == null) {
-			known = new Gaps();
+			known = new ArrivalIntervals();
 			this.gaps = known;
 		}
 		return known;

@@ -37,7 +37,7 @@ public final class Membership {
 
 	private final MembershipSettings settings;
 
-	private final Farewells farewells;
+	private final RecentLeaves farewells;
 
 	private final Transitions transitions;
 
@@ -49,7 +49,7 @@ public final class Membership {
 
 	private final long forgetAfter;
 
-	private final Attention attention;
+	private final LocalHealth attention;
 
 	private long nextDeadline;
 
@@ -64,9 +64,9 @@ public final class Membership {
 		this.settings = settings;
 		this.table = new NodeTable(settings.maxNodes(), settings.maxPerSource());
 		this.interval = settings.interval().toNanos();
-		this.farewells = new Farewells(settings.maxNodes(), this.interval / 2);
+		this.farewells = new RecentLeaves(settings.maxNodes(), this.interval / 2);
 		this.transitions = new Transitions(effects);
-		this.attention = new Attention(this.interval, settings.mode() == ConnectionMode.HEARTBEAT, now);
+		this.attention = new LocalHealth(this.interval, settings.mode() == ConnectionMode.HEARTBEAT, now);
 		this.rule = switch (settings.mode()) {
 			case DISTRIBUTION -> new LinkRule(this.transitions, random, settings.interval(), settings.limits());
 			case HEARTBEAT -> new HeartbeatRule(this.transitions, this.attention, settings);
@@ -84,11 +84,11 @@ public final class Membership {
 	 * @param now the time now
 	 * @return what it was to this table
 	 */
-	public Hearing heard(NodeName node, InetSocketAddress source, int linkPort, long now) {
+	public AnnouncementOutcome heard(NodeName node, InetSocketAddress source, int linkPort, long now) {
 		MemberEntry entry = this.table.get(node);
 		boolean newcomer = false;
 		if (entry == null) {
-			Hearing refusal = this.farewells.hasJustLeft(node, now) ? Hearing.LEFT
+			AnnouncementOutcome refusal = this.farewells.hasJustLeft(node, now) ? AnnouncementOutcome.LEFT
 					: this.table.makeRoom(source.getAddress(), now);
 			if (refusal != null) {
 				return refusal;
@@ -108,9 +108,9 @@ public final class Membership {
 		if (newcomer) {
 			// Where there is a key, one that cannot prove it is left to connect to us
 			boolean contacted = entry.connecting && !entry.wanted && this.settings.forgeable();
-			return contacted ? Hearing.CONTACTED : Hearing.NEWCOMER;
+			return contacted ? AnnouncementOutcome.CONTACTED : AnnouncementOutcome.NEWCOMER;
 		}
-		return Hearing.KNOWN;
+		return AnnouncementOutcome.KNOWN;
 	}
 
 	/**
@@ -123,26 +123,26 @@ public final class Membership {
 	 * @param sentMillis when it was sent by the sender's wall clock
 	 * @param wallMillis the time now by our wall clock, in the same unit
 	 * @param now the time now
-	 * @return {@link Hearing#STALE} if it was refused, {@link Hearing#KNOWN} if it was
+	 * @return {@link AnnouncementOutcome#STALE} if it was refused, {@link AnnouncementOutcome#KNOWN} if it was
 	 * honoured, is a copy of one that was, or concerns nobody
 	 */
-	public Hearing farewell(NodeName node, InetAddress address, long sentMillis, long wallMillis, long now) {
+	public AnnouncementOutcome farewell(NodeName node, InetAddress address, long sentMillis, long wallMillis, long now) {
 		MemberEntry entry = this.table.get(node);
 		if (entry == null) {
-			return Hearing.KNOWN;
+			return AnnouncementOutcome.KNOWN;
 		}
 		if (!entry.isHeardAt(address, now - FORMER_INTERVALS * this.interval)) {
-			return Hearing.STALE;
+			return AnnouncementOutcome.STALE;
 		}
 		return switch (this.farewells.admit(node, sentMillis, wallMillis, now)) {
-			case STALE -> Hearing.STALE;
-			case COPY -> Hearing.KNOWN;
+			case STALE -> AnnouncementOutcome.STALE;
+			case COPY -> AnnouncementOutcome.KNOWN;
 			case NEW -> {
 				if (this.rule.saidFarewell(entry)) {
 					this.table.remove(entry);
 					this.transitions.down(entry, NodeDownReason.LEFT, "the node sent a leave message");
 				}
-				yield Hearing.KNOWN;
+				yield AnnouncementOutcome.KNOWN;
 			}
 		};
 	}

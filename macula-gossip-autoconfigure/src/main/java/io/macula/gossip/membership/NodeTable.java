@@ -61,18 +61,18 @@ final class NodeTable implements Iterable<MemberEntry> {
 	 * Make room for a name that was heard.
 	 * @param address where it came from
 	 * @param now the time now
-	 * @return {@code null}, or why there is none: {@link Hearing#FULL} or
-	 * {@link Hearing#CROWDED}
+	 * @return {@code null}, or why there is none: {@link AnnouncementOutcome#FULL} or
+	 * {@link AnnouncementOutcome#CROWDED}
 	 */
-	@Nullable Hearing makeRoom(InetAddress address, long now) {
+	@Nullable AnnouncementOutcome makeRoom(InetAddress address, long now) {
 		Source source = this.sources.get(address);
 		if (source != null && source.idle.size() >= Math.min(MANY_IDLE, this.maxPerSource)
 				&& now - source.lastNameAt < NEXT_NAME_NANOS) {
-			return Hearing.CROWDED;
+			return AnnouncementOutcome.CROWDED;
 		}
 		if (source != null && source.names >= this.maxPerSource && this.maxPerSource < this.maxNodes) {
 			if (source.idle.isEmpty()) {
-				return Hearing.CROWDED;
+				return AnnouncementOutcome.CROWDED;
 			}
 			remove(source.idle.values().iterator().next());
 			return null;
@@ -80,7 +80,7 @@ final class NodeTable implements Iterable<MemberEntry> {
 		if (this.entries.size() < this.maxNodes || evict(false)) {
 			return null;
 		}
-		return this.order.hasTried() ? Hearing.CROWDED : Hearing.FULL;
+		return this.order.hasTried() ? AnnouncementOutcome.CROWDED : AnnouncementOutcome.FULL;
 	}
 
 	/**

@@ -23,7 +23,7 @@ class AttentionEdgeTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void standingStillForTwoIntervalsIsNoPause(boolean needsListening) {
-		Attention attention = new Attention(INTERVAL, needsListening, START);
+		LocalHealth attention = new LocalHealth(INTERVAL, needsListening, START);
 		long now = START + 2 * INTERVAL;
 		attention.listening(now);
 		attention.ticked(now, now);
@@ -34,11 +34,11 @@ class AttentionEdgeTests {
 	@ValueSource(booleans = { false, true })
 	void standingStillForLongerGivesTheOthersTwoIntervalsWhicheverThreadWakesFirst(boolean needsListening) {
 		long now = START + 2 * INTERVAL + 1;
-		Attention ticked = new Attention(INTERVAL, needsListening, START);
+		LocalHealth ticked = new LocalHealth(INTERVAL, needsListening, START);
 		ticked.ticked(now, now);
 		ticked.listening(now);
 		assertThat(ticked.judgeFrom()).isEqualTo(now + 2 * INTERVAL);
-		Attention listening = new Attention(INTERVAL, needsListening, START);
+		LocalHealth listening = new LocalHealth(INTERVAL, needsListening, START);
 		listening.listening(now);
 		listening.ticked(now, now);
 		assertThat(listening.judgeFrom()).isEqualTo(now + 2 * INTERVAL);
@@ -47,7 +47,7 @@ class AttentionEdgeTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void aTickIsLateWhenAFifthOfAnIntervalHasPassed(boolean needsListening) {
-		Attention attention = new Attention(INTERVAL, needsListening, START);
+		LocalHealth attention = new LocalHealth(INTERVAL, needsListening, START);
 		attention.ticked(START + LATE, START);
 		assertThat(attention.judgeFrom()).isEqualTo(START);
 		attention.ticked(START + 2 * LATE + 1, START + LATE);
@@ -56,7 +56,7 @@ class AttentionEdgeTests {
 
 	@Test
 	void ofLateTicksInARowOneIsAnExcuseUntilOthersCouldBeJudged() {
-		Attention attention = new Attention(INTERVAL, false, START);
+		LocalHealth attention = new LocalHealth(INTERVAL, false, START);
 		long first = START + LATE + 1;
 		attention.ticked(first, START);
 		long second = first + LATE + 1;
@@ -75,7 +75,7 @@ class AttentionEdgeTests {
 
 	@Test
 	void whoNeedsToListenIsDeafAfterTwoIntervalsThoughTicksCome() {
-		Attention attention = new Attention(INTERVAL, true, START);
+		LocalHealth attention = new LocalHealth(INTERVAL, true, START);
 		tickInTime(attention, 2 * INTERVAL);
 		assertThat(attention.judgeFrom()).isEqualTo(START);
 		long deaf = START + 2 * INTERVAL + 1;
@@ -90,21 +90,21 @@ class AttentionEdgeTests {
 
 	@Test
 	void whoProbesLinksIsNeverDeaf() {
-		Attention attention = new Attention(INTERVAL, false, START);
+		LocalHealth attention = new LocalHealth(INTERVAL, false, START);
 		tickInTime(attention, 10 * INTERVAL);
 		assertThat(attention.judgeFrom()).isEqualTo(START);
 	}
 
 	@Test
 	void hearingAnewGivesTwoIntervalsAndNeverShortensWhatWasGiven() {
-		Attention attention = new Attention(INTERVAL, true, START);
+		LocalHealth attention = new LocalHealth(INTERVAL, true, START);
 		attention.hearsAnew(START + 5);
 		assertThat(attention.judgeFrom()).isEqualTo(START + 5 + 2 * INTERVAL);
 		attention.ticked(START + LATE + 10, START + 5);
 		assertThat(attention.judgeFrom()).isEqualTo(START + 5 + 2 * INTERVAL);
 	}
 
-	private static void tickInTime(Attention attention, long duration) {
+	private static void tickInTime(LocalHealth attention, long duration) {
 		for (long at = 0; at <= duration; at += INTERVAL / 4) {
 			attention.ticked(START + at, START + at);
 		}

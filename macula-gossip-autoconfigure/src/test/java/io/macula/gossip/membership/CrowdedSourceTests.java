@@ -37,23 +37,23 @@ class CrowdedSourceTests {
 		int taken = 0;
 		for (int i = 0; i < 10_000; i++) {
 			NodeName name = NodeName.of("signed" + i + "@host");
-			Hearing hearing = this.membership.heard(name, new InetSocketAddress(ADDRESS, PORT), 0, nanos(i / 10));
-			if (hearing == Hearing.NEWCOMER) {
+			AnnouncementOutcome hearing = this.membership.heard(name, new InetSocketAddress(ADDRESS, PORT), 0, nanos(i / 10));
+			if (hearing == AnnouncementOutcome.NEWCOMER) {
 				taken++;
 				this.membership.connectRefused(name, "no proof", nanos(i / 10));
 			}
 			else {
-				assertThat(hearing).isEqualTo(Hearing.CROWDED);
+				assertThat(hearing).isEqualTo(AnnouncementOutcome.CROWDED);
 			}
 		}
 		assertThat(taken).as("of 10,000 in a second").isBetween(256, 256 + 63);
 		assertThat(this.membership.heard(A, new InetSocketAddress(OTHER_ADDRESS, PORT), 0, nanos(1000)))
 			.as("of another address")
-			.isEqualTo(Hearing.NEWCOMER);
+			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.membership.heard(NodeName.of("signed0@host"), new InetSocketAddress(ADDRESS, PORT), 0,
 				nanos(1000)))
 			.as("one that is known")
-			.isEqualTo(Hearing.KNOWN);
+			.isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
 	@Test
@@ -61,7 +61,7 @@ class CrowdedSourceTests {
 		for (int i = 0; i < 1000; i++) {
 			assertThat(this.membership.heard(NodeName.of("node" + i + "@host"), new InetSocketAddress(ADDRESS, PORT), 0,
 					0))
-				.isEqualTo(Hearing.NEWCOMER);
+				.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		}
 	}
 
@@ -74,7 +74,7 @@ class CrowdedSourceTests {
 		int taken = 0;
 		for (int i = 0; i < 10_000; i++) {
 			NodeName name = NodeName.of("forged" + i + "@host");
-			if (small.heard(name, new InetSocketAddress(ADDRESS, PORT), 0, nanos(i / 10)) == Hearing.CONTACTED) {
+			if (small.heard(name, new InetSocketAddress(ADDRESS, PORT), 0, nanos(i / 10)) == AnnouncementOutcome.CONTACTED) {
 				taken++;
 				small.connectFailed(name, "nothing listens there", nanos(i / 10));
 			}

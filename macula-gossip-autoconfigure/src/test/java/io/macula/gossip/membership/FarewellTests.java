@@ -42,7 +42,7 @@ class FarewellTests {
 	@Test
 	void whenANodeSaysFarewellShouldBeDownAndForgottenAtOnce() {
 		heard(A, 0);
-		assertThat(farewell(A, WALL, WALL, 100)).isEqualTo(Hearing.KNOWN);
+		assertThat(farewell(A, WALL, WALL, 100)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host", "down a@host LEFT");
 		assertThat(this.membership.view().member(A)).isNull();
 	}
@@ -55,13 +55,13 @@ class FarewellTests {
 		for (long now = 0; now <= 15_000; now += 1500) {
 			open.heard(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(now));
 			open.heard(A, elsewhere, 0, nanos(now + 100));
-			assertThat(open.farewell(A, ELSEWHERE, WALL + now, WALL + now, nanos(now + 100))).isEqualTo(Hearing.STALE);
+			assertThat(open.farewell(A, ELSEWHERE, WALL + now, WALL + now, nanos(now + 100))).isEqualTo(AnnouncementOutcome.STALE);
 		}
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
 		open.heard(A, elsewhere, 0, nanos(18_000));
 		assertThat(open.farewell(A, ELSEWHERE, WALL + 20_000, WALL + 20_000, nanos(18_100)))
 			.as("it was no longer heard where it was: it has moved")
-			.isEqualTo(Hearing.KNOWN);
+			.isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
 	@Test
@@ -69,18 +69,18 @@ class FarewellTests {
 		heard(A, 0);
 		farewell(A, WALL, WALL, 100);
 		heard(A, 1000);
-		assertThat(farewell(A, WALL, WALL + 1100, 1100)).isEqualTo(Hearing.KNOWN);
-		assertThat(farewell(A, WALL - 1, WALL + 1100, 1100)).isEqualTo(Hearing.STALE);
+		assertThat(farewell(A, WALL, WALL + 1100, 1100)).isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(farewell(A, WALL - 1, WALL + 1100, 1100)).isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
-		assertThat(farewell(A, WALL + 1200, WALL + 1200, 1200)).isEqualTo(Hearing.KNOWN);
+		assertThat(farewell(A, WALL + 1200, WALL + 1200, 1200)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.membership.view().member(A)).isNull();
 	}
 
 	@Test
 	void whenAFarewellIsFromAnotherTimeShouldRefuseIt() {
 		heard(A, 0);
-		assertThat(farewell(A, WALL - 30_001, WALL, 100)).isEqualTo(Hearing.STALE);
-		assertThat(farewell(A, WALL + 30_001, WALL, 100)).isEqualTo(Hearing.STALE);
+		assertThat(farewell(A, WALL - 30_001, WALL, 100)).isEqualTo(AnnouncementOutcome.STALE);
+		assertThat(farewell(A, WALL + 30_001, WALL, 100)).isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
 		farewell(A, WALL - 30_000, WALL, 100);
 		assertThat(this.effects).endsWith("down a@host LEFT");
@@ -115,11 +115,11 @@ class FarewellTests {
 		heard(b, 0);
 		farewell(A, WALL, WALL, 1);
 		farewell(b, WALL, WALL, 1);
-		assertThat(heard(A, 2)).isEqualTo(Hearing.LEFT);
+		assertThat(heard(A, 2)).isEqualTo(AnnouncementOutcome.LEFT);
 		heard(c, 2);
 		farewell(c, WALL, WALL, 2);
-		assertThat(heard(A, 3)).as("the first is forgotten").isEqualTo(Hearing.NEWCOMER);
-		assertThat(heard(b, 3)).isEqualTo(Hearing.LEFT);
+		assertThat(heard(A, 3)).as("the first is forgotten").isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(heard(b, 3)).isEqualTo(AnnouncementOutcome.LEFT);
 	}
 
 	@Test
@@ -129,16 +129,16 @@ class FarewellTests {
 		heard(A, 1000);
 		farewell(A, WALL + 28_000, WALL + 1000, 1000);
 		heard(A, 2000);
-		assertThat(farewell(A, WALL + 29_000, WALL + 2000, 2000)).isEqualTo(Hearing.KNOWN);
+		assertThat(farewell(A, WALL + 29_000, WALL + 2000, 2000)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
 	}
 
 	@Test
 	void aFarewellOfNobodyLeavesNoTrace() {
 		for (int i = 0; i < 100; i++) {
-			assertThat(farewell(NodeName.of("n" + i + "@host"), WALL, WALL, 0)).isEqualTo(Hearing.KNOWN);
+			assertThat(farewell(NodeName.of("n" + i + "@host"), WALL, WALL, 0)).isEqualTo(AnnouncementOutcome.KNOWN);
 		}
-		assertThat(farewell(A, WALL + 10, WALL, 0)).isEqualTo(Hearing.KNOWN);
+		assertThat(farewell(A, WALL + 10, WALL, 0)).isEqualTo(AnnouncementOutcome.KNOWN);
 		heard(A, 1);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
 		farewell(A, WALL + 2, WALL + 2, 2);
@@ -160,9 +160,9 @@ class FarewellTests {
 	@Test
 	void aFarewellFromElsewhereIsRefusedAndDoesNotMakeTheTrueOneStale() {
 		heard(A, 0);
-		assertThat(this.membership.farewell(A, ELSEWHERE, WALL + 29_000, WALL, nanos(1))).isEqualTo(Hearing.STALE);
+		assertThat(this.membership.farewell(A, ELSEWHERE, WALL + 29_000, WALL, nanos(1))).isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
-		assertThat(farewell(A, WALL + 2, WALL + 2, 2)).isEqualTo(Hearing.KNOWN);
+		assertThat(farewell(A, WALL + 2, WALL + 2, 2)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).endsWith("down a@host LEFT");
 	}
 
@@ -172,8 +172,8 @@ class FarewellTests {
 		farewell(A, WALL + 29_000, WALL, 1);
 		heard(A, 1500);
 		this.effects.clear();
-		assertThat(farewell(A, WALL + 29_000, WALL + 1600, 1600)).as("a copy").isEqualTo(Hearing.KNOWN);
-		assertThat(farewell(A, WALL, WALL + 1600, 1600)).as("sent before that came").isEqualTo(Hearing.STALE);
+		assertThat(farewell(A, WALL + 29_000, WALL + 1600, 1600)).as("a copy").isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(farewell(A, WALL, WALL + 1600, 1600)).as("sent before that came").isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(this.effects).isEmpty();
 		farewell(A, WALL + 1700, WALL + 1700, 1700);
 		assertThat(this.effects).containsExactly("down a@host LEFT");
@@ -193,11 +193,11 @@ class FarewellTests {
 		InetSocketAddress elsewhere = new InetSocketAddress(ELSEWHERE, PORT);
 		heard(A, 0);
 		this.membership.heard(A, elsewhere, 0, nanos(1000));
-		assertThat(farewell(A, WALL, WALL, 4000)).isEqualTo(Hearing.KNOWN);
+		assertThat(farewell(A, WALL, WALL, 4000)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).endsWith("down a@host LEFT");
 		heard(A, 10_000);
 		this.membership.heard(A, elsewhere, 0, nanos(11_000));
-		assertThat(farewell(A, WALL + 1, WALL + 1, 14_001)).isEqualTo(Hearing.STALE);
+		assertThat(farewell(A, WALL + 1, WALL + 1, 14_001)).isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
 	}
 
@@ -205,18 +205,18 @@ class FarewellTests {
 	void whatWasSentBeforeAFarewellDoesNotBringTheNodeBack() {
 		heard(A, 0);
 		farewell(A, WALL, WALL, 100);
-		assertThat(heard(A, 101)).isEqualTo(Hearing.LEFT);
-		assertThat(heard(A, 800)).isEqualTo(Hearing.LEFT);
+		assertThat(heard(A, 101)).isEqualTo(AnnouncementOutcome.LEFT);
+		assertThat(heard(A, 800)).isEqualTo(AnnouncementOutcome.LEFT);
 		assertThat(this.effects).endsWith("down a@host LEFT");
-		assertThat(heard(A, 850)).as("it was started again").isEqualTo(Hearing.NEWCOMER);
+		assertThat(heard(A, 850)).as("it was started again").isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.effects).endsWith("down a@host LEFT", "discovered a@host", "up a@host");
 	}
 
-	private Hearing heard(NodeName node, long millis) {
+	private AnnouncementOutcome heard(NodeName node, long millis) {
 		return this.membership.heard(node, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
 	}
 
-	private Hearing farewell(NodeName node, long sentMillis, long wallMillis, long millis) {
+	private AnnouncementOutcome farewell(NodeName node, long sentMillis, long wallMillis, long millis) {
 		return this.membership.farewell(node, ADDRESS, sentMillis, wallMillis, nanos(millis));
 	}
 

@@ -180,29 +180,29 @@ class LinkLivenessTests {
 	void aTableFullOfNamesThatCannotBeConnectedToAdmitsTheNext() {
 		heard(A, 0);
 		heard(B, 1);
-		assertThat(heard(C, 2)).as("both are being connected to").isEqualTo(Hearing.CROWDED);
+		assertThat(heard(C, 2)).as("both are being connected to").isEqualTo(AnnouncementOutcome.CROWDED);
 		this.membership.connectFailed(A, "refused", nanos(3));
-		assertThat(heard(C, 4)).isEqualTo(Hearing.NEWCOMER);
+		assertThat(heard(C, 4)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.membership.view().member(A)).isNull();
-		assertThat(heard(A, 5)).isEqualTo(Hearing.CROWDED);
+		assertThat(heard(A, 5)).isEqualTo(AnnouncementOutcome.CROWDED);
 		this.membership.connectRefused(B, "it came from elsewhere", nanos(6));
-		assertThat(heard(A, 7)).isEqualTo(Hearing.NEWCOMER);
+		assertThat(heard(A, 7)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
 
 	@Test
 	void aTableFullOfLinkedNodesHasRoomWhenThoseAreForgotten() {
 		this.membership.linkUp(A, ADDRESS, false, 0);
 		this.membership.linkUp(B, ADDRESS, false, 0);
-		assertThat(heard(C, 1)).isEqualTo(Hearing.FULL);
+		assertThat(heard(C, 1)).isEqualTo(AnnouncementOutcome.FULL);
 		this.membership.linkDown(A, "it closed", nanos(2));
-		assertThat(heard(C, 3)).as("who was lost stays, for a name that was merely heard").isEqualTo(Hearing.FULL);
+		assertThat(heard(C, 3)).as("who was lost stays, for a name that was merely heard").isEqualTo(AnnouncementOutcome.FULL);
 		for (long now = 3; now < 62_000; now += 100) {
 			if (tick(now).contains("connect a@host")) {
 				this.membership.connectFailed(A, "refused", nanos(now));
 			}
 			this.membership.probeAnswered(B, nanos(now));
 		}
-		assertThat(heard(C, 62_000)).isEqualTo(Hearing.NEWCOMER);
+		assertThat(heard(C, 62_000)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
 
 	private long failFiveTimes() {
@@ -255,7 +255,7 @@ class LinkLivenessTests {
 		}
 	}
 
-	private Hearing heard(NodeName node, long millis) {
+	private AnnouncementOutcome heard(NodeName node, long millis) {
 		return this.membership.heard(node, new InetSocketAddress(ADDRESS, 45892), 0, nanos(millis));
 	}
 

@@ -40,8 +40,8 @@ class LinkMembershipTests {
 
 	@Test
 	void whenANodeIsHeardShouldBeConnectedToOnceAndUpWhenLinked() {
-		assertThat(heard(0)).isEqualTo(Hearing.NEWCOMER);
-		assertThat(heard(10)).isEqualTo(Hearing.KNOWN);
+		assertThat(heard(0)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(heard(10)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "connect a@host");
 		assertThat(state()).isEqualTo(NodeState.DISCOVERED);
 		linkUp(20);
@@ -55,9 +55,9 @@ class LinkMembershipTests {
 		Membership open = new Membership(SETTINGS.withBudgets(), new Random(1), (effect) -> {
 		}, 0);
 		InetSocketAddress source = new InetSocketAddress(ADDRESS, PORT);
-		assertThat(open.heard(A, source, 0, 0)).isEqualTo(Hearing.CONTACTED);
+		assertThat(open.heard(A, source, 0, 0)).isEqualTo(AnnouncementOutcome.CONTACTED);
 		open.connectFailed(A, "nothing listens there", nanos(10));
-		assertThat(open.heard(A, source, 0, nanos(10_000))).isEqualTo(Hearing.CONTACTED);
+		assertThat(open.heard(A, source, 0, nanos(10_000))).isEqualTo(AnnouncementOutcome.CONTACTED);
 	}
 
 	@Test
@@ -331,7 +331,7 @@ class LinkMembershipTests {
 		}
 	}
 
-	private Hearing heard(long millis) {
+	private AnnouncementOutcome heard(long millis) {
 		return this.membership.heard(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
 	}
 

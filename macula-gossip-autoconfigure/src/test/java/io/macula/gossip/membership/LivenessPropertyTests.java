@@ -121,10 +121,10 @@ class LivenessPropertyTests {
 		}
 		run.goOn(FORGOTTEN_MILLIS, (node) -> false);
 		for (int i = 0; i < MAX_NODES; i++) {
-			assertThat(run.heard(NodeName.of("newcomer" + i + "@host"))).isEqualTo(Hearing.NEWCOMER);
+			assertThat(run.heard(NodeName.of("newcomer" + i + "@host"))).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		}
 		assertThat(run.heard(NodeName.of("onetoomany@host")))
-			.isEqualTo((mode == ConnectionMode.DISTRIBUTION) ? Hearing.CROWDED : Hearing.FULL);
+			.isEqualTo((mode == ConnectionMode.DISTRIBUTION) ? AnnouncementOutcome.CROWDED : AnnouncementOutcome.FULL);
 	}
 
 	@Property(tries = 300)
@@ -279,9 +279,9 @@ class LivenessPropertyTests {
 			List.copyOf(this.dials.keySet()).forEach(this::linkUp);
 		}
 
-		Hearing heard(NodeName node) {
-			Hearing hearing = this.membership.heard(node, new InetSocketAddress(ADDRESS, 45892), 0, now());
-			if (hearing == Hearing.NEWCOMER || hearing == Hearing.KNOWN) {
+		AnnouncementOutcome heard(NodeName node) {
+			AnnouncementOutcome hearing = this.membership.heard(node, new InetSocketAddress(ADDRESS, 45892), 0, now());
+			if (hearing == AnnouncementOutcome.NEWCOMER || hearing == AnnouncementOutcome.KNOWN) {
 				this.heard.add(node);
 			}
 			return hearing;

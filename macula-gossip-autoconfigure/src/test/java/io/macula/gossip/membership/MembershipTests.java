@@ -42,8 +42,8 @@ class MembershipTests {
 
 	@Test
 	void whenANodeIsHeardShouldBeDiscoveredAndUpOnce() {
-		assertThat(heard(A, 0)).isEqualTo(Hearing.NEWCOMER);
-		assertThat(heard(A, 1500)).isEqualTo(Hearing.KNOWN);
+		assertThat(heard(A, 0)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(heard(A, 1500)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
 	}
@@ -90,7 +90,7 @@ class MembershipTests {
 	void whenASilentNodeReturnsShouldBeUpAgainAndAnswered() {
 		heard(A, 0);
 		tickEvery500Until(5000);
-		assertThat(heard(A, 6000)).isEqualTo(Hearing.NEWCOMER);
+		assertThat(heard(A, 6000)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host", "down a@host SILENT", "up a@host");
 		assertThat(this.membership.view().member(A).downCause()).isNull();
 	}
@@ -134,11 +134,11 @@ class MembershipTests {
 				}, 0);
 		open.heard(A, new InetSocketAddress(ELSEWHERE, PORT), 0, 0);
 		for (int i = 0; i < 1000; i++) {
-			Hearing hearing = open.heard(NodeName.of("forged" + i + "@host"), new InetSocketAddress(ELSEWHERE, PORT), 0,
+			AnnouncementOutcome hearing = open.heard(NodeName.of("forged" + i + "@host"), new InetSocketAddress(ELSEWHERE, PORT), 0,
 					1);
-			assertThat(hearing).isEqualTo((i < 63) ? Hearing.NEWCOMER : Hearing.CROWDED);
+			assertThat(hearing).isEqualTo((i < 63) ? AnnouncementOutcome.NEWCOMER : AnnouncementOutcome.CROWDED);
 		}
-		assertThat(open.heard(B, new InetSocketAddress(ADDRESS, PORT), 0, 2)).isEqualTo(Hearing.NEWCOMER);
+		assertThat(open.heard(B, new InetSocketAddress(ADDRESS, PORT), 0, 2)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(open.view().member(A)).as("who is up keeps its place").isNotNull();
 		for (int i = 1; i <= 12; i++) {
 			open.heard(B, new InetSocketAddress(ADDRESS, PORT), 0, nanos(500 * i));
@@ -147,7 +147,7 @@ class MembershipTests {
 		}
 		assertThat(open.heard(NodeName.of("c@host"), new InetSocketAddress(ELSEWHERE, PORT), 0, nanos(6000)))
 			.as("one of its own that is down leaves")
-			.isEqualTo(Hearing.NEWCOMER);
+			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(open.view().size()).isEqualTo(65);
 	}
 
@@ -169,7 +169,7 @@ class MembershipTests {
 		for (int i = 0; i < 63; i++) {
 			open.heard(NodeName.of("n" + i + "@host"), source, 0, nanos(6000));
 		}
-		assertThat(open.heard(B, source, 0, nanos(6000))).isEqualTo(Hearing.CROWDED);
+		assertThat(open.heard(B, source, 0, nanos(6000))).isEqualTo(AnnouncementOutcome.CROWDED);
 		assertThat(open.view().member(A)).isNotNull();
 	}
 
@@ -194,18 +194,18 @@ class MembershipTests {
 		assertThat(open.view().size()).isEqualTo(61);
 		for (int i = 0; i < 3; i++) {
 			assertThat(open.heard(NodeName.of("new" + i + "@host"), source, 0, nanos(40_000)))
-				.isEqualTo(Hearing.NEWCOMER);
+				.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		}
-		assertThat(open.heard(NodeName.of("one-too-many@host"), source, 0, nanos(40_000))).isEqualTo(Hearing.CROWDED);
+		assertThat(open.heard(NodeName.of("one-too-many@host"), source, 0, nanos(40_000))).isEqualTo(AnnouncementOutcome.CROWDED);
 	}
 
 	@Test
 	void whenTheTableIsFullShouldKeepWhatItHas() {
 		heard(A, 0);
 		heard(B, 0);
-		assertThat(heard(NodeName.of("c@host"), 0)).isEqualTo(Hearing.FULL);
+		assertThat(heard(NodeName.of("c@host"), 0)).isEqualTo(AnnouncementOutcome.FULL);
 		assertThat(this.membership.view().size()).isEqualTo(2);
-		assertThat(heard(A, 1)).isEqualTo(Hearing.KNOWN);
+		assertThat(heard(A, 1)).isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
 	@Test
@@ -213,7 +213,7 @@ class MembershipTests {
 		heard(A, 0);
 		heard(B, 100);
 		tickEvery500Until(6000);
-		assertThat(heard(NodeName.of("c@host"), 6000)).isEqualTo(Hearing.NEWCOMER);
+		assertThat(heard(NodeName.of("c@host"), 6000)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.membership.view().member(A)).isNull();
 		assertThat(this.membership.view().member(B)).isNotNull();
 		assertThat(this.membership.view().size()).isEqualTo(2);
@@ -259,7 +259,7 @@ class MembershipTests {
 		assertThat(wrapped).containsExactly("discovered a@host", "up a@host", "down a@host SILENT");
 	}
 
-	private Hearing heard(NodeName node, long millis) {
+	private AnnouncementOutcome heard(NodeName node, long millis) {
 		return this.membership.heard(node, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
 	}
 

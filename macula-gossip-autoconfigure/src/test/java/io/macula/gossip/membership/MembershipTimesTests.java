@@ -160,7 +160,7 @@ class MembershipTimesTests {
 			NodeName name = NodeName.of("n" + i + "@host");
 			// A hundred from each address: one alone has no more than a share
 			InetSocketAddress source = new InetSocketAddress("10.1." + i / 25_600 + "." + i / 100 % 256, 4711);
-			assertThat(full.heard(name, source, 0, i)).isEqualTo(Hearing.NEWCOMER);
+			assertThat(full.heard(name, source, 0, i)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 			full.connectFailed(name, "refused", i);
 		}
 		assertThat(full.view().size()).isEqualTo(50_000);
@@ -212,10 +212,10 @@ class MembershipTimesTests {
 	@Test
 	void whoIsFreeAndWasSilentForAsLongAsASuspicionTakesIsANewcomerAgain() {
 		long suspectAfter = LIMITS.suspectAfter().toNanos();
-		assertThat(heard(suspectAfter)).isEqualTo(Hearing.NEWCOMER);
-		assertThat(heard(2 * suspectAfter - 1)).isEqualTo(Hearing.KNOWN);
-		assertThat(heard(3 * suspectAfter - 2)).isEqualTo(Hearing.KNOWN);
-		assertThat(heard(4 * suspectAfter - 2)).isEqualTo(Hearing.NEWCOMER);
+		assertThat(heard(suspectAfter)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(heard(2 * suspectAfter - 1)).isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(heard(3 * suspectAfter - 2)).isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(heard(4 * suspectAfter - 2)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
 
 	@Test
@@ -257,7 +257,7 @@ class MembershipTimesTests {
 		this.membership.tick(1);
 	}
 
-	private Hearing heard(long now) {
+	private AnnouncementOutcome heard(long now) {
 		return this.membership.heard(A, SOURCE, 0, now);
 	}
 

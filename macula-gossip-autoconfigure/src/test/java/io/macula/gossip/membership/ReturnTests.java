@@ -112,32 +112,32 @@ class ReturnTests {
 
 	@Test
 	void itIsAnsweredThoughNoAttemptIsUnderWay() {
-		assertThat(heard(ANEW, LOST + 400)).isEqualTo(Hearing.NEWCOMER);
+		assertThat(heard(ANEW, LOST + 400)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
 
 	@Test
 	void whatIsLinkedIsNotAnswered() {
 		this.membership.linkUp(A, FORMER.getAddress(), false, nanos(LOST + 100));
-		assertThat(heard(FORMER, LOST + 2000)).isEqualTo(Hearing.KNOWN);
-		assertThat(heard(ELSEWHERE, LOST + 4000)).isEqualTo(Hearing.KNOWN);
+		assertThat(heard(FORMER, LOST + 2000)).isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(heard(ELSEWHERE, LOST + 4000)).isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
 	@Test
 	void itIsAnsweredThoughItWasHeardAMomentAgo() {
-		assertThat(heard(FORMER, LOST + 1)).as("what its former process sent last").isEqualTo(Hearing.KNOWN);
-		assertThat(heard(ANEW, LOST + 400)).isEqualTo(Hearing.NEWCOMER);
-		assertThat(heard(ANEW, LOST + 450)).as("once").isEqualTo(Hearing.KNOWN);
+		assertThat(heard(FORMER, LOST + 1)).as("what its former process sent last").isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(heard(ANEW, LOST + 400)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(heard(ANEW, LOST + 450)).as("once").isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
 	@Test
 	void oneThatSendsFromTheSamePortIsBackWhenItIsHeardLater() {
-		assertThat(heard(FORMER, LOST + 749)).isEqualTo(Hearing.KNOWN);
-		assertThat(heard(FORMER, LOST + 750)).isEqualTo(Hearing.NEWCOMER);
+		assertThat(heard(FORMER, LOST + 749)).isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(heard(FORMER, LOST + 750)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
 
 	@Test
 	void whatComesUnderItsNameFromElsewhereShowsNothing() {
-		assertThat(heard(ELSEWHERE, LOST + 400)).isEqualTo(Hearing.KNOWN);
+		assertThat(heard(ELSEWHERE, LOST + 400)).isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
 	@Test
@@ -245,7 +245,7 @@ class ReturnTests {
 		}
 	}
 
-	private Hearing heard(InetSocketAddress source, long millis) {
+	private AnnouncementOutcome heard(InetSocketAddress source, long millis) {
 		return this.membership.heard(A, source, 0, nanos(millis));
 	}
 

@@ -28,7 +28,7 @@ class TablePropertyTests {
 	@Property(tries = 300)
 	void everyTableIsCapped(@ForAll("names") List<Sent> sent) {
 		NodeTable table = new NodeTable(MAX_NODES, 2);
-		Farewells farewells = new Farewells(2, 1000);
+		RecentLeaves farewells = new RecentLeaves(2, 1000);
 		long now = 0;
 		for (Sent next : sent) {
 			now += next.delay();

@@ -13,7 +13,7 @@ import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.membership.AnnouncementSchedule;
 import io.macula.gossip.membership.Effect;
-import io.macula.gossip.membership.Hearing;
+import io.macula.gossip.membership.AnnouncementOutcome;
 import io.macula.gossip.membership.Introduction;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.Membership;
@@ -235,7 +235,7 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	void hear(NodeName sender, InetSocketAddress source) {
-		if (this.membership.heard(sender, source, 0, now()) == Hearing.NEWCOMER) {
+		if (this.membership.heard(sender, source, 0, now()) == AnnouncementOutcome.NEWCOMER) {
 			this.schedule.newcomer(this.membership.view().size(), now());
 		}
 	}

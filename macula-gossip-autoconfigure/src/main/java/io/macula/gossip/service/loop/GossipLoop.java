@@ -10,7 +10,7 @@ import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.membership.AnnouncementSchedule;
 import io.macula.gossip.membership.Effect;
-import io.macula.gossip.membership.Hearing;
+import io.macula.gossip.membership.AnnouncementOutcome;
 import io.macula.gossip.membership.Membership;
 import io.macula.gossip.membership.MembershipView;
 import io.macula.gossip.membership.MonotonicTime;
@@ -113,23 +113,23 @@ public final class GossipLoop {
 	/**
 	 * Put an announcement in. For a node that is known this is all that there is to do.
 	 */
-	public Hearing heard(Decoded.Announcement announcement, InetSocketAddress source) {
-		Hearing hearing;
+	public AnnouncementOutcome heard(Decoded.Announcement announcement, InetSocketAddress source) {
+		AnnouncementOutcome hearing;
 		this.lock.lock();
 		try {
 			if (this.closed) {
-				return Hearing.KNOWN;
+				return AnnouncementOutcome.KNOWN;
 			}
 			long now = this.transport.nanoTime();
 			long due = this.membership.nextDeadline();
 			hearing = this.membership.heard(announcement.node(), source, announcement.linkPort(), now);
-			if (hearing == Hearing.NEWCOMER) {
+			if (hearing == AnnouncementOutcome.NEWCOMER) {
 				this.schedule.newcomer(this.membership.view().size(), now);
 			}
-			else if (hearing == Hearing.CONTACTED) {
+			else if (hearing == AnnouncementOutcome.CONTACTED) {
 				this.schedule.contacted(this.membership.view().size(), now);
 			}
-			if (hearing != Hearing.KNOWN || this.membership.nextDeadline() != due) {
+			if (hearing != AnnouncementOutcome.KNOWN || this.membership.nextDeadline() != due) {
 				wantTick(now);
 			}
 			else {

@@ -9,7 +9,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.announcement.AnnouncementDecoder;
 import io.macula.gossip.announcement.Decoded;
-import io.macula.gossip.membership.Hearing;
+import io.macula.gossip.membership.AnnouncementOutcome;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.Membership;
 import io.macula.gossip.multicast.AnnouncementChannel;
@@ -152,18 +152,18 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	}
 
 	private AnnouncementResult heard(Decoded.Announcement announcement, InetSocketAddress source, Arrival arrival) {
-		Hearing hearing = this.loop.heard(announcement, source);
-		if (hearing == Hearing.FULL) {
+		AnnouncementOutcome hearing = this.loop.heard(announcement, source);
+		if (hearing == AnnouncementOutcome.FULL) {
 			this.diagnosis.tableFull(this.settings.transport().nanoTime());
 		}
-		if (hearing == Hearing.FULL || hearing == Hearing.CROWDED) {
+		if (hearing == AnnouncementOutcome.FULL || hearing == AnnouncementOutcome.CROWDED) {
 			return AnnouncementResult.FULL;
 		}
-		if (arrival == Arrival.UNICAST && hearing != Hearing.LEFT) {
+		if (arrival == Arrival.UNICAST && hearing != AnnouncementOutcome.LEFT) {
 			this.channel.keepReplyPath(source);
 			this.peers.heard(announcement.node(), source, this.settings.transport().nanoTime());
 		}
-		else if (arrival == Arrival.ANSWER && hearing != Hearing.LEFT) {
+		else if (arrival == Arrival.ANSWER && hearing != AnnouncementOutcome.LEFT) {
 			this.peers.answered(announcement.node(), source, this.settings.transport().nanoTime());
 		}
 		else if (arrival == Arrival.GROUP) {
@@ -174,10 +174,10 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 
 	private AnnouncementResult farewell(Decoded.Farewell farewell, InetSocketAddress source) {
 		long wallMillis = this.settings.clock().millis();
-		AtomicReference<Hearing> hearing = new AtomicReference<>(Hearing.KNOWN);
+		AtomicReference<AnnouncementOutcome> hearing = new AtomicReference<>(AnnouncementOutcome.KNOWN);
 		this.loop.input((membership, now) -> hearing
 			.set(membership.farewell(farewell.node(), source.getAddress(), farewell.epochMillis(), wallMillis, now)));
-		return (hearing.get() != Hearing.STALE) ? AnnouncementResult.ACCEPTED : AnnouncementResult.STALE;
+		return (hearing.get() != AnnouncementOutcome.STALE) ? AnnouncementResult.ACCEPTED : AnnouncementResult.STALE;
 	}
 
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * is not honoured, and what was sent before it and is received after it does not bring
  * the node back.
  */
-final class Farewells {
+final class RecentLeaves {
 
 	private static final long WINDOW_MILLIS = 30_000;
 
@@ -38,7 +38,7 @@ final class Farewells {
 	 * @param ignoreNanos how long after a farewell an announcement of the node is taken
 	 * for one that was sent before it
 	 */
-	Farewells(int capacity, long ignoreNanos) {
+	RecentLeaves(int capacity, long ignoreNanos) {
 		this.capacity = capacity;
 		this.ignoreNanos = ignoreNanos;
 	}

@@ -6,7 +6,7 @@ import java.util.Arrays;
  * How far apart the last announcements of one node came, where that is far: copies, and
  * answers to newcomers, do not count.
  */
-final class Gaps {
+final class ArrivalIntervals {
 
 	private static final int REMEMBERED = 4;
 

@@ -4,7 +4,7 @@ package io.macula.gossip.membership;
  * Whether this process has listened for long enough to judge the silence of others: one
  * that was paused, or whose receiving stood still, has not heard what they said.
  */
-final class Attention {
+final class LocalHealth {
 
 	private static final int PAUSE_INTERVALS = 2;
 
@@ -38,7 +38,7 @@ final class Attention {
 	 * judge by: a probe is answered over a link
 	 * @param now the time now
 	 */
-	Attention(long interval, boolean needsListening, long now) {
+	LocalHealth(long interval, boolean needsListening, long now) {
 		this.interval = interval;
 		this.needsListening = needsListening;
 		this.lastTick = now;

@@ -3,7 +3,7 @@ package io.macula.gossip.membership;
 /**
  * What an announcement was to the membership.
  */
-public enum Hearing {
+public enum AnnouncementOutcome {
 
 	/**
 	 * From a node that is up.

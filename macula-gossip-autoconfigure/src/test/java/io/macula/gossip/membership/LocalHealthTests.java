@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A node that stood still judges nobody before it has listened again; one whose ticks
  * alone are late goes on judging.
  */
-class AttentionTests {
+class LocalHealthTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
