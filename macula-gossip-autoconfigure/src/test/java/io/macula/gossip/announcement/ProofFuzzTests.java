@@ -20,11 +20,11 @@ class ProofFuzzTests {
 
 	private static final ParserCost COST = new ParserCost(ProofFuzzTests.class, 64);
 
-	private static final Secret KEY = ProofFormat.key("my-secret", "");
+	private static final Secret KEY = ChallengeFormat.key("my-secret", "");
 
-	private static final ProofFormat FORMAT = new ProofFormat(List.of(KEY, ProofFormat.key("", "cookie")));
+	private static final ChallengeFormat FORMAT = new ChallengeFormat(List.of(KEY, ChallengeFormat.key("", "cookie")));
 
-	private final ProofFormat.Decoder decoder = FORMAT.newDecoder();
+	private final ChallengeFormat.Decoder decoder = FORMAT.newDecoder();
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
 	void everyDatagramIsAValue(byte[] bytes) {

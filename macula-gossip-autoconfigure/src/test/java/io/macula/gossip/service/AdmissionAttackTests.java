@@ -26,7 +26,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded;
-import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.IntegerTerm;
@@ -138,7 +138,7 @@ class AdmissionAttackTests {
 	void whoProvesThatHeHasTheOldCookieIsProvenTheOldOneAndNoOther() throws Exception {
 		rotating().start();
 		try (ServerSocket server = this.script.listenAs("evil"); DatagramChannel evil = Loopback.openSender()) {
-			ProofFormat old = new ProofFormat(List.of(ProofFormat.key("", "old")));
+			ChallengeFormat old = new ChallengeFormat(List.of(ChallengeFormat.key("", "old")));
 			Thread answering = new Thread(() -> answer(evil, old, server.getLocalPort()), "evil");
 			answering.start();
 			Socket dialler = server.accept();
@@ -217,7 +217,7 @@ class AdmissionAttackTests {
 	/**
 	 * Announce a node, and answer whoever asks it with the key.
 	 */
-	private void answer(DatagramChannel evil, ProofFormat format, int port) {
+	private void answer(DatagramChannel evil, ChallengeFormat format, int port) {
 		try {
 			evil.configureBlocking(false);
 			while (true) {

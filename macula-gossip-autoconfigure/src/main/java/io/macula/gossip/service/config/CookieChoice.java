@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipConfigurationException;
-import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.announcement.Secret;
 import io.macula.gossip.distribution.Cookies;
 import io.macula.gossip.distribution.handshake.Cookie;
@@ -111,7 +111,7 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	 * @return the secrets of the keys, or one that everybody has
 	 */
 	public List<Secret> secrets() {
-		return this.keys.isEmpty() ? List.of(ProofFormat.key(NO_SECRET, OPEN_CLUSTER))
+		return this.keys.isEmpty() ? List.of(ChallengeFormat.key(NO_SECRET, OPEN_CLUSTER))
 				: this.keys.stream().map(Key::secret).toList();
 	}
 
@@ -214,7 +214,7 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	public record Key(Secret secret, Cookie cookie) {
 
 		private static Key of(String secret, String cookie) {
-			return new Key(ProofFormat.key(secret, cookie), Cookie.of(cookie));
+			return new Key(ChallengeFormat.key(secret, cookie), Cookie.of(cookie));
 		}
 
 	}

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded;
-import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.net.SourceShares;
@@ -67,7 +67,7 @@ final class Asks {
 
 	private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
-	private final ProofFormat format;
+	private final ChallengeFormat format;
 
 	private final QuestionSender sender;
 
@@ -93,7 +93,7 @@ final class Asks {
 
 	private final SourceShares shares = new SourceShares(MAX, MAX_PER_HOST);
 
-	Asks(ProofFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
+	Asks(ChallengeFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
 			RateLimitedLog warnings) {
 		this(format, channel, port, timer, warnings, EACH_TRY, System::nanoTime);
 	}
@@ -108,7 +108,7 @@ final class Asks {
 	 * @param eachTry how long each has to be answered before it is repeated
 	 * @param clock tells the time, in nanoseconds of a monotonic clock
 	 */
-	Asks(ProofFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
+	Asks(ChallengeFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
 			RateLimitedLog warnings, Duration eachTry, LongSupplier clock) {
 		this.eachTry = eachTry;
 		this.format = format;
@@ -129,7 +129,7 @@ final class Asks {
 	 * @return whether it was asked; not if as many are as may be
 	 */
 	boolean ask(NodeName node, InetAddress address, @Nullable InetSocketAddress socket, Answer answer) {
-		byte[] nonce = ProofFormat.newNonce();
+		byte[] nonce = ChallengeFormat.newNonce();
 		long until = this.clock.getAsLong() + this.tries * this.eachTry.toNanos() + LATE.toNanos();
 		Ask ask = new Ask(node, address, socket, nonce, until, answer, new HashSet<>());
 		synchronized (this.outstanding) {

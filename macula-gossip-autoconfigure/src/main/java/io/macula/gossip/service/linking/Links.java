@@ -14,7 +14,7 @@ import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.DistributionLimits;
@@ -53,7 +53,7 @@ public final class Links {
 	/**
 	 * What nodes ask each other by datagram; {@code null} where links are no sockets.
 	 */
-	private final @Nullable ProofFormat questions;
+	private final @Nullable ChallengeFormat questions;
 
 	private final @Nullable Asks asks;
 
@@ -119,7 +119,7 @@ public final class Links {
 		this.node = settings.transport()
 			.createLinks(new DistributionSettings(self, cookies.cookies(), settings.links(), limits(settings),
 					this.handlers, cookies.open(), scope(settings, channel), settings.environment()), listener);
-		ProofFormat format = settings.transport().needsProof() ? new ProofFormat(cookies.secrets()) : null;
+		ChallengeFormat format = settings.transport().needsProof() ? new ChallengeFormat(cookies.secrets()) : null;
 		this.questions = format;
 		this.asks = (format != null && !cookies.keys().isEmpty()) ? new Asks(format, channel, this.groupPort,
 				settings.threads().timer("gossip-" + settings.cluster() + "-ask"), reporting.warnings()) : null;
@@ -308,10 +308,10 @@ public final class Links {
 	 * no more than that.
 	 */
 	private void ask(Member member) {
-		ProofFormat questions = this.questions;
+		ChallengeFormat questions = this.questions;
 		if (questions != null) {
 			int key = ThreadLocalRandom.current().nextInt(questions.keys());
-			byte[] question = questions.ask(member.name(), ProofFormat.newNonce(), key);
+			byte[] question = questions.ask(member.name(), ChallengeFormat.newNonce(), key);
 			send(member.source(), question);
 			send(new InetSocketAddress(member.address(), this.groupPort), question);
 		}

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded;
-import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.service.diagnostics.Refusals;
@@ -40,9 +40,9 @@ public final class ProofAnswers {
 	 */
 	private static final int REMEMBERED = 4096;
 
-	private final ProofFormat format;
+	private final ChallengeFormat format;
 
-	private final ProofFormat.Decoder decoder;
+	private final ChallengeFormat.Decoder decoder;
 
 	private final NodeName self;
 
@@ -76,7 +76,7 @@ public final class ProofAnswers {
 	 * open cluster
 	 * @param clock tells the time, in nanoseconds of a monotonic clock
 	 */
-	ProofAnswers(ProofFormat format, NodeName self, IntSupplier linkPort, LinkLayer node, AnnouncementChannel channel,
+	ProofAnswers(ChallengeFormat format, NodeName self, IntSupplier linkPort, LinkLayer node, AnnouncementChannel channel,
 			@Nullable Asks asks, LongSupplier clock) {
 		this.format = format;
 		this.decoder = format.newDecoder();

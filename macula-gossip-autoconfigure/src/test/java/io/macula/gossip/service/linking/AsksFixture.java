@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.AnnouncementFormat;
 import io.macula.gossip.announcement.Decoded;
-import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.announcement.Secret;
 import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.multicast.GroupChannel;
@@ -44,19 +44,19 @@ abstract class AsksFixture {
 	/**
 	 * Three secrets by three cookies are as many.
 	 */
-	static final List<Secret> KEYS = IntStream.range(0, 9).mapToObj((i) -> ProofFormat.key("", "" + i)).toList();
+	static final List<Secret> KEYS = IntStream.range(0, 9).mapToObj((i) -> ChallengeFormat.key("", "" + i)).toList();
 
 	static final RateLimitedLog WARNINGS = new RateLimitedLog(new NoOpLog(), System::nanoTime);
 
 	final int port = Loopback.freePort();
 
-	final ProofFormat format = new ProofFormat(KEYS);
+	final ChallengeFormat format = new ChallengeFormat(KEYS);
 
 	final GroupChannel asking = open();
 
 	final GroupChannel asked = open();
 
-	final Asks asks = new Asks(new ProofFormat(KEYS.subList(0, 2)), this.asking, this.port,
+	final Asks asks = new Asks(new ChallengeFormat(KEYS.subList(0, 2)), this.asking, this.port,
 			new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS);
 
 	private final List<Asks> repeating = new CopyOnWriteArrayList<>(List.of(this.asks));
@@ -106,7 +106,7 @@ abstract class AsksFixture {
 	}
 
 	Asks asksWithAClock(List<Secret> keys, Duration eachTry) {
-		Asks asks = new Asks(new ProofFormat(keys), this.asking, this.port,
+		Asks asks = new Asks(new ChallengeFormat(keys), this.asking, this.port,
 				new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS, eachTry, this.now::get);
 		this.repeating.add(asks);
 		return asks;

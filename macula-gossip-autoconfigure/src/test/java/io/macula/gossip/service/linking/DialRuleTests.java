@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.announcement.Decoded;
-import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.LinkLayer;
@@ -48,7 +48,7 @@ class DialRuleTests {
 
 	private static final InetSocketAddress ANNOUNCING = new InetSocketAddress("10.0.0.2", 40_000);
 
-	private final ProofFormat format = new ProofFormat(List.of(ProofFormat.key("", "cookie")));
+	private final ChallengeFormat format = new ChallengeFormat(List.of(ChallengeFormat.key("", "cookie")));
 
 	private final AnnouncementChannel channel = mock(AnnouncementChannel.class);
 
@@ -59,7 +59,7 @@ class DialRuleTests {
 	private final Asks asks = new Asks(this.format, this.channel, 9, this.timer, AsksFixture.WARNINGS);
 
 	private final DialRule rule = new DialRule(TestSettings.of("230.1.1.251", null), NodeName.of("self@127.0.0.1"),
-			this.links, this.asks, List.of(new CookieChoice.Key(ProofFormat.key("", "cookie"), Cookie.of("cookie"))));
+			this.links, this.asks, List.of(new CookieChoice.Key(ChallengeFormat.key("", "cookie"), Cookie.of("cookie"))));
 
 	private final BlockingQueue<Decoded.Ask> questions = new LinkedBlockingQueue<>();
 

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded;
-import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.service.config.CookieChoice;
@@ -35,7 +35,7 @@ class ProofAnswersTests {
 	 */
 	private static final int MANY = 2100;
 
-	private final ProofFormat format = new ProofFormat(List.of(ProofFormat.key("", "cookie")));
+	private final ChallengeFormat format = new ChallengeFormat(List.of(ChallengeFormat.key("", "cookie")));
 
 	private final LinkLayer node = mock(LinkLayer.class);
 
@@ -100,9 +100,9 @@ class ProofAnswersTests {
 	 */
 	@Test
 	void inAnOpenClusterQuestionsAreAnsweredAndThoseWithAKeyAreSomebodyElses() {
-		ProofFormat open = new ProofFormat(new CookieChoice(null, "", true, List.of()).secrets());
+		ChallengeFormat open = new ChallengeFormat(new CookieChoice(null, "", true, List.of()).secrets());
 		ProofAnswers answers = new ProofAnswers(open, SELF, () -> 4711, this.node, mock(), null, () -> 0);
-		byte[] question = open.ask(SELF, ProofFormat.newNonce(), 0);
+		byte[] question = open.ask(SELF, ChallengeFormat.newNonce(), 0);
 		assertThat(ask(answers, question, "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
 		assertThat(ask(answers, question(), "10.0.0.2")).isNull();
 	}
@@ -126,7 +126,7 @@ class ProofAnswersTests {
 	}
 
 	private byte[] question() {
-		return this.format.ask(SELF, ByteBuffer.allocate(ProofFormat.NONCE_BYTES).putInt(0, this.questions++).array(),
+		return this.format.ask(SELF, ByteBuffer.allocate(ChallengeFormat.NONCE_BYTES).putInt(0, this.questions++).array(),
 				0);
 	}
 

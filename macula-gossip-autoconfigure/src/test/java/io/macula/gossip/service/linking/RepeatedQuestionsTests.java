@@ -9,7 +9,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded;
-import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class RepeatedQuestionsTests {
 
 	private static final InetAddress HOST = SOCKET.getAddress();
 
-	private final ProofFormat format = new ProofFormat(List.of(ProofFormat.key("", "cookie")));
+	private final ChallengeFormat format = new ChallengeFormat(List.of(ChallengeFormat.key("", "cookie")));
 
 	private final AnnouncementChannel channel = mock(AnnouncementChannel.class);
 

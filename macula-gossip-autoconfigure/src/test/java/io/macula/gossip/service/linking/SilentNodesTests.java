@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded;
-import io.macula.gossip.announcement.ProofFormat;
+import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.concurrent.DaemonThreads;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -90,7 +90,7 @@ class SilentNodesTests extends AsksFixture {
 
 	@Test
 	void oneHostUsesUpItsShareAlone() {
-		ProofFormat one = new ProofFormat(List.of(ProofFormat.key("", "one")));
+		ChallengeFormat one = new ChallengeFormat(List.of(ChallengeFormat.key("", "one")));
 		Asks patient = new Asks(one, this.asking, this.port, new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS,
 				Duration.ofMinutes(1), System::nanoTime);
 		for (int i = 0; i < Asks.MAX_PER_HOST; i++) {

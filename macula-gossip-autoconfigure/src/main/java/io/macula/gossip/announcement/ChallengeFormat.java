@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * a secret warns of those whose length is no multiple of 16 (3.5, {@code decrypt}).
  * Immutable and thread-safe but for the {@link Decoder}.
  */
-public final class ProofFormat {
+public final class ChallengeFormat {
 
 	/**
 	 * How many bytes a nonce has.
@@ -64,7 +64,7 @@ public final class ProofFormat {
 	 * @param keys the keys that are accepted, the first of which is this node's own; at
 	 * least one
 	 */
-	public ProofFormat(List<Secret> keys) {
+	public ChallengeFormat(List<Secret> keys) {
 		this.keys = List.copyOf(keys);
 	}
 

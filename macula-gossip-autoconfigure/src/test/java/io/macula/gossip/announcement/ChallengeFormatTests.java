@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Questions for proofs, and proofs: who made them and what they hold.
  */
-class ProofFormatTests {
+class ChallengeFormatTests {
 
 	private static final NodeName NODE = NodeName.of("orders@10.0.0.7");
 
@@ -22,13 +22,13 @@ class ProofFormatTests {
 
 	private static final String NONCE_DIGITS = "000102030405060708090A0B0C0D0EFF";
 
-	private final Secret key = ProofFormat.key("secret", "cookie");
+	private final Secret key = ChallengeFormat.key("secret", "cookie");
 
-	private final ProofFormat format = new ProofFormat(List.of(this.key));
+	private final ChallengeFormat format = new ChallengeFormat(List.of(this.key));
 
 	@Test
 	void eachQuestionHasANumberOfItsOwn() {
-		assertThat(ProofFormat.newNonce()).hasSize(ProofFormat.NONCE_BYTES).isNotEqualTo(ProofFormat.newNonce());
+		assertThat(ChallengeFormat.newNonce()).hasSize(ChallengeFormat.NONCE_BYTES).isNotEqualTo(ChallengeFormat.newNonce());
 	}
 
 	@Test
@@ -80,9 +80,9 @@ class ProofFormatTests {
 
 	@Test
 	void aProofIsMadeWithTheKeyOfItsQuestion() {
-		Secret old = ProofFormat.key("", "old");
-		ProofFormat rotating = new ProofFormat(List.of(this.key, old));
-		ProofFormat before = new ProofFormat(List.of(old));
+		Secret old = ChallengeFormat.key("", "old");
+		ChallengeFormat rotating = new ChallengeFormat(List.of(this.key, old));
+		ChallengeFormat before = new ChallengeFormat(List.of(old));
 		Decoded.Ask ask = (Decoded.Ask) decode(rotating, before.ask(NODE, NONCE, 0));
 		assertThat(ask.key()).isEqualTo(1);
 		assertThat(rotating.keys()).isEqualTo(2);
@@ -93,9 +93,9 @@ class ProofFormatTests {
 
 	@Test
 	void aKeyIsMadeOfSecretAndCookieAndOfWhichIsWhich() {
-		for (Secret other : List.of(ProofFormat.key("secret", "another"), ProofFormat.key("another", "cookie"),
-				ProofFormat.key("secretcookie", ""), ProofFormat.key("", "secretcookie"), Secret.of("secret"))) {
-			ProofFormat strangers = new ProofFormat(List.of(other));
+		for (Secret other : List.of(ChallengeFormat.key("secret", "another"), ChallengeFormat.key("another", "cookie"),
+				ChallengeFormat.key("secretcookie", ""), ChallengeFormat.key("", "secretcookie"), Secret.of("secret"))) {
+			ChallengeFormat strangers = new ChallengeFormat(List.of(other));
 			assertThat(decode(this.format, strangers.ask(NODE, NONCE, 0))).isEqualTo(Decoded.Refusal.FORGED);
 		}
 	}
@@ -133,10 +133,10 @@ class ProofFormatTests {
 
 	@Test
 	void whatIsNeitherIsLeftToOthersAndRandomBytesNeverThrow() {
-		ProofFormat.Decoder decoder = this.format.newDecoder();
+		ChallengeFormat.Decoder decoder = this.format.newDecoder();
 		assertThat(decode(this.format, bytes("MACULA_GOSSIP:a@h"))).isNull();
 		assertThat(decoder.decode(new byte[0], 0)).isNull();
-		int seed = Seed.of(ProofFormatTests.class);
+		int seed = Seed.of(ChallengeFormatTests.class);
 		Random random = new Random(seed);
 		for (int i = 0; i < 10_000; i++) {
 			byte[] noise = new byte[random.nextInt(300)];
@@ -152,7 +152,7 @@ class ProofFormatTests {
 		return bytes(content + HexFormat.of().formatHex(this.key.sign(bytes(content))));
 	}
 
-	private static Decoded decode(ProofFormat format, byte[] datagram) {
+	private static Decoded decode(ChallengeFormat format, byte[] datagram) {
 		return format.newDecoder().decode(datagram, datagram.length);
 	}
 
