@@ -24,13 +24,13 @@ public final class GroupChannel implements AnnouncementChannel {
 
 	private final UnicastChannel unicast;
 
-	private final FormerSources former = new FormerSources(System::nanoTime);
+	private final RecentLocalAddresses former = new RecentLocalAddresses(System::nanoTime);
 
 	private final InterfaceChannels interfaces = new InterfaceChannels(this::openInterface, this.former);
 
-	private final InterfaceWatcher watcher;
+	private final InterfaceMonitor watcher;
 
-	private final Inboxes inboxes;
+	private final ReceiveSockets inboxes;
 
 	private final ReplyPaths replyPaths = new ReplyPaths();
 
@@ -49,13 +49,13 @@ public final class GroupChannel implements AnnouncementChannel {
 	/**
 	 * The addresses of the interfaces that were chosen then.
 	 */
-	private volatile ChosenAddresses chosen = new ChosenAddresses(List.of());
+	private volatile SelectedAddresses chosen = new SelectedAddresses(List.of());
 
 	private GroupChannel(Group group, List<String> wanted, UnicastChannel unicast) throws IOException {
 		this.group = group;
-		this.watcher = new InterfaceWatcher(group, List.copyOf(wanted));
+		this.watcher = new InterfaceMonitor(group, List.copyOf(wanted));
 		this.unicast = unicast;
-		this.inboxes = new Inboxes(this::origin);
+		this.inboxes = new ReceiveSockets(this::origin);
 	}
 
 	/**

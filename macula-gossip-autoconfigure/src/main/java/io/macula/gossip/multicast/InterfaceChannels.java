@@ -27,7 +27,7 @@ final class InterfaceChannels implements Closeable {
 
 	private final Map<List<Object>, Failure> failures = new HashMap<>();
 
-	private final FormerSources former;
+	private final RecentLocalAddresses former;
 
 	private List<InterfaceChannel> open = List.of();
 
@@ -40,7 +40,7 @@ final class InterfaceChannels implements Closeable {
 	 * @param opener opens the sockets of an interface
 	 * @param former is told of those that are closed
 	 */
-	InterfaceChannels(Opener opener, FormerSources former) {
+	InterfaceChannels(Opener opener, RecentLocalAddresses former) {
 		this.opener = opener;
 		this.former = former;
 	}

@@ -17,9 +17,9 @@ final class ReplyPaths {
 
 	private static final int MAX_SOURCES = 4096;
 
-	private final Map<InetSocketAddress, Inboxes.Answers> paths = new LinkedHashMap<>();
+	private final Map<InetSocketAddress, ReceiveSockets.Answers> paths = new LinkedHashMap<>();
 
-	synchronized void put(InetSocketAddress source, Inboxes.Answers path) {
+	synchronized void put(InetSocketAddress source, ReceiveSockets.Answers path) {
 		this.paths.remove(source);
 		this.paths.put(source, path);
 		if (this.paths.size() > MAX_SOURCES) {
@@ -32,7 +32,7 @@ final class ReplyPaths {
 	 * @return {@code false} if there is no open socket that heard from the destination
 	 */
 	boolean send(InetSocketAddress destination, byte[] datagram) throws IOException {
-		Inboxes.Answers path = get(destination);
+		ReceiveSockets.Answers path = get(destination);
 		try {
 			if (path != null) {
 				path.send(destination, datagram);
@@ -45,7 +45,7 @@ final class ReplyPaths {
 		}
 	}
 
-	private synchronized Inboxes.@Nullable Answers get(InetSocketAddress destination) {
+	private synchronized ReceiveSockets.@Nullable Answers get(InetSocketAddress destination) {
 		return this.paths.get(destination);
 	}
 

@@ -26,7 +26,7 @@ class InterfaceChannelsTests {
 
 	private final List<Long> attempts = new ArrayList<>();
 
-	private final FormerSources former = new FormerSources(() -> this.now);
+	private final RecentLocalAddresses former = new RecentLocalAddresses(() -> this.now);
 
 	private final InterfaceChannels channels = new InterfaceChannels(this::open, this.former);
 

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  * closed, addresses that are gone. They are forgotten after a while, since the system
  * gives addresses and ports to others. Thread-safe; who asks waits for nobody.
  */
-final class FormerSources {
+final class RecentLocalAddresses {
 
 	private static final int MAX_REMEMBERED = 32;
 
@@ -21,7 +21,7 @@ final class FormerSources {
 
 	private volatile List<Former> remembered = List.of();
 
-	FormerSources(LongSupplier nanoTime) {
+	RecentLocalAddresses(LongSupplier nanoTime) {
 		this.nanoTime = nanoTime;
 	}
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The sockets that receive. Each has its turn, whatever arrives at the others; one that
  * fails rests for a while, and the others go on. Thread-safe.
  */
-final class Inboxes implements Closeable {
+final class ReceiveSockets implements Closeable {
 
 	/**
 	 * How many datagrams one socket may bring before the others have their turn.
@@ -59,11 +59,11 @@ final class Inboxes implements Closeable {
 	 * @param origins says whose the datagrams from an address are
 	 * @throws IOException if the system has no more of what it takes
 	 */
-	Inboxes(Function<InetSocketAddress, Origin> origins) throws IOException {
+	ReceiveSockets(Function<InetSocketAddress, Origin> origins) throws IOException {
 		this(origins, DatagramChannel::receive);
 	}
 
-	Inboxes(Function<InetSocketAddress, Origin> origins, Reader reader) throws IOException {
+	ReceiveSockets(Function<InetSocketAddress, Origin> origins, Reader reader) throws IOException {
 		this.origins = origins;
 		this.reader = reader;
 		this.selector = Selector.open();
@@ -148,7 +148,7 @@ final class Inboxes implements Closeable {
 			throws IOException {
 		this.selector.select(patience(patience).toMillis());
 		if (!this.resting.isEmpty() && System.nanoTime() - this.restUntil >= 0) {
-			this.resting.forEach(Inboxes::enable);
+			this.resting.forEach(ReceiveSockets::enable);
 			this.resting.clear();
 		}
 		IOException failure = null;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which interfaces to use, as time goes by. Not thread-safe.
  */
-final class InterfaceWatcher {
+final class InterfaceMonitor {
 
 	private static final int MAX_PEERS = 32;
 
@@ -42,7 +42,7 @@ final class InterfaceWatcher {
 	 * @param group the group
 	 * @param configured names, addresses or networks; empty to choose one interface
 	 */
-	InterfaceWatcher(Group group, List<String> configured) {
+	InterfaceMonitor(Group group, List<String> configured) {
 		this.group = group;
 		this.configured = configured;
 	}
@@ -81,8 +81,8 @@ final class InterfaceWatcher {
 	/**
 	 * Return the addresses of some interfaces at the last look.
 	 */
-	ChosenAddresses addressesOf(List<InterfaceBinding> interfaces) {
-		return ChosenAddresses.of(interfaces, this.available);
+	SelectedAddresses addressesOf(List<InterfaceBinding> interfaces) {
+		return SelectedAddresses.of(interfaces, this.available);
 	}
 
 	/**

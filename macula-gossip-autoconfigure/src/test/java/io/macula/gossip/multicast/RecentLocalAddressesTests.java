@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class FormerSourcesTests {
+class RecentLocalAddressesTests {
 
-	private final FormerSources former = new FormerSources(() -> this.now);
+	private final RecentLocalAddresses former = new RecentLocalAddresses(() -> this.now);
 
 	private long now;
 

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
  * All addresses of the interfaces that were chosen, whether their sockets are open or
  * not.
  */
-record ChosenAddresses(List<LocalInterface> interfaces) {
+record SelectedAddresses(List<LocalInterface> interfaces) {
 
-	static ChosenAddresses of(List<InterfaceBinding> chosen, List<LocalInterface> available) {
+	static SelectedAddresses of(List<InterfaceBinding> chosen, List<LocalInterface> available) {
 		Set<Integer> indexes = chosen.stream().map(InterfaceBinding::index).collect(Collectors.toSet());
-		return new ChosenAddresses(
+		return new SelectedAddresses(
 				available.stream().filter((candidate) -> indexes.contains(candidate.index())).toList());
 	}
 

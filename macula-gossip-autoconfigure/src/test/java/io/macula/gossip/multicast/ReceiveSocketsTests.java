@@ -25,7 +25,7 @@ import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 
-class InboxesTests {
+class ReceiveSocketsTests {
 
 	private static final Duration PATIENCE = Duration.ofMillis(100);
 
@@ -54,7 +54,7 @@ class InboxesTests {
 	@Test
 	void aSocketThatFailsForEverRestsWhileTheOthersGoOn() throws IOException {
 		AtomicInteger attempts = new AtomicInteger();
-		try (Inboxes inboxes = new Inboxes((source) -> Origin.OTHER, (channel, buffer) -> {
+		try (ReceiveSockets inboxes = new ReceiveSockets((source) -> Origin.OTHER, (channel, buffer) -> {
 			if (channel == this.broken) {
 				attempts.incrementAndGet();
 				throw new IOException("it is broken");
@@ -86,7 +86,7 @@ class InboxesTests {
 	@Test
 	void aSocketThatFailedOnceIsReadAgainAfterItsRest() throws IOException {
 		AtomicInteger attempts = new AtomicInteger();
-		try (Inboxes inboxes = new Inboxes((source) -> Origin.OTHER, (channel, buffer) -> {
+		try (ReceiveSockets inboxes = new ReceiveSockets((source) -> Origin.OTHER, (channel, buffer) -> {
 			if (attempts.getAndIncrement() == 0) {
 				throw new IOException("the system had no memory");
 			}
@@ -104,7 +104,7 @@ class InboxesTests {
 
 	@Test
 	void aSocketThatBringsMoreThanOthersLeavesThemTheirTurn() throws IOException {
-		try (Inboxes inboxes = new Inboxes((source) -> Origin.OTHER)) {
+		try (ReceiveSockets inboxes = new ReceiveSockets((source) -> Origin.OTHER)) {
 			inboxes.add(this.broken, Arrival.GROUP, (source) -> true);
 			for (int i = 0; i < 200; i++) {
 				send("flood", this.broken);
@@ -122,7 +122,7 @@ class InboxesTests {
 	void aBufferThatWasFullIsAnOverloadAndBurstsThatFitAreNone(int bytes) throws IOException {
 		this.sound.setOption(StandardSocketOptions.SO_RCVBUF, 128 * 1024);
 		ByteBuffer buffer = ByteBuffer.allocate(1200);
-		try (Inboxes inboxes = new Inboxes((source) -> Origin.OTHER)) {
+		try (ReceiveSockets inboxes = new ReceiveSockets((source) -> Origin.OTHER)) {
 			inboxes.add(this.sound, Arrival.GROUP, (source) -> true);
 			GroupChannel.Handler inTime = mock();
 			for (int round = 0; round < 20; round++) {
@@ -139,7 +139,7 @@ class InboxesTests {
 		}
 	}
 
-	private IOException receive(Inboxes inboxes) throws IOException {
+	private IOException receive(ReceiveSockets inboxes) throws IOException {
 		return inboxes.receive(ByteBuffer.allocate(100), PATIENCE, (datagram, source, arrival, origin) -> this.received
 			.add(StandardCharsets.UTF_8.decode(datagram.flip()).toString()));
 	}
