@@ -23,7 +23,7 @@ import io.macula.gossip.distribution.handshake.HandshakeMessages;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.distribution.link.Dial;
 import io.macula.gossip.distribution.link.LinkTable;
-import io.macula.gossip.net.SourceTurns;
+import io.macula.gossip.net.FairHostExecutor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +64,7 @@ final class Dialer {
 
 	private final ThreadPoolExecutor executor;
 
-	private final SourceTurns turns;
+	private final FairHostExecutor turns;
 
 	private final NodePorts ports;
 
@@ -80,7 +80,7 @@ final class Dialer {
 				new LinkedBlockingQueue<>(),
 				(task) -> settings.threads().create("gossip-dial-" + settings.name(), task));
 		this.executor.allowCoreThreadTimeOut(true);
-		this.turns = new SourceTurns(this.executor, size, WAITING_PER_THREAD * size, System::nanoTime);
+		this.turns = new FairHostExecutor(this.executor, size, WAITING_PER_THREAD * size, System::nanoTime);
 		this.ports = new NodePorts(settings.epmd());
 	}
 
@@ -138,7 +138,7 @@ final class Dialer {
 	}
 
 	private void submit(Dial dial) {
-		SourceTurns.Turn turn = new SourceTurns.Turn() {
+		FairHostExecutor.Turn turn = new FairHostExecutor.Turn() {
 
 			@Override
 			public boolean run() {

@@ -6,7 +6,7 @@ import java.net.UnknownHostException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.net.NamedHost;
-import io.macula.gossip.net.SourceShares;
+import io.macula.gossip.net.HostQuota;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ final class NameCheck {
 
 	private static final int LOOK_UPS_PER_HOST = 2;
 
-	private final SourceShares lookUps = new SourceShares(LOOK_UPS, LOOK_UPS_PER_HOST);
+	private final HostQuota lookUps = new HostQuota(LOOK_UPS, LOOK_UPS_PER_HOST);
 
 	/**
 	 * Say why a node cannot be where it connects from. Blocks for a look-up if its host

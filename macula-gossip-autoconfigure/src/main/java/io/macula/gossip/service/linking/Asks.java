@@ -21,7 +21,7 @@ import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.multicast.AnnouncementChannel;
-import io.macula.gossip.net.SourceShares;
+import io.macula.gossip.net.HostQuota;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +91,7 @@ final class Asks {
 
 	private final DueQuestions due;
 
-	private final SourceShares shares = new SourceShares(MAX, MAX_PER_HOST);
+	private final HostQuota shares = new HostQuota(MAX, MAX_PER_HOST);
 
 	Asks(ChallengeFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
 			RateLimitedLog warnings) {

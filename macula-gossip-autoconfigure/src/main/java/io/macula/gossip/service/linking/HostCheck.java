@@ -10,7 +10,7 @@ import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.net.NamedHost;
-import io.macula.gossip.net.SourceTurns;
+import io.macula.gossip.net.FairHostExecutor;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +30,12 @@ final class HostCheck {
 
 	private final ThreadPoolExecutor comparers;
 
-	private final SourceTurns lookUps;
+	private final FairHostExecutor lookUps;
 
 	/**
 	 * For addresses, which take no look-up: who forges them gets no turn of those.
 	 */
-	private final SourceTurns comparisons;
+	private final FairHostExecutor comparisons;
 
 	private final Transport transport;
 
@@ -43,8 +43,8 @@ final class HostCheck {
 		this.transport = transport;
 		this.resolvers = threads.pool("gossip-resolve", THREADS, Integer.MAX_VALUE);
 		this.comparers = threads.pool("gossip-compare", 1, Integer.MAX_VALUE);
-		this.lookUps = new SourceTurns(transport.watched(this.resolvers), THREADS, MAX_WAITING, System::nanoTime);
-		this.comparisons = new SourceTurns(transport.watched(this.comparers), 1, MAX_WAITING, System::nanoTime);
+		this.lookUps = new FairHostExecutor(transport.watched(this.resolvers), THREADS, MAX_WAITING, System::nanoTime);
+		this.comparisons = new FairHostExecutor(transport.watched(this.comparers), 1, MAX_WAITING, System::nanoTime);
 	}
 
 	/**
@@ -63,8 +63,8 @@ final class HostCheck {
 			answer.right(source);
 			return;
 		}
-		SourceTurns turns = (literal != null) ? this.comparisons : this.lookUps;
-		turns.submit(source, known, new SourceTurns.Turn() {
+		FairHostExecutor turns = (literal != null) ? this.comparisons : this.lookUps;
+		turns.submit(source, known, new FairHostExecutor.Turn() {
 
 			@Override
 			public boolean run() {

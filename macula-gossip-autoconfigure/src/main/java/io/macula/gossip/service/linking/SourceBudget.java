@@ -2,17 +2,17 @@ package io.macula.gossip.service.linking;
 
 import java.net.InetAddress;
 
-import io.macula.gossip.net.SourceShares;
+import io.macula.gossip.net.HostQuota;
 
 /**
  * How much of something hosts may have done in a second, each and all together, by
- * {@link SourceShares}. Thread-safe.
+ * {@link HostQuota}. Thread-safe.
  */
 final class SourceBudget {
 
 	private static final long SECOND_NANOS = 1_000_000_000L;
 
-	private final SourceShares shares;
+	private final HostQuota shares;
 
 	private long since;
 
@@ -23,7 +23,7 @@ final class SourceBudget {
 	 * @param now the time now, of a monotonic clock in nanoseconds
 	 */
 	SourceBudget(int perSource, int total, long now) {
-		this.shares = new SourceShares(total, perSource);
+		this.shares = new HostQuota(total, perSource);
 		this.since = now;
 	}
 

@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class SourceSharesTests {
+class HostQuotaTests {
 
-	private final SourceShares shares = new SourceShares(8, 2);
+	private final HostQuota shares = new HostQuota(8, 2);
 
 	@Test
 	void aHostHasItsShareAndGivesItBack() throws Exception {

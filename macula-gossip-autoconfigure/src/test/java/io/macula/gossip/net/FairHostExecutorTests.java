@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Who has his turn when, with places that the test itself sets free.
  */
-class SourceTurnsTests {
+class FairHostExecutorTests {
 
 	private static final long MINUTE = 60_000_000_000L;
 
@@ -27,7 +27,7 @@ class SourceTurnsTests {
 
 	private final AtomicLong now = new AtomicLong();
 
-	private final SourceTurns turns = new SourceTurns(this.running::add, 4, 10, this.now::get);
+	private final FairHostExecutor turns = new FairHostExecutor(this.running::add, 4, 10, this.now::get);
 
 	@Test
 	void oneHostHasAHalfOfThePlacesAndTheOthersHaveTheirTurnBetween() {
@@ -145,7 +145,7 @@ class SourceTurnsTests {
 
 	@Test
 	void whereThereAreNoThreadsTheyAreToldSo() {
-		SourceTurns none = new SourceTurns((task) -> {
+		FairHostExecutor none = new FairHostExecutor((task) -> {
 			throw new RejectedExecutionException("full");
 		}, 1, 1, this.now::get);
 		none.submit("a", false, turn("a", true));
@@ -178,18 +178,18 @@ class SourceTurnsTests {
 		this.turns.submit(host, false, turn(name, true));
 	}
 
-	private SourceTurns.Turn turn(String name, boolean answers) {
-		return new SourceTurns.Turn() {
+	private FairHostExecutor.Turn turn(String name, boolean answers) {
+		return new FairHostExecutor.Turn() {
 
 			@Override
 			public boolean run() {
-				SourceTurnsTests.this.done.add(name);
+				FairHostExecutorTests.this.done.add(name);
 				return answers;
 			}
 
 			@Override
 			public void dropped(String reason) {
-				SourceTurnsTests.this.dropped.add(name + ": " + reason);
+				FairHostExecutorTests.this.dropped.add(name + ": " + reason);
 			}
 
 		};

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * are known for good come first and have places of their own; those that did not answer
  * lately come last. Safe for use by several threads.
  */
-public final class SourceTurns {
+public final class FairHostExecutor {
 
 	private static final int MAX_SLOW = 1024;
 
@@ -66,7 +66,7 @@ public final class SourceTurns {
 	 * @param capacity how many may wait
 	 * @param clock tells the time, in nanoseconds of a monotonic clock
 	 */
-	public SourceTurns(Executor executor, int places, int capacity, LongSupplier clock) {
+	public FairHostExecutor(Executor executor, int places, int capacity, LongSupplier clock) {
 		this.executor = executor;
 		this.places = places;
 		this.capacity = capacity;

@@ -10,7 +10,7 @@ import java.util.Map;
  * between them: they may be a LAN, and they may be a single host, which can use any of
  * these addresses. Safe for use by several threads.
  */
-public final class SourceShares {
+public final class HostQuota {
 
 	private final int total;
 
@@ -29,7 +29,7 @@ public final class SourceShares {
 	 * @param total how many places there are, 1 or more
 	 * @param perSource how many of them one address may have, 1 or more
 	 */
-	public SourceShares(int total, int perSource) {
+	public HostQuota(int total, int perSource) {
 		this.total = total;
 		this.perSource = perSource;
 		this.perNetwork = Math.max(perSource, total / 2);
