@@ -11,7 +11,7 @@ import io.macula.gossip.GossipHandler;
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.message.LaterAnswer;
+import io.macula.gossip.message.AsyncResults;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;
 
@@ -163,7 +163,7 @@ class GossipHandlerTests {
 	}
 
 	private Object call(String name, Object body) throws Exception {
-		return LaterAnswer.await(this.handlers.get(name).handle(GossipMessage.call(SENDER, body)));
+		return AsyncResults.await(this.handlers.get(name).handle(GossipMessage.call(SENDER, body)));
 	}
 
 	record Quote(String symbol) {

@@ -27,7 +27,7 @@ import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.membership.Introduction;
 import io.macula.gossip.membership.Readiness;
-import io.macula.gossip.message.LaterAnswer;
+import io.macula.gossip.message.AsyncResults;
 import io.macula.gossip.service.config.Metadata;
 import org.jspecify.annotations.Nullable;
 
@@ -344,7 +344,7 @@ public final class GossipTestNode implements Endpoint {
 			return;
 		}
 		try {
-			Object value = LaterAnswer.await(handler.handle(taken));
+			Object value = AsyncResults.await(handler.handle(taken));
 			answer.complete(Wire.carry(this.network.codec().write((call) ? value : null, message.typed())));
 		}
 		catch (Exception | Error ex) {

@@ -11,7 +11,7 @@ import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.MessageHandler;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.message.LaterAnswer;
+import io.macula.gossip.message.AsyncResults;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
 import org.apache.commons.logging.Log;
@@ -120,7 +120,7 @@ public final class RegisteredHandler implements MessageHandler {
 		GossipMessage taken = this.codec.received(message.node(), message.kind() == Message.Kind.CALL, message.body());
 		try {
 			return this.observer.handle(this.cluster, this.process, taken, () -> {
-				Object answer = LaterAnswer.await(this.handler.handle(taken));
+				Object answer = AsyncResults.await(this.handler.handle(taken));
 				// Nobody awaits one to a message, so it may be what cannot be sent
 				return this.codec.write((taken.call()) ? answer : null, message.typed());
 			});

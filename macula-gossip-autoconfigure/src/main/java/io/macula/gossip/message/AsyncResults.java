@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a handler answers may be yet to come.
  */
-public final class LaterAnswer {
+public final class AsyncResults {
 
-	private LaterAnswer() {
+	private AsyncResults() {
 	}
 
 	/**
