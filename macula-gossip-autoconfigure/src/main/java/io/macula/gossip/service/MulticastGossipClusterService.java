@@ -35,7 +35,7 @@ import io.macula.gossip.service.dispatch.EventDispatcher;
 import io.macula.gossip.service.dispatch.Messenger;
 import io.macula.gossip.service.dispatch.RegisteredHandler;
 import io.macula.gossip.service.runtime.GossipSession;
-import io.macula.gossip.service.runtime.OwnName;
+import io.macula.gossip.service.runtime.LocalNodeName;
 import io.macula.gossip.service.runtime.RunningService;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -87,7 +87,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 
 	private final Messenger messenger;
 
-	private final OwnName name;
+	private final LocalNodeName name;
 
 	/**
 	 * What events come from: the object that was started, which may be a copy of this one
@@ -106,7 +106,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 		this.dispatcher = new EventDispatcher(settings.transport().watched(this.eventThread), MAX_WAITING_DISCOVERIES,
 				settings.listeners(), settings.readinessListeners(), this.logger, this.warnings);
 		this.messenger = new Messenger(settings.cluster(), settings.codec(), settings.observer());
-		this.name = new OwnName(settings);
+		this.name = new LocalNodeName(settings);
 		this.local = new LocalState(settings);
 		this.reporting = new Reporting(this.counters, this.connectTimes, this.logger, this.warnings,
 				(event) -> this.dispatcher.dispatch(event.apply(this.source.get())), this.dispatcher::resume);

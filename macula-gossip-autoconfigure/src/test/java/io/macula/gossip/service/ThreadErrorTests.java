@@ -45,7 +45,7 @@ class ThreadErrorTests {
 	private static final List<Place> PLACES = List.of(
 			new Place("service.runtime.AnnouncementReceiver", "received", "gossip-default-receive"),
 			new Place("service.loop.GossipLoop", "tick", "ThreadPoolTaskScheduler"),
-			new Place("service.runtime.NetworkFollower", "look", "gossip-default-network"),
+			new Place("service.runtime.NetworkMonitor", "look", "gossip-default-network"),
 			new Place("service.dispatch.EventDispatcher", "deliver", "gossip-default-events"),
 			Place.told("service.linking.HostCheck", "lookUp", "gossip-resolve"),
 			new Place("service.linking.HostCheck", "lookUp", "gossip-compare", Cause.ANNOUNCEMENT, false),

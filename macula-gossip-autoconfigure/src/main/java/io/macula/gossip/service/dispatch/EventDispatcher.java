@@ -44,7 +44,7 @@ public final class EventDispatcher {
 	 */
 	private final Map<NodeName, GossipNode> delivered = new ConcurrentHashMap<>();
 
-	private final EventLanes lanes;
+	private final PriorityEventQueue lanes;
 
 	private final Executor executor;
 
@@ -69,7 +69,7 @@ public final class EventDispatcher {
 			RateLimitedLog warnings) {
 		this.listeners = List.copyOf(listeners);
 		this.readinessListeners = List.copyOf(readinessListeners);
-		this.lanes = new EventLanes(maxDiscovered, LONG_BACKLOG);
+		this.lanes = new PriorityEventQueue(maxDiscovered, LONG_BACKLOG);
 		this.logger = logger;
 		this.warnings = warnings;
 		this.executor = executor;

@@ -42,17 +42,17 @@ public final class RegisteredHandler implements MessageHandler {
 
 	private final MessageObserver observer;
 
-	private final HandlerTurn turn;
+	private final HandlerLock turn;
 
 	private volatile boolean stopped;
 
 	RegisteredHandler(String cluster, String process, GossipMessageHandler handler, MessageCodec codec,
 			MessageObserver observer) {
-		this(cluster, process, handler, codec, observer, new HandlerTurn(STUCK_NANOS));
+		this(cluster, process, handler, codec, observer, new HandlerLock(STUCK_NANOS));
 	}
 
 	private RegisteredHandler(String cluster, String process, GossipMessageHandler handler, MessageCodec codec,
-			MessageObserver observer, HandlerTurn turn) {
+			MessageObserver observer, HandlerLock turn) {
 		this.turn = turn;
 		this.cluster = cluster;
 		this.process = process;

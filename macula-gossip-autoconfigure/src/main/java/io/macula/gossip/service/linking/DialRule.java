@@ -36,11 +36,11 @@ final class DialRule {
 
 	private final boolean authenticated;
 
-	private final @Nullable Asks asks;
+	private final @Nullable PendingChallenges asks;
 
 	private final List<CookieChoice.Key> keys;
 
-	private final FormerNodes former;
+	private final PreviouslyLinkedNodes former;
 
 	/**
 	 * Create a rule.
@@ -50,7 +50,7 @@ final class DialRule {
 	 * @param asks asks for proofs; {@code null} where there is no key
 	 * @param keys what can be proven, in the order of the proofs' numbers
 	 */
-	DialRule(GossipSettings settings, NodeName self, LinkLayer node, @Nullable Asks asks, List<CookieChoice.Key> keys) {
+	DialRule(GossipSettings settings, NodeName self, LinkLayer node, @Nullable PendingChallenges asks, List<CookieChoice.Key> keys) {
 		this.self = self;
 		this.node = node;
 		this.hosts = new HostCheck(settings.transport(), settings.threads());
@@ -58,7 +58,7 @@ final class DialRule {
 		this.authenticated = settings.authenticated();
 		this.asks = (this.connectTo != ConnectTo.ANNOUNCED) ? asks : null;
 		this.keys = keys;
-		this.former = new FormerNodes(settings.membership().maxNodes());
+		this.former = new PreviouslyLinkedNodes(settings.membership().maxNodes());
 	}
 
 	/**
@@ -119,7 +119,7 @@ final class DialRule {
 	 * @param member the node
 	 */
 	void up(Member member) {
-		Asks asks = this.asks;
+		PendingChallenges asks = this.asks;
 		if (asks != null && this.former.unproven(member.name()) != null) {
 			asks.ask(member.name(), member.address(), member.source(), (proof, source) -> {
 				if (asks.settle(proof)) {
@@ -139,7 +139,7 @@ final class DialRule {
 	}
 
 	private void located(Member member, InetAddress address, int linkPort, BiConsumer<ConnectRefusal, String> refused) {
-		Asks asks = this.asks;
+		PendingChallenges asks = this.asks;
 		if (asks == null) {
 			connect(member.name(), (linkPort != 0 && this.keys.isEmpty()) ? Destination.at(address, linkPort, 0)
 					: Destination.at(address));
@@ -154,9 +154,9 @@ final class DialRule {
 	 * Connects to a node that proves the key at the host of its name. What comes from
 	 * elsewhere may be somebody's who passes questions and answers on.
 	 */
-	private final class ProofAnswer implements Asks.Answer {
+	private final class ProofAnswer implements PendingChallenges.Answer {
 
-		private final Asks asks;
+		private final PendingChallenges asks;
 
 		private final Member member;
 
@@ -166,7 +166,7 @@ final class DialRule {
 
 		private volatile @Nullable String elsewhere;
 
-		private ProofAnswer(Asks asks, Member member, InetAddress host, BiConsumer<ConnectRefusal, String> refused) {
+		private ProofAnswer(PendingChallenges asks, Member member, InetAddress host, BiConsumer<ConnectRefusal, String> refused) {
 			this.asks = asks;
 			this.member = member;
 			this.host = host;

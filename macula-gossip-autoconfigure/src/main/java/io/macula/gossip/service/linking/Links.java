@@ -48,16 +48,16 @@ public final class Links {
 
 	private final AnnouncementChannel channel;
 
-	private final Introductions introductions;
+	private final MetadataExchange introductions;
 
 	/**
 	 * What nodes ask each other by datagram; {@code null} where links are no sockets.
 	 */
 	private final @Nullable ChallengeFormat questions;
 
-	private final @Nullable Asks asks;
+	private final @Nullable PendingChallenges asks;
 
-	private final @Nullable ProofAnswers proofs;
+	private final @Nullable ChallengeResponder proofs;
 
 	private final DialRule rule;
 
@@ -121,15 +121,15 @@ public final class Links {
 					this.handlers, cookies.open(), scope(settings, channel), settings.environment()), listener);
 		ChallengeFormat format = settings.transport().needsProof() ? new ChallengeFormat(cookies.secrets()) : null;
 		this.questions = format;
-		this.asks = (format != null && !cookies.keys().isEmpty()) ? new Asks(format, channel, this.groupPort,
+		this.asks = (format != null && !cookies.keys().isEmpty()) ? new PendingChallenges(format, channel, this.groupPort,
 				settings.threads().timer("gossip-" + settings.cluster() + "-ask"), reporting.warnings()) : null;
-		this.proofs = (format != null) ? new ProofAnswers(format, self, this::port, this.node, channel, this.asks,
+		this.proofs = (format != null) ? new ChallengeResponder(format, self, this::port, this.node, channel, this.asks,
 				settings.transport()::nanoTime) : null;
 		this.rule = new DialRule(settings, self, this.node, this.asks, cookies.keys());
 		this.exchange = (settings.peerExchange() && !settings.open() && format != null)
 				? new PeerExchange(settings, self, this.node, learned, announceSoon) : null;
 		this.stalls = new StalledLinks(settings, this.node, reporting.warnings());
-		this.introductions = new Introductions(
+		this.introductions = new MetadataExchange(
 				settings.threads().pool("gossip-" + settings.cluster() + "-metadata", 1, Integer.MAX_VALUE),
 				settings.applicationName(), local::metadata, this::introduce,
 				(failure) -> reporting.warnings()
@@ -170,7 +170,7 @@ public final class Links {
 	/**
 	 * Return what answers who asks this node, or {@code null} where links are no sockets.
 	 */
-	public @Nullable ProofAnswers proofs() {
+	public @Nullable ChallengeResponder proofs() {
 		return this.proofs;
 	}
 

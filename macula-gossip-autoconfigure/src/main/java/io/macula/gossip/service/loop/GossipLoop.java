@@ -46,7 +46,7 @@ public final class GossipLoop {
 
 	private final LoopTicks ticks;
 
-	private final Outbox outbox;
+	private final EffectQueue effectQueue;
 
 	private final Reporting reporting;
 
@@ -74,7 +74,7 @@ public final class GossipLoop {
 		this.schedule = new AnnouncementSchedule(settings.interval(), random, firstAt);
 		this.ticks = new LoopTicks(this.transport.scheduler(settings.taskScheduler()), this.transport::nanoTime,
 				settings.interval(), this::tick, this::refused);
-		this.outbox = new Outbox(this::failed);
+		this.effectQueue = new EffectQueue(this::failed);
 		this.reporting = reporting;
 		this.owner = owner;
 	}
@@ -93,13 +93,13 @@ public final class GossipLoop {
 		try {
 			this.closed = true;
 			this.membership.stop();
-			this.outbox.add(this.ticks::cancel);
+			this.effectQueue.add(this.ticks::cancel);
 			line = this.membershipLog.takeLastLine();
 		}
 		finally {
 			this.lock.unlock();
 		}
-		this.outbox.finish(PATIENCE);
+		this.effectQueue.finish(PATIENCE);
 		log(line);
 	}
 
@@ -139,7 +139,7 @@ public final class GossipLoop {
 		finally {
 			this.lock.unlock();
 		}
-		this.outbox.carryOut();
+		this.effectQueue.carryOut();
 		return hearing;
 	}
 
@@ -160,7 +160,7 @@ public final class GossipLoop {
 			this.lock.unlock();
 		}
 		announceIfOverdue();
-		this.outbox.carryOut();
+		this.effectQueue.carryOut();
 	}
 
 	/**
@@ -222,7 +222,7 @@ public final class GossipLoop {
 			announce();
 		}
 		this.owner.ticked(this.transport.nanoTime());
-		this.outbox.carryOut();
+		this.effectQueue.carryOut();
 		log(line);
 		if (failure != null) {
 			failed(failure);
@@ -274,7 +274,7 @@ public final class GossipLoop {
 
 	private void soon(LoopTicks.@Nullable Tick tick) {
 		if (tick != null) {
-			this.outbox.add(() -> this.ticks.schedule(tick));
+			this.effectQueue.add(() -> this.ticks.schedule(tick));
 		}
 	}
 
@@ -288,7 +288,7 @@ public final class GossipLoop {
 		else if (effect instanceof Effect.Down down && down.reason() != NodeDownReason.STOPPED) {
 			this.membershipLog.add(down.member().name() + " is down (" + down.member().downCause() + ")");
 		}
-		this.outbox.add(() -> {
+		this.effectQueue.add(() -> {
 			effect.carryOut(this.owner);
 			announceIfOverdue();
 		});

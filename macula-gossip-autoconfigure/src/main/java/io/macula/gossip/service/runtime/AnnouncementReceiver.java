@@ -21,7 +21,7 @@ import io.macula.gossip.service.diagnostics.Diagnosis;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.service.diagnostics.Refusals;
 import io.macula.gossip.service.diagnostics.Reporting;
-import io.macula.gossip.service.linking.ProofAnswers;
+import io.macula.gossip.service.linking.ChallengeResponder;
 import io.macula.gossip.service.loop.GossipLoop;
 import io.macula.gossip.service.peers.Peers;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 
 	private final Peers peers;
 
-	private final @Nullable ProofAnswers proofs;
+	private final @Nullable ChallengeResponder proofs;
 
 	private final Diagnosis diagnosis;
 
@@ -59,7 +59,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	private boolean overloaded;
 
 	AnnouncementReceiver(GossipSettings settings, NodeName self, AnnouncementChannel channel, GossipLoop loop,
-			Peers peers, @Nullable ProofAnswers proofs, Diagnosis diagnosis, Reporting reporting) {
+			Peers peers, @Nullable ChallengeResponder proofs, Diagnosis diagnosis, Reporting reporting) {
 		this.proofs = proofs;
 		this.settings = settings;
 		this.decoder = settings.format().newDecoder();

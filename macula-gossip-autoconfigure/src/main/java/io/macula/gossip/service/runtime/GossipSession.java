@@ -41,7 +41,7 @@ import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.config.Metadata;
 import io.macula.gossip.service.diagnostics.Departures;
 import io.macula.gossip.service.diagnostics.Diagnosis;
-import io.macula.gossip.service.diagnostics.DroppingLog;
+import io.macula.gossip.service.diagnostics.DroppedMessageLog;
 import io.macula.gossip.service.diagnostics.Explanation;
 import io.macula.gossip.service.diagnostics.KeyMismatch;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
@@ -86,7 +86,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 
 	private final WallClock wallClock;
 
-	private final DroppingLog dropping;
+	private final DroppedMessageLog dropping;
 
 	private final Departures departures;
 
@@ -126,7 +126,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		this.reporting = reporting;
 		this.trusted = new TrustedNodes(settings, self, local, reporting.logger());
 		this.environments = new Environments(settings, reporting.logger());
-		this.dropping = new DroppingLog(reporting.warnings());
+		this.dropping = new DroppedMessageLog(reporting.warnings());
 		this.wallClock = new WallClock(settings.clock(), this.transport::nanoTime);
 		this.departures = new Departures(this.wallClock);
 		this.reviewedAt = new AtomicLong(now);

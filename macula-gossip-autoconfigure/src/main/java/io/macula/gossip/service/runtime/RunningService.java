@@ -46,7 +46,7 @@ public final class RunningService {
 
 	private final GossipSettings settings;
 
-	private final OwnName name;
+	private final LocalNodeName name;
 
 	private final Reporting reporting;
 
@@ -60,7 +60,7 @@ public final class RunningService {
 
 	private final Peers peers;
 
-	private final NetworkFollower follower;
+	private final NetworkMonitor follower;
 
 	private volatile @Nullable GossipSession session;
 
@@ -93,7 +93,7 @@ public final class RunningService {
 	 * @param local the metadata and readiness of this node
 	 * @throws GossipConfigurationException if the sockets cannot be opened as configured
 	 */
-	public RunningService(GossipSettings settings, OwnName name, Reporting reporting, Messenger messenger,
+	public RunningService(GossipSettings settings, LocalNodeName name, Reporting reporting, Messenger messenger,
 			LocalState local) {
 		this.settings = settings;
 		this.name = name;
@@ -103,7 +103,7 @@ public final class RunningService {
 		this.lookUps = settings.threads()
 			.pool("gossip-" + settings.cluster() + "-peers", LOOK_UP_THREADS + settings.peerSources().size(),
 					Integer.MAX_VALUE);
-		this.follower = new NetworkFollower(settings.interval(), this::followWatched, reporting.logger(),
+		this.follower = new NetworkMonitor(settings.interval(), this::followWatched, reporting.logger(),
 				"gossip-" + settings.cluster() + "-network");
 		this.peers = new Peers(settings.peerSources(), settings.group().getPort(),
 				new PeerLookUps(settings.transport()::lookUp, settings.transport().watched(this.lookUps),

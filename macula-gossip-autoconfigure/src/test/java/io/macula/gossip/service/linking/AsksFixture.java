@@ -56,16 +56,16 @@ abstract class AsksFixture {
 
 	final GroupChannel asked = open();
 
-	final Asks asks = new Asks(new ChallengeFormat(KEYS.subList(0, 2)), this.asking, this.port,
+	final PendingChallenges asks = new PendingChallenges(new ChallengeFormat(KEYS.subList(0, 2)), this.asking, this.port,
 			new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS);
 
-	private final List<Asks> repeating = new CopyOnWriteArrayList<>(List.of(this.asks));
+	private final List<PendingChallenges> repeating = new CopyOnWriteArrayList<>(List.of(this.asks));
 
 	final AtomicLong now = new AtomicLong();
 
 	final BlockingQueue<String> outcome = new LinkedBlockingQueue<>();
 
-	final Asks.Answer answer = settling(this.asks);
+	final PendingChallenges.Answer answer = settling(this.asks);
 
 	final BlockingQueue<InetSocketAddress> announcements = new LinkedBlockingQueue<>();
 
@@ -97,23 +97,23 @@ abstract class AsksFixture {
 		}
 	}
 
-	Asks asksWithAClock() {
+	PendingChallenges asksWithAClock() {
 		return asksWithAClock(Duration.ofMillis(100));
 	}
 
-	Asks asksWithAClock(Duration eachTry) {
+	PendingChallenges asksWithAClock(Duration eachTry) {
 		return asksWithAClock(KEYS.subList(0, 2), eachTry);
 	}
 
-	Asks asksWithAClock(List<Secret> keys, Duration eachTry) {
-		Asks asks = new Asks(new ChallengeFormat(keys), this.asking, this.port,
+	PendingChallenges asksWithAClock(List<Secret> keys, Duration eachTry) {
+		PendingChallenges asks = new PendingChallenges(new ChallengeFormat(keys), this.asking, this.port,
 				new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS, eachTry, this.now::get);
 		this.repeating.add(asks);
 		return asks;
 	}
 
-	Asks.Answer settling(Asks asks) {
-		return new Asks.Answer() {
+	PendingChallenges.Answer settling(PendingChallenges asks) {
+		return new PendingChallenges.Answer() {
 
 			@Override
 			public void proven(Decoded.Proof proof, InetAddress source) {
@@ -148,7 +148,7 @@ abstract class AsksFixture {
 						(datagram, source, arrival, origin) -> received(channel,
 								Arrays.copyOf(datagram.array(), datagram.position()), source, arrival));
 				if (channel == this.asking) {
-					this.repeating.forEach(Asks::repeatSome);
+					this.repeating.forEach(PendingChallenges::repeatSome);
 				}
 			}
 		}

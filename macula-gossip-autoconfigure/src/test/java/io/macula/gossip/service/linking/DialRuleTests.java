@@ -56,7 +56,7 @@ class DialRuleTests {
 
 	private final ScheduledThreadPoolExecutor timer = new DaemonThreads(Thread::new).timer("test-ask");
 
-	private final Asks asks = new Asks(this.format, this.channel, 9, this.timer, AsksFixture.WARNINGS);
+	private final PendingChallenges asks = new PendingChallenges(this.format, this.channel, 9, this.timer, AsksFixture.WARNINGS);
 
 	private final DialRule rule = new DialRule(TestSettings.of("230.1.1.251", null), NodeName.of("self@127.0.0.1"),
 			this.links, this.asks, List.of(new CookieChoice.Key(ChallengeFormat.key("", "cookie"), Cookie.of("cookie"))));
@@ -153,7 +153,7 @@ class DialRuleTests {
 		// Without rounds none of them is silent, and leaves its place, meanwhile
 		willDoNothing().given(this.channel).wakeUp();
 		InetSocketAddress many = new InetSocketAddress("10.0.0.9", 40_000);
-		for (int i = 0; i < Asks.MAX_PER_HOST; i++) {
+		for (int i = 0; i < PendingChallenges.MAX_PER_HOST; i++) {
 			connect(NodeName.of("name-" + i + "@10.0.0.9"), many);
 		}
 		assertThat(this.refused).noneMatch((refusal) -> refusal.startsWith("LIMITED"));

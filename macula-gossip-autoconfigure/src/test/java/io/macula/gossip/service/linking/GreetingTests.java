@@ -21,7 +21,7 @@ class GreetingTests {
 
 	private final ExecutorService unused = Executors.newSingleThreadExecutor();
 
-	private final Introductions introductions = new Introductions(this.unused, "orders", Map::of,
+	private final MetadataExchange introductions = new MetadataExchange(this.unused, "orders", Map::of,
 			(node, introduction) -> sendAndBecomeReady(), (failure) -> {
 			}, (executor) -> this.background::add);
 

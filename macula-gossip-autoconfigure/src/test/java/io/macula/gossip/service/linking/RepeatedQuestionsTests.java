@@ -46,7 +46,7 @@ class RepeatedQuestionsTests {
 
 	private final ScheduledThreadPoolExecutor timer = mock(ScheduledThreadPoolExecutor.class);
 
-	private final Asks.Answer answer = mock(Asks.Answer.class);
+	private final PendingChallenges.Answer answer = mock(PendingChallenges.Answer.class);
 
 	private final List<Runnable> scheduled = new ArrayList<>();
 
@@ -56,7 +56,7 @@ class RepeatedQuestionsTests {
 
 	private boolean woken;
 
-	private final Asks asks = new Asks(this.format, this.channel, 9, this.timer, AsksFixture.WARNINGS, EACH_TRY,
+	private final PendingChallenges asks = new PendingChallenges(this.format, this.channel, 9, this.timer, AsksFixture.WARNINGS, EACH_TRY,
 			() -> this.now);
 
 	@BeforeEach
@@ -108,21 +108,21 @@ class RepeatedQuestionsTests {
 
 	@Test
 	void whoIsLinkedIsNotAskedAgainAndLeavesHisPlace() {
-		NodeName linked = ask(Asks.MAX_PER_HOST).get(0).node();
+		NodeName linked = ask(PendingChallenges.MAX_PER_HOST).get(0).node();
 		this.questions.clear();
 		pass(Duration.ofSeconds(1));
 		this.asks.cancel(linked);
 		roundsWhileWoken();
 		assertThat(this.questions).isNotEmpty().extracting(Decoded.Ask::node).doesNotContain(linked);
-		assertThat(this.asks.ask(linked, HOST, SOCKET, mock(Asks.Answer.class))).isTrue();
+		assertThat(this.asks.ask(linked, HOST, SOCKET, mock(PendingChallenges.Answer.class))).isTrue();
 		pass(LIFETIME);
 		roundsWhileWoken();
-		verify(this.answer, times(Asks.MAX_PER_HOST - 1)).silent();
+		verify(this.answer, times(PendingChallenges.MAX_PER_HOST - 1)).silent();
 	}
 
 	@Test
 	void aHostWithManyNamesHoldsUpNoOther() {
-		ask(Asks.MAX_PER_HOST);
+		ask(PendingChallenges.MAX_PER_HOST);
 		NodeName other = NodeName.of("other@10.0.0.3");
 		InetSocketAddress socket = new InetSocketAddress("10.0.0.3", SOCKET.getPort());
 		this.asks.ask(other, socket.getAddress(), socket, this.answer);
@@ -130,7 +130,7 @@ class RepeatedQuestionsTests {
 		pass(EACH_TRY);
 		this.asks.repeatSome();
 		assertThat(this.questions).extracting(Decoded.Ask::node).contains(other);
-		assertThat(roundsWhileWoken()).isLessThan(3 * DueQuestions.ONE_IN);
+		assertThat(roundsWhileWoken()).isLessThan(3 * ChallengeRetries.ONE_IN);
 	}
 
 	@Test

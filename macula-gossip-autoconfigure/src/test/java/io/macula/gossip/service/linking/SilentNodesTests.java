@@ -37,9 +37,9 @@ class SilentNodesTests extends AsksFixture {
 
 	@Test
 	void aProofThatComesLateCountsOnce() throws Exception {
-		Asks asks = asksWithAClock();
+		PendingChallenges asks = asksWithAClock();
 		Decoded.Proof proof = silentUntilNow(asks);
-		this.now.addAndGet(ALL_TRIES.plus(Asks.LATE).toNanos() - 1);
+		this.now.addAndGet(ALL_TRIES.plus(PendingChallenges.LATE).toNanos() - 1);
 		asks.answered(new Decoded.Proof(NODE, proof.nonce(), 4711, 1, 0), LOOPBACK);
 		asks.answered(proof, LOOPBACK);
 		asks.answered(proof, LOOPBACK);
@@ -50,9 +50,9 @@ class SilentNodesTests extends AsksFixture {
 
 	@Test
 	void aProofThatComesTooLateSaysNothing() throws Exception {
-		Asks asks = asksWithAClock();
+		PendingChallenges asks = asksWithAClock();
 		Decoded.Proof proof = silentUntilNow(asks);
-		this.now.addAndGet(ALL_TRIES.plus(Asks.LATE).toNanos());
+		this.now.addAndGet(ALL_TRIES.plus(PendingChallenges.LATE).toNanos());
 		asks.answered(proof, LOOPBACK);
 		assertThat(this.outcome).isEmpty();
 		assertThat(asks.settle(proof)).isFalse();
@@ -62,13 +62,13 @@ class SilentNodesTests extends AsksFixture {
 	@ParameterizedTest
 	@CsvSource({ "-1, 1", "0, 0" })
 	void ofThoseThatMayBeLateTheOldestIsForgottenFirst(int moreThanMayBe, int told) throws Exception {
-		Asks asks = asksWithAClock(Duration.ofMillis(20));
+		PendingChallenges asks = asksWithAClock(Duration.ofMillis(20));
 		Decoded.Proof proof = silentUntilNow(asks);
-		int others = Asks.MAX + moreThanMayBe;
+		int others = PendingChallenges.MAX + moreThanMayBe;
 		for (int i = 0; i < others; i++) {
 			assertThat(asks.ask(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, settling(asks))).isTrue();
-			if (i % Asks.MAX_PER_HOST == Asks.MAX_PER_HOST - 1 || i == others - 1) {
-				for (int silent = i % Asks.MAX_PER_HOST; silent >= 0; silent--) {
+			if (i % PendingChallenges.MAX_PER_HOST == PendingChallenges.MAX_PER_HOST - 1 || i == others - 1) {
+				for (int silent = i % PendingChallenges.MAX_PER_HOST; silent >= 0; silent--) {
 					assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 				}
 			}
@@ -91,9 +91,9 @@ class SilentNodesTests extends AsksFixture {
 	@Test
 	void oneHostUsesUpItsShareAlone() {
 		ChallengeFormat one = new ChallengeFormat(List.of(ChallengeFormat.key("", "one")));
-		Asks patient = new Asks(one, this.asking, this.port, new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS,
+		PendingChallenges patient = new PendingChallenges(one, this.asking, this.port, new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS,
 				Duration.ofMinutes(1), System::nanoTime);
-		for (int i = 0; i < Asks.MAX_PER_HOST; i++) {
+		for (int i = 0; i < PendingChallenges.MAX_PER_HOST; i++) {
 			assertThat(patient.ask(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, this.answer)).isTrue();
 		}
 		assertThat(patient.ask(NODE, LOOPBACK, null, this.answer)).isFalse();
@@ -104,7 +104,7 @@ class SilentNodesTests extends AsksFixture {
 	/**
 	 * Ask a node until it counts as silent, and return the proof that it has not given.
 	 */
-	private Decoded.Proof silentUntilNow(Asks asks) throws Exception {
+	private Decoded.Proof silentUntilNow(PendingChallenges asks) throws Exception {
 		NodeName slow = NodeName.of("slow@127.0.0.1");
 		asks.ask(slow, LOOPBACK, null, settling(asks));
 		Decoded.Ask ask = (Decoded.Ask) this.questions.take().decoded();

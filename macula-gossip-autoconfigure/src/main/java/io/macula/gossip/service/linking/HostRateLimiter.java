@@ -8,7 +8,7 @@ import io.macula.gossip.net.HostQuota;
  * How much of something hosts may have done in a second, each and all together, by
  * {@link HostQuota}. Thread-safe.
  */
-final class SourceBudget {
+final class HostRateLimiter {
 
 	private static final long SECOND_NANOS = 1_000_000_000L;
 
@@ -22,7 +22,7 @@ final class SourceBudget {
 	 * @param total how much all may have together
 	 * @param now the time now, of a monotonic clock in nanoseconds
 	 */
-	SourceBudget(int perSource, int total, long now) {
+	HostRateLimiter(int perSource, int total, long now) {
 		this.shares = new HostQuota(total, perSource);
 		this.since = now;
 	}

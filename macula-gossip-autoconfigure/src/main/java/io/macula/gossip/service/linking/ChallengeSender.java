@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Sends questions where their nodes may hear them. Whoever announces a name may have
  * forged where it comes from: a host gets so many in a second, and no more.
  */
-final class QuestionSender {
+final class ChallengeSender {
 
 	/**
 	 * How many go to the sockets that a host announces from.
@@ -34,11 +34,11 @@ final class QuestionSender {
 
 	private final LongSupplier clock;
 
-	private final SourceBudget directBudget;
+	private final HostRateLimiter directBudget;
 
-	private final SourceBudget portBudget;
+	private final HostRateLimiter portBudget;
 
-	private final SourceBudget groupBudget;
+	private final HostRateLimiter groupBudget;
 
 	/**
 	 * Create a sender.
@@ -46,14 +46,14 @@ final class QuestionSender {
 	 * @param port the cluster's port
 	 * @param clock tells the time, in nanoseconds of a monotonic clock
 	 */
-	QuestionSender(AnnouncementChannel channel, int port, LongSupplier clock) {
+	ChallengeSender(AnnouncementChannel channel, int port, LongSupplier clock) {
 		this.channel = channel;
 		this.port = port;
 		this.clock = clock;
 		long now = clock.getAsLong();
-		this.directBudget = new SourceBudget(DIRECT_PER_SECOND_AND_HOST, DIRECT_PER_SECOND, now);
-		this.portBudget = new SourceBudget(WIDER_PER_SECOND_AND_HOST, WIDER_PER_SECOND, now);
-		this.groupBudget = new SourceBudget(WIDER_PER_SECOND_AND_HOST, WIDER_PER_SECOND, now);
+		this.directBudget = new HostRateLimiter(DIRECT_PER_SECOND_AND_HOST, DIRECT_PER_SECOND, now);
+		this.portBudget = new HostRateLimiter(WIDER_PER_SECOND_AND_HOST, WIDER_PER_SECOND, now);
+		this.groupBudget = new HostRateLimiter(WIDER_PER_SECOND_AND_HOST, WIDER_PER_SECOND, now);
 	}
 
 	/**

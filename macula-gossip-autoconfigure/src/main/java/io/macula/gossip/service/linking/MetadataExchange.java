@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * application's code says, which may block or throw: it is asked on a thread that does
  * nothing else, so that nothing but its own answer comes late. Thread-safe.
  */
-final class Introductions {
+final class MetadataExchange {
 
 	/**
 	 * Whom to tell, and what each was told when its link was new; {@code null} for
@@ -65,7 +65,7 @@ final class Introductions {
 	 * @param failed takes what the metadata throws
 	 * @param watched has the background watched
 	 */
-	Introductions(ExecutorService thread, @Nullable String application, Supplier<Map<String, String>> metadata,
+	MetadataExchange(ExecutorService thread, @Nullable String application, Supplier<Map<String, String>> metadata,
 			BiConsumer<NodeName, Introduction> tell, Consumer<Throwable> failed, UnaryOperator<Executor> watched) {
 		this.metadata = metadata;
 		this.tell = tell;

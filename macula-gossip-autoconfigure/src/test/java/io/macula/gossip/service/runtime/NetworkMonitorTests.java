@@ -19,7 +19,7 @@ import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.mock;
 
 @Timeout(30)
-class NetworkFollowerTests {
+class NetworkMonitorTests {
 
 	private final Log log = mock();
 
@@ -29,7 +29,7 @@ class NetworkFollowerTests {
 
 	private BooleanSupplier settled = () -> true;
 
-	private final NetworkFollower follower = new NetworkFollower(Duration.ofMinutes(10), this::look, this.log, "test");
+	private final NetworkMonitor follower = new NetworkMonitor(Duration.ofMinutes(10), this::look, this.log, "test");
 
 	@AfterEach
 	void close() {

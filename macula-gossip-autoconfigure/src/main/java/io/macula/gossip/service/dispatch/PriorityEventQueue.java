@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * discoveries beyond a number are dropped. The events of one node keep their order
  * whatever lane they are in. Thread-safe.
  */
-final class EventLanes {
+final class PriorityEventQueue {
 
 	private final int maxDiscovered;
 
@@ -48,7 +48,7 @@ final class EventLanes {
 	 * @param longBacklog how many events wait before those are left out of who came and
 	 * went meanwhile
 	 */
-	EventLanes(int maxDiscovered, int longBacklog) {
+	PriorityEventQueue(int maxDiscovered, int longBacklog) {
 		this.maxDiscovered = maxDiscovered;
 		this.longBacklog = longBacklog;
 	}

@@ -6,13 +6,13 @@ import io.macula.gossip.NodeName;
  * Tells the log of messages that were dropped: when that begins, and how many when it has
  * ended. For one thread.
  */
-public final class DroppingLog {
+public final class DroppedMessageLog {
 
 	private final RateLimitedLog warnings;
 
 	private long untold;
 
-	public DroppingLog(RateLimitedLog warnings) {
+	public DroppedMessageLog(RateLimitedLog warnings) {
 		this.warnings = warnings;
 	}
 

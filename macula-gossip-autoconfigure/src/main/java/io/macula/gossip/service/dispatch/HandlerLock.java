@@ -9,7 +9,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * Has the messages of one handler handled one after the other, though former links of
  * this node may have brought some that still wait. Thread-safe.
  */
-final class HandlerTurn {
+final class HandlerLock {
 
 	/**
 	 * Who has the turn holds it. One that is held by who is stuck is given up.
@@ -28,7 +28,7 @@ final class HandlerTurn {
 	 * @param stuckNanos for how long others wait for one message, in nanoseconds: it may
 	 * never end
 	 */
-	HandlerTurn(long stuckNanos) {
+	HandlerLock(long stuckNanos) {
 		this.stuckNanos = stuckNanos;
 	}
 

@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class FormerNodesTests {
+class PreviouslyLinkedNodesTests {
 
 	private static final InetAddress ADDRESS = InetAddress.getLoopbackAddress();
 
-	private final FormerNodes former = new FormerNodes(2);
+	private final PreviouslyLinkedNodes former = new PreviouslyLinkedNodes(2);
 
 	@Test
 	void whenThereAreTooManyTheOneThatLinkedTheLongestAgoIsForgotten() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * rounds. While that is behind, the answer may be among what it has not read, and more
  * questions would put it and the others further behind. Hosts take turns. Thread-safe.
  */
-final class DueQuestions {
+final class ChallengeRetries {
 
 	/**
 	 * One in so many is repeated after a round, one at least: thousands do not wait for
@@ -34,7 +34,7 @@ final class DueQuestions {
 
 	private volatile int size;
 
-	DueQuestions(AnnouncementChannel channel) {
+	ChallengeRetries(AnnouncementChannel channel) {
 		this.channel = channel;
 	}
 

@@ -12,13 +12,13 @@ import static org.mockito.ArgumentMatchers.matches;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 
-class DroppingLogTests {
+class DroppedMessageLogTests {
 
 	private final Log logger = mock();
 
 	private final AtomicLong now = new AtomicLong();
 
-	private final DroppingLog log = new DroppingLog(new RateLimitedLog(this.logger, this.now::get));
+	private final DroppedMessageLog log = new DroppedMessageLog(new RateLimitedLog(this.logger, this.now::get));
 
 	@Test
 	void aSeriesIsToldWhenItBeginsAndHowManyItWereWhenItHasEnded() {

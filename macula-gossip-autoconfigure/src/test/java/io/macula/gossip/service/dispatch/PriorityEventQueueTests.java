@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class EventLanesTests {
+class PriorityEventQueueTests {
 
-	private final EventLanes lanes = new EventLanes(100, 10);
+	private final PriorityEventQueue lanes = new PriorityEventQueue(100, 10);
 
 	@Test
 	void whoComesAndGoesWhileManyWaitShouldTakeNoMemory() {

@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * from; when that is not answered, at the cluster's port of its host too, and at last, or
  * where it cannot be sent to, at the group: a firewall may let pass no more than that,
  * and what was heard last under the name may have been somebody else.
- * {@link DueQuestions} sets the pace. Thread-safe.
+ * {@link ChallengeRetries} sets the pace. Thread-safe.
  */
-final class Asks {
+final class PendingChallenges {
 
 	/**
 	 * How many nodes may be asked at once.
@@ -69,7 +69,7 @@ final class Asks {
 
 	private final ChallengeFormat format;
 
-	private final QuestionSender sender;
+	private final ChallengeSender sender;
 
 	private final RateLimitedLog warnings;
 
@@ -89,11 +89,11 @@ final class Asks {
 	 */
 	private final Map<String, Ask> late = new LinkedHashMap<>();
 
-	private final DueQuestions due;
+	private final ChallengeRetries due;
 
 	private final HostQuota shares = new HostQuota(MAX, MAX_PER_HOST);
 
-	Asks(ChallengeFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
+	PendingChallenges(ChallengeFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
 			RateLimitedLog warnings) {
 		this(format, channel, port, timer, warnings, EACH_TRY, System::nanoTime);
 	}
@@ -108,16 +108,16 @@ final class Asks {
 	 * @param eachTry how long each has to be answered before it is repeated
 	 * @param clock tells the time, in nanoseconds of a monotonic clock
 	 */
-	Asks(ChallengeFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
+	PendingChallenges(ChallengeFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
 			RateLimitedLog warnings, Duration eachTry, LongSupplier clock) {
 		this.eachTry = eachTry;
 		this.format = format;
-		this.due = new DueQuestions(channel);
+		this.due = new ChallengeRetries(channel);
 		this.tries = format.keys() + MORE_THAN_KEYS;
 		this.timer = timer;
 		this.warnings = warnings;
 		this.clock = clock;
-		this.sender = new QuestionSender(channel, port, clock);
+		this.sender = new ChallengeSender(channel, port, clock);
 	}
 
 	/**

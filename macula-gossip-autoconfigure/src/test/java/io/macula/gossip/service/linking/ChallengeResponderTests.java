@@ -26,7 +26,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Whose questions are answered within a second.
  */
-class ProofAnswersTests {
+class ChallengeResponderTests {
 
 	private static final NodeName SELF = NodeName.of("orders@10.0.0.1");
 
@@ -39,8 +39,8 @@ class ProofAnswersTests {
 
 	private final LinkLayer node = mock(LinkLayer.class);
 
-	private final ProofAnswers answers = new ProofAnswers(this.format, SELF, () -> 4711, this.node,
-			mock(AnnouncementChannel.class), mock(Asks.class), () -> 0);
+	private final ChallengeResponder answers = new ChallengeResponder(this.format, SELF, () -> 4711, this.node,
+			mock(AnnouncementChannel.class), mock(PendingChallenges.class), () -> 0);
 
 	private final List<NodeName> alive = new ArrayList<>();
 
@@ -101,7 +101,7 @@ class ProofAnswersTests {
 	@Test
 	void inAnOpenClusterQuestionsAreAnsweredAndThoseWithAKeyAreSomebodyElses() {
 		ChallengeFormat open = new ChallengeFormat(new CookieChoice(null, "", true, List.of()).secrets());
-		ProofAnswers answers = new ProofAnswers(open, SELF, () -> 4711, this.node, mock(), null, () -> 0);
+		ChallengeResponder answers = new ChallengeResponder(open, SELF, () -> 4711, this.node, mock(), null, () -> 0);
 		byte[] question = open.ask(SELF, ChallengeFormat.newNonce(), 0);
 		assertThat(ask(answers, question, "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
 		assertThat(ask(answers, question(), "10.0.0.2")).isNull();
@@ -110,7 +110,7 @@ class ProofAnswersTests {
 	@Test
 	void onlyTheLastQuestionsAreKnownWhenTheyComeAgain() {
 		AtomicLong now = new AtomicLong();
-		ProofAnswers answers = new ProofAnswers(this.format, SELF, () -> 4711, this.node, mock(), mock(), now::get);
+		ChallengeResponder answers = new ChallengeResponder(this.format, SELF, () -> 4711, this.node, mock(), mock(), now::get);
 		byte[] first = question();
 		byte[] last = first;
 		for (int i = 0; i <= 4096; i++) {
@@ -134,7 +134,7 @@ class ProofAnswersTests {
 		return ask(this.answers, question, source);
 	}
 
-	private AnnouncementResult ask(ProofAnswers answers, byte[] question, String source) {
+	private AnnouncementResult ask(ChallengeResponder answers, byte[] question, String source) {
 		try {
 			return answers.received(question, question.length, new InetSocketAddress(InetAddress.getByName(source), 9),
 					(node, from) -> this.alive.add(node));

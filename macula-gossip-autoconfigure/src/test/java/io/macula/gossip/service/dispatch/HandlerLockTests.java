@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class HandlerTurnTests {
+class HandlerLockTests {
 
 	private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
@@ -18,7 +18,7 @@ class HandlerTurnTests {
 
 	@Test
 	void whoIsStuckIsWaitedForOnce() {
-		HandlerTurn turn = new HandlerTurn(SECOND / 10);
+		HandlerLock turn = new HandlerLock(SECOND / 10);
 		ReentrantLock former = turn.take(this.stuck::incrementAndGet);
 		for (int i = 0; i < 10; i++) {
 			CompletableFuture.runAsync(() -> turn.leave(turn.take(this.stuck::incrementAndGet))).join();
@@ -29,7 +29,7 @@ class HandlerTurnTests {
 
 	@Test
 	void whoGetsOnIsWaitedForHoweverLongItTakes() throws Exception {
-		HandlerTurn turn = new HandlerTurn(SECOND);
+		HandlerLock turn = new HandlerLock(SECOND);
 		ReentrantLock former = turn.take(this.stuck::incrementAndGet);
 		CompletableFuture<ReentrantLock> next = CompletableFuture
 			.supplyAsync(() -> turn.take(this.stuck::incrementAndGet));
@@ -46,7 +46,7 @@ class HandlerTurnTests {
 
 	@Test
 	void anInterruptIsKeptForLater() {
-		HandlerTurn turn = new HandlerTurn(SECOND);
+		HandlerLock turn = new HandlerLock(SECOND);
 		Thread.currentThread().interrupt();
 		turn.leave(turn.take(this.stuck::incrementAndGet));
 		assertThat(Thread.interrupted()).isTrue();

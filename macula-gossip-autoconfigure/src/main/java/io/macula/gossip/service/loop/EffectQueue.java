@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * there is, unless another thread is at it, which then does it all. Thread-safe; waits
  * for nobody but in {@link #finish(Duration)}.
  */
-final class Outbox {
+final class EffectQueue {
 
 	private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
 
@@ -22,10 +22,10 @@ final class Outbox {
 	private final Consumer<Throwable> failed;
 
 	/**
-	 * Create an empty outbox.
+	 * Create an empty effectQueue.
 	 * @param failed takes what is thrown; the rest is carried out all the same
 	 */
-	Outbox(Consumer<Throwable> failed) {
+	EffectQueue(Consumer<Throwable> failed) {
 		this.failed = failed;
 	}
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-class IntroductionsTests {
+class MetadataExchangeTests {
 
 	private static final NodeName A = NodeName.of("a@host");
 
@@ -31,7 +31,7 @@ class IntroductionsTests {
 
 	private Supplier<Map<String, String>> metadata = () -> Map.of("load", "1");
 
-	private final Introductions introductions = new Introductions(
+	private final MetadataExchange introductions = new MetadataExchange(
 			new DaemonThreads(Thread::new).pool("introductions", 1, Integer.MAX_VALUE), "orders",
 			() -> this.metadata.get(), this::tell, this.failures::add, (executor) -> this.tasks::add);
 

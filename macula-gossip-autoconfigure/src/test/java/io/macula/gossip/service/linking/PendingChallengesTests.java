@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Where and with which keys a node is asked to prove that it has one.
  */
 @Timeout(30)
-class AsksTests extends AsksFixture {
+class PendingChallengesTests extends AsksFixture {
 
 	@Test
 	void aNodeIsAskedWhereItAnnouncesItselfAndAnswersFromThere() throws Exception {
@@ -77,7 +77,7 @@ class AsksTests extends AsksFixture {
 	@ValueSource(ints = { 1, 2, 7, 8, 9 })
 	void whoIsSlowIsAskedWithEachKeyInEachWay(int keys) throws Exception {
 		InetSocketAddress announcing = announce();
-		Asks asks = asksWithAClock(KEYS.subList(0, keys), Duration.ofMillis(100));
+		PendingChallenges asks = asksWithAClock(KEYS.subList(0, keys), Duration.ofMillis(100));
 		asks.ask(NodeName.of("slow@127.0.0.1"), LOOPBACK, announcing, settling(asks));
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 		Set<Integer> each = IntStream.range(0, keys).boxed().collect(Collectors.toSet());
@@ -95,29 +95,29 @@ class AsksTests extends AsksFixture {
 	@Test
 	void questionsToThePortLeaveTheGroupItsShare() throws Exception {
 		InetSocketAddress announcing = announce();
-		Asks asks = asksWithAClock();
-		for (int i = 0; i < QuestionSender.WIDER_PER_SECOND_AND_HOST + 1; i++) {
+		PendingChallenges asks = asksWithAClock();
+		for (int i = 0; i < ChallengeSender.WIDER_PER_SECOND_AND_HOST + 1; i++) {
 			asks.ask(NodeName.of("slow" + i + "@127.0.0.1"), LOOPBACK, announcing, settling(asks));
 		}
-		for (int i = 0; i < QuestionSender.WIDER_PER_SECOND_AND_HOST + 1; i++) {
+		for (int i = 0; i < ChallengeSender.WIDER_PER_SECOND_AND_HOST + 1; i++) {
 			assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 		}
 		Awaitility.await("as many as may be are asked at the group")
 			.until(() -> this.questions.stream()
 				.filter((question) -> question.arrival() == Arrival.GROUP)
-				.count() == QuestionSender.WIDER_PER_SECOND_AND_HOST);
+				.count() == ChallengeSender.WIDER_PER_SECOND_AND_HOST);
 		asks.close();
 	}
 
 	@Test
 	void whoeverIsNamedAsTheSourceOfManyNamesGetsFewQuestions() throws Exception {
 		InetSocketAddress announcing = announce();
-		Asks asks = asksWithAClock(KEYS, Duration.ofMinutes(1));
-		for (int i = 0; i < 2 * QuestionSender.DIRECT_PER_SECOND_AND_HOST; i++) {
+		PendingChallenges asks = asksWithAClock(KEYS, Duration.ofMinutes(1));
+		for (int i = 0; i < 2 * ChallengeSender.DIRECT_PER_SECOND_AND_HOST; i++) {
 			asks.ask(NodeName.of("forged" + i + "@127.0.0.1"), LOOPBACK, announcing, settling(asks));
 		}
 		Awaitility.await("some wait for the group").until(() -> count(Arrival.GROUP) > 0);
-		assertThat(count(Arrival.DIRECT)).isLessThanOrEqualTo(QuestionSender.DIRECT_PER_SECOND_AND_HOST);
+		assertThat(count(Arrival.DIRECT)).isLessThanOrEqualTo(ChallengeSender.DIRECT_PER_SECOND_AND_HOST);
 		asks.close();
 	}
 

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * beforehand, as BEAM nodes cannot. When there are too many, the one that linked the
  * longest ago is forgotten. Thread-safe.
  */
-final class FormerNodes {
+final class PreviouslyLinkedNodes {
 
 	private final int max;
 
 	private final Map<NodeName, Former> nodes = new LinkedHashMap<>();
 
-	FormerNodes(int max) {
+	PreviouslyLinkedNodes(int max) {
 		this.max = max;
 	}
 

@@ -14,7 +14,7 @@ import org.apache.commons.logging.Log;
  * something is missing, at once when an announcement could not be sent, and seldom
  * otherwise.
  */
-final class NetworkFollower implements Runnable {
+final class NetworkMonitor implements Runnable {
 
 	private static final Duration UNSETTLED_PERIOD = Duration.ofMillis(500);
 
@@ -41,7 +41,7 @@ final class NetworkFollower implements Runnable {
 	 * @param logger logs what goes wrong
 	 * @param threadName name of the thread
 	 */
-	NetworkFollower(Duration interval, BooleanSupplier look, Log logger, String threadName) {
+	NetworkMonitor(Duration interval, BooleanSupplier look, Log logger, String threadName) {
 		Duration period = interval.multipliedBy(SETTLED_INTERVALS);
 		period = (period.compareTo(UNSETTLED_PERIOD) > 0) ? period : UNSETTLED_PERIOD;
 		this.settledPeriod = (period.compareTo(LONGEST_SETTLED_PERIOD) < 0) ? period : LONGEST_SETTLED_PERIOD;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class OwnNameTests {
+class LocalNodeNameTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
@@ -27,7 +27,7 @@ class OwnNameTests {
 
 	private static final InterfaceBinding LO = at("lo", "127.0.0.1");
 
-	private final OwnName name = new OwnName(TestSettings.of("230.1.1.251", null));
+	private final LocalNodeName name = new LocalNodeName(TestSettings.of("230.1.1.251", null));
 
 	@AfterEach
 	void release() {
@@ -43,7 +43,7 @@ class OwnNameTests {
 	@Test
 	void whereThereIsNoInterfaceTheNameIsOfThisMachineAlone() {
 		assertThat(take().host()).isEqualTo("127.0.0.1");
-		OwnName ipv6 = new OwnName(TestSettings.of("ff15::251", null));
+		LocalNodeName ipv6 = new LocalNodeName(TestSettings.of("ff15::251", null));
 		assertThat(ipv6.take(network(Set.of())).host()).isEqualTo("0:0:0:0:0:0:0:1");
 		ipv6.release();
 	}
@@ -99,7 +99,7 @@ class OwnNameTests {
 
 	@Test
 	void aNameThatWasSetIsNeverOutdated() {
-		OwnName set = new OwnName(TestSettings.of("230.1.1.251", NodeName.of("orders@db.example")));
+		LocalNodeName set = new LocalNodeName(TestSettings.of("230.1.1.251", NodeName.of("orders@db.example")));
 		assertThat(set.take(network(Set.of(), ETH0)).value()).isEqualTo("orders@db.example");
 		assertThat(set.isOutdated(network(Set.of(), ETH1), 0)).isFalse();
 	}
@@ -107,7 +107,7 @@ class OwnNameTests {
 	@Test
 	void aNameThatWasReleasedIsFreeForAnother() {
 		NodeName first = take(ETH0);
-		OwnName other = new OwnName(TestSettings.of("230.1.1.251", null));
+		LocalNodeName other = new LocalNodeName(TestSettings.of("230.1.1.251", null));
 		assertThat(other.take(network(Set.of(), ETH0))).isNotEqualTo(first);
 		this.name.release();
 		other.release();

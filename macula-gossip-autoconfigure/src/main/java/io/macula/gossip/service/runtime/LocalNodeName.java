@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The name of this node: the one that was set, or one that holds the address at which the
  * others reach it. Not thread-safe, but for {@link #get()}.
  */
-public final class OwnName {
+public final class LocalNodeName {
 
 	private static final DefaultNodeNames defaultNames = new DefaultNodeNames();
 
@@ -44,7 +44,7 @@ public final class OwnName {
 
 	private @Nullable Long missingSince;
 
-	public OwnName(GossipSettings settings) {
+	public LocalNodeName(GossipSettings settings) {
 		this.settings = settings;
 	}
 

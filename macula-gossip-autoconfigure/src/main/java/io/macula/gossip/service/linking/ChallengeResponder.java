@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * and a proof says no more than that its node is there. Belongs to the thread that
  * receives.
  */
-public final class ProofAnswers {
+public final class ChallengeResponder {
 
 	private static final int PER_SECOND_AND_HOST = 256;
 
@@ -52,13 +52,13 @@ public final class ProofAnswers {
 
 	private final AnnouncementChannel channel;
 
-	private final @Nullable Asks asks;
+	private final @Nullable PendingChallenges asks;
 
 	private final LongSupplier clock;
 
-	private final SourceBudget budget;
+	private final HostRateLimiter budget;
 
-	private final SourceBudget repeated;
+	private final HostRateLimiter repeated;
 
 	/**
 	 * The nonces of the questions that were answered last.
@@ -76,8 +76,8 @@ public final class ProofAnswers {
 	 * open cluster
 	 * @param clock tells the time, in nanoseconds of a monotonic clock
 	 */
-	ProofAnswers(ChallengeFormat format, NodeName self, IntSupplier linkPort, LinkLayer node, AnnouncementChannel channel,
-			@Nullable Asks asks, LongSupplier clock) {
+	ChallengeResponder(ChallengeFormat format, NodeName self, IntSupplier linkPort, LinkLayer node, AnnouncementChannel channel,
+			@Nullable PendingChallenges asks, LongSupplier clock) {
 		this.format = format;
 		this.decoder = format.newDecoder();
 		this.self = self;
@@ -86,8 +86,8 @@ public final class ProofAnswers {
 		this.channel = channel;
 		this.asks = asks;
 		this.clock = clock;
-		this.budget = new SourceBudget(PER_SECOND_AND_HOST, PER_SECOND, clock.getAsLong());
-		this.repeated = new SourceBudget(REPEATED_PER_SECOND_AND_HOST, REPEATED_PER_SECOND, clock.getAsLong());
+		this.budget = new HostRateLimiter(PER_SECOND_AND_HOST, PER_SECOND, clock.getAsLong());
+		this.repeated = new HostRateLimiter(REPEATED_PER_SECOND_AND_HOST, REPEATED_PER_SECOND, clock.getAsLong());
 	}
 
 	/**
@@ -129,7 +129,7 @@ public final class ProofAnswers {
 		if (!ask.node().equals(this.self) || port == 0) {
 			return AnnouncementResult.PROOF;
 		}
-		SourceBudget budget = this.answered.contains(ask.nonce()) ? this.repeated : this.budget;
+		HostRateLimiter budget = this.answered.contains(ask.nonce()) ? this.repeated : this.budget;
 		if (!budget.take(source.getAddress(), this.clock.getAsLong())) {
 			return AnnouncementResult.LIMITED;
 		}
