@@ -56,7 +56,7 @@ class ThreadErrorTests {
 			Place.told("distribution.node.Dialer", "run", "gossip-dial-"),
 			new Place("service.runtime.GossipSession", "linkDown", "gossip-links-"),
 			Place.told("distribution.link.LinkTable", "announce", "gossip-dial-"),
-			new Place("distribution.node.HandshakePlaces", "take", "gossip-accept-", Cause.OWN_START),
+			new Place("distribution.node.PendingHandshakes", "take", "gossip-accept-", Cause.OWN_START),
 			new Place("distribution.node.Admission", "admit", "gossip-handshake-", Cause.OWN_START),
 			new Place("distribution.frame.IncomingFrames", "next", "gossip-link-"),
 			new Place("distribution.process.Calls", "end", "gossip-timer-", Cause.CALL),

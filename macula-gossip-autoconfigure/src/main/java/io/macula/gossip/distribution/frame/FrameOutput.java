@@ -55,7 +55,7 @@ final class FrameOutput {
 			return;
 		}
 		// A length that went by itself would wake the other node for nothing
-		ByteBuffer piece = roomFor(Math.min(all, WatchedOutput.PIECE)).putInt(length).put(header);
+		ByteBuffer piece = roomFor(Math.min(all, ProgressTrackingOutput.PIECE)).putInt(length).put(header);
 		int first = Math.min(size, piece.remaining());
 		this.output.write(piece.put(bytes, offset, first).array(), 0, piece.limit());
 		if (first < size) {

@@ -20,8 +20,8 @@ import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.frame.FrameWriter;
 import io.macula.gossip.distribution.frame.IncomingFrames;
 import io.macula.gossip.distribution.frame.OutgoingFrames;
-import io.macula.gossip.distribution.frame.PatientInput;
-import io.macula.gossip.distribution.frame.WatchedOutput;
+import io.macula.gossip.distribution.frame.IdleTimeoutInput;
+import io.macula.gossip.distribution.frame.ProgressTrackingOutput;
 import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.etf.MalformedTermException;
@@ -58,7 +58,7 @@ public final class Link {
 
 	private final OutgoingFrames outgoing;
 
-	private final WatchedOutput output;
+	private final ProgressTrackingOutput output;
 
 	private final FrameWriter writer;
 
@@ -66,7 +66,7 @@ public final class Link {
 
 	private final AtomicReference<@Nullable CompletableFuture<Void>> nextActivity = new AtomicReference<>();
 
-	private final Watches watches = new Watches();
+	private final RemoteMonitors watches = new RemoteMonitors();
 
 	private volatile long receivedAt = System.nanoTime();
 
@@ -90,10 +90,10 @@ public final class Link {
 		this.receiver = receiver;
 		this.outgoing = new OutgoingFrames(this.limits.queuedFrames(), this.limits.queuedBytes(),
 				receiver.memory().outgoing().account(), receiver.memory().control().account());
-		long quarter = this.tickTime.toNanos() / PatientInput.QUARTERS;
-		this.output = new WatchedOutput(connection.output(), quarter, this::onActivity);
+		long quarter = this.tickTime.toNanos() / IdleTimeoutInput.QUARTERS;
+		this.output = new ProgressTrackingOutput(connection.output(), quarter, this::onActivity);
 		this.writer = new FrameWriter(this.outgoing, this.output, quarter, peer.takesFragments());
-		this.incoming = new IncomingFrames(new PatientInput(connection.input(), this::onReceived, this::look),
+		this.incoming = new IncomingFrames(new IdleTimeoutInput(connection.input(), this::onReceived, this::look),
 				this.limits.frameBytes(), this.tickTime, receiver.memory().incoming(),
 				(beginning, reason) -> receiver.dropped(this, beginning, reason), peer.takesFragments());
 	}
@@ -120,7 +120,7 @@ public final class Link {
 	}
 
 	/** Return what processes of the other node watch here. */
-	public Watches watches() {
+	public RemoteMonitors watches() {
 		return this.watches;
 	}
 
@@ -307,7 +307,7 @@ public final class Link {
 
 	private void read() {
 		try (this.incoming) {
-			this.connection.readTimeout().set((int) Math.max(1, this.tickTime.toMillis() / PatientInput.QUARTERS));
+			this.connection.readTimeout().set((int) Math.max(1, this.tickTime.toMillis() / IdleTimeoutInput.QUARTERS));
 			while (isOpen()) {
 				this.incoming.next(this.writer::answerTick, (message, share) -> {
 					if (isOpen()) {
@@ -352,7 +352,7 @@ public final class Link {
 	 * Drop messages that come too slowly, and the link if what it is sent does not move.
 	 */
 	private void look() {
-		if (this.output.stalls() >= PatientInput.QUARTERS) {
+		if (this.output.stalls() >= IdleTimeoutInput.QUARTERS) {
 			abort("the other node read no data for %d ms".formatted(this.tickTime.toMillis()));
 		}
 		this.incoming.letSlowOnesGo();

@@ -18,7 +18,7 @@ final class LinkSlot {
 	/**
 	 * Connections from it that are in their handshake.
 	 */
-	final Set<Acceptance> accepting = new HashSet<>();
+	final Set<IncomingHandshake> accepting = new HashSet<>();
 
 	/**
 	 * Our attempt to connect to it.
@@ -56,7 +56,7 @@ final class LinkSlot {
 	 * @param now the time, in nanoseconds of a monotonic clock
 	 * @return the status to send
 	 */
-	HandshakeStatus arrive(Acceptance acceptance, NodeName self, long now) {
+	HandshakeStatus arrive(IncomingHandshake acceptance, NodeName self, long now) {
 		if (this.link != null) {
 			acceptance.replaces = this.link;
 			this.accepting.add(acceptance);
@@ -107,7 +107,7 @@ final class LinkSlot {
 	 * with none. Nor where the other node gives it up as soon as it knows of our attempt,
 	 * as a BEAM node does.
 	 */
-	boolean isFreeFor(Acceptance acceptance, HandshakeNode peer, NodeName self, long now) {
+	boolean isFreeFor(IncomingHandshake acceptance, HandshakeNode peer, NodeName self, long now) {
 		if (this.dial != null && self.compareTo(peer.name()) > 0) {
 			boolean overtaken = this.dial == acceptance.overtakenBy && this.dial.isNamed();
 			boolean decided = this.dial.isProving() && !this.dial.isStuck(now);

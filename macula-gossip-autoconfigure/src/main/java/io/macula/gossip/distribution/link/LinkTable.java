@@ -176,7 +176,7 @@ public final class LinkTable {
 	 * @param acceptance its connection
 	 * @return {@code OK}, {@code OK_SIMULTANEOUS}, {@code NOK} or {@code ALIVE}
 	 */
-	public HandshakeStatus arrive(Acceptance acceptance) {
+	public HandshakeStatus arrive(IncomingHandshake acceptance) {
 		return this.slots.with(acceptance.peer(), (slot) -> slot.arrive(acceptance, this.self, this.clock.getAsLong()));
 	}
 
@@ -191,7 +191,7 @@ public final class LinkTable {
 	 * Take note that the handshake of a connection is over.
 	 * @param acceptance the connection
 	 */
-	public void leave(Acceptance acceptance) {
+	public void leave(IncomingHandshake acceptance) {
 		this.slots.with(acceptance.peer(), (slot) -> slot.accepting.remove(acceptance));
 		this.slots.changed();
 	}
@@ -212,7 +212,7 @@ public final class LinkTable {
 	 * @param acceptance the connection that led to it
 	 * @throws HandshakeException if there is another link than the one it may replace
 	 */
-	public void claim(Link link, Acceptance acceptance) throws HandshakeException {
+	public void claim(Link link, IncomingHandshake acceptance) throws HandshakeException {
 		claim(link, (slot) -> slot.isFreeFor(acceptance, link.peer(), this.self, this.clock.getAsLong()));
 	}
 

@@ -17,7 +17,7 @@ import io.macula.gossip.distribution.handshake.HandshakeException;
 import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.distribution.handshake.HandshakeStatus;
-import io.macula.gossip.distribution.link.Acceptance;
+import io.macula.gossip.distribution.link.IncomingHandshake;
 import io.macula.gossip.distribution.link.Connection;
 import io.macula.gossip.distribution.link.Link;
 import io.macula.gossip.distribution.link.LinkReceiver;
@@ -113,7 +113,7 @@ final class Admission {
 	private void admit(Connection connection, AcceptingHandshake handshake, Future<?> timeout, BooleanSupplier done)
 			throws IOException, InterruptedException {
 		HandshakeNode peer = handshake.readName();
-		Acceptance acceptance = new Acceptance(peer.name());
+		IncomingHandshake acceptance = new IncomingHandshake(peer.name());
 		Link link = null;
 		try {
 			String objection = connection.objection(peer.name().host());

@@ -32,7 +32,7 @@ import io.macula.gossip.distribution.link.LinkMemory;
 import io.macula.gossip.distribution.link.LinkReceiver;
 import io.macula.gossip.distribution.link.LinkTable;
 import io.macula.gossip.distribution.link.ListenerThread;
-import io.macula.gossip.distribution.process.AnswerThreads;
+import io.macula.gossip.distribution.process.CallbackExecutor;
 import io.macula.gossip.distribution.process.Calls;
 import io.macula.gossip.distribution.process.ControlMessageHandler;
 import io.macula.gossip.distribution.process.Delivery;
@@ -71,7 +71,7 @@ public final class DistributionNode implements LinkLayer {
 
 	private final RegisteredProcesses processes;
 
-	private final AnswerThreads answers;
+	private final CallbackExecutor answers;
 
 	private final Calls calls;
 
@@ -110,7 +110,7 @@ public final class DistributionNode implements LinkLayer {
 		this.drops = new DroppedMessages(this.listener);
 		this.identifiers = new Identifiers(settings.name(), this.incarnation);
 		this.processes = new RegisteredProcesses(this.identifiers);
-		this.answers = new AnswerThreads(this.threads, "gossip-answers-" + settings.name(),
+		this.answers = new CallbackExecutor(this.threads, "gossip-answers-" + settings.name(),
 				Calls.threads(settings.limits().calls()));
 		this.calls = new Calls(this.identifiers, this.processes, this.timer, this.answers, settings.limits().calls());
 		this.prober = new Prober(this.calls);

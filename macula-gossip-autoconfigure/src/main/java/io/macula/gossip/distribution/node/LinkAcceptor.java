@@ -17,7 +17,7 @@ import org.apache.commons.logging.LogFactory;
 
 /**
  * Listens for other nodes. Each connection has a thread to itself until its handshake is
- * done; those that get no {@linkplain HandshakePlaces place} are closed at once. The
+ * done; those that get no {@linkplain PendingHandshakes place} are closed at once. The
  * threads are kept for the next ones: starting one waits for the processor, and beside a
  * flood the system would drop the connections that come meanwhile.
  */
@@ -35,7 +35,7 @@ final class LinkAcceptor {
 
 	private final Handshake handshake;
 
-	private final HandshakePlaces places;
+	private final PendingHandshakes places;
 
 	private final ThreadPoolExecutor handshakes;
 
@@ -51,7 +51,7 @@ final class LinkAcceptor {
 		this.settings = settings;
 		this.threads = threads;
 		this.handshake = handshake;
-		this.places = new HandshakePlaces(settings.limits().accepting(), System::nanoTime);
+		this.places = new PendingHandshakes(settings.limits().accepting(), System::nanoTime);
 		this.handshakes = threads.pool("gossip-handshake-" + settings.name(), Integer.MAX_VALUE);
 		this.server = server;
 	}

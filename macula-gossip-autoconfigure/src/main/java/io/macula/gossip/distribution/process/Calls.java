@@ -55,7 +55,7 @@ public final class Calls {
 
 	private final ScheduledExecutorService timer;
 
-	private final AnswerThreads answers;
+	private final CallbackExecutor answers;
 
 	private final int limit;
 
@@ -76,7 +76,7 @@ public final class Calls {
 	 * @param limit how many there may be at once
 	 */
 	public Calls(Identifiers identifiers, RegisteredProcesses processes, ScheduledExecutorService timer,
-			AnswerThreads answers, int limit) {
+			CallbackExecutor answers, int limit) {
 		this.identifiers = identifiers;
 		this.processes = processes;
 		this.timer = timer;

@@ -10,7 +10,7 @@ import io.macula.gossip.distribution.frame.GenCall;
 import io.macula.gossip.distribution.frame.Identifiers;
 import io.macula.gossip.distribution.link.Link;
 import io.macula.gossip.distribution.link.LinkTable;
-import io.macula.gossip.distribution.link.Watches;
+import io.macula.gossip.distribution.link.RemoteMonitors;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.PidTerm;
 import io.macula.gossip.etf.ReferenceTerm;
@@ -146,7 +146,7 @@ public final class Delivery {
 	 */
 	void refuse(Link link, GenCall call, Term reason) {
 		ReferenceTerm reference = call.monitor();
-		Watches.Watch watch = (reference != null) ? link.watches().demonitor(reference) : null;
+		RemoteMonitors.Watch watch = (reference != null) ? link.watches().demonitor(reference) : null;
 		if (reference != null && watch != null) {
 			link.sendControl(Frames.monitorExit(watch.watched(), watch.watcher(), reference, reason));
 		}

@@ -28,7 +28,7 @@ class LinkSlotTests {
 
 	private final Dial dial = new Dial(LESSER.name(), null);
 
-	private final Acceptance slow = new Acceptance(LESSER.name());
+	private final IncomingHandshake slow = new IncomingHandshake(LESSER.name());
 
 	@BeforeEach
 	void begin() {
@@ -72,9 +72,9 @@ class LinkSlotTests {
 		this.dial.prove(0);
 		long second = TimeUnit.SECONDS.toNanos(1);
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, second)).isFalse();
-		assertThat(this.slot.arrive(new Acceptance(LESSER.name()), SELF, second)).isEqualTo(HandshakeStatus.NOK);
+		assertThat(this.slot.arrive(new IncomingHandshake(LESSER.name()), SELF, second)).isEqualTo(HandshakeStatus.NOK);
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, second + 1)).isTrue();
-		assertThat(this.slot.arrive(new Acceptance(LESSER.name()), SELF, second + 1))
+		assertThat(this.slot.arrive(new IncomingHandshake(LESSER.name()), SELF, second + 1))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 	}
 
@@ -85,7 +85,7 @@ class LinkSlotTests {
 
 	@Test
 	void oursWaitsForOneOfAJavaNodeThatComesLaterWhereItsOwnIsTheGreaterName() {
-		assertThat(this.slot.arrive(new Acceptance(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
+		assertThat(this.slot.arrive(new IncomingHandshake(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		assertThat(this.slot.mayNotProve(this.dial, LESSER_OF_OURS, SELF)).isTrue();
 		assertThat(this.slot.mayNotProve(this.dial, LESSER, SELF)).as("a BEAM node has given up its own").isFalse();

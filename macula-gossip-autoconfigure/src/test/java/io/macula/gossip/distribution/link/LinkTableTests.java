@@ -65,15 +65,15 @@ class LinkTableTests {
 
 	@Test
 	void whenThereIsALinkShouldWantNoAttempt() throws Exception {
-		this.table.claim(link(LESSER), new Acceptance(LESSER));
+		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		assertThat(this.table.offer(new Dial(LESSER, null))).isFalse();
-		assertThat(this.table.arrive(new Acceptance(LESSER))).isEqualTo(HandshakeStatus.ALIVE);
+		assertThat(this.table.arrive(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.ALIVE);
 	}
 
 	@Test
 	void whenNodeWithTheLesserNameConnectsAtOnceShouldGoOnWithOurs() throws Exception {
 		Dial dial = begun(LESSER);
-		assertThat(this.table.arrive(new Acceptance(LESSER))).isEqualTo(HandshakeStatus.NOK);
+		assertThat(this.table.arrive(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.NOK);
 		assertThat(dial.isCancelled()).isFalse();
 		this.table.prove(dial, node(dial.peer()));
 		Link link = link(LESSER);
@@ -86,7 +86,7 @@ class LinkTableTests {
 	void whenItDoesNotAnswerOursShouldGoOnWithItsOwn() throws Exception {
 		Dial dial = begun(LESSER);
 		this.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(501));
-		Acceptance acceptance = new Acceptance(LESSER);
+		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
 		assertThat(this.table.arrive(acceptance)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		assertThat(dial.isCancelled()).as("until that has come through").isFalse();
 		Link link = link(LESSER);
@@ -102,7 +102,7 @@ class LinkTableTests {
 	void whenOursIsAboutToBeTheLinkShouldRefuseTheOtherOne() throws Exception {
 		Dial dial = begun(LESSER);
 		this.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(501));
-		Acceptance acceptance = new Acceptance(LESSER);
+		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
 		this.table.arrive(acceptance);
 		this.table.prove(dial, node(dial.peer()));
 		assertThatFails(() -> this.table.claim(link(LESSER), acceptance), Reason.ALREADY_CONNECTED);
@@ -112,14 +112,14 @@ class LinkTableTests {
 	@Test
 	void whenNodeWithTheGreaterNameConnectsAtOnceShouldMakeItsConnectionTheLink() throws Exception {
 		Dial dial = begun(GREATER);
-		Acceptance acceptance = new Acceptance(GREATER);
+		IncomingHandshake acceptance = new IncomingHandshake(GREATER);
 		assertThat(this.table.arrive(acceptance)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		this.table.yield(dial);
 		assertThat(dial.isCancelled()).isTrue();
 		this.table.fail(dial, "its connection was closed");
 		assertThatFails(() -> this.table.claim(link(GREATER), dial), Reason.ALREADY_CONNECTED);
 		Link link = link(GREATER);
-		this.table.claim(link, new Acceptance(link.name()));
+		this.table.claim(link, new IncomingHandshake(link.name()));
 		this.table.leave(acceptance);
 		this.table.announce(link);
 		assertThat(this.events.next()).isEqualTo("up z@host hidden");
@@ -128,7 +128,7 @@ class LinkTableTests {
 	@Test
 	void whenItGivesWayItselfShouldGoOnWithOurs() throws Exception {
 		Dial dial = begun(GREATER);
-		Acceptance acceptance = new Acceptance(GREATER);
+		IncomingHandshake acceptance = new IncomingHandshake(GREATER);
 		this.table.arrive(acceptance);
 		this.table.prove(dial, node(dial.peer()));
 		this.table.leave(acceptance);
@@ -147,7 +147,7 @@ class LinkTableTests {
 	void whenNodeConnectsBeforeItKnowsOfUsShouldWaitForItsOutcome() throws Exception {
 		Dial dial = new Dial(LESSER, null);
 		this.table.offer(dial);
-		Acceptance acceptance = new Acceptance(LESSER);
+		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
 		assertThat(this.table.arrive(acceptance)).isEqualTo(HandshakeStatus.OK);
 		AtomicBoolean over = new AtomicBoolean();
 		Thread thread = new Thread(() -> {
@@ -166,9 +166,9 @@ class LinkTableTests {
 	void whenNodeIsLinkedMeanwhileShouldNotBegin() throws Exception {
 		Dial dial = new Dial(LESSER, null);
 		this.table.offer(dial);
-		Acceptance acceptance = new Acceptance(LESSER);
+		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
 		this.table.arrive(acceptance);
-		this.table.claim(link(LESSER), new Acceptance(LESSER));
+		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		assertThat(this.table.begin(dial)).isFalse();
 		assertThat(dial.isCancelled()).isTrue();
 	}
@@ -225,7 +225,7 @@ class LinkTableTests {
 
 	private Link linked(NodeName peer) throws Exception {
 		Link link = link(peer);
-		this.table.claim(link, new Acceptance(peer));
+		this.table.claim(link, new IncomingHandshake(peer));
 		this.table.announce(link);
 		return link;
 	}
@@ -251,11 +251,11 @@ class LinkTableTests {
 	@Test
 	void whenReplacedShouldTellOfTheEndBeforeTheStartAndOfNoAnswerByTheFormerLink() throws Exception {
 		Link old = link(LESSER);
-		this.table.claim(old, new Acceptance(LESSER));
+		this.table.claim(old, new IncomingHandshake(LESSER));
 		this.table.announce(old);
-		assertThatFails(() -> this.table.claim(link(LESSER), new Acceptance(LESSER)), Reason.ALREADY_CONNECTED);
+		assertThatFails(() -> this.table.claim(link(LESSER), new IncomingHandshake(LESSER)), Reason.ALREADY_CONNECTED);
 		Link link = link(LESSER);
-		Acceptance acceptance = new Acceptance(LESSER);
+		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
 		assertThat(this.table.arrive(acceptance)).isEqualTo(HandshakeStatus.ALIVE);
 		this.table.claim(link, acceptance);
 		this.table.remove(old, "closed");
@@ -273,7 +273,7 @@ class LinkTableTests {
 	@Test
 	void whenLinkEndsBeforeItIsAnnouncedShouldTellNothing() throws Exception {
 		Link link = link(LESSER);
-		this.table.claim(link, new Acceptance(link.name()));
+		this.table.claim(link, new IncomingHandshake(link.name()));
 		this.table.remove(link, "closed");
 		this.table.announce(link);
 		this.listener.close();
@@ -282,18 +282,18 @@ class LinkTableTests {
 
 	@Test
 	void whenThereAreAsManyLinksAsMayBeShouldBeFullForOthers() throws Exception {
-		this.table.claim(link(LESSER), new Acceptance(LESSER));
+		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		assertThat(this.table.objection(GREATER)).isNull();
-		this.table.claim(link(OTHER), new Acceptance(OTHER));
+		this.table.claim(link(OTHER), new IncomingHandshake(OTHER));
 		assertThat(this.table.objection(GREATER)).contains("limit of 2 links");
 		assertThat(this.table.objection(LESSER)).isNull();
 	}
 
 	@Test
 	void whenTwoConnectAtOnceWhereThereIsRoomForOneShouldMakeOneLink() throws Exception {
-		this.table.claim(link(LESSER), new Acceptance(LESSER));
+		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		Dial dial = begun(GREATER);
-		Acceptance acceptance = new Acceptance(OTHER);
+		IncomingHandshake acceptance = new IncomingHandshake(OTHER);
 		this.table.arrive(acceptance);
 		assertThat(this.table.objection(GREATER)).isNull();
 		this.table.claim(link(OTHER), acceptance);
@@ -309,7 +309,7 @@ class LinkTableTests {
 	@Test
 	void whenAConnectIsAskedForWhileTheLinkIsClosingShouldAnswerIt() throws Exception {
 		Link link = link(LESSER, () -> assertThat(this.table.offer(new Dial(LESSER, null))).isFalse());
-		this.table.claim(link, new Acceptance(LESSER));
+		this.table.claim(link, new IncomingHandshake(LESSER));
 		this.table.announce(link);
 		link.close("it broke");
 		assertThat(this.events.next()).isEqualTo("up a@host hidden");
@@ -321,7 +321,7 @@ class LinkTableTests {
 	void whenClosedShouldTakeNoMore() throws Exception {
 		Dial dial = begun(LESSER);
 		Link link = link(GREATER);
-		this.table.claim(link, new Acceptance(GREATER));
+		this.table.claim(link, new IncomingHandshake(GREATER));
 		this.table.close("for the test");
 		assertThat(link.isOpen()).isFalse();
 		assertThat(dial.isCancelled()).isTrue();

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.LinkThreads;
-import io.macula.gossip.distribution.link.Acceptance;
+import io.macula.gossip.distribution.link.IncomingHandshake;
 import io.macula.gossip.distribution.link.Dial;
 import io.macula.gossip.distribution.link.Link;
 import io.macula.gossip.distribution.link.LinkTable;
@@ -69,7 +69,7 @@ class MemoryShortageTests {
 			}
 			this.table.remove(ended, reason);
 		});
-		this.table.claim(link, new Acceptance(PEER));
+		this.table.claim(link, new IncomingHandshake(PEER));
 		this.table.announce(link);
 		link.start(new LinkThreads(Thread::new));
 		assertThat(this.events.next()).isEqualTo("up a@host hidden");

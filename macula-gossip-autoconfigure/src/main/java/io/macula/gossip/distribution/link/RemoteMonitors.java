@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The monitors and links that processes of one other node have set on those of this one.
  * Safe for use by several threads.
  */
-public final class Watches {
+public final class RemoteMonitors {
 
 	private static final int LIMIT = 10_000;
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A connection that came in and is in its handshake. Equal to itself alone.
  */
-public final class Acceptance {
+public final class IncomingHandshake {
 
 	private final NodeName peer;
 
@@ -22,7 +22,7 @@ public final class Acceptance {
 	 */
 	@Nullable Dial overtakenBy;
 
-	public Acceptance(NodeName peer) {
+	public IncomingHandshake(NodeName peer) {
 		this.peer = peer;
 	}
 

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Reading through timeouts.
  */
-class PatientInputTests {
+class IdleTimeoutInputTests {
 
 	private final AtomicInteger came = new AtomicInteger();
 
@@ -29,7 +29,7 @@ class PatientInputTests {
 	@Test
 	void whenThreeTimeoutsComeInARowShouldReadOn() throws Exception {
 		Timeouts timeouts = new Timeouts(3);
-		PatientInput input = input(timeouts);
+		IdleTimeoutInput input = input(timeouts);
 		assertThat(input.read()).isEqualTo(7);
 		timeouts.left = 3;
 		assertThat(input.readNBytes(2)).containsExactly(7, 7);
@@ -45,7 +45,7 @@ class PatientInputTests {
 	@Test
 	void whenBytesAreSkippedShouldReadThem() throws Exception {
 		Timeouts timeouts = new Timeouts(3);
-		PatientInput input = input(timeouts);
+		IdleTimeoutInput input = input(timeouts);
 		input.skipNBytes(20_000);
 		assertThat(this.came).hasValue(3);
 		assertThat(this.passed).hasValue(6);
@@ -55,8 +55,8 @@ class PatientInputTests {
 			.isThrownBy(() -> input(InputStream.nullInputStream()).skipNBytes(1));
 	}
 
-	private PatientInput input(InputStream input) {
-		return new PatientInput(input, this.came::incrementAndGet, this.passed::incrementAndGet);
+	private IdleTimeoutInput input(InputStream input) {
+		return new IdleTimeoutInput(input, this.came::incrementAndGet, this.passed::incrementAndGet);
 	}
 
 	/**

@@ -15,11 +15,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What depends on answers never runs where they arrive.
  */
 @Timeout(30)
-class AnswerThreadsTests {
+class CallbackExecutorTests {
 
 	private final AtomicBoolean exhausted = new AtomicBoolean();
 
-	private final AnswerThreads threads = new AnswerThreads(new LinkThreads((task) -> {
+	private final CallbackExecutor threads = new CallbackExecutor(new LinkThreads((task) -> {
 		if (this.exhausted.get()) {
 			throw new OutOfMemoryError("unable to create native thread, for the test");
 		}

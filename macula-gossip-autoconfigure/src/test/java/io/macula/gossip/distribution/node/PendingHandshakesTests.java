@@ -13,11 +13,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Who holds connections open keeps nobody out.
  */
-class HandshakePlacesTests {
+class PendingHandshakesTests {
 
 	private final AtomicLong now = new AtomicLong();
 
-	private final HandshakePlaces places = new HandshakePlaces(4, this.now::get);
+	private final PendingHandshakes places = new PendingHandshakes(4, this.now::get);
 
 	@Test
 	void oneSourceHasHalfOfThePlaces() {
@@ -109,7 +109,7 @@ class HandshakePlacesTests {
 
 	@Test
 	void oneAddressOfANetworkLeavesTheOthersTheirPart() {
-		HandshakePlaces eight = new HandshakePlaces(8, this.now::get);
+		PendingHandshakes eight = new PendingHandshakes(8, this.now::get);
 		FakeSocket busy = from("2001:db8::1");
 		assertThat(eight.take(busy)).isTrue();
 		assertThat(eight.take(from("2001:db8::1"))).isTrue();
@@ -125,7 +125,7 @@ class HandshakePlacesTests {
 
 	@Test
 	void whoComesOftenKeepsNoPlaceForOthersWhoAreSilent() {
-		HandshakePlaces eight = new HandshakePlaces(8, this.now::get);
+		PendingHandshakes eight = new PendingHandshakes(8, this.now::get);
 		FakeSocket silent = from("2001:db8::2");
 		eight.take(silent);
 		eight.take(from("2001:db8::3"));

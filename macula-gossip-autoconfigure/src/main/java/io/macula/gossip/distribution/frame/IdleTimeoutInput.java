@@ -10,7 +10,7 @@ import java.net.SocketTimeoutException;
  * counted, not the time, so that a pause of this process counts for one of them at most
  * and nobody is judged for it. For one thread.
  */
-public final class PatientInput extends FilterInputStream {
+public final class IdleTimeoutInput extends FilterInputStream {
 
 	/**
 	 * How many timeouts make a silence, as in Erlang's {@code net_kernel}.
@@ -29,7 +29,7 @@ public final class PatientInput extends FilterInputStream {
 	 * @param came called when bytes came
 	 * @param passed called after each read and each timeout
 	 */
-	public PatientInput(InputStream input, Runnable came, Runnable passed) {
+	public IdleTimeoutInput(InputStream input, Runnable came, Runnable passed) {
 		super(input);
 		this.came = came;
 		this.passed = passed;

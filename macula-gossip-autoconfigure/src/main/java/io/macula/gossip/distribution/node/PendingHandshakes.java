@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * to who has none. So silent connections keep nobody out. Safe for use by several
  * threads; waits for nothing.
  */
-final class HandshakePlaces {
+final class PendingHandshakes {
 
 	/**
 	 * How long a handshake has its place for certain: some round trips of a LAN.
@@ -50,7 +50,7 @@ final class HandshakePlaces {
 	 * @param capacity how many there are, 1 or more
 	 * @param clock tells the time, in nanoseconds of a monotonic clock
 	 */
-	HandshakePlaces(int capacity, LongSupplier clock) {
+	PendingHandshakes(int capacity, LongSupplier clock) {
 		this.capacity = capacity;
 		this.clock = clock;
 	}

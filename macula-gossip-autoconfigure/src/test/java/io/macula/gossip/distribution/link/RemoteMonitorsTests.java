@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Another node can set as many monitors and links as it likes, and has ten thousand of
  * each.
  */
-class WatchesTests {
+class RemoteMonitorsTests {
 
 	private static final int LIMIT = 10_000;
 
@@ -21,7 +21,7 @@ class WatchesTests {
 
 	private static final PidTerm OURS = new PidTerm(new AtomTerm("here@h"), 7, 0, 1);
 
-	private final Watches watches = new Watches();
+	private final RemoteMonitors watches = new RemoteMonitors();
 
 	@Test
 	void tenThousandMonitorsAreKeptAndAnotherOneOnceOneIsGone() {

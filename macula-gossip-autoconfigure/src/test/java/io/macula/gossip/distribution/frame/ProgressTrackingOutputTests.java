@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Whether what is written moves.
  */
 @Timeout(30)
-class WatchedOutputTests {
+class ProgressTrackingOutputTests {
 
 	private final AtomicInteger moved = new AtomicInteger();
 
@@ -36,21 +36,21 @@ class WatchedOutputTests {
 			}
 
 		};
-		WatchedOutput output = new WatchedOutput(all, 0, this.moved::incrementAndGet);
-		byte[] bytes = new byte[2 * WatchedOutput.PIECE + 3];
-		bytes[WatchedOutput.PIECE] = 1;
+		ProgressTrackingOutput output = new ProgressTrackingOutput(all, 0, this.moved::incrementAndGet);
+		byte[] bytes = new byte[2 * ProgressTrackingOutput.PIECE + 3];
+		bytes[ProgressTrackingOutput.PIECE] = 1;
 		output.write(bytes, 1, bytes.length - 1);
 		output.write(7);
-		assertThat(sizes).containsExactly(WatchedOutput.PIECE, WatchedOutput.PIECE, 2, 1);
+		assertThat(sizes).containsExactly(ProgressTrackingOutput.PIECE, ProgressTrackingOutput.PIECE, 2, 1);
 		assertThat(all.toByteArray()).hasSize(bytes.length).endsWith(0, 0, 7);
-		assertThat(all.toByteArray()[WatchedOutput.PIECE - 1]).isEqualTo((byte) 1);
+		assertThat(all.toByteArray()[ProgressTrackingOutput.PIECE - 1]).isEqualTo((byte) 1);
 	}
 
 	@Test
 	void whenOnePieceIsUnderWayForLooksOnEndShouldCountThemUntilItMoves() throws Exception {
 		Semaphore room = new Semaphore(0);
 		AtomicInteger begun = new AtomicInteger();
-		WatchedOutput output = new WatchedOutput(new OutputStream() {
+		ProgressTrackingOutput output = new ProgressTrackingOutput(new OutputStream() {
 
 			@Override
 			public void write(int value) {
@@ -67,7 +67,7 @@ class WatchedOutputTests {
 		assertThat(output.stalls()).isZero();
 		Thread writer = new Thread(() -> {
 			try {
-				output.write(new byte[2 * WatchedOutput.PIECE]);
+				output.write(new byte[2 * ProgressTrackingOutput.PIECE]);
 			}
 			catch (IOException ex) {
 				throw new IllegalStateException(ex);
@@ -95,7 +95,7 @@ class WatchedOutputTests {
 	@Test
 	void whatWaitsForLongOrAgainAndAgainWaitsForTheOtherNode() throws Exception {
 		AtomicInteger millis = new AtomicInteger(10);
-		WatchedOutput output = new WatchedOutput(new OutputStream() {
+		ProgressTrackingOutput output = new ProgressTrackingOutput(new OutputStream() {
 
 			@Override
 			public void write(int value) {
@@ -111,7 +111,7 @@ class WatchedOutputTests {
 			}
 
 		}, 0, this.moved::incrementAndGet);
-		byte[] piece = new byte[WatchedOutput.PIECE];
+		byte[] piece = new byte[ProgressTrackingOutput.PIECE];
 		output.write(piece);
 		assertThat(this.moved).hasValue(0);
 		output.write(new byte[1]);

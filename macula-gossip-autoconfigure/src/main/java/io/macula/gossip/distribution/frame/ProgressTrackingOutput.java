@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Writes in pieces and knows whether they move. One thread writes, another looks.
  */
-public final class WatchedOutput extends FilterOutputStream {
+public final class ProgressTrackingOutput extends FilterOutputStream {
 
 	static final int PIECE = 72 * 1024;
 
@@ -55,7 +55,7 @@ public final class WatchedOutput extends FilterOutputStream {
 	 * @param moved called on the writer's thread when the other node took in data that
 	 * had to wait for it
 	 */
-	public WatchedOutput(OutputStream output, long lookNanos, Runnable moved) {
+	public ProgressTrackingOutput(OutputStream output, long lookNanos, Runnable moved) {
 		super(output);
 		this.lookNanos = lookNanos;
 		this.moved = moved;

@@ -13,7 +13,7 @@ import io.macula.gossip.concurrent.ThreadFaults;
  * for the answer to another call: so nothing waits for a thread here, and there are as
  * many as there are answers being taken, up to a limit. Safe for use by several threads.
  */
-public final class AnswerThreads {
+public final class CallbackExecutor {
 
 	private final ThreadPoolExecutor pool;
 
@@ -28,7 +28,7 @@ public final class AnswerThreads {
 	 * @param name their name
 	 * @param most how many there may be, beside the one in reserve
 	 */
-	public AnswerThreads(LinkThreads threads, String name, int most) {
+	public CallbackExecutor(LinkThreads threads, String name, int most) {
 		this.pool = threads.pool(name, most);
 		this.reserve = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
 				(task) -> threads.create(name, task));
