@@ -45,7 +45,7 @@ class Jackson2MessageConverter implements GossipMessageConverter {
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 		this.valueMapper = new MapperCopy(this.mapper).enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-			.registerModule(new SimpleModule("macula-gossip").setDeserializerModifier(new Jackson2NoBytesOfText()));
+			.registerModule(new SimpleModule("macula-gossip").setDeserializerModifier(new Jackson2TextToBytesGuard()));
 		this.valueMapper
 			.setConfig(this.valueMapper.getDeserializationConfig().without(MapperFeature.ALLOW_COERCION_OF_SCALARS));
 	}

@@ -37,7 +37,7 @@ class JacksonMessageConverter implements GossipMessageConverter {
 		this.valueMapper = this.mapper.rebuild()
 			.disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
 			.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-			.addModule(new SimpleModule("macula-gossip").setDeserializerModifier(new NoBytesOfText()))
+			.addModule(new SimpleModule("macula-gossip").setDeserializerModifier(new TextToBytesGuard()))
 			.build();
 	}
 

@@ -16,7 +16,7 @@ import tools.jackson.databind.type.ArrayType;
 /**
  * Has Jackson read no text as the Base64 of bytes.
  */
-class NoBytesOfText extends ValueDeserializerModifier {
+class TextToBytesGuard extends ValueDeserializerModifier {
 
 	private static final Set<Class<?>> BYTES = Set.of(byte[].class, Byte[].class, ByteBuffer.class);
 

@@ -17,7 +17,7 @@ import com.fasterxml.jackson.databind.type.ArrayType;
 /**
  * Keeps Jackson 2 from decoding text as Base64 where bytes are expected.
  */
-class Jackson2NoBytesOfText extends BeanDeserializerModifier {
+class Jackson2TextToBytesGuard extends BeanDeserializerModifier {
 
 	private static final Set<Class<?>> BYTES = Set.of(byte[].class, Byte[].class, ByteBuffer.class);
 
