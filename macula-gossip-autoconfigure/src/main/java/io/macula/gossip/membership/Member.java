@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param introduction what it told of itself over its link
  */
 public record Member(NodeName name, NodeState state, InetAddress address, int port, long discoveredAt,
-		@Nullable Long connectedAt, long lastHeardAt, @Nullable String downCause, Introduction introduction) {
+		@Nullable Long connectedAt, long lastHeardAt, @Nullable String downCause, PublishedMetadata introduction) {
 
 	Member heardAt(long heardAt) {
 		return (heardAt == this.lastHeardAt) ? this : new Member(this.name, this.state, this.address, this.port,

@@ -157,7 +157,7 @@ final class MemberEntry {
 		this.source = source;
 		heardAt(now);
 		this.heardHereAt = now;
-		this.shown = new Member(name, NodeState.DISCOVERED, address, 0, now, null, now, null, Introduction.NONE);
+		this.shown = new Member(name, NodeState.DISCOVERED, address, 0, now, null, now, null, PublishedMetadata.NONE);
 		this.lastAliveAt = now;
 		this.probedAt = now;
 		this.connectFrom = now;
@@ -201,7 +201,7 @@ final class MemberEntry {
 		}
 	}
 
-	Introduction introduction() {
+	PublishedMetadata introduction() {
 		return this.shown.introduction();
 	}
 
@@ -332,7 +332,7 @@ final class MemberEntry {
 		show(NodeState.DISCOVERED, null, cause, this.shown.introduction());
 	}
 
-	void told(Introduction introduction) {
+	void told(PublishedMetadata introduction) {
 		show(this.shown.state(), this.shown.connectedAt(), this.shown.downCause(), introduction);
 	}
 
@@ -352,7 +352,7 @@ final class MemberEntry {
 	}
 
 	private void show(NodeState state, @Nullable Long connectedAt, @Nullable String downCause,
-			Introduction introduction) {
+			PublishedMetadata introduction) {
 		this.shown = new Member(this.name, state, this.shown.address(), this.shown.port(), this.shown.discoveredAt(),
 				connectedAt, lastHeardAt(), downCause, introduction);
 	}

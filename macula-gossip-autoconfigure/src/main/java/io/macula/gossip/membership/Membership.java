@@ -178,7 +178,7 @@ public final class Membership {
 					"the table of " + this.settings.maxNodes() + " nodes is full");
 			return;
 		}
-		entry.told(Introduction.NONE);
+		entry.told(PublishedMetadata.NONE);
 		entry.localLink = local;
 		this.rule.linkUp(entry, address, introducesItself, now);
 		settle(entry, now);
@@ -223,7 +223,7 @@ public final class Membership {
 	 * @param introduction what it told
 	 * @param now the time now
 	 */
-	public void introduced(NodeName node, Introduction introduction, long now) {
+	public void introduced(NodeName node, PublishedMetadata introduction, long now) {
 		ifKnown(node, (entry) -> {
 			if (entry.isUp()) {
 				this.transitions.introduced(entry, introduction, now);

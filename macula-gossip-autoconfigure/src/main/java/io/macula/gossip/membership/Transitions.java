@@ -71,7 +71,7 @@ final class Transitions {
 	 * It told of itself: with the news that it is up if that waits for it, else as news
 	 * of its own.
 	 */
-	void introduced(MemberEntry entry, Introduction introduction, long now) {
+	void introduced(MemberEntry entry, PublishedMetadata introduction, long now) {
 		boolean changed = !entry.introduction().equals(introduction);
 		entry.told(introduction);
 		if (entry.upUntold) {

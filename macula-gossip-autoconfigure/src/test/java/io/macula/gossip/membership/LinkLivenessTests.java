@@ -120,7 +120,7 @@ class LinkLivenessTests {
 		Membership patient = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL, limits, 2),
 				new Random(1), (effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 		patient.linkUp(A, ADDRESS, true, 0);
-		patient.introduced(A, Introduction.NONE, 0);
+		patient.introduced(A, PublishedMetadata.NONE, 0);
 		patient.tick(nanos(probed - 1));
 		assertThat(this.effects).doesNotContain("probe a@host");
 		patient.tick(nanos(probed));
@@ -131,7 +131,7 @@ class LinkLivenessTests {
 	@ValueSource(booleans = { true, false })
 	void onlyOneOfOursIsSuspectedForItsSilenceIfItNeverAnnouncedItself(boolean introducesItself) {
 		this.membership.linkUp(A, ADDRESS, introducesItself, 0);
-		this.membership.introduced(A, Introduction.NONE, 0);
+		this.membership.introduced(A, PublishedMetadata.NONE, 0);
 		tickThrough(0, 600_000);
 		if (introducesItself) {
 			assertThat(withoutQuestions()).startsWith("discovered a@host", "up a@host", "probe a@host",

@@ -227,7 +227,7 @@ class LivenessPropertyTests {
 				case CONNECT_FAILED -> end(node, true);
 				case CONNECT_REFUSED -> end(node, false);
 				case METADATA ->
-					this.membership.introduced(node, new Introduction("app", Map.of("key", "value")), now());
+					this.membership.introduced(node, new PublishedMetadata("app", Map.of("key", "value")), now());
 			}
 			this.heard.removeIf((known) -> this.membership.view().member(known) == null);
 		}
@@ -248,7 +248,7 @@ class LivenessPropertyTests {
 			if (this.links) {
 				this.dials.remove(node);
 				this.membership.linkUp(node, ADDRESS, introducesItself(node), now());
-				this.membership.introduced(node, Introduction.NONE, now());
+				this.membership.introduced(node, PublishedMetadata.NONE, now());
 			}
 		}
 

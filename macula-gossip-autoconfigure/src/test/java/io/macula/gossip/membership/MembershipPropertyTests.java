@@ -311,7 +311,7 @@ class MembershipPropertyTests {
 				case CONNECT_FAILED -> this.membership.connectFailed(step.node(), "refused", now);
 				case PROBE_ANSWERED -> this.membership.probeAnswered(step.node(), now);
 				case INTRODUCED -> this.membership.introduced(step.node(),
-						new Introduction("app", Map.of("millis", String.valueOf(millis))), now);
+						new PublishedMetadata("app", Map.of("millis", String.valueOf(millis))), now);
 			}
 		}
 

@@ -105,7 +105,7 @@ class MembershipTimesTests {
 	@Test
 	void whoDidNotAnswerAProbeIsConnectedToAgainUnheard() {
 		this.membership.linkUp(A, SOURCE.getAddress(), true, 0);
-		this.membership.introduced(A, Introduction.NONE, 0);
+		this.membership.introduced(A, PublishedMetadata.NONE, 0);
 		long now = 0;
 		while (this.effects.stream().noneMatch(Effect.Close.class::isInstance)) {
 			now = this.membership.nextDeadline();

@@ -18,7 +18,7 @@ import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.node.DistributionNode;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.service.config.Metadata;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -146,7 +146,7 @@ class IntroducedNodeTests {
 			b.send(A, LinkLayer.INTRODUCTIONS, Term.of(List.of("no", "metadata")));
 			await().until(() -> this.seenByA.kinds().contains(GossipEvent.Kind.UP));
 			assertThat(this.seenByA.of(GossipEvent.Kind.UP).get(0).application()).isNull();
-			b.send(A, LinkLayer.INTRODUCTIONS, Metadata.message(B, new Introduction("orders", Map.of("zone", "b"))));
+			b.send(A, LinkLayer.INTRODUCTIONS, Metadata.message(B, new PublishedMetadata("orders", Map.of("zone", "b"))));
 			await().until(() -> this.seenByA.kinds().contains(GossipEvent.Kind.METADATA));
 			assertThat(a.getNode(B).orElseThrow().application()).isEqualTo("orders");
 		}

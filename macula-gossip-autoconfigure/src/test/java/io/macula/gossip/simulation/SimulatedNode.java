@@ -14,7 +14,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.membership.AnnouncementSchedule;
 import io.macula.gossip.membership.Effect;
 import io.macula.gossip.membership.AnnouncementOutcome;
-import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.Membership;
 import io.macula.gossip.membership.MembershipSettings;
@@ -267,7 +267,7 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	void introduced(SimulatedNode other) {
-		this.membership.introduced(other.name, new Introduction("app", Map.of("at", String.valueOf(now()))), now());
+		this.membership.introduced(other.name, new PublishedMetadata("app", Map.of("at", String.valueOf(now()))), now());
 	}
 
 	void linkDown(SimulatedNode other, String cause) {

@@ -25,7 +25,7 @@ import io.macula.gossip.distribution.Message;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
-import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Readiness;
 import io.macula.gossip.message.AsyncResults;
 import io.macula.gossip.service.config.Metadata;
@@ -318,8 +318,8 @@ public final class GossipTestNode implements Endpoint {
 				Metadata.message(this.name, introduction(), this.readiness), true));
 	}
 
-	private Introduction introduction() {
-		return new Introduction(this.application, this.metadata);
+	private PublishedMetadata introduction() {
+		return new PublishedMetadata(this.application, this.metadata);
 	}
 
 	private void handle(String process, Message message, CompletableFuture<Term> answer) {

@@ -12,7 +12,7 @@ import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TermEncoder;
 import io.macula.gossip.etf.TupleTerm;
-import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Readiness;
 import org.jspecify.annotations.Nullable;
 
@@ -54,16 +54,16 @@ public final class Metadata {
 	private Metadata() {
 	}
 
-	public static Term message(NodeName node, Introduction introduction) {
+	public static Term message(NodeName node, PublishedMetadata introduction) {
 		return TupleTerm.of(TAG, AtomTerm.of(node.value()), entries(introduction));
 	}
 
-	public static Term message(NodeName node, Introduction introduction, Readiness readiness) {
+	public static Term message(NodeName node, PublishedMetadata introduction, Readiness readiness) {
 		return TupleTerm.of(TAG, AtomTerm.of(node.value()), entries(introduction),
 				Term.of(Map.<Term, Object>of(READY, readiness.ready(), SERIAL, readiness.serial())));
 	}
 
-	private static Term entries(Introduction introduction) {
+	private static Term entries(PublishedMetadata introduction) {
 		Map<String, String> map = new LinkedHashMap<>(introduction.metadata());
 		String application = introduction.application();
 		if (application != null) {
@@ -87,7 +87,7 @@ public final class Metadata {
 	 * Return what a message tells, or {@code null} if it is not of its sender or over the
 	 * limits.
 	 */
-	public static @Nullable Introduction read(NodeName sender, Term body) {
+	public static @Nullable PublishedMetadata read(NodeName sender, Term body) {
 		if (!(body instanceof TupleTerm tuple) || tuple.size() < 3 || tuple.size() > 4 || !TAG.equals(tuple.get(0))
 				|| !AtomTerm.of(sender.value()).equals(tuple.get(1)) || !(tuple.get(2) instanceof MapTerm map)
 				|| map.size() > MAX_ENTRIES + 1) {
@@ -105,7 +105,7 @@ public final class Metadata {
 		String application = metadata.remove(APPLICATION);
 		Readiness readiness = (tuple.size() == 4) ? readiness(tuple.get(3)) : Readiness.UNREPORTED;
 		return (metadata.size() <= MAX_ENTRIES && readiness != null)
-				? new Introduction(application, metadata, readiness) : null;
+				? new PublishedMetadata(application, metadata, readiness) : null;
 	}
 
 	private static @Nullable Readiness readiness(Term term) {

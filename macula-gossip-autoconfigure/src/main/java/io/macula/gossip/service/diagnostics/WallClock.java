@@ -7,7 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.function.LongSupplier;
 
 import io.macula.gossip.GossipNode;
-import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +55,7 @@ public final class WallClock {
 
 	public GossipNode dated(Member member, @Nullable String lastError) {
 		Long connectedAt = member.connectedAt();
-		Introduction introduction = member.introduction();
+		PublishedMetadata introduction = member.introduction();
 		return new GossipNode(member.name(), member.state(), member.address(), toInstant(member.discoveredAt()),
 				(connectedAt != null) ? toInstant(connectedAt) : null, toInstant(member.lastHeardAt()), lastError,
 				introduction.metadata(), introduction.application(), introduction.readiness().ready());

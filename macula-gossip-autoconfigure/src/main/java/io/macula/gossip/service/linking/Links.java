@@ -23,7 +23,7 @@ import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.etf.IntegerTerm;
-import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.MembershipView;
 import io.macula.gossip.membership.Readiness;
@@ -145,7 +145,7 @@ public final class Links {
 		});
 	}
 
-	private void introduce(NodeName to, Introduction introduction) {
+	private void introduce(NodeName to, PublishedMetadata introduction) {
 		// Read and queue the readiness in one step, or an older value could be sent last
 		synchronized (this.sending) {
 			this.node.tell(to, LinkLayer.INTRODUCTIONS,

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.ThreadFaults;
-import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.PublishedMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,19 +29,19 @@ final class MetadataExchange {
 	 * Whom to tell, and what each was told when its link was new; {@code null} for
 	 * nothing, or if it is to be told in any case.
 	 */
-	private final Map<NodeName, @Nullable Introduction> untold = new LinkedHashMap<>();
+	private final Map<NodeName, @Nullable PublishedMetadata> untold = new LinkedHashMap<>();
 
 	/**
 	 * Those of them whom the thread is telling: it goes on with them where there was no
 	 * memory for it.
 	 */
-	private final Map<NodeName, @Nullable Introduction> beingTold = new LinkedHashMap<>();
+	private final Map<NodeName, @Nullable PublishedMetadata> beingTold = new LinkedHashMap<>();
 
-	private final Introduction nameOnly;
+	private final PublishedMetadata nameOnly;
 
 	private final Supplier<Map<String, String>> metadata;
 
-	private final BiConsumer<NodeName, Introduction> tell;
+	private final BiConsumer<NodeName, PublishedMetadata> tell;
 
 	private final Consumer<Throwable> failed;
 
@@ -53,7 +53,7 @@ final class MetadataExchange {
 
 	private volatile boolean closed;
 
-	private volatile @Nullable Introduction last;
+	private volatile @Nullable PublishedMetadata last;
 
 	/**
 	 * Create introductions.
@@ -66,13 +66,13 @@ final class MetadataExchange {
 	 * @param watched has the background watched
 	 */
 	MetadataExchange(ExecutorService thread, @Nullable String application, Supplier<Map<String, String>> metadata,
-			BiConsumer<NodeName, Introduction> tell, Consumer<Throwable> failed, UnaryOperator<Executor> watched) {
+			BiConsumer<NodeName, PublishedMetadata> tell, Consumer<Throwable> failed, UnaryOperator<Executor> watched) {
 		this.metadata = metadata;
 		this.tell = tell;
 		this.failed = failed;
 		this.thread = thread;
 		this.executor = watched.apply(this.thread);
-		this.nameOnly = new Introduction(application, Map.of());
+		this.nameOnly = new PublishedMetadata(application, Map.of());
 	}
 
 	/**
@@ -91,7 +91,7 @@ final class MetadataExchange {
 	 * now if that differs.
 	 */
 	void greet(NodeName node) {
-		Introduction known = this.last;
+		PublishedMetadata known = this.last;
 		if (known != null) {
 			this.tell.accept(node, known);
 		}
@@ -102,12 +102,12 @@ final class MetadataExchange {
 	 * Tell nodes what there is to tell now, soon. Returns at once.
 	 */
 	void tell(Collection<NodeName> nodes) {
-		Map<NodeName, @Nullable Introduction> toTell = new LinkedHashMap<>();
+		Map<NodeName, @Nullable PublishedMetadata> toTell = new LinkedHashMap<>();
 		nodes.forEach((node) -> toTell.put(node, null));
 		tell(toTell);
 	}
 
-	private void tell(Map<NodeName, @Nullable Introduction> nodes) {
+	private void tell(Map<NodeName, @Nullable PublishedMetadata> nodes) {
 		synchronized (this.untold) {
 			if (this.closed || nodes.isEmpty()) {
 				return;
@@ -147,11 +147,11 @@ final class MetadataExchange {
 	/**
 	 * Ask what there is to tell. Takes as long as the application does.
 	 */
-	Introduction ask() {
-		Introduction known = this.last;
-		Introduction asked = (known != null) ? known : this.nameOnly;
+	PublishedMetadata ask() {
+		PublishedMetadata known = this.last;
+		PublishedMetadata asked = (known != null) ? known : this.nameOnly;
 		try {
-			asked = new Introduction(this.nameOnly.application(), this.metadata.get());
+			asked = new PublishedMetadata(this.nameOnly.application(), this.metadata.get());
 		}
 		catch (Exception | Error ex) {
 			if (!this.closed) {
@@ -187,10 +187,10 @@ final class MetadataExchange {
 		if (this.beingTold.isEmpty()) {
 			return;
 		}
-		Introduction introduction = ask();
-		Iterator<Map.Entry<NodeName, @Nullable Introduction>> nodes = this.beingTold.entrySet().iterator();
+		PublishedMetadata introduction = ask();
+		Iterator<Map.Entry<NodeName, @Nullable PublishedMetadata>> nodes = this.beingTold.entrySet().iterator();
 		while (nodes.hasNext()) {
-			Map.Entry<NodeName, @Nullable Introduction> node = nodes.next();
+			Map.Entry<NodeName, @Nullable PublishedMetadata> node = nodes.next();
 			nodes.remove();
 			if (!introduction.equals(node.getValue())) {
 				this.tell.accept(node.getKey(), introduction);

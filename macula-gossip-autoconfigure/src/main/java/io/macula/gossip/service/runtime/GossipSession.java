@@ -29,7 +29,7 @@ import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.handshake.HandshakeException;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.Membership;
 import io.macula.gossip.membership.MembershipView;
@@ -329,7 +329,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		if (Metadata.leaveMessage().equals(introduction)) {
 			this.leaving.add(node);
 		}
-		Introduction told = Metadata.read(node, introduction);
+		PublishedMetadata told = Metadata.read(node, introduction);
 		if (told != null) {
 			this.loop.input((membership, now) -> membership.introduced(node, told, now));
 		}

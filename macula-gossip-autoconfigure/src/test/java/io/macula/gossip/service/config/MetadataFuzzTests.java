@@ -8,7 +8,7 @@ import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TermDecoder;
 import io.macula.gossip.etf.TermLimits;
 import io.macula.gossip.etf.TupleTerm;
-import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.testing.ParserCost;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,7 +41,7 @@ class MetadataFuzzTests {
 
 	private static void comesBack(Term term, byte[] bytes) {
 		COST.of(bytes, 0, () -> Metadata.read(SENDER, term));
-		Introduction introduction = Metadata.read(SENDER, term);
+		PublishedMetadata introduction = Metadata.read(SENDER, term);
 		if (introduction != null) {
 			assertThat(Metadata.checked(introduction.metadata())).isEqualTo(introduction.metadata());
 			assertThat(Metadata.read(SENDER, Metadata.message(SENDER, introduction))).isEqualTo(introduction);

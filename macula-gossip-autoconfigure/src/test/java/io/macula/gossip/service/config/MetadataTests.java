@@ -9,7 +9,7 @@ import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TermEncoder;
 import io.macula.gossip.etf.TupleTerm;
-import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.PublishedMetadata;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,9 +21,9 @@ class MetadataTests {
 
 	@Test
 	void whatIsWrittenIsRead() {
-		Introduction introduction = new Introduction("orders", Map.of("zone", "a", "http.port", "8080"));
+		PublishedMetadata introduction = new PublishedMetadata("orders", Map.of("zone", "a", "http.port", "8080"));
 		assertThat(Metadata.read(NODE, Metadata.message(NODE, introduction))).isEqualTo(introduction);
-		assertThat(Metadata.read(NODE, Metadata.message(NODE, Introduction.NONE))).isEqualTo(Introduction.NONE);
+		assertThat(Metadata.read(NODE, Metadata.message(NODE, PublishedMetadata.NONE))).isEqualTo(PublishedMetadata.NONE);
 	}
 
 	@Test
@@ -32,7 +32,7 @@ class MetadataTests {
 		for (int i = 0; i < Metadata.MAX_ENTRIES; i++) {
 			most.put("key" + i, "value");
 		}
-		Introduction introduction = new Introduction("orders", Metadata.checked(most));
+		PublishedMetadata introduction = new PublishedMetadata("orders", Metadata.checked(most));
 		assertThat(Metadata.read(NODE, Metadata.message(NODE, introduction))).isEqualTo(introduction);
 		assertThatIllegalArgumentException().isThrownBy(() -> Metadata.checked(Map.of("spring.application.name", "a")))
 			.withMessageContainingAll("'spring.application.name'", "reserved");
@@ -40,7 +40,7 @@ class MetadataTests {
 
 	@Test
 	void anApplicationWithTooLongANameIsToldByItsBeginning() {
-		Introduction introduction = new Introduction("x".repeat(Metadata.MAX_CHARACTERS + 1), Map.of());
+		PublishedMetadata introduction = new PublishedMetadata("x".repeat(Metadata.MAX_CHARACTERS + 1), Map.of());
 		assertThat(Metadata.read(NODE, Metadata.message(NODE, introduction)).application())
 			.isEqualTo("x".repeat(Metadata.MAX_CHARACTERS));
 	}
@@ -53,7 +53,7 @@ class MetadataTests {
 
 	@Test
 	void metadataOfAnotherNodeIsRefused() {
-		assertThat(Metadata.read(NODE, Metadata.message(NodeName.of("b@h"), Introduction.NONE))).isNull();
+		assertThat(Metadata.read(NODE, Metadata.message(NodeName.of("b@h"), PublishedMetadata.NONE))).isNull();
 	}
 
 	@Test
@@ -80,7 +80,7 @@ class MetadataTests {
 			most.put("key" + i, "\u20ac".repeat(Metadata.MAX_CHARACTERS));
 		}
 		NodeName longest = new NodeName("\u20ac".repeat(NodeName.MAX_LENGTH - 2) + "@h");
-		Introduction introduction = new Introduction("\u20ac".repeat(Metadata.MAX_CHARACTERS), Metadata.checked(most));
+		PublishedMetadata introduction = new PublishedMetadata("\u20ac".repeat(Metadata.MAX_CHARACTERS), Metadata.checked(most));
 		assertThat(TermEncoder.encode(Metadata.message(longest, introduction)).length).isBetween(48 * 1024, 60 * 1024);
 		most.put("more", "\u20ac".repeat(Metadata.MAX_CHARACTERS));
 		assertThatIllegalArgumentException().isThrownBy(() -> Metadata.checked(most))
@@ -98,7 +98,7 @@ class MetadataTests {
 	}
 
 	private static Map<String, String> read(Map<?, ?> map) {
-		Introduction introduction = Metadata.read(NODE,
+		PublishedMetadata introduction = Metadata.read(NODE,
 				TupleTerm.of(AtomTerm.of("metadata"), AtomTerm.of("a@h"), Term.of(map)));
 		return (introduction != null) ? introduction.metadata() : null;
 	}

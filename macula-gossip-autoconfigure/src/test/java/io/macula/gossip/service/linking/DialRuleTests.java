@@ -17,7 +17,7 @@ import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.handshake.Cookie;
-import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.service.TestSettings;
@@ -221,7 +221,7 @@ class DialRuleTests {
 
 	private static Member member(NodeName name, InetSocketAddress announcing) {
 		return new Member(name, NodeState.DISCOVERED, announcing.getAddress(), announcing.getPort(), 0, null, 0, null,
-				Introduction.NONE);
+				PublishedMetadata.NONE);
 	}
 
 }

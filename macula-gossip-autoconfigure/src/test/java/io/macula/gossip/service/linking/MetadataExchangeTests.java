@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.DaemonThreads;
-import io.macula.gossip.membership.Introduction;
+import io.macula.gossip.membership.PublishedMetadata;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -129,7 +129,7 @@ class MetadataExchangeTests {
 		waiting.forEach(Runnable::run);
 	}
 
-	private void tell(NodeName node, Introduction introduction) {
+	private void tell(NodeName node, PublishedMetadata introduction) {
 		if (node.equals(this.untellable)) {
 			throw new IllegalStateException("for the test");
 		}

@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param metadata the rest
  * @param readiness whether its application accepts traffic
  */
-public record Introduction(@Nullable String application, Map<String, String> metadata, Readiness readiness) {
+public record PublishedMetadata(@Nullable String application, Map<String, String> metadata, Readiness readiness) {
 
 	/**
 	 * That of a node that told nothing.
 	 */
-	public static final Introduction NONE = new Introduction(null, Map.of());
+	public static final PublishedMetadata NONE = new PublishedMetadata(null, Map.of());
 
-	public Introduction {
+	public PublishedMetadata {
 		metadata = Map.copyOf(metadata);
 	}
 
-	public Introduction(@Nullable String application, Map<String, String> metadata) {
+	public PublishedMetadata(@Nullable String application, Map<String, String> metadata) {
 		this(application, metadata, Readiness.UNREPORTED);
 	}
 

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The news that a node is up has what the node tells of itself, and waits for that no
  * longer than it may.
  */
-class IntroductionTests {
+class PublishedMetadataTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
@@ -27,7 +27,7 @@ class IntroductionTests {
 
 	private static final InetAddress ADDRESS = InetAddress.getLoopbackAddress();
 
-	private static final Introduction ORDERS = new Introduction("orders", Map.of("zone", "a"));
+	private static final PublishedMetadata ORDERS = new PublishedMetadata("orders", Map.of("zone", "a"));
 
 	private final List<String> effects = new ArrayList<>();
 
@@ -35,10 +35,10 @@ class IntroductionTests {
 
 	@Test
 	void isEqualToWhatTellsTheSame() {
-		assertThat(ORDERS).isEqualTo(new Introduction("orders", Map.of("zone", "a")))
-			.hasSameHashCodeAs(new Introduction("orders", Map.of("zone", "a")))
-			.isNotEqualTo(new Introduction("orders", Map.of("zone", "b")))
-			.isNotEqualTo(new Introduction(null, Map.of("zone", "a")))
+		assertThat(ORDERS).isEqualTo(new PublishedMetadata("orders", Map.of("zone", "a")))
+			.hasSameHashCodeAs(new PublishedMetadata("orders", Map.of("zone", "a")))
+			.isNotEqualTo(new PublishedMetadata("orders", Map.of("zone", "b")))
+			.isNotEqualTo(new PublishedMetadata(null, Map.of("zone", "a")))
 			.isNotEqualTo(null);
 	}
 
@@ -57,7 +57,7 @@ class IntroductionTests {
 	@Test
 	void aNodeThatTellsNothingIsUpAllTheSame() {
 		linkUp(0);
-		this.membership.introduced(A, Introduction.NONE, 0);
+		this.membership.introduced(A, PublishedMetadata.NONE, 0);
 		assertThat(this.effects).containsExactly("discovered a@host {}", "up a@host {}");
 	}
 
@@ -102,7 +102,7 @@ class IntroductionTests {
 		NodeName other = NodeName.of("b@host");
 		three.linkUp(A, ADDRESS, true, 0);
 		three.linkUp(other, ADDRESS, true, nanos(5));
-		three.introduced(other, Introduction.NONE, nanos(10));
+		three.introduced(other, PublishedMetadata.NONE, nanos(10));
 		three.tick(nanos(505));
 		assertThat(this.effects).doesNotContain("probe a@host {}");
 		assertThat(three.nextDeadline()).isEqualTo(nanos(510));
@@ -155,7 +155,7 @@ class IntroductionTests {
 		linkUp(0);
 		this.membership.introduced(A, ORDERS, 0);
 		this.membership.linkDown(A, "it closed", nanos(10));
-		this.membership.introduced(A, new Introduction("orders", Map.of("zone", "b")), 0);
+		this.membership.introduced(A, new PublishedMetadata("orders", Map.of("zone", "b")), 0);
 		this.effects.clear();
 		linkUp(20);
 		assertThat(this.effects).isEmpty();
@@ -201,7 +201,7 @@ class IntroductionTests {
 	}
 
 	private void remember(Effect effect) {
-		Introduction introduction = effect.member().introduction();
+		PublishedMetadata introduction = effect.member().introduction();
 		String kind = MembershipTests.describe(effect);
 		String application = (introduction.application() != null) ? introduction.application() + " " : "";
 		this.effects.add(kind + " " + application + introduction.metadata());
