@@ -1,8 +1,13 @@
 package io.macula.gossip;
 
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -14,6 +19,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import io.macula.gossip.distribution.LinkLayer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -197,6 +203,35 @@ class ArchitectureTests {
 				.should()
 				.dependOnClassesThat()
 				.resideInAnyPackage(above));
+		}
+	}
+
+	@Test
+	void thePartsOfANodeDoNotKnowTheLinkLayer() {
+		check(ArchRuleDefinition.noClasses()
+			.that()
+			.resideInAnyPackage(ROOT + ".distribution.process", ROOT + ".distribution.link")
+			.should()
+			.dependOnClassesThat()
+			.belongToAnyOf(LinkLayer.class));
+	}
+
+	/**
+	 * Class files show neither Javadoc links nor inlined constants.
+	 */
+	@Test
+	void importsPointOnlyDownwards() throws IOException {
+		Pattern imported = Pattern.compile("import " + Pattern.quote(ROOT) + "\\.([a-z.]+)\\.[A-Z]");
+		for (String name : TOP_TO_BOTTOM) {
+			List<String> allowed = TOP_TO_BOTTOM.subList(TOP_TO_BOTTOM.indexOf(name), TOP_TO_BOTTOM.size());
+			Path directory = Path.of("src/main/java", (ROOT + "." + name).split("\\."));
+			try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.java")) {
+				for (Path file : files) {
+					assertThat(imported.matcher(Files.readString(file)).results().map((match) -> match.group(1)))
+						.as("imports of %s", file)
+						.isSubsetOf(allowed);
+				}
+			}
 		}
 	}
 

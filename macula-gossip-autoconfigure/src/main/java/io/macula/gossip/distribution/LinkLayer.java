@@ -3,52 +3,17 @@ package io.macula.gossip.distribution;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.distribution.frame.GlobalNames;
-import io.macula.gossip.distribution.frame.ReservedNames;
-import io.macula.gossip.distribution.node.DistributionNode;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Links to other nodes and what goes over them: Erlang's distribution, as
- * {@link DistributionNode} speaks it and says in full, or calls in memory for tests.
- * Thread-safe.
+ * The links to other nodes, and the messages on them. The implementations are Erlang's
+ * distribution protocol and an in-memory network for tests. Thread-safe.
  */
 public interface LinkLayer extends AutoCloseable {
-
-	/**
-	 * The name of the process that nodes send what they tell of themselves. Where it is
-	 * registered its handler gets the calls, and the listener all else that is sent to
-	 * it.
-	 */
-	String INTRODUCTIONS = "macula_gossip";
-
-	/**
-	 * The name of the process that is told when another node has stopped routing to this
-	 * one.
-	 */
-	String DRAINED = "macula_gossip_drained";
-
-	/**
-	 * The registered name that receives the addresses of another node's members.
-	 */
-	String PEERS = "macula_gossip_peers";
-
-	/**
-	 * The registered name at which another node reports that it receives no data.
-	 */
-	String STALLED = "macula_gossip_stalled";
-
-	/**
-	 * The names of processes that each node has, which no handler of an application may
-	 * have.
-	 */
-	Set<String> RESERVED = Set.of(INTRODUCTIONS, DRAINED, PEERS, STALLED, ReservedNames.NET_KERNEL, GlobalNames.SERVER,
-			ReservedNames.NOBODY);
 
 	/**
 	 * Accept links from now on.

@@ -25,9 +25,9 @@ import io.macula.gossip.ConnectTo;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.ChallengeFormat;
-import io.macula.gossip.distribution.LinkLayer;
+import io.macula.gossip.announcement.Decoded;
+import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.IntegerTerm;
 import io.macula.gossip.etf.MapTerm;
@@ -189,7 +189,7 @@ class AdmissionAttackTests {
 		AtomTerm evil = AtomTerm.of(EVIL.value());
 		byte[] frame = new TermEncoder((byte) 112)
 			.write(TupleTerm.of(IntegerTerm.of(6), new PidTerm(evil, 1, 0, 77), AtomTerm.of(""),
-					AtomTerm.of(LinkLayer.INTRODUCTIONS)))
+					AtomTerm.of(ReservedNames.METADATA)))
 			.write(TupleTerm.of(AtomTerm.of("metadata"), evil, MapTerm.EMPTY))
 			.take();
 		link.getOutputStream()

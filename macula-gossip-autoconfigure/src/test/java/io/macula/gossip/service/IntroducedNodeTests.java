@@ -14,7 +14,7 @@ import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.distribution.LinkLayer;
+import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.distribution.node.DistributionNode;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
@@ -143,10 +143,10 @@ class IntroducedNodeTests {
 				b.connect(A, null);
 				return !b.links().isEmpty();
 			});
-			b.send(A, LinkLayer.INTRODUCTIONS, Term.of(List.of("no", "metadata")));
+			b.send(A, ReservedNames.METADATA, Term.of(List.of("no", "metadata")));
 			await().until(() -> this.seenByA.kinds().contains(GossipEvent.Kind.UP));
 			assertThat(this.seenByA.of(GossipEvent.Kind.UP).get(0).application()).isNull();
-			b.send(A, LinkLayer.INTRODUCTIONS, Metadata.message(B, new PublishedMetadata("orders", Map.of("zone", "b"))));
+			b.send(A, ReservedNames.METADATA, Metadata.message(B, new PublishedMetadata("orders", Map.of("zone", "b"))));
 			await().until(() -> this.seenByA.kinds().contains(GossipEvent.Kind.METADATA));
 			assertThat(a.getNode(B).orElseThrow().application()).isEqualTo("orders");
 		}

@@ -20,8 +20,8 @@ import io.macula.gossip.NodeState;
 import io.macula.gossip.UnreadableMessageException;
 import io.macula.gossip.broadcast.BatchFormat;
 import io.macula.gossip.broadcast.Channel;
-import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.Message;
+import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
@@ -314,7 +314,7 @@ public final class GossipTestNode implements Endpoint {
 	}
 
 	private void tellMetadata(Endpoint other) {
-		other.receive(LinkLayer.INTRODUCTIONS, new Message(this.name, Message.Kind.PLAIN,
+		other.receive(ReservedNames.METADATA, new Message(this.name, Message.Kind.PLAIN,
 				Metadata.message(this.name, introduction(), this.readiness), true));
 	}
 
@@ -323,7 +323,7 @@ public final class GossipTestNode implements Endpoint {
 	}
 
 	private void handle(String process, Message message, CompletableFuture<Term> answer) {
-		if (process.equals(LinkLayer.INTRODUCTIONS)) {
+		if (process.equals(ReservedNames.METADATA)) {
 			handleMetadata(message, answer);
 			return;
 		}

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.macula.gossip.distribution.DistributionLimits;
-import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.frame.ByteBudget;
 import io.macula.gossip.distribution.frame.ControlMessage;
 import io.macula.gossip.distribution.frame.Frames;
@@ -14,6 +13,7 @@ import io.macula.gossip.distribution.frame.GenCall;
 import io.macula.gossip.distribution.frame.GlobalNames;
 import io.macula.gossip.distribution.frame.IncomingFrames;
 import io.macula.gossip.distribution.frame.Operation;
+import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.distribution.link.Link;
 import io.macula.gossip.distribution.link.LinkMemory;
 import io.macula.gossip.distribution.link.LinkReceiver;
@@ -210,7 +210,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 		long most = (mailbox != null) ? bytes + UNREAD_VALUE_BYTES * Math.min(bytes, TermLimits.DEFAULTS.elements())
 				: bytes;
 		// Of introductions the newest of each link waits, and no more
-		boolean counted = mailbox != null && !mailbox.name().equals(LinkLayer.INTRODUCTIONS);
+		boolean counted = mailbox != null && !mailbox.name().equals(ReservedNames.METADATA);
 		if ((counted || most > IncomingFrames.OWN_BYTES) && !share.raise(most)) {
 			drop(link, target, control, SYSTEM_LIMIT,
 					"the memory limit for incoming messages leaves no room for %d bytes".formatted(bytes));

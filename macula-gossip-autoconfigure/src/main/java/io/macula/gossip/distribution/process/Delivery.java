@@ -2,12 +2,12 @@ package io.macula.gossip.distribution.process;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.UnreadableMessageException;
-import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.frame.ByteBudget;
 import io.macula.gossip.distribution.frame.Frames;
 import io.macula.gossip.distribution.frame.GenCall;
 import io.macula.gossip.distribution.frame.Identifiers;
+import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.distribution.link.Link;
 import io.macula.gossip.distribution.link.LinkTable;
 import io.macula.gossip.distribution.link.RemoteMonitors;
@@ -66,7 +66,7 @@ public final class Delivery {
 	 */
 	void deliver(Link link, Mailbox mailbox, Term message, ByteBudget.Share share) {
 		GenCall call = GenCall.read(message);
-		if (call == null && mailbox.name().equals(LinkLayer.INTRODUCTIONS)) {
+		if (call == null && mailbox.name().equals(ReservedNames.METADATA)) {
 			this.table.introduce(link, message(link, message, null, true).body());
 			return;
 		}

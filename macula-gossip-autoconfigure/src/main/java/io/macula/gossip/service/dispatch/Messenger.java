@@ -14,6 +14,7 @@ import io.macula.gossip.MessageStatistics;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.Payload;
+import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,7 @@ public final class Messenger implements GossipMessenger {
 	 * for in plain terms, by JVM and BEAM nodes alike.
 	 */
 	private Payload payload(String process, @Nullable Object message) {
-		boolean plain = LinkLayer.INTRODUCTIONS.equals(process);
+		boolean plain = ReservedNames.METADATA.equals(process);
 		return (typed) -> this.codec.write(message, typed && !plain);
 	}
 
@@ -105,7 +106,7 @@ public final class Messenger implements GossipMessenger {
 	@Override
 	public synchronized void register(String process, GossipMessageHandler handler) {
 		RegisteredHandler registered = new RegisteredHandler(this.cluster, process, handler, this.codec, this.observer);
-		if (LinkLayer.RESERVED.contains(process) || this.handlers.putIfAbsent(process, registered) != null) {
+		if (ReservedNames.ALL.contains(process) || this.handlers.putIfAbsent(process, registered) != null) {
 			throw new IllegalArgumentException(
 					"The name '" + process + "' is already registered; unregister it first or use another");
 		}

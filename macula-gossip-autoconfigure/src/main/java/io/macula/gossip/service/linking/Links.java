@@ -22,10 +22,11 @@ import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.NodeLink;
+import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.IntegerTerm;
-import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.MembershipView;
+import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Readiness;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.net.ListeningScope;
@@ -135,9 +136,9 @@ public final class Links {
 				(failure) -> reporting.warnings()
 					.note("Failed to read local metadata; sending the previous values", failure),
 				settings.transport()::watched);
-		this.node.register(LinkLayer.INTRODUCTIONS, (message) -> Metadata.isRequest(message.body())
+		this.node.register(ReservedNames.METADATA, (message) -> Metadata.isRequest(message.body())
 				? Metadata.message(self, this.introductions.ask()) : null);
-		this.node.register(LinkLayer.DRAINED, (message) -> {
+		this.node.register(ReservedNames.DRAINED, (message) -> {
 			if (message.body() instanceof IntegerTerm serial && serial.isLong()) {
 				this.acknowledgements.acknowledged(message.node(), serial.longValue());
 			}
@@ -148,7 +149,7 @@ public final class Links {
 	private void introduce(NodeName to, PublishedMetadata introduction) {
 		// Read and queue the readiness in one step, or an older value could be sent last
 		synchronized (this.sending) {
-			this.node.tell(to, LinkLayer.INTRODUCTIONS,
+			this.node.tell(to, ReservedNames.METADATA,
 					this.acknowledgements.takesReadiness(to)
 							? Metadata.message(this.self, introduction, this.local.readiness())
 							: Metadata.message(this.self, introduction));
@@ -279,7 +280,7 @@ public final class Links {
 	public void acknowledge(Member member) {
 		Readiness readiness = member.introduction().readiness();
 		if (!readiness.ready() && this.acknowledgements.takesReadiness(member.name())) {
-			this.node.tell(member.name(), LinkLayer.DRAINED, IntegerTerm.of(readiness.serial()));
+			this.node.tell(member.name(), ReservedNames.DRAINED, IntegerTerm.of(readiness.serial()));
 		}
 	}
 
@@ -346,7 +347,7 @@ public final class Links {
 
 	private void sendLeaveMessage() {
 		this.acknowledgements.nodes()
-			.forEach((node) -> this.node.tell(node, LinkLayer.INTRODUCTIONS, Metadata.leaveMessage()));
+			.forEach((node) -> this.node.tell(node, ReservedNames.METADATA, Metadata.leaveMessage()));
 	}
 
 	private static ListeningScope scope(GossipSettings settings, AnnouncementChannel channel) {

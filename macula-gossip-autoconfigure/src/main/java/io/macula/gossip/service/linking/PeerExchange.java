@@ -18,6 +18,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.NodeLink;
+import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.net.IpLiteral;
@@ -57,7 +58,7 @@ final class PeerExchange {
 		this.node = node;
 		this.learned = learned;
 		this.announceSoon = announceSoon;
-		node.register(LinkLayer.PEERS, (message) -> {
+		node.register(ReservedNames.PEERS, (message) -> {
 			received(message.node(), message.body());
 			return null;
 		});
@@ -67,7 +68,7 @@ final class PeerExchange {
 		Map<NodeName, NodeLink> links = links();
 		NodeLink link = links.get(node);
 		if (link != null && link.introducesItself()) {
-			this.node.tell(node, LinkLayer.PEERS, message(addresses(members, links), links, link.environment()));
+			this.node.tell(node, ReservedNames.PEERS, message(addresses(members, links), links, link.environment()));
 		}
 	}
 
@@ -92,7 +93,7 @@ final class PeerExchange {
 			links.values()
 				.stream()
 				.filter(NodeLink::introducesItself)
-				.forEach((link) -> this.node.tell(link.node(), LinkLayer.PEERS,
+				.forEach((link) -> this.node.tell(link.node(), ReservedNames.PEERS,
 						messages.computeIfAbsent(Optional.ofNullable(link.environment()),
 								(key) -> message(addresses, links, link.environment()))));
 		}

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.distribution.LinkLayer;
+import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.service.config.GossipSettings;
@@ -47,7 +48,7 @@ final class StalledLinks {
 		this.settings = settings;
 		this.node = node;
 		this.warnings = warnings;
-		node.register(LinkLayer.STALLED, (message) -> {
+		node.register(ReservedNames.STALLED, (message) -> {
 			if (AtomTerm.TRUE.equals(message.body())) {
 				stalled(message.node(),
 						new Stall("it reports that it receives no data on the link from this node. " + CAUSES, false,
@@ -84,7 +85,7 @@ final class StalledLinks {
 			if (silence.compareTo(limit(up)) < 0) {
 				if (stall != null && up && isOver(stall, now)) {
 					this.stalls.remove(name);
-					this.node.tell(name, LinkLayer.STALLED, AtomTerm.FALSE);
+					this.node.tell(name, ReservedNames.STALLED, AtomTerm.FALSE);
 				}
 			}
 			else if (now - member.lastHeardAt() < this.settings.membership().limits().downAfter().toNanos()) {
@@ -95,7 +96,7 @@ final class StalledLinks {
 							"the link was established, but has received no data for %d s although the node's announcements arrive. %s"
 								.formatted(silence.toSeconds(), CAUSES),
 							true, !up, null));
-					this.node.tell(name, LinkLayer.STALLED, AtomTerm.TRUE);
+					this.node.tell(name, ReservedNames.STALLED, AtomTerm.TRUE);
 				}
 			}
 		}

@@ -17,6 +17,7 @@ import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.MessageHandler;
 import io.macula.gossip.distribution.Payload;
 import io.macula.gossip.distribution.ResponseReader;
+import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
@@ -114,9 +115,9 @@ class MessengerTests {
 
 	@Test
 	void namesThatEachNodeHasAreTakenAndNotTakenAway() {
-		assertThat(LinkLayer.RESERVED).containsExactlyInAnyOrder("macula_gossip", "net_kernel", "global_name_server",
+		assertThat(ReservedNames.ALL).containsExactlyInAnyOrder("macula_gossip", "net_kernel", "global_name_server",
 				"macula_gossip_nobody", "macula_gossip_drained", "macula_gossip_peers", "macula_gossip_stalled");
-		for (String name : LinkLayer.RESERVED) {
+		for (String name : ReservedNames.ALL) {
 			assertThatIllegalArgumentException().isThrownBy(() -> this.messenger.register(name, (message) -> null))
 				.withMessageContainingAll("'" + name + "'", "already registered");
 			this.messenger.unregister(name);
