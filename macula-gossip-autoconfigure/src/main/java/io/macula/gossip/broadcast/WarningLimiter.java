@@ -1,9 +1,11 @@
 package io.macula.gossip.broadcast;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import io.macula.gossip.concurrent.LogThrottle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,21 +18,14 @@ final class WarningLimiter {
 
 	private static final int MAX_SUBJECTS = 1024;
 
-	private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
-
 	private static final long REPEAT_NANOS = TimeUnit.HOURS.toNanos(1);
 
 	private final Map<String, Long> loggedAt = new LinkedHashMap<>();
 
-	/**
-	 * When the whole burst is available again.
-	 */
-	private long refilledAt;
-
-	private long suppressed;
+	private final LogThrottle throttle;
 
 	WarningLimiter(long now) {
-		this.refilledAt = now;
+		this.throttle = new LogThrottle(BURST, Duration.ofSeconds(1), now);
 	}
 
 	/**
@@ -42,20 +37,16 @@ final class WarningLimiter {
 		if (before != null && now - before < REPEAT_NANOS) {
 			return null;
 		}
-		long debt = Math.max(0, this.refilledAt - now);
-		if (debt > (BURST - 1) * INTERVAL_NANOS) {
-			this.suppressed++;
+		if (!this.throttle.allows(now)) {
+			this.throttle.suppress();
 			return null;
 		}
-		this.refilledAt = now + debt + INTERVAL_NANOS;
 		this.loggedAt.remove(subject);
 		this.loggedAt.put(subject, now);
 		if (this.loggedAt.size() > MAX_SUBJECTS) {
 			this.loggedAt.remove(this.loggedAt.keySet().iterator().next());
 		}
-		long skipped = this.suppressed;
-		this.suppressed = 0;
-		return (skipped > 0) ? "%s (%d similar messages were suppressed)".formatted(message, skipped) : message;
+		return message + this.throttle.acquire(now);
 	}
 
 }

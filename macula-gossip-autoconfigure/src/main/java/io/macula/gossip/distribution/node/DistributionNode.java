@@ -40,7 +40,6 @@ import io.macula.gossip.distribution.process.DroppedMessages;
 import io.macula.gossip.distribution.process.Mailbox;
 import io.macula.gossip.distribution.process.Prober;
 import io.macula.gossip.distribution.process.RegisteredProcesses;
-import io.macula.gossip.distribution.process.UnreadMessages;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
@@ -117,7 +116,7 @@ public final class DistributionNode implements LinkLayer {
 		this.table = new LinkTable(settings.name(), settings.limits().links(), settings.limits().linksPerHost(),
 				this.listener, System::nanoTime);
 		this.incoming = new ControlMessageHandler(settings.limits(), this.table, this.processes, this.calls,
-				new Delivery(this.identifiers, this.table), new UnreadMessages(this.drops));
+				new Delivery(this.identifiers, this.table), this.drops);
 		Challenges challenges = new Challenges();
 		HandshakeNode self = settings.self(this.incarnation);
 		this.dialer = new Dialer(settings, self, this.table,

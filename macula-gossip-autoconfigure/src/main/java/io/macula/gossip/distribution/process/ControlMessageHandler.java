@@ -98,10 +98,10 @@ public final class ControlMessageHandler implements LinkReceiver {
 
 	private final Delivery delivery;
 
-	private final UnreadMessages unread;
+	private final DroppedMessages drops;
 
 	public ControlMessageHandler(DistributionLimits limits, LinkTable table, RegisteredProcesses processes, Calls calls,
-			Delivery delivery, UnreadMessages unread) {
+			Delivery delivery, DroppedMessages drops) {
 		int maxBytes = limits.frameBytes();
 		this.memory = LinkMemory.of(limits);
 		this.table = table;
@@ -110,7 +110,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 		this.processes = processes;
 		this.calls = calls;
 		this.delivery = delivery;
-		this.unread = unread;
+		this.drops = drops;
 	}
 
 	private static TermDecoder decoder(int maxBytes) {
@@ -135,7 +135,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 			receive(link, ControlMessage.read(frame, this.controls), share);
 		}
 		catch (TermLimitException ex) {
-			this.unread.add(link, String.valueOf(ex.getMessage()));
+			this.drops.undecoded(link, String.valueOf(ex.getMessage()));
 		}
 	}
 
@@ -148,7 +148,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 	 */
 	@Override
 	public void dropped(Link link, ByteBuffer beginning, String why) {
-		this.unread.add(link, why);
+		this.drops.undecoded(link, why);
 		try {
 			ControlMessage message = ControlMessage.read(beginning, this.controls);
 			Term target = message.target();
@@ -243,7 +243,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 	}
 
 	private void drop(Link link, Term target, ControlMessage control, AtomTerm reason, String why) throws IOException {
-		this.unread.add(link, why);
+		this.drops.undecoded(link, why);
 		tellCaller(link, target, control, reason, why);
 	}
 

@@ -1,8 +1,9 @@
 package io.macula.gossip.distribution.process;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.LogThrottle;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -15,8 +16,6 @@ final class HandlerFailures {
 
 	private static final Log logger = LogFactory.getLog(HandlerFailures.class);
 
-	private static final long GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
-
 	private static final int MESSAGE_LENGTH = 500;
 
 	private static final int FRAMES = 20;
@@ -25,9 +24,7 @@ final class HandlerFailures {
 
 	private final String name;
 
-	private long nextAt = System.nanoTime();
-
-	private long leftOut;
+	private final LogThrottle throttle = new LogThrottle(1, Duration.ofSeconds(1), System.nanoTime());
 
 	HandlerFailures(String name) {
 		this.name = name;
@@ -35,13 +32,11 @@ final class HandlerFailures {
 
 	void add(NodeName from, Throwable failure) {
 		long now = System.nanoTime();
-		if (now - this.nextAt < 0) {
-			this.leftOut++;
+		if (!this.throttle.allows(now)) {
+			this.throttle.suppress();
 			return;
 		}
-		String more = (this.leftOut > 0) ? " (%d earlier failures were not logged)".formatted(this.leftOut) : "";
-		this.nextAt = now + GAP_NANOS;
-		this.leftOut = 0;
+		String more = this.throttle.acquire(now);
 		logger.warn("The handler of '%s' failed on a message from %s%s: %s".formatted(this.name, from, more,
 				describe(failure)));
 	}

@@ -8,6 +8,7 @@ import java.util.Queue;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import io.macula.gossip.concurrent.LogThrottle;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RateLimitedLog {
 
-	private static final long ANY_GAP_NANOS = Duration.ofSeconds(1).toNanos();
+	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-	private static final long KIND_GAP_NANOS = Duration.ofSeconds(30).toNanos();
+	private static final Duration INTERVAL_PER_KIND = Duration.ofSeconds(30);
 
 	private static final int MAX_FAILURES = 16;
 
@@ -34,14 +35,14 @@ public final class RateLimitedLog {
 
 	private final Queue<Failure> failures = new ArrayDeque<>();
 
-	private long nextAny;
+	private final LogThrottle overall;
 
 	private volatile boolean waiting;
 
 	public RateLimitedLog(Log logger, LongSupplier nanoTime) {
 		this.logger = logger;
 		this.nanoTime = nanoTime;
-		this.nextAny = nanoTime.getAsLong();
+		this.overall = new LogThrottle(1, INTERVAL, nanoTime.getAsLong());
 	}
 
 	/**
@@ -106,11 +107,11 @@ public final class RateLimitedLog {
 		long now = this.nanoTime.getAsLong();
 		this.waiting = false;
 		for (KindState state : this.kinds.values()) {
-			if (state.suppressed > 0) {
+			if (state.throttle.suppressed() > 0) {
 				this.waiting = true;
-				if (now - state.next >= 0 && now - this.nextAny >= 0) {
-					line = "%d similar messages were suppressed: %s".formatted(state.suppressed, state.message);
-					logged(state, now);
+				if (allows(state, now)) {
+					line = "%d similar messages were suppressed: %s".formatted(state.throttle.suppressed(), state.message);
+					acquire(state, now);
 					return line;
 				}
 			}
@@ -124,25 +125,25 @@ public final class RateLimitedLog {
 	private synchronized @Nullable String line(Kind kind, Supplier<String> message) {
 		long now = this.nanoTime.getAsLong();
 		KindState state = this.kinds.computeIfAbsent(kind, (key) -> new KindState(now));
-		if (now - state.next < 0 || now - this.nextAny < 0) {
-			if (state.suppressed == 0 && state.message.isEmpty()) {
+		if (!allows(state, now)) {
+			if (state.throttle.suppressed() == 0 && state.message.isEmpty()) {
 				state.message = message.get();
 			}
-			state.suppressed++;
+			state.throttle.suppress();
 			this.waiting = true;
 			return null;
 		}
-		String more = (state.suppressed > 0) ? " (%d similar messages were suppressed)".formatted(state.suppressed)
-				: "";
 		state.message = message.get();
-		logged(state, now);
-		return state.message + more;
+		return state.message + acquire(state, now);
 	}
 
-	private void logged(KindState state, long now) {
-		state.next = now + KIND_GAP_NANOS;
-		state.suppressed = 0;
-		this.nextAny = now + ANY_GAP_NANOS;
+	private boolean allows(KindState state, long now) {
+		return state.throttle.allows(now) && this.overall.allows(now);
+	}
+
+	private String acquire(KindState state, long now) {
+		this.overall.acquire(now);
+		return state.throttle.acquire(now);
 	}
 
 	/**
@@ -157,17 +158,15 @@ public final class RateLimitedLog {
 
 	private static final class KindState {
 
-		private long next;
-
-		private long suppressed;
+		private final LogThrottle throttle;
 
 		/**
 		 * The last one that was logged.
 		 */
 		private String message = "";
 
-		KindState(long next) {
-			this.next = next;
+		KindState(long now) {
+			this.throttle = new LogThrottle(1, INTERVAL_PER_KIND, now);
 		}
 
 	}
