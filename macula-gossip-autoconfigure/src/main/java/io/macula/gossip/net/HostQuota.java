@@ -1,8 +1,6 @@
 package io.macula.gossip.net;
 
 import java.net.InetAddress;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * A number of places of which each host can have only so many, so that whoever wants more
@@ -18,11 +16,7 @@ public final class HostQuota {
 
 	private final int perNetwork;
 
-	private final Map<InetAddress, Integer> takenBySource = new HashMap<>();
-
-	private final Map<InetAddress, Integer> takenByNetwork = new HashMap<>();
-
-	private int taken;
+	private final HostCounts taken = new HostCounts();
 
 	/**
 	 * Create shares, of which none is taken.
@@ -41,14 +35,11 @@ public final class HostQuota {
 	 * @return whether there was one for it
 	 */
 	public synchronized boolean take(InetAddress source) {
-		InetAddress network = Networks.of(source);
-		if (this.taken >= this.total || this.takenBySource.getOrDefault(source, 0) >= this.perSource
-				|| this.takenByNetwork.getOrDefault(network, 0) >= this.perNetwork) {
+		if (this.taken.total() >= this.total || this.taken.ofAddress(source) >= this.perSource
+ || this.taken.ofNetwork(source) >= this.perNetwork) {
 			return false;
 		}
-		this.takenBySource.merge(source, 1, Integer::sum);
-		this.takenByNetwork.merge(network, 1, Integer::sum);
-		this.taken++;
+		this.taken.increment(source);
 		return true;
 	}
 
@@ -57,22 +48,14 @@ public final class HostQuota {
 	 * @param source the host that it was taken for
 	 */
 	public synchronized void giveBack(InetAddress source) {
-		giveBack(this.takenBySource, source);
-		giveBack(this.takenByNetwork, Networks.of(source));
-		this.taken--;
+		this.taken.decrement(source);
 	}
 
 	/**
 	 * Give all places back.
 	 */
 	public synchronized void clear() {
-		this.takenBySource.clear();
-		this.takenByNetwork.clear();
-		this.taken = 0;
-	}
-
-	private static void giveBack(Map<InetAddress, Integer> takenBy, InetAddress key) {
-		takenBy.computeIfPresent(key, (address, places) -> (places > 1) ? places - 1 : null);
+		this.taken.clear();
 	}
 
 }

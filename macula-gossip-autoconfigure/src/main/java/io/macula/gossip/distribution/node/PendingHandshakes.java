@@ -2,7 +2,6 @@ package io.macula.gossip.distribution.node;
 
 import java.net.InetAddress;
 import java.net.Socket;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
+import io.macula.gossip.net.HostCounts;
 import io.macula.gossip.net.Networks;
 import io.macula.gossip.net.QuietClose;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +35,7 @@ final class PendingHandshakes {
 
 	private final Map<Socket, Place> taken = new LinkedHashMap<>();
 
-	private final Map<InetAddress, Integer> takenByNetwork = new HashMap<>();
-
-	private final Map<InetAddress, Integer> takenByAddress = new HashMap<>();
+	private final HostCounts counts = new HostCounts();
 
 	private final int capacity;
 
@@ -66,15 +64,15 @@ final class PendingHandshakes {
 			InetAddress address = socket.getInetAddress();
 			InetAddress network = Networks.of(address);
 			int half = (this.capacity + 1) / 2;
-			if (!address.equals(network) && taken(this.takenByAddress, address) >= (half + 1) / 2) {
+			if (!address.equals(network) && this.counts.ofAddress(address) >= (half + 1) / 2) {
 				given = replaceable((place) -> place.address.equals(address));
 			}
-			else if (taken(this.takenByNetwork, network) >= half) {
+			else if (this.counts.ofNetwork(address) >= half) {
 				given = replaceable((place) -> Networks.of(place.address).equals(network));
 			}
 			else if (this.taken.size() >= this.capacity) {
 				given = replaceable((place) -> true);
-				given = (given != null) ? given : surplus(taken(this.takenByNetwork, network) + 1);
+				given = (given != null) ? given : surplus(this.counts.ofNetwork(address) + 1);
 			}
 			else {
 				put(socket, address);
@@ -121,8 +119,7 @@ final class PendingHandshakes {
 
 	private void put(Socket socket, InetAddress address) {
 		this.taken.put(socket, new Place(address, this.clock.getAsLong()));
-		this.takenByAddress.merge(address, 1, Integer::sum);
-		this.takenByNetwork.merge(Networks.of(address), 1, Integer::sum);
+		this.counts.increment(address);
 	}
 
 	private boolean remove(Socket socket) {
@@ -130,17 +127,8 @@ final class PendingHandshakes {
 		if (place == null) {
 			return false;
 		}
-		giveBack(this.takenByAddress, place.address);
-		giveBack(this.takenByNetwork, Networks.of(place.address));
+		this.counts.decrement(place.address);
 		return true;
-	}
-
-	private static int taken(Map<InetAddress, Integer> takenBy, InetAddress key) {
-		return takenBy.getOrDefault(key, 0);
-	}
-
-	private static void giveBack(Map<InetAddress, Integer> takenBy, InetAddress key) {
-		takenBy.computeIfPresent(key, (address, places) -> (places > 1) ? places - 1 : null);
 	}
 
 	/**
@@ -157,7 +145,7 @@ final class PendingHandshakes {
 			if (now - place.since < CERTAIN_NANOS) {
 				break;
 			}
-			int held = taken(this.takenByAddress, place.address);
+			int held = this.counts.ofAddress(place.address);
 			if (held > most && scope.test(place)) {
 				most = held;
 				found = next.getKey();
@@ -174,7 +162,7 @@ final class PendingHandshakes {
 		Socket found = null;
 		int most = share;
 		for (Map.Entry<Socket, Place> next : this.taken.entrySet()) {
-			int held = taken(this.takenByNetwork, Networks.of(next.getValue().address));
+			int held = this.counts.ofNetwork(next.getValue().address);
 			if (held > most) {
 				most = held;
 				found = next.getKey();

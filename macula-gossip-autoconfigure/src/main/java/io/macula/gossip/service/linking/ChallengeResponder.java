@@ -11,10 +11,11 @@ import java.util.function.LongSupplier;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.ChallengeFormat;
+import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.multicast.AnnouncementChannel;
+import io.macula.gossip.net.HostRateLimiter;
 import io.macula.gossip.service.diagnostics.Refusals;
 import org.jspecify.annotations.Nullable;
 

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.util.function.LongSupplier;
 
 import io.macula.gossip.multicast.AnnouncementChannel;
+import io.macula.gossip.net.HostRateLimiter;
 import org.jspecify.annotations.Nullable;
 
 /**

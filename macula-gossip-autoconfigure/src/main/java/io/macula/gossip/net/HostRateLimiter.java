@@ -1,14 +1,12 @@
-package io.macula.gossip.service.linking;
+package io.macula.gossip.net;
 
 import java.net.InetAddress;
-
-import io.macula.gossip.net.HostQuota;
 
 /**
  * How much of something hosts may have done in a second, each and all together, by
  * {@link HostQuota}. Thread-safe.
  */
-final class HostRateLimiter {
+public final class HostRateLimiter {
 
 	private static final long SECOND_NANOS = 1_000_000_000L;
 
@@ -22,7 +20,7 @@ final class HostRateLimiter {
 	 * @param total how much all may have together
 	 * @param now the time now, of a monotonic clock in nanoseconds
 	 */
-	HostRateLimiter(int perSource, int total, long now) {
+	public HostRateLimiter(int perSource, int total, long now) {
 		this.shares = new HostQuota(total, perSource);
 		this.since = now;
 	}
@@ -33,7 +31,7 @@ final class HostRateLimiter {
 	 * @param now the time now
 	 * @return whether there was one left
 	 */
-	synchronized boolean take(InetAddress source, long now) {
+	public synchronized boolean take(InetAddress source, long now) {
 		if (now - this.since >= SECOND_NANOS) {
 			this.since = now;
 			this.shares.clear();
