@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
-import io.macula.gossip.autoconfigure.event.GossipBusAutoConfiguration;
+import io.macula.gossip.autoconfigure.bus.GossipBusAutoConfiguration;
 import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Item;

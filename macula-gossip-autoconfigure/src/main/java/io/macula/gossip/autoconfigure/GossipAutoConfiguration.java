@@ -8,6 +8,7 @@ import io.macula.gossip.GossipListener;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.autoconfigure.binding.PropertyChecks;
+import io.macula.gossip.autoconfigure.handler.GossipHandlers;
 import io.macula.gossip.cloud.Rotation;
 import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.service.DistinctClusters;

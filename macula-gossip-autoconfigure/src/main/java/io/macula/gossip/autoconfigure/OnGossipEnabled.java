@@ -1,5 +1,7 @@
 package io.macula.gossip.autoconfigure;
 
+import io.macula.gossip.Internal;
+
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -12,7 +14,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  * conditions compare text, so {@code yes} or a trailing space would silently turn the
  * cluster off.
  */
-class OnGossipEnabled extends SpringBootCondition {
+@Internal
+public class OnGossipEnabled extends SpringBootCondition {
 
 	private static final String PROPERTY = "macula.gossip.enabled";
 
@@ -22,7 +25,7 @@ class OnGossipEnabled extends SpringBootCondition {
 		return new ConditionOutcome(enabled, PROPERTY + " is " + enabled);
 	}
 
-	static boolean isEnabled(Environment environment) {
+	public static boolean isEnabled(Environment environment) {
 		Binder binder = Binder.get(environment);
 		return binder.bind(PROPERTY, Boolean.class).orElseGet(() -> !binder.bind(PROPERTY, String.class).isBound());
 	}

@@ -1,9 +1,12 @@
 package io.macula.gossip.autoconfigure;
 
+import io.macula.gossip.Internal;
+
 /**
  * The application's Spring Boot is too old.
  */
-class UnsupportedSpringBootException extends RuntimeException {
+@Internal
+public class UnsupportedSpringBootException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
 
@@ -14,7 +17,7 @@ class UnsupportedSpringBootException extends RuntimeException {
 		this.version = version;
 	}
 
-	String getVersion() {
+	public String getVersion() {
 		return this.version;
 	}
 

@@ -15,6 +15,7 @@ import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.UnreadableMessageException;
 import io.macula.gossip.actuate.MessageObservations;
+import io.macula.gossip.autoconfigure.json.JacksonMessageConverter;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
 import io.macula.gossip.etf.MapTerm;

@@ -5,6 +5,7 @@ import java.util.Map;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.autoconfigure.handler.GossipHandlers;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;

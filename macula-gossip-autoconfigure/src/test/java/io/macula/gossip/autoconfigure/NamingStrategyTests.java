@@ -12,6 +12,8 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.autoconfigure.json.Jackson2MessageConverter;
+import io.macula.gossip.autoconfigure.json.JacksonMessageConverter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.PropertyNamingStrategies;

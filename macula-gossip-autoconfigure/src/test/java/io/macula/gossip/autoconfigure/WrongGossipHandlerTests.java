@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipHandler;
+import io.macula.gossip.autoconfigure.diagnostics.InvalidGossipHandlerFailureAnalyzer;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

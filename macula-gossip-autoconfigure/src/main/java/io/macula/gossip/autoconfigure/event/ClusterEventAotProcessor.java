@@ -4,6 +4,8 @@ import java.lang.reflect.Type;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
+import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
+import io.macula.gossip.autoconfigure.scan.PackageScan;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.EventTypes;
 import org.jspecify.annotations.Nullable;

@@ -6,6 +6,7 @@ import io.macula.gossip.autoconfigure.ApplicationName;
 import io.macula.gossip.autoconfigure.ContextTree;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
 import io.macula.gossip.event.BroadcastEventPublisher;

@@ -1,10 +1,10 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.handler;
 
 /**
  * A method that is marked as a handler of messages cannot be one.
  */
 @SuppressWarnings("serial")
-class InvalidGossipHandlerException extends RuntimeException {
+public class InvalidGossipHandlerException extends RuntimeException {
 
 	private final String remedy;
 
@@ -13,7 +13,7 @@ class InvalidGossipHandlerException extends RuntimeException {
 		this.remedy = remedy;
 	}
 
-	String getRemedy() {
+	public String getRemedy() {
 		return this.remedy;
 	}
 

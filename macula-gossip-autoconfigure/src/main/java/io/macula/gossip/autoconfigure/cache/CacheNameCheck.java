@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure.event;
+package io.macula.gossip.autoconfigure.cache;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.macula.gossip.autoconfigure.binding.EditDistance;
+import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.cache.ClusterCaches;
 import org.apache.commons.logging.Log;

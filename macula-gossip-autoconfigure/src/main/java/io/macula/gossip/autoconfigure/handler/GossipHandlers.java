@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.handler;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import org.springframework.core.annotation.AnnotationUtils;
  * are there and before a service starts. Proxies, scopes and lazy beans are dealt with as
  * Spring does for {@code @EventListener}.
  */
-class GossipHandlers implements SmartInitializingSingleton, DisposableBean {
+public class GossipHandlers implements SmartInitializingSingleton, DisposableBean {
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -40,7 +40,7 @@ class GossipHandlers implements SmartInitializingSingleton, DisposableBean {
 	 */
 	private final List<Runnable> registrations = new ArrayList<>();
 
-	GossipHandlers(ConfigurableListableBeanFactory beans) {
+	public GossipHandlers(ConfigurableListableBeanFactory beans) {
 		this.beans = beans;
 	}
 

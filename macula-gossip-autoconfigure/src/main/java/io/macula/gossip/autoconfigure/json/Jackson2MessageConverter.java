@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.json;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,14 +12,13 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.macula.gossip.GossipMessageConverter;
-import io.macula.gossip.autoconfigure.json.Jackson2NamingModule;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The Jackson 2 counterpart of {@code JacksonMessageConverter}, with the same rules: JSON
  * cannot name a class, and a fraction is not cut off a number.
  */
-class Jackson2MessageConverter implements GossipMessageConverter {
+public class Jackson2MessageConverter implements GossipMessageConverter {
 
 	private final Jackson2NamingModule naming = new Jackson2NamingModule();
 
@@ -36,7 +35,7 @@ class Jackson2MessageConverter implements GossipMessageConverter {
 	 * @param applicationMapper the application's mapper, which is copied; ignored unless
 	 * it writes JSON
 	 */
-	Jackson2MessageConverter(@Nullable ObjectMapper applicationMapper) {
+	public Jackson2MessageConverter(@Nullable ObjectMapper applicationMapper) {
 		ObjectMapper source = (applicationMapper != null
 				&& JsonFactory.FORMAT_NAME_JSON.equals(applicationMapper.getFactory().getFormatName()))
 						? applicationMapper : defaultMapper();

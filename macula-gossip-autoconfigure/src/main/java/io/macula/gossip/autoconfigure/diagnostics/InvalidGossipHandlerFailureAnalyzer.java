@@ -1,4 +1,6 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.diagnostics;
+
+import io.macula.gossip.autoconfigure.handler.InvalidGossipHandlerException;
 
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -6,7 +8,7 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 /**
  * Reports an {@link InvalidGossipHandlerException} with the method and the remedy.
  */
-class InvalidGossipHandlerFailureAnalyzer extends AbstractFailureAnalyzer<InvalidGossipHandlerException> {
+public class InvalidGossipHandlerFailureAnalyzer extends AbstractFailureAnalyzer<InvalidGossipHandlerException> {
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, InvalidGossipHandlerException cause) {

@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.json;
 
 import java.nio.ByteBuffer;
 import java.util.Set;

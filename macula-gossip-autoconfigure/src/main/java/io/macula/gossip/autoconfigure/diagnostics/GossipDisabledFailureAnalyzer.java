@@ -1,6 +1,7 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.diagnostics;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.autoconfigure.OnGossipEnabled;
 import io.macula.gossip.service.GossipClusterBuilder;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure.event;
+package io.macula.gossip.autoconfigure.scan;
 
 import java.util.Collection;
 import java.util.List;
@@ -14,12 +14,12 @@ import org.springframework.util.ClassUtils;
 /**
  * Finds concrete classes on the class path.
  */
-final class PackageScan {
+public final class PackageScan {
 
 	private PackageScan() {
 	}
 
-	static List<Class<?>> find(Collection<String> packages, TypeFilter filter, @Nullable ClassLoader loader) {
+	public static List<Class<?>> find(Collection<String> packages, TypeFilter filter, @Nullable ClassLoader loader) {
 		ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
 		scanner.setResourceLoader(new DefaultResourceLoader(loader));
 		scanner.addIncludeFilter(filter);

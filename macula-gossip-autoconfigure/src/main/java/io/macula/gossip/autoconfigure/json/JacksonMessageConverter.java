@@ -1,9 +1,8 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.json;
 
 import java.lang.reflect.Type;
 
 import io.macula.gossip.GossipMessageConverter;
-import io.macula.gossip.autoconfigure.json.NamingModule;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
@@ -15,7 +14,7 @@ import tools.jackson.databind.module.SimpleModule;
  * Makes JSON with Jackson, and reads it as the application does, but cuts no fraction off
  * a number.
  */
-class JacksonMessageConverter implements GossipMessageConverter {
+public class JacksonMessageConverter implements GossipMessageConverter {
 
 	private final NamingModule naming = new NamingModule();
 
@@ -27,7 +26,7 @@ class JacksonMessageConverter implements GossipMessageConverter {
 	 */
 	private final JsonMapper valueMapper;
 
-	JacksonMessageConverter(JsonMapper mapper) {
+	public JacksonMessageConverter(JsonMapper mapper) {
 		this.mapper = mapper.rebuild()
 			// By which the message would choose classes
 			.deactivateDefaultTyping()

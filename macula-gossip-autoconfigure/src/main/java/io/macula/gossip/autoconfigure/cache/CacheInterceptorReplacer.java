@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure.event;
+package io.macula.gossip.autoconfigure.cache;
 
 import java.util.Optional;
 

@@ -1,4 +1,6 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.diagnostics;
+
+import io.macula.gossip.autoconfigure.UnsupportedSpringBootException;
 
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;

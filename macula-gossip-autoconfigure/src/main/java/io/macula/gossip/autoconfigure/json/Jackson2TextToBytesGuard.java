@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.json;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure.event;
+package io.macula.gossip.autoconfigure.scan;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -16,12 +16,12 @@ import org.springframework.util.ReflectionUtils;
  * Visits the methods of a context's own beans without creating the beans. Spring's beans
  * are left out, because they are many and use none of our annotations.
  */
-final class ApplicationMethods {
+public final class ApplicationMethods {
 
 	private ApplicationMethods() {
 	}
 
-	static void forEach(ListableBeanFactory beans, BiConsumer<Class<?>, Method> action) {
+	public static void forEach(ListableBeanFactory beans, BiConsumer<Class<?>, Method> action) {
 		for (String name : beans.getBeanDefinitionNames()) {
 			Class<?> type = beans.getType(name, false);
 			if (type == null || type.getName().startsWith("org.springframework.")) {

@@ -1,0 +1,93 @@
+package io.macula.gossip.autoconfigure.bus;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.json.NamingModule;
+import io.macula.gossip.autoconfigure.scan.PackageScan;
+import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.broadcast.Channel;
+import io.macula.gossip.bus.GossipBusBridge;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.cloud.bus.BusBridge;
+import org.springframework.cloud.bus.BusConsumer;
+import org.springframework.cloud.bus.event.RemoteApplicationEvent;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.core.type.filter.AssignableTypeFilter;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} that runs Spring Cloud Bus over the
+ * cluster when no Spring Cloud Stream binder is present. Needs Spring Boot 4.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class,
+		beforeName = { "org.springframework.cloud.bus.BusAutoConfiguration",
+				"org.springframework.cloud.bus.BusStreamAutoConfiguration" })
+@ConditionalOnClass(value = { BusBridge.class, JsonMapper.class },
+		name = "org.springframework.boot.EnvironmentPostProcessor")
+@ConditionalOnProperty(name = "spring.cloud.bus.enabled", matchIfMissing = true)
+@Conditional(GossipBusAutoConfiguration.OnNoBinder.class)
+@ConditionalOnMissingBean(BusBridge.class)
+@ConditionalOnSingleCandidate(GossipClusterService.class)
+@EnableConfigurationProperties(GossipProperties.class)
+public final class GossipBusAutoConfiguration {
+
+	/**
+	 * The bean to which {@code @RemoteApplicationEventScan} adds its packages.
+	 */
+	private static final String BUS_CONVERTER = "busJsonConverter";
+
+	@Bean
+	Broadcast gossipBusBroadcast(GossipClusterService cluster, ObjectProvider<GossipMessageConverter> converter,
+			GossipProperties properties) {
+		return new Broadcast(cluster, Channel.BUS, converter.getIfUnique(),
+				properties.getDistribution().getMaxMessageSize());
+	}
+
+	@Bean
+	GossipBusBridge gossipBusBridge(@Qualifier("gossipBusBroadcast") Broadcast broadcast,
+			ObjectProvider<JsonMapper> mapper, ObjectProvider<BusConsumer> consumer,
+			ConfigurableListableBeanFactory beans, Environment environment) {
+		List<String> packages = new ArrayList<>(
+				AutoConfigurationPackages.has(beans) ? AutoConfigurationPackages.get(beans) : List.of());
+		if (beans.containsBeanDefinition(BUS_CONVERTER) && beans.getBeanDefinition(BUS_CONVERTER)
+			.getPropertyValues()
+			.get("packagesToScan") instanceof String[] scanned) {
+			packages.addAll(List.of(scanned));
+		}
+		return new GossipBusBridge(broadcast,
+				mapper.getIfUnique(JsonMapper::shared).rebuild().addModule(new NamingModule()).build(), PackageScan
+					.find(packages, new AssignableTypeFilter(RemoteApplicationEvent.class), beans.getBeanClassLoader()),
+				consumer::getObject, environment);
+	}
+
+	static class OnNoBinder implements Condition {
+
+		@Override
+		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			return !context.getResourceLoader().getResource("classpath:META-INF/spring.binders").exists();
+		}
+
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Auto-configuration for Spring Cloud Bus.
+ */
+@NullMarked
+package io.macula.gossip.autoconfigure.bus;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,117 @@
+package io.macula.gossip.autoconfigure.cache;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.autoconfigure.ApplicationName;
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.broadcast.Channel;
+import io.macula.gossip.cache.BroadcastCaches;
+import io.macula.gossip.cache.ClusterCaches;
+import io.macula.gossip.cache.LocalCaches;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for cache eviction across instances.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@Conditional(GossipCacheAutoConfiguration.OnCacheNames.class)
+@ConditionalOnSingleCandidate(GossipClusterService.class)
+@EnableConfigurationProperties(GossipProperties.class)
+@ImportRuntimeHints(GossipCacheAutoConfiguration.Hints.class)
+public final class GossipCacheAutoConfiguration {
+
+	@Bean
+	Broadcast gossipCacheBroadcast(GossipClusterService cluster, GossipProperties properties) {
+		properties.requireLinks("cache.names");
+		return new Broadcast(cluster, Channel.CACHES, null, properties.getDistribution().getMaxMessageSize());
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(ClusterCaches.class)
+	BroadcastCaches gossipClusterCaches(@Qualifier("gossipCacheBroadcast") Broadcast broadcast,
+			GossipProperties properties, ListableBeanFactory beans, Environment environment) {
+		return new BroadcastCaches(broadcast,
+				new LocalCaches(properties.getCache().getNames(), () -> cacheManagers(beans)), ApplicationName
+					.expected(environment, "it shares cache evictions with every other unnamed application"));
+	}
+
+	/**
+	 * An annotation can name a manager that is no candidate for autowiring.
+	 */
+	private static Map<String, CacheManager> cacheManagers(ListableBeanFactory beans) {
+		Map<String, CacheManager> managers = new LinkedHashMap<>();
+		for (String name : BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, CacheManager.class)) {
+			if (!ScopedProxyUtils.isScopedTarget(name)) {
+				managers.put(name, beans.getBean(name, CacheManager.class));
+			}
+		}
+		return managers;
+	}
+
+	@Bean
+	CacheNameCheck gossipCacheNameCheck(GossipProperties properties, ConfigurableListableBeanFactory beans) {
+		return new CacheNameCheck(properties.getCache().getNames(), beans);
+	}
+
+	@Bean
+	static CacheInterceptorReplacer gossipCacheInterceptorReplacer(BeanFactory beans) {
+		return new CacheInterceptorReplacer(beans);
+	}
+
+	static class OnCacheNames implements Condition {
+
+		@Override
+		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			return Binder.get(context.getEnvironment())
+				.bind("macula.gossip.cache.names", Bindable.listOf(String.class))
+				.orElseGet(List::of)
+				.stream()
+				.anyMatch(StringUtils::hasText);
+		}
+
+	}
+
+	static class Hints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+			hints.reflection()
+				.registerField(Objects.requireNonNull(ReflectionUtils.findField(SimpleKey.class, "params")));
+		}
+
+	}
+
+}
