@@ -1,5 +1,5 @@
 /**
- * Auto-configuration for cluster events, cache eviction and Spring Cloud Bus.
+ * Auto-configuration for cluster events.
  */
 @Internal
 @NullMarked

@@ -1,5 +1,5 @@
 /**
- * Makes Jackson 2 and 3 read JSON from applications that are configured differently.
+ * Message conversion with Jackson 2 and 3.
  */
 @Internal
 @NullMarked
