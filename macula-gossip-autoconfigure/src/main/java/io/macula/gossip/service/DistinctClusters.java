@@ -18,9 +18,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the clusters of one application apart: by their names, and by what is on the
- * wire. Two that share group, port and key would be one cluster, and the application
- * would link to itself.
+ * Checks that the clusters of one application differ in name and in network settings. Two
+ * clusters that share group, port and key would merge, and the application would link to
+ * itself.
  */
 @Internal
 public final class DistinctClusters {
@@ -33,16 +33,16 @@ public final class DistinctClusters {
 	}
 
 	/**
-	 * Check that services are of clusters that can be told apart.
-	 * @param services the services by what tells them apart for the user, such as the
-	 * names of their beans
-	 * @throws GossipConfigurationException if two of them have one name, share group,
-	 * port and key on an interface, or cannot both be reached
+	 * Check that the services belong to distinct clusters.
+	 * @param services the services, keyed by a label for error messages, such as the bean
+	 * name
+	 * @throws GossipConfigurationException if two of them have the same name, share
+	 * group, port and key on an interface, or cannot both be reached
 	 */
 	public static void check(Map<String, ? extends GossipClusterService> services) {
 		List<Named> seen = new ArrayList<>();
 		services.forEach((name, service) -> {
-			// Mocks and services of others have settings that nobody knows
+			// The settings of mocks and third-party implementations are unknown
 			if (service instanceof MulticastGossipClusterService ours) {
 				Named named = new Named(name, ours.settings());
 				seen.forEach((other) -> check(other, named));
@@ -69,9 +69,9 @@ public final class DistinctClusters {
 	}
 
 	/**
-	 * One of the two would not be reached where both have one UDP port, as what goes to
-	 * this host and not to a group reaches one socket of it, one name at an EPMD, or one
-	 * TCP port.
+	 * Check that both clusters are reachable. They must not share an EPMD name or a TCP
+	 * port. A shared UDP port only causes a warning: a unicast datagram reaches just one
+	 * of its sockets.
 	 */
 	private static void checkReached(GossipSettings first, GossipSettings second) {
 		String both = "The clusters '%s' and '%s' ".formatted(first.cluster(), second.cluster());
@@ -106,8 +106,8 @@ public final class DistinctClusters {
 	}
 
 	/**
-	 * Say whether one accepts what the other announces: by the same key, or for it has
-	 * none.
+	 * Return whether the first cluster accepts the announcements of the second, because
+	 * it has the same key or none.
 	 */
 	private static boolean hears(GossipSettings listener, GossipSettings speaker) {
 		byte[] announcement = speaker.format().announcement(ANYBODY);

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * The options of a cluster, each with its default, as a {@link GossipClusterBuilder} was
- * told them. Not thread-safe.
+ * The unvalidated options that a {@link GossipClusterBuilder} collects, with their
+ * defaults. Not thread-safe.
  */
 final class GossipOptions {
 
@@ -121,9 +121,9 @@ final class GossipOptions {
 	}
 
 	/**
-	 * Check what there is.
-	 * @return settings that can work
-	 * @throws GossipConfigurationException if a value can never work
+	 * Validate the options.
+	 * @return the validated settings
+	 * @throws GossipConfigurationException if a value is invalid
 	 */
 	GossipSettings check() {
 		SettingChecks.basics(this.cluster, this.port, this.ttl, this.interval, this.maxNodes);

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 
 /**
- * The {@link GossipClusterService} that speaks UDP multicast.
+ * The {@link GossipClusterService} implementation, based on UDP multicast. Thread-safe.
  */
 final class MulticastGossipClusterService implements GossipClusterService, DisposableBean {
 
@@ -90,8 +90,8 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	private final LocalNodeName name;
 
 	/**
-	 * What events come from: the object that was started, which may be a copy of this one
-	 * where tests spy on it.
+	 * The source of events: the instance that was started. That is a copy of this one if
+	 * a test wraps the service in a spy.
 	 */
 	private final AtomicReference<GossipClusterService> source = new AtomicReference<>(this);
 
@@ -132,7 +132,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 			this.messenger.startHandlers();
 			RunningService starting = new RunningService(this.settings, this.name, this.reporting, this.messenger,
 					this.local);
-			// It counts as running before its first event
+			// The service must report that it is running before its first event
 			this.running = starting;
 			try {
 				starting.open();
@@ -155,14 +155,14 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 			if (stopping == null) {
 				return;
 			}
-			// What they are at is answered while there are links
+			// Let running handlers reply while the links are still open
 			handlers = this.messenger.stopHandlers();
 			ended = RegisteredHandler.awaitEnd(handlers, HANDLING_TIMEOUT);
 			this.running = null;
 			stopping.close();
 			this.logger.info("Cluster '%s': this node has left".formatted(getCluster()));
 		}
-		// Those that wait for another node go on once there are none
+		// Handlers that wait for another node are unblocked once the links have closed
 		if (!ended && !RegisteredHandler.awaitEnd(handlers, HANDLING_WITHOUT_LINKS_TIMEOUT)) {
 			this.logger.debug("Some messages have not been handled yet");
 		}

@@ -4,8 +4,8 @@ import io.macula.gossip.Internal;
 import io.macula.gossip.message.MessageObserver;
 
 /**
- * Has the messages of a cluster observed. Not for applications, which have it from the
- * auto-configuration.
+ * Lets the auto-configuration install an observer for the messages of a cluster. Not
+ * intended for application code.
  */
 @Internal
 public final class ObservedMessages {
@@ -14,9 +14,9 @@ public final class ObservedMessages {
 	}
 
 	/**
-	 * Have messages observed.
-	 * @param observer measures and traces
-	 * @param builder builds the cluster
+	 * Observe the messages of the services that a builder builds.
+	 * @param observer the observer that records metrics and traces
+	 * @param builder the builder
 	 */
 	public static void by(MessageObserver observer, GossipClusterBuilder builder) {
 		builder.options.messageObserver = observer;
