@@ -61,8 +61,9 @@ public record AdvertisedAddress(@Nullable String host, @Nullable Integer port) {
 	}
 
 	/**
-	 * Return whether a peer is this node. An announcement to itself would come back
-	 * translated, and look like one from a second node with its name.
+	 * Return whether a peer is this node. An announcement that the node sent to itself
+	 * would come back with a translated address, and look like one from a second node
+	 * with the same name.
 	 */
 	public boolean isSelf(InetSocketAddress peer, int clusterPort) {
 		return peer.getPort() == Objects.requireNonNullElse(this.port, clusterPort)

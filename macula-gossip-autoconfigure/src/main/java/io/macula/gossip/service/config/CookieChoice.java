@@ -21,18 +21,18 @@ import io.macula.gossip.distribution.handshake.Cookie;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cookies to link with, and where they come from.
+ * The cookies that this node links with, and where they come from.
  *
  * @param cookies the cookies
- * @param source where the first one comes from, in words
- * @param open whether it is the one that everybody knows
- * @param keys what nodes ask each other to prove with, this node's own first. Empty where
- * there is neither secret nor cookie
+ * @param source a description of where the first cookie comes from
+ * @param open whether the first cookie is the well-known one and there is no secret
+ * @param keys the keys for challenges and responses, this node's own first; empty if
+ * there is neither a secret nor a cookie
  */
 public record CookieChoice(Cookies cookies, String source, boolean open, List<Key> keys) {
 
 	/**
-	 * Cookie of a cluster that nobody closed.
+	 * The well-known cookie of an open cluster.
 	 */
 	public static final String OPEN_CLUSTER = Cookie.KNOWN_TO_ALL;
 
@@ -45,13 +45,14 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	private static final List<String> VARIABLES = List.of("MACULA_COOKIE", "RELEASE_COOKIE", "ERLANG_COOKIE");
 
 	/**
-	 * Choose: what is configured, else what the environment has, else one derived from
-	 * the secret, else the open cluster's. Where nothing at all is set, the user's
-	 * {@code .erlang.cookie} is accepted too, so that BEAM nodes of this machine link.
+	 * Choose the cookies. The order of precedence is the configured cookie, an
+	 * environment variable, a cookie derived from the secret, and the open cluster's
+	 * cookie. If nothing is set, the user's {@code .erlang.cookie} is also accepted, so
+	 * that BEAM nodes on this machine can link.
 	 * @param configured the configured cookie, or {@code null}
-	 * @param accepted further cookies
+	 * @param accepted additional cookies to accept
 	 * @param secret the secret that signs announcements, or {@code null}
-	 * @param acceptedSecrets further secrets
+	 * @param acceptedSecrets additional secrets to accept
 	 * @param environment returns the value of an environment variable, or {@code null}
 	 * @param home the user's home directory
 	 * @return the cookies
@@ -94,7 +95,7 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 			.map((text) -> check("distribution.accepted-cookies", "macula.gossip.distribution.accepted-cookies", text))
 			.toList();
 		if (open) {
-			// Anybody can make this node connect, and pass on what it proves
+			// Never dial with these: anyone can make this node dial, and relay its digest
 			further.forEach((text) -> acceptedOnly.add(Cookie.of(text)));
 		}
 		List<String> secrets = new ArrayList<>(List.of((secret != null) ? secret : NO_SECRET));
@@ -106,9 +107,9 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	}
 
 	/**
-	 * Return what signs the questions that nodes ask each other. In an open cluster all
-	 * know it: there an answer proves nothing but that somebody is there.
-	 * @return the secrets of the keys, or one that everybody has
+	 * Return the secrets that sign challenges and responses. An open cluster uses a
+	 * well-known one, so a response there shows only that a node is present.
+	 * @return the secrets of the keys, or the well-known one
 	 */
 	public List<Secret> secrets() {
 		return this.keys.isEmpty() ? List.of(ChallengeFormat.key(NO_SECRET, OPEN_CLUSTER))
@@ -123,16 +124,18 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	}
 
 	/**
-	 * Say whether who has no key is let in by connecting, though the cluster is not open.
+	 * Return whether the well-known cookie is accepted although the cluster is not open,
+	 * so that a node without a key can join by dialling this one.
 	 */
 	public boolean acceptsWhatAllKnow() {
 		return !this.open && this.cookies.accepted().contains(Cookie.OF_OPEN_CLUSTERS);
 	}
 
 	/**
-	 * A cookie that was derived goes with the secret that it was derived from. Of others
-	 * each goes with each secret, as the two are changed one after the other. What all
-	 * know proves nothing.
+	 * Pair secrets with cookies. A derived cookie is paired only with its own secret. Any
+	 * other cookie is paired with every secret, because secrets and cookies are rotated
+	 * one after the other. The well-known pair is left out, because it authenticates
+	 * nobody.
 	 */
 	private static List<Key> keys(List<String> secrets, List<String> proven, boolean derived, List<String> further) {
 		Set<List<String>> pairs = new LinkedHashSet<>();
@@ -147,9 +150,9 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	}
 
 	/**
-	 * Derive a cookie that does not give the secret away: BEAM nodes that have the secret
-	 * compute it as
-	 * <code>binary:encode_hex(crypto:mac(hmac, sha256, Secret, "macula-cookie"))</code>.
+	 * Derive a cookie that does not reveal the secret. BEAM nodes that have the secret
+	 * compute it as <code>binary:encode_hex(crypto:mac(hmac, sha256, Secret,
+	 * "macula-cookie"))</code>.
 	 */
 	static String derive(String secret) {
 		byte[] cookie = Secret.of(secret).sign("macula-cookie".getBytes(StandardCharsets.US_ASCII));
@@ -199,17 +202,17 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 			cookies.add(Cookie.of(text));
 		}
 		catch (IOException | IllegalArgumentException ex) {
-			// Accepting it is a convenience for BEAM nodes of this machine; without it
-			// the others still link.
+			// The file is only a convenience for BEAM nodes on this machine; other nodes
+			// link without it
 		}
 	}
 
 	/**
-	 * What a node can prove to have.
+	 * A key with which a node authenticates itself in a challenge.
 	 *
-	 * @param secret what it proves it with, made of a secret and a cookie
-	 * @param cookie the cookie: who has proven this key may be proven this cookie, and no
-	 * other
+	 * @param secret the signing key, derived from a secret and a cookie
+	 * @param cookie the only cookie that may be used to dial a node that has
+	 * authenticated with this key
 	 */
 	public record Key(Secret secret, Cookie cookie) {
 

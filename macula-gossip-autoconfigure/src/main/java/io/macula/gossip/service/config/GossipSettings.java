@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * What a {@link GossipClusterBuilder} was told, checked. Its cookies are {@code null}
- * where nodes do not link.
+ * The validated settings from a {@link GossipClusterBuilder}. The cookies are
+ * {@code null} if nodes do not link.
  */
 public record GossipSettings(String cluster, boolean autoStartup, @Nullable NodeName nodeName,
 		@Nullable String applicationName, @Nullable String environment, InetSocketAddress group, int ttl,
@@ -50,7 +50,7 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 	}
 
 	/**
-	 * Say whether who has no key can become a member.
+	 * Return whether a node without a key can become a member.
 	 */
 	public boolean open() {
 		return (this.cookies != null) ? this.cookies.open() || this.cookies.acceptsWhatAllKnow() : !this.authenticated;

@@ -10,8 +10,8 @@ import io.macula.gossip.membership.Readiness;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata and readiness that this node publishes. They outlast a stop and a change
- * of name. Thread-safe.
+ * The metadata and readiness that this node publishes. They survive a restart of the
+ * service and a change of node name. Thread-safe.
  */
 public final class LocalState {
 
@@ -60,7 +60,8 @@ public final class LocalState {
 
 	/**
 	 * Set one entry, or remove it if the value is {@code null}.
-	 * @throws IllegalArgumentException if that exceeds the limits; nothing changes then
+	 * @throws IllegalArgumentException if the result would exceed the limits, in which
+	 * case nothing changes
 	 */
 	public synchronized void setMetadata(String key, @Nullable String value) {
 		Map<String, Optional<String>> entries = new HashMap<>(this.layers.entries());
@@ -85,8 +86,8 @@ public final class LocalState {
 			return Metadata.checked(all);
 		}
 		catch (IllegalArgumentException ex) {
-			// The application's entries come first, and some of the defaults would give a
-			// wrong address
+			// The application's entries take precedence. Drop all defaults, because a
+			// subset could give a wrong address
 			return checked;
 		}
 	}
@@ -95,7 +96,8 @@ public final class LocalState {
 	 * The application's metadata.
 	 *
 	 * @param base the configured map, or the one that replaced it
-	 * @param entries single entries set since; empty for one that was removed
+	 * @param entries individual entries that override the base; an empty value marks a
+	 * removal
 	 */
 	private record Layers(Supplier<Map<String, String>> base, Map<String, Optional<String>> entries) {
 

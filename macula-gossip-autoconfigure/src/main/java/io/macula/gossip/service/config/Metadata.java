@@ -17,17 +17,18 @@ import io.macula.gossip.membership.Readiness;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node tells of itself, as it goes over a link:
- * <code>{metadata, Node, Map}</code>, sent to the registered name {@code macula_gossip}
- * when the link is up and when the metadata changes. The map has the application's name
- * among the metadata, under a key that metadata may not have. A BEAM process that calls
- * that name with {@code metadata} gets the same. Nodes that negotiated it also get a
- * fourth element, <code>#{ready => Boolean, serial => Integer}</code>.
+ * Encodes, decodes and validates the metadata that a node publishes over its links.
+ * <p>
+ * The message <code>{metadata, Node, Map}</code> is sent to the registered name
+ * {@code macula_gossip} when a link is established and when the metadata changes. The map
+ * includes the application name under a reserved key. A BEAM process that calls that name
+ * with {@code metadata} receives the same term. Nodes that negotiated readiness also
+ * receive a fourth element, <code>#{ready => Boolean, serial => Integer}</code>.
  */
 public final class Metadata {
 
 	/**
-	 * The key of the application's name.
+	 * The reserved key for the application name.
 	 */
 	static final String APPLICATION = "spring.application.name";
 
@@ -36,8 +37,8 @@ public final class Metadata {
 	static final int MAX_CHARACTERS = 1024;
 
 	/**
-	 * All of it goes in one message, of which the other node may take no more than 64 KB,
-	 * with the names of node and application in it.
+	 * The metadata is sent in one message, together with the node and application names,
+	 * and the receiver's message limit may be as low as 64 KB.
 	 */
 	static final int MAX_BYTES = 48 * 1024;
 
@@ -84,8 +85,8 @@ public final class Metadata {
 	}
 
 	/**
-	 * Return what a message tells, or {@code null} if it is not of its sender or over the
-	 * limits.
+	 * Decode a metadata message, or return {@code null} if it is malformed, describes a
+	 * node other than its sender or exceeds the limits.
 	 */
 	public static @Nullable PublishedMetadata read(NodeName sender, Term body) {
 		if (!(body instanceof TupleTerm tuple) || tuple.size() < 3 || tuple.size() > 4 || !TAG.equals(tuple.get(0))
@@ -116,8 +117,8 @@ public final class Metadata {
 	}
 
 	/**
-	 * Check metadata of this node.
-	 * @throws IllegalArgumentException if the others would refuse it
+	 * Validate this node's metadata.
+	 * @throws IllegalArgumentException if other nodes would reject it
 	 */
 	public static Map<String, String> checked(Map<String, String> metadata) {
 		if (metadata.size() > MAX_ENTRIES) {
@@ -152,7 +153,7 @@ public final class Metadata {
 		if (term instanceof FloatTerm number) {
 			return String.valueOf(number.value());
 		}
-		// The digits of a number of a megabyte take seconds to compute.
+		// Formatting a one-megabyte integer in decimal would take seconds
 		return (term instanceof IntegerTerm number && number.isLong()) ? String.valueOf(number.longValue()) : null;
 	}
 

@@ -31,12 +31,13 @@ import io.macula.gossip.service.peers.PeerAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns what a builder was told into values that can work, or says why they cannot.
+ * Validates the builder's options and converts them to settings. An invalid value causes
+ * an exception that names the problem and its fix.
  */
 public final class SettingChecks {
 
 	/**
-	 * libcluster announces itself after a random time up to this (3.5, gossip.ex).
+	 * The upper bound of libcluster's random announcement interval (3.5, gossip.ex).
 	 */
 	private static final Duration LIBCLUSTER_LONGEST_INTERVAL = Duration.ofSeconds(5);
 
@@ -45,7 +46,7 @@ public final class SettingChecks {
 	private static final Duration MAX_INTERVAL = Duration.ofHours(1);
 
 	/**
-	 * Far from the 292 years that nanoseconds can tell.
+	 * Well below the 292 years that fit in a {@code long} of nanoseconds.
 	 */
 	private static final Duration LONGEST_SILENCE = Duration.ofDays(365);
 
@@ -83,7 +84,8 @@ public final class SettingChecks {
 	}
 
 	/**
-	 * The scope of a group, as in {@code ff02::6d61:6375%eth0}, is an interface to use.
+	 * Validate the interfaces. The scope of a group, as in {@code ff02::6d61:6375%eth0},
+	 * also selects an interface.
 	 */
 	public static List<String> interfaces(String addr, List<String> interfaces) {
 		for (String pattern : interfaces) {
@@ -106,7 +108,8 @@ public final class SettingChecks {
 	}
 
 	/**
-	 * What looks like an address or a network has to be one: it would be awaited in vain.
+	 * A pattern that looks like an address or a network must parse as one. Otherwise the
+	 * node would wait forever for an interface of that name.
 	 */
 	private static boolean isInterface(String pattern) {
 		boolean name = !pattern.isBlank() && !pattern.contains("/") && !pattern.matches("[0-9.]+");
@@ -141,8 +144,9 @@ public final class SettingChecks {
 	}
 
 	/**
-	 * Return what announcements are signed and read with: nothing where there is no
-	 * secret to sign with, and they are read whether they are signed or not.
+	 * Return the secrets that sign and verify announcements. The list is empty if there
+	 * is no signing secret, in which case both signed and unsigned announcements are
+	 * accepted.
 	 */
 	public static List<Secret> secrets(@Nullable String secret, List<String> acceptedSecrets) {
 		List<Secret> secrets = new ArrayList<>();
@@ -154,8 +158,8 @@ public final class SettingChecks {
 	}
 
 	/**
-	 * A secret is accepted before there is one to sign with where it is being added to a
-	 * cluster that has a cookie.
+	 * Validate accepted secrets that are set without a signing secret. That is allowed
+	 * only for adding a secret to a cluster that has a cookie.
 	 */
 	public static void acceptedSecretsAlone(Protocol protocol, @Nullable CookieChoice cookies) {
 		require(protocol == Protocol.MACULA && cookies != null && !cookies.open(), "accepted-secrets",
@@ -181,7 +185,7 @@ public final class SettingChecks {
 			FailureDetectionSettings settings, Protocol protocol, int maxNodes, boolean authenticated) {
 		MembershipSettings checked = new MembershipSettings(mode, interval,
 				failureDetection(interval, protocol, settings), maxNodes);
-		// What is encrypted for libcluster can be changed by who does not know the key
+		// libcluster's ciphertext can be modified without knowing the key
 		return (authenticated && protocol == Protocol.MACULA) ? checked : checked.withBudgets();
 	}
 
@@ -216,8 +220,8 @@ public final class SettingChecks {
 	}
 
 	/**
-	 * Choose what to link with.
-	 * @return the choice, or {@code null} where nodes do not link
+	 * Choose the cookies for links.
+	 * @return the cookies, or {@code null} if nodes do not link
 	 */
 	public static @Nullable CookieChoice cookies(ConnectionMode mode, LinkSettings links, @Nullable String secret,
 			List<String> acceptedSecrets) {
