@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.AnnouncementResult;
 
 /**
- * Counts announcements by what became of them. Thread-safe.
+ * Counts announcements by result. Thread-safe.
  */
 public final class AnnouncementCounters {
 

@@ -13,14 +13,14 @@ import io.macula.gossip.distribution.LinkLayer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures attempts to link, and counts those of others that were dropped. Thread-safe.
+ * Counts and times outgoing connection attempts, and counts dropped incoming handshakes.
+ * Thread-safe.
  */
 public final class ConnectTimes {
 
 	/**
-	 * How many attempts are measured at once; those beyond are only made. There are as
-	 * many at most as there are nodes in the table, unless what becomes of one is never
-	 * told.
+	 * Maximum number of attempts that are timed at once; further ones proceed unmeasured.
+	 * There is at most one per tracked node, unless an outcome is never reported.
 	 */
 	private static final int MAX = 10_000;
 
@@ -35,14 +35,15 @@ public final class ConnectTimes {
 	private final Map<ConnectRefusal, LongAdder> refused = new ConcurrentHashMap<>();
 
 	/**
-	 * Those of the last session, which count until the next one.
+	 * The links of the latest session, whose count is included until the next session
+	 * replaces them.
 	 */
 	private @Nullable LinkLayer last;
 
 	private long droppedBefore;
 
 	/**
-	 * Count for a new session as well.
+	 * Start counting for a new session, keeping the totals of earlier ones.
 	 */
 	public synchronized void attach(LinkLayer links) {
 		this.droppedBefore = droppedHandshakes();
@@ -61,7 +62,7 @@ public final class ConnectTimes {
 	}
 
 	/**
-	 * A link stands. One that the other side made is no attempt of ours.
+	 * Record that a link is established. It is not counted unless this node was dialling.
 	 */
 	public void linked(NodeName node) {
 		Long begun = this.underWay.remove(node);
@@ -78,7 +79,7 @@ public final class ConnectTimes {
 	}
 
 	/**
-	 * No attempt was made after all.
+	 * Record that an attempt was refused before dialling.
 	 */
 	public void refused(NodeName node, ConnectRefusal reason) {
 		this.underWay.remove(node);
@@ -86,7 +87,7 @@ public final class ConnectTimes {
 	}
 
 	/**
-	 * Forget the attempts under way: the session has ended.
+	 * Discard the pending attempts when a session ends.
 	 */
 	public void clear() {
 		this.underWay.clear();

@@ -12,13 +12,14 @@ import io.macula.gossip.membership.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why nodes went down. That explains a node's absence better than the failed attempts to
- * reconnect that follow, and outlasts its entry in the table. Thread-safe.
+ * Remembers why nodes went down. That explains a node's absence better than the failed
+ * reconnection attempts that follow, and is kept after the node has left the member
+ * table. Thread-safe.
  */
 public final class Departures {
 
 	/**
-	 * The cause of a link's end after a leave message.
+	 * The cause reported for a link that closes after a leave message.
 	 */
 	public static final String LEFT = "it was stopped normally";
 

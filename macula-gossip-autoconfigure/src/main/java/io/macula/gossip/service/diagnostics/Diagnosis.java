@@ -17,7 +17,8 @@ import io.macula.gossip.service.config.GossipSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What keeps a session from hearing or being heard on the interfaces in use. Thread-safe.
+ * Tracks the problems that keep a session from sending or receiving announcements on the
+ * interfaces in use. Thread-safe.
  */
 public final class Diagnosis {
 
@@ -32,12 +33,13 @@ public final class Diagnosis {
 	private final long tolerance;
 
 	/**
-	 * Whether something is wrong when announcements to the group do not come back.
+	 * Whether it is a problem if this node's multicast announcements do not loop back.
 	 */
 	private final boolean mustReturn;
 
 	/**
-	 * By the clock of threads, whatever that of the session is.
+	 * Uses {@link System#nanoTime()}, as {@link ThreadFaults} does, even if the session
+	 * has another clock.
 	 */
 	private final long begunAt = System.nanoTime();
 
@@ -54,8 +56,8 @@ public final class Diagnosis {
 	/**
 	 * Create a diagnosis.
 	 * @param settings the settings
-	 * @param refusals is told what became of each datagram
-	 * @param now the time now
+	 * @param refusals notified of the result of each datagram
+	 * @param now the current monotonic time in nanoseconds
 	 */
 	public Diagnosis(GossipSettings settings, Refusals refusals, long now) {
 		this.settings = settings;
@@ -67,7 +69,7 @@ public final class Diagnosis {
 	}
 
 	/**
-	 * Other interfaces are in use than before.
+	 * Record a change of the interfaces in use.
 	 */
 	public synchronized void networkChanged(List<InterfaceBinding> inUse, long now) {
 		Map<InterfaceBinding, Standing> standings = new LinkedHashMap<>();
@@ -83,7 +85,7 @@ public final class Diagnosis {
 	}
 
 	/**
-	 * Something was received. Costs next to nothing for what was accepted.
+	 * Record a received datagram. Very cheap if the datagram was accepted.
 	 */
 	public void received(AnnouncementResult result, InetSocketAddress source, Origin origin) {
 		if (this.receiveFailure != null) {
@@ -110,7 +112,7 @@ public final class Diagnosis {
 	}
 
 	/**
-	 * A new node was not let in, since the table is full.
+	 * Record that a new node was refused because the member table is full.
 	 */
 	public void tableFull(long now) {
 		this.fullAt = now;
@@ -181,7 +183,7 @@ public final class Diagnosis {
 	}
 
 	/**
-	 * How an interface stands.
+	 * The send and loopback state of one interface.
 	 */
 	private static final class Standing {
 

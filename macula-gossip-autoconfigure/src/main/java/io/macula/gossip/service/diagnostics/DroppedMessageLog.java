@@ -3,8 +3,8 @@ package io.macula.gossip.service.diagnostics;
 import io.macula.gossip.NodeName;
 
 /**
- * Tells the log of messages that were dropped: when that begins, and how many when it has
- * ended. For one thread.
+ * Logs when a mailbox starts to drop messages, and how many it dropped once it stops. Not
+ * thread-safe.
  */
 public final class DroppedMessageLog {
 

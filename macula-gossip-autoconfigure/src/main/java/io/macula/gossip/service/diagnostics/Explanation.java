@@ -22,8 +22,8 @@ import io.macula.gossip.net.IpNetwork;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a node is here or not, as far as this node can tell: a sentence for each thing that
- * an operator would look at, the likeliest first.
+ * Explains to an operator why a node is or is not connected, from what this node knows.
+ * There is one sentence for each thing to check, the most likely first.
  */
 public final class Explanation {
 
@@ -46,7 +46,7 @@ public final class Explanation {
 	}
 
 	/**
-	 * Say that a node announces itself more seldom than this one.
+	 * Describe a node whose announcement interval is longer than this node's.
 	 */
 	public static String slower(Duration every, Duration own) {
 		return "announces itself every %d ms and this node every %d ms, so it is given a longer timeout. Set the same macula.gossip.interval on both"

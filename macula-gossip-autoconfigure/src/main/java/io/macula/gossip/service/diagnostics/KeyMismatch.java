@@ -13,7 +13,7 @@ public final class KeyMismatch {
 	}
 
 	/**
-	 * Return the explanation, or {@code null} if the handshake's own reason fits.
+	 * Return the explanation, or {@code null} if the handshake's own reason is adequate.
 	 */
 	public static @Nullable String explain(String reason, @Nullable CookieChoice cookies) {
 		if (cookies == null || cookies.isExplicit() || !reason.contains(HandshakeException.COOKIES_DIFFER)) {

@@ -13,9 +13,9 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warnings that whoever sends us datagrams can provoke: at most one a second, and one in
- * thirty seconds of each kind. How many were left out is told with the next one of the
- * kind, or by itself if none comes. Thread-safe.
+ * Rate-limits the warnings that any remote sender can provoke. At most one is logged per
+ * second, and one of each kind per thirty seconds. The number of suppressed warnings is
+ * logged with the next one of that kind, or separately if none follows. Thread-safe.
  */
 public final class RateLimitedLog {
 
@@ -46,7 +46,7 @@ public final class RateLimitedLog {
 	}
 
 	/**
-	 * Warn, unless there were warnings enough.
+	 * Log a warning, unless it exceeds the rate limit.
 	 * @return whether it was logged
 	 */
 	public boolean warn(Kind kind, Supplier<String> message) {
@@ -58,8 +58,8 @@ public final class RateLimitedLog {
 	}
 
 	/**
-	 * Have a warning logged by the next {@link #logNoted()}, unless there were warnings
-	 * enough. For threads that must not wait for the log.
+	 * Queue a warning for the next {@link #logNoted()}, unless it exceeds the rate limit.
+	 * For threads that must not block on logging.
 	 */
 	public synchronized void note(Kind kind, Supplier<String> message) {
 		String line = line(kind, message);
@@ -70,7 +70,7 @@ public final class RateLimitedLog {
 	}
 
 	/**
-	 * Have a failure of our own logged by the next {@link #logNoted()}.
+	 * Queue an internal error for the next {@link #logNoted()}.
 	 */
 	public synchronized void note(String message, Throwable failure) {
 		if (this.failures.size() < MAX_FAILURES) {
@@ -80,8 +80,8 @@ public final class RateLimitedLog {
 	}
 
 	/**
-	 * Log what was noted, and how many warnings were left out of kinds of which none came
-	 * since. Call it every few seconds, where waiting for the log does no harm.
+	 * Log the queued entries, and the suppressed counts that no later warning has
+	 * reported. Call this every few seconds from a thread that may block on logging.
 	 */
 	public void logNoted() {
 		if (!this.waiting) {
@@ -120,7 +120,8 @@ public final class RateLimitedLog {
 	}
 
 	/**
-	 * Logging is done without the lock: it may block, and nobody else must wait for it.
+	 * Return the line to log, or {@code null} if it is suppressed. The caller logs it
+	 * outside the lock, because logging may block and must not hold up other threads.
 	 */
 	private synchronized @Nullable String line(Kind kind, Supplier<String> message) {
 		long now = this.nanoTime.getAsLong();
@@ -147,7 +148,7 @@ public final class RateLimitedLog {
 	}
 
 	/**
-	 * What a warning is about.
+	 * The category of a warning. Each has its own rate limit.
 	 */
 	public enum Kind {
 
@@ -161,7 +162,7 @@ public final class RateLimitedLog {
 		private final LogThrottle throttle;
 
 		/**
-		 * The last one that was logged.
+		 * The last logged message, or the first suppressed one if none has been logged.
 		 */
 		private String message = "";
 

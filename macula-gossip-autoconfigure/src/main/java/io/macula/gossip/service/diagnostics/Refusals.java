@@ -15,15 +15,15 @@ import io.macula.gossip.announcement.Decoded;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the operator which datagrams are refused, and why: in the log, and for as long as
- * others do not displace them, on request. Thread-safe.
+ * Logs which datagrams are refused and why, and keeps the most recent refusals for status
+ * queries. Thread-safe.
  */
 public final class Refusals {
 
 	private static final int MAX_REMEMBERED = 64;
 
 	/**
-	 * What a result means if it is a refusal.
+	 * The description of each result that is a refusal.
 	 */
 	private static final Map<AnnouncementResult, Meaning> MEANINGS = new EnumMap<>(AnnouncementResult.class);
 
@@ -48,7 +48,7 @@ public final class Refusals {
 	}
 
 	/**
-	 * Something was received. Does nothing unless it was refused.
+	 * Record a received datagram. Does nothing unless it was refused.
 	 */
 	void received(AnnouncementResult result, InetSocketAddress from) {
 		Meaning meaning = MEANINGS.get(result);
@@ -65,7 +65,7 @@ public final class Refusals {
 	}
 
 	/**
-	 * Return what was refused, the last ones last.
+	 * Return the refusals, the most recent last.
 	 */
 	public synchronized List<GossipRefusal> list() {
 		List<GossipRefusal> refusals = new ArrayList<>();
@@ -95,7 +95,7 @@ public final class Refusals {
 	private static @Nullable Meaning meaning(AnnouncementResult result) {
 		return switch (result) {
 			case SENT, FAILED, ACCEPTED, PROOF, OWN -> null;
-			// What is foreign is no fault: other programs may use the group and port.
+			// No warning for foreign datagrams: other programs may use the group and port
 			case FOREIGN -> new Meaning(null,
 					"the datagram is not an announcement in this cluster's protocol. Another program uses this "
 							+ "port, or the sender has a different macula.gossip.protocol.");
@@ -122,10 +122,10 @@ public final class Refusals {
 	}
 
 	/**
-	 * What to say of a refusal.
+	 * How a refusal is reported.
 	 *
-	 * @param kind the kind of warning, or {@code null} if it is none
-	 * @param explanation what is wrong and what helps
+	 * @param kind the kind of warning, or {@code null} if none is logged
+	 * @param explanation the problem and its fix
 	 */
 	private record Meaning(RateLimitedLog.@Nullable Kind kind, String explanation) {
 

@@ -5,9 +5,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether EPMD knows this node, so that BEAM nodes can connect to it. When the process
- * that serves EPMD on this host stops, another takes over within milliseconds: that is
- * not worth a word. Thread-safe.
+ * Tracks whether this node is registered with EPMD, which BEAM nodes need to connect to
+ * it. Short gaps are not reported: when the process that serves EPMD on this host stops,
+ * another takes over within milliseconds. Thread-safe.
  */
 public final class Registration {
 
@@ -30,18 +30,18 @@ public final class Registration {
 	private long takenUntil;
 
 	/**
-	 * Create what is known before the first attempt.
-	 * @param interval time between two announcements
+	 * Create the state before the first registration attempt.
+	 * @param interval the time between announcements
 	 */
 	Registration(Duration interval) {
 		this.interval = interval;
 	}
 
 	/**
-	 * It is not registered.
-	 * @param reason why, in words
-	 * @param nameRefused whether EPMD does not take the name
-	 * @param now the time now
+	 * Record that this node is not registered.
+	 * @param reason a description of the cause
+	 * @param nameRefused whether EPMD rejected the name
+	 * @param now the current monotonic time in nanoseconds
 	 */
 	public synchronized void missing(String reason, boolean nameRefused, long now) {
 		if (nameRefused && !this.nameRefused) {
@@ -55,8 +55,8 @@ public final class Registration {
 	}
 
 	/**
-	 * It is registered.
-	 * @return whether somebody was told that it was not
+	 * Record that this node is registered.
+	 * @return whether a registration problem had been reported
 	 */
 	public synchronized boolean there() {
 		boolean wasTold = this.told;
@@ -67,24 +67,25 @@ public final class Registration {
 	}
 
 	/**
-	 * Somebody else on this host announced this node's name.
+	 * Record that another process on this host announced this node's name.
 	 */
 	synchronized void namesakeHeard(long now) {
 		this.takenUntil = now + TOLERATED_INTERVALS * this.interval.toNanos();
 	}
 
 	/**
-	 * Say whether another node of this host has the name, and so the links: EPMD refuses
-	 * it, and the other is heard, or has not had the time to be. EPMD alone does not
-	 * tell, since it knows names without their hosts, and keeps that of a process that
-	 * hangs; announcements do not either, since anybody can send them.
+	 * Return whether another node on this host has this node's name, and therefore its
+	 * links. That is so if EPMD rejects the name, and the other node either announces it
+	 * or has not yet had time to. EPMD alone is not conclusive, because it stores names
+	 * without their hosts and keeps the name of a hung process. Announcements alone are
+	 * not either, because anyone can send them.
 	 */
 	public synchronized boolean isNameTaken(long now) {
 		return this.nameRefused && now - this.takenUntil < 0;
 	}
 
 	/**
-	 * Return what is wrong, or {@code null} if nothing is or has not been for long.
+	 * Return the problem, or {@code null} if there is none or it began only recently.
 	 */
 	synchronized @Nullable String problem(long now) {
 		if (this.failure == null || now - this.missingSince < PATIENCE_NANOS) {
@@ -95,7 +96,8 @@ public final class Registration {
 	}
 
 	/**
-	 * Return what is wrong, once.
+	 * Return the problem and mark it as reported, or {@code null} if there is nothing new
+	 * to report.
 	 */
 	public synchronized @Nullable String untold(long now) {
 		String problem = this.told ? null : problem(now);

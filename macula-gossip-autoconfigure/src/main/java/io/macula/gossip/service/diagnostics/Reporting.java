@@ -8,21 +8,22 @@ import io.macula.gossip.GossipEvent;
 import org.apache.commons.logging.Log;
 
 /**
- * Where sessions report to. It outlasts them.
+ * The counters, logs and event sink that sessions report to. They outlive each session.
  *
  * @param counters counts announcements
- * @param connectTimes measures attempts to link
- * @param logger logs who comes and goes
- * @param warnings logs what goes wrong
- * @param events takes what listeners are to be told, in order
- * @param waitingEvents has delivered what of it waits, if nobody does so
+ * @param connectTimes measures connection attempts
+ * @param logger logs nodes that join and leave
+ * @param warnings logs problems
+ * @param events queues events for the listeners, in order
+ * @param waitingEvents resumes the delivery of queued events if no thread is delivering
+ * them
  */
 public record Reporting(AnnouncementCounters counters, ConnectTimes connectTimes, Log logger, RateLimitedLog warnings,
 		Consumer<Function<GossipClusterService, GossipEvent>> events, Runnable waitingEvents) {
 
 	/**
-	 * Tell the listeners of something.
-	 * @param event makes the event of the service that it is to come from
+	 * Publish an event to the listeners.
+	 * @param event creates the event, given the service that is its source
 	 */
 	public void publish(Function<GossipClusterService, GossipEvent> event) {
 		this.events.accept(event);

@@ -12,9 +12,9 @@ import io.macula.gossip.membership.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns monotonic times into times that people read, to the millisecond. The same
- * monotonic time gives the same instant, until the wall clock is set or the machine
- * slept. Thread-safe.
+ * Converts monotonic times to wall-clock instants, with millisecond precision. The same
+ * monotonic time gives the same instant until the wall clock is adjusted or the machine
+ * sleeps. Thread-safe.
  */
 public final class WallClock {
 
@@ -47,7 +47,7 @@ public final class WallClock {
 	}
 
 	/**
-	 * Return a member as people see it, its monotonic times turned into dates.
+	 * Return the public view of a member, with its monotonic times converted to instants.
 	 */
 	public GossipNode dated(Member member) {
 		return dated(member, member.downCause());
