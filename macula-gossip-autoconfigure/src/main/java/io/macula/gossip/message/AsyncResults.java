@@ -6,7 +6,7 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a handler answers may be yet to come.
+ * Unwraps the result of a message handler, which may be asynchronous.
  */
 public final class AsyncResults {
 
@@ -14,10 +14,10 @@ public final class AsyncResults {
 	}
 
 	/**
-	 * Wait for an answer, if it has to be waited for.
-	 * @param answer what a handler returned
-	 * @return what that is, or completes with if it is a {@link CompletionStage}
-	 * @throws Exception what it failed with
+	 * Return a handler's result, waiting for it if it is asynchronous.
+	 * @param answer the handler's return value
+	 * @return that value, or its result if it is a {@link CompletionStage}
+	 * @throws Exception the exception that the stage failed with
 	 */
 	public static @Nullable Object await(@Nullable Object answer) throws Exception {
 		if (!(answer instanceof CompletionStage<?> stage)) {

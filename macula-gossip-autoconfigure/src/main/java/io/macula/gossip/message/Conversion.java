@@ -29,9 +29,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.NumberUtils;
 
 /**
- * Makes of what arrived what its receiver wants: nothing else where it is that already,
- * and else only what loses nothing but, of a {@code double}, digits. Text never becomes
- * bytes, nor bytes text.
+ * Converts a received value to the type that its receiver declares. A value that already
+ * has that type is returned unchanged. Conversions are lossless, except that a
+ * {@code double} may lose precision. Text is never converted to bytes, nor bytes to text.
  */
 final class Conversion {
 
@@ -43,8 +43,8 @@ final class Conversion {
 	private static final double MOST_WHOLE = 1L << 53;
 
 	/**
-	 * How many bits a number may have that becomes another one or JSON: a thousand
-	 * digits, which are the most that Jackson reads.
+	 * Maximum bit length of a number that is converted to another number type or to JSON.
+	 * It is about 1,000 digits, the most that Jackson reads.
 	 */
 	private static final int MOST_BITS = 3_300;
 
@@ -55,8 +55,8 @@ final class Conversion {
 	}
 
 	/**
-	 * Return a type that stands by itself: what a type variable is, as the element's of a
-	 * list, and {@code Object} for what nobody says.
+	 * Return a self-contained type. A type variable, such as the element type of a list,
+	 * is resolved, and an unresolvable type becomes {@code Object}.
 	 */
 	static ResolvableType orObject(ResolvableType type) {
 		Class<?> raw = type.resolve();
@@ -75,7 +75,7 @@ final class Conversion {
 	}
 
 	/**
-	 * Return what a value that holds no others is as a type.
+	 * Convert a scalar value to the given type.
 	 */
 	@Nullable Object scalar(@Nullable Object value, ResolvableType type) {
 		Class<?> raw = raw(type);
@@ -94,7 +94,7 @@ final class Conversion {
 				return converted;
 			}
 		}
-		// Such as a text that is a date to its receiver
+		// Other types go through JSON, such as a string that the receiver reads as a date
 		boolean plain = raw == String.class || raw == Boolean.class || raw == Character.class || raw.isArray()
 				|| Number.class.isAssignableFrom(raw);
 		if (plain || value instanceof byte[]) {
@@ -132,8 +132,9 @@ final class Conversion {
 	}
 
 	/**
-	 * Return what a term is as a type.
-	 * @param asTerm whether it was sent as a term, and is one to who wants any object
+	 * Convert a term to the given type.
+	 * @param asTerm whether it was sent as a term, in which case it stays one if the
+	 * target type is {@code Object}
 	 */
 	@Nullable Object term(Term term, boolean asTerm, ResolvableType type) {
 		Class<?> raw = raw(type);
@@ -175,9 +176,9 @@ final class Conversion {
 	}
 
 	/**
-	 * Return a collection as a type.
-	 * @param values the values, each of the element's type already
-	 * @param set whether it is a set
+	 * Convert a collection to the given type.
+	 * @param values the values, already converted to the element type
+	 * @param set whether it was sent as a set
 	 */
 	@Nullable Object collection(List<@Nullable Object> values, boolean set, ResolvableType type) {
 		Class<?> raw = raw(type);
@@ -217,8 +218,8 @@ final class Conversion {
 	}
 
 	/**
-	 * Return a map as a type.
-	 * @param entries the pairs, each of its type already
+	 * Convert a map to the given type.
+	 * @param entries the entries, already converted to the key and value types
 	 */
 	@Nullable Object map(List<Map.Entry<@Nullable Object, @Nullable Object>> entries, ResolvableType type) {
 		List<@Nullable Object> keys = new ArrayList<>(entries.size());
@@ -245,7 +246,7 @@ final class Conversion {
 	}
 
 	/**
-	 * Return JSON as a type.
+	 * Deserialize JSON to the given type.
 	 */
 	@Nullable Object json(byte[] json, ResolvableType type) {
 		if (this.converter == null) {
@@ -273,8 +274,9 @@ final class Conversion {
 	}
 
 	/**
-	 * Say whether a value is as JSON what it is: bytes would become text, a pid a record
-	 * of nothing, and a number more digits than it takes a moment to compute.
+	 * Return whether a value can safely be converted through JSON. Bytes would become
+	 * text, a pid would become an empty object, and a huge number would take too long to
+	 * format.
 	 */
 	private static boolean isJson(@Nullable Object value) {
 		if (value instanceof Map<?, ?> map) {

@@ -1,36 +1,36 @@
 package io.macula.gossip.message;
 
 /**
- * Counts the values of the JSON in one message, as strict JSON has them, so that few
- * bytes cannot become many objects: two bytes are an object, which takes fifty. For one
- * thread.
+ * Limits the number of JSON values in one message, so that a small message cannot expand
+ * into a large object graph: two bytes of JSON make an object that takes fifty. The count
+ * assumes strict JSON. Not thread-safe.
  */
 final class JsonBudget {
 
 	/**
-	 * How many there may be, which take some 60 MB at worst.
+	 * Maximum number of values. They take about 60 MB at worst.
 	 */
 	static final int MOST_VALUES = 1_000_000;
 
 	private int values;
 
 	/**
-	 * Add some JSON.
-	 * @return whether there are no more values than may be, and it is UTF-8
+	 * Count the values of a JSON document.
+	 * @return whether the total is within the limit and the document is UTF-8
 	 */
 	boolean add(byte[] json) {
 		boolean text = false;
 		for (int index = 0; index < json.length; index++) {
 			byte next = json[index];
 			if (next == 0) {
-				// As UTF-16 and UTF-32 have it in each of their signs
+				// UTF-16 or UTF-32, where each structural character has a zero byte
 				return false;
 			}
 			if (next == '"') {
 				text = !text;
 			}
 			else if (text) {
-				// What is escaped ends no text
+				// An escaped character does not end the string
 				index += (next == '\\') ? 1 : 0;
 			}
 			else if (next == ',' || next == ':' || next == '[' || next == '{') {

@@ -19,7 +19,8 @@ import io.macula.gossip.etf.TupleTerm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a term was before it was one. Its code stands in messages and never changes.
+ * The Java type of a value that is encoded as a term. The codes are part of the wire
+ * format and must never change.
  */
 enum Kind {
 
@@ -56,17 +57,17 @@ enum Kind {
 	MAP('m', Map.class),
 
 	/**
-	 * A term that is meant as one.
+	 * A term that the application sent as such.
 	 */
 	TERM('t', Term.class),
 
 	/**
-	 * JSON, of which the receiver says what type it is.
+	 * JSON, whose target type the receiver chooses.
 	 */
 	JSON('j', Object.class);
 
 	/**
-	 * As Jackson has it: a number of few digits could stand for one that fills the
+	 * Jackson's limit. Without it, a number with few digits could expand to fill the
 	 * memory.
 	 */
 	private static final int MAX_SCALE = 100_000;
@@ -124,7 +125,7 @@ enum Kind {
 	}
 
 	/**
-	 * Return the term for a value of this kind that holds no others.
+	 * Encode a scalar value of this kind as a term.
 	 */
 	Term write(@Nullable Object value) {
 		if (value instanceof Character character) {
@@ -150,8 +151,8 @@ enum Kind {
 	}
 
 	/**
-	 * Return the value of this kind that a term stands for, which holds no others.
-	 * @throws UnreadableMessageException if it stands for none
+	 * Decode a term as a scalar value of this kind.
+	 * @throws UnreadableMessageException if the term is not valid for this kind
 	 */
 	@Nullable Object read(Term term) {
 		return switch (this) {

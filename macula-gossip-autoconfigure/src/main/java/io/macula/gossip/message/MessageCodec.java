@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
 /**
- * Makes messages of Java values, and values of messages. Immutable.
+ * Converts Java values to message terms and back. Immutable.
  * <p>
- * To a node that reads types a value goes as
- * <code>{'$java', &lt;&lt;Kinds&gt;&gt;, Term}</code>: the term that any other node would
- * get, but that records are JSON and a BigDecimal is a tuple, and beside it the kind of
- * each value in it, so that nothing is told by what the data happens to be. No class is
- * ever named.
+ * A node that supports typed values receives <code>{'$java', &lt;&lt;Kinds&gt;&gt;,
+ * Term}</code>. The term is the one that any other node would receive, except that
+ * records are JSON and a BigDecimal is a tuple. The binary gives the kind of each value
+ * in the term, so that no type is guessed from the data. Messages never contain class
+ * names.
  */
 public final class MessageCodec {
 
@@ -35,7 +35,8 @@ public final class MessageCodec {
 
 	/**
 	 * Create a codec.
-	 * @param converter makes JSON of what has no term, or {@code null} to refuse it
+	 * @param converter converts values that have no term representation to JSON, or
+	 * {@code null} to reject them
 	 */
 	public MessageCodec(@Nullable GossipMessageConverter converter) {
 		this.converter = converter;
@@ -43,11 +44,11 @@ public final class MessageCodec {
 	}
 
 	/**
-	 * Return the message for a value.
+	 * Encode a value as a message.
 	 * @param value the value
-	 * @param typed whether it is for a node that reads types
+	 * @param typed whether the receiving node supports typed values
 	 * @return the message
-	 * @throws IllegalArgumentException if there is none
+	 * @throws IllegalArgumentException if the value cannot be encoded
 	 */
 	public Term write(@Nullable Object value, boolean typed) {
 		return (typed) ? new TypedWriter(this.converter).message(value) : plain(value);
@@ -81,10 +82,10 @@ public final class MessageCodec {
 	}
 
 	/**
-	 * Return a message for its handler, which says what to read it as.
-	 * @param node the node that it came from
-	 * @param call whether the sender awaits an answer
-	 * @param body what arrived
+	 * Wrap a received term for its handler, which chooses the type to read it as.
+	 * @param node the sending node
+	 * @param call whether the sender awaits a response
+	 * @param body the received term
 	 * @return the message
 	 */
 	public GossipMessage received(NodeName node, boolean call, Term body) {
@@ -92,13 +93,13 @@ public final class MessageCodec {
 	}
 
 	/**
-	 * Return the value of a message. The type is the receiver's choice; nothing in the
-	 * message leads to another class.
+	 * Decode a message. The receiver chooses the type; nothing in the message can select
+	 * another class.
 	 * @param message the message
-	 * @param type what to return; {@code Object} for what was sent
+	 * @param type the target type; {@code Object} for the value as it was sent
 	 * @return the value
 	 * @throws io.macula.gossip.UnreadableMessageException if the message is malformed or
-	 * no such value
+	 * cannot be converted to the type
 	 */
 	public @Nullable Object read(Term message, Type type) {
 		ResolvableType resolved = Conversion.orObject(ResolvableType.forType(type));

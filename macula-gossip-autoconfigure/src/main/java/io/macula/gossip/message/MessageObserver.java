@@ -9,25 +9,25 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands around calls and the handling of messages, to measure and trace them.
+ * Intercepts outgoing calls and message handling to record metrics and traces.
  * Thread-safe.
  */
 public interface MessageObserver {
 
 	/**
-	 * One that does nothing.
+	 * An observer that records nothing.
 	 */
 	MessageObserver NONE = new MessageObserver() {
 	};
 
 	/**
-	 * Make a call.
-	 * @param <T> the type of the answer
-	 * @param cluster the cluster of this node
-	 * @param node the node that is called
-	 * @param process the name that is called there
+	 * Observe an outgoing call.
+	 * @param <T> the response type
+	 * @param cluster the name of the cluster
+	 * @param node the target node
+	 * @param process the registered name on the target node
 	 * @param call makes the call
-	 * @return what the call returned
+	 * @return the result of the call
 	 */
 	default <T extends @Nullable Object> CompletableFuture<T> call(String cluster, NodeName node, String process,
 			Supplier<CompletableFuture<T>> call) {
@@ -35,14 +35,14 @@ public interface MessageObserver {
 	}
 
 	/**
-	 * Have a message handled.
-	 * @param <T> the type of the answer
-	 * @param cluster the cluster of this node
-	 * @param process the registered name that it is for
+	 * Observe the handling of a message.
+	 * @param <T> the response type
+	 * @param cluster the name of the cluster
+	 * @param process the registered name that the message is addressed to
 	 * @param message the message
-	 * @param handling handles it
-	 * @return what the handling returned
-	 * @throws Exception what the handling threw
+	 * @param handling invokes the handler
+	 * @return the handler's result
+	 * @throws Exception if the handler throws it
 	 */
 	default <T extends @Nullable Object> T handle(String cluster, String process, GossipMessage message,
 			Callable<T> handling) throws Exception {

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
 /**
- * Reads one value that a {@link TypedWriter} has written, or that somebody says it has:
- * <code>{'$java', Kinds, Term}</code>. The type comes from the receiver, never from the
- * message, which says no more than of which kind each value is.
+ * Reads one value in the format of {@link TypedWriter}: <code>{'$java', Kinds,
+ * Term}</code>. The input is untrusted. The receiver chooses the target type; the message
+ * gives only the kind of each value.
  */
 final class TypedReader {
 
@@ -37,7 +37,7 @@ final class TypedReader {
 	}
 
 	/**
-	 * Say whether a message tells types.
+	 * Return whether a message is in the typed format.
 	 */
 	static boolean reads(Term message) {
 		return message instanceof TupleTerm tuple && tuple.size() == 3 && tuple.get(0).equals(MARK)

@@ -19,20 +19,20 @@ import io.macula.gossip.etf.TupleTerm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one value for a node that reads types: the term, and beside it a byte for the
- * kind of each value in it, in the order in which they stand.
+ * Writes one value for a node that supports typed values. The result is the term, plus
+ * one byte for the kind of each value in it, in order of appearance.
  */
 final class TypedWriter {
 
 	/**
-	 * How deep values may be nested, so that with what is around them they are within
-	 * what the other node reads.
+	 * Maximum nesting depth. It leaves room for the enclosing terms within the receiver's
+	 * limit.
 	 */
 	static final int MAX_DEPTH = 250;
 
 	/**
-	 * How many values may be in a message, so that with what is around them they are no
-	 * more than the other node reads.
+	 * Maximum number of values in a message. It leaves room for the enclosing terms
+	 * within the receiver's limit.
 	 */
 	static final int MOST_VALUES = TermLimits.DEFAULTS.elements() - 100;
 
@@ -84,8 +84,8 @@ final class TypedWriter {
 	}
 
 	/**
-	 * Count what is in a term as who reads it does. How deep that may be is checked where
-	 * it is encoded.
+	 * Count the elements of a term in the same way as the receiver's decoder. The encoder
+	 * checks the depth.
 	 */
 	private void countWithin(Term term, int depth) {
 		if (term instanceof TupleTerm tuple) {

@@ -1,6 +1,6 @@
 /**
- * Java values as messages and back: types that survive between JVM nodes, and plain terms
- * for all others. No I/O, no threads.
+ * Converts Java values to messages and back. Types are preserved between JVM nodes, and
+ * other nodes receive plain terms. No I/O and no threads.
  */
 @Internal
 @NullMarked
