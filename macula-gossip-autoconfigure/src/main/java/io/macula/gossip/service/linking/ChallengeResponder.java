@@ -20,11 +20,7 @@ import io.macula.gossip.service.diagnostics.Refusals;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads questions for proofs and proofs: answers the ones, and hands the others to those
- * that asked. Only who has the key can make a question, but anybody can repeat one: what
- * was answered already has a budget of its own. In an open cluster everybody has the key,
- * and a proof says no more than that its node is there. Belongs to the thread that
- * receives.
+ * Responds to incoming challenges, and passes incoming responses to {@link PendingChallenges}. Creating a challenge requires the key, but anyone can replay one, so challenges that were already answered have a separate rate limit. In an open cluster everyone has the key, and a response shows only that its node is alive. Owned by the receiving thread.
  */
 public final class ChallengeResponder {
 
@@ -37,7 +33,7 @@ public final class ChallengeResponder {
 	private static final int REPEATED_PER_SECOND = 1024;
 
 	/**
-	 * How many questions are known when they come again.
+	 * Number of nonces kept to recognize repeated challenges.
 	 */
 	private static final int REMEMBERED = 4096;
 
@@ -62,20 +58,19 @@ public final class ChallengeResponder {
 	private final HostRateLimiter repeated;
 
 	/**
-	 * The nonces of the questions that were answered last.
+	 * The nonces of the most recently answered challenges.
 	 */
 	private final Set<String> answered = new LinkedHashSet<>();
 
 	/**
-	 * Create what answers.
-	 * @param format what proofs look like
-	 * @param self name of this node
-	 * @param linkPort tells the port at which it is to be linked to, or 0
-	 * @param node tells its incarnation
-	 * @param channel brings questions, and carries their answers
-	 * @param asks what this node itself has asked before it connects; {@code null} in an
-	 * open cluster
-	 * @param clock tells the time, in nanoseconds of a monotonic clock
+	 * Create a responder.
+	 * @param format the wire format of challenges and responses
+	 * @param self the name of this node
+	 * @param linkPort supplies the TCP port for links, or 0 if none is offered
+	 * @param node supplies this node's incarnation
+	 * @param channel the channel that receives challenges and sends responses
+	 * @param asks the challenges that this node sent before dialling; {@code null} in an open cluster
+	 * @param clock a monotonic clock, in nanoseconds
 	 */
 	ChallengeResponder(ChallengeFormat format, NodeName self, IntSupplier linkPort, LinkLayer node, AnnouncementChannel channel,
 			@Nullable PendingChallenges asks, LongSupplier clock) {
@@ -92,13 +87,12 @@ public final class ChallengeResponder {
 	}
 
 	/**
-	 * Read a datagram that is no announcement, and do what it asks for.
-	 * @param buffer holds the datagram from its first byte
-	 * @param length how many bytes it has
-	 * @param source where it came from
-	 * @param alive is told which node gave a proof, and from where
-	 * @return what became of it, or {@code null} if it is neither question nor proof, or
-	 * one with a key in an open cluster
+	 * Handle a datagram that is not an announcement.
+	 * @param buffer the datagram, starting at index 0
+	 * @param length the length of the datagram in bytes
+	 * @param source the sender's address
+	 * @param alive called with the node and source address of a response
+	 * @return the result, or {@code null} if the datagram is neither a challenge nor a response, or if it is a keyed one and this cluster is open
 	 */
 	public @Nullable AnnouncementResult received(byte[] buffer, int length, InetSocketAddress source,
 			BiConsumer<NodeName, InetSocketAddress> alive) {
@@ -117,7 +111,7 @@ public final class ChallengeResponder {
 	}
 
 	/**
-	 * What waited was read: some whose proofs were not among it are asked again.
+	 * Retry some unanswered challenges. Called after each round of reading the queued datagrams.
 	 */
 	public void roundEnded() {
 		if (this.asks != null) {
@@ -139,7 +133,7 @@ public final class ChallengeResponder {
 			this.channel.answer(source, this.format.proof(ask, port, this.node.incarnation()));
 		}
 		catch (IOException ex) {
-			// It asks again
+			// The sender retries
 		}
 		return AnnouncementResult.PROOF;
 	}

@@ -11,24 +11,19 @@ import io.macula.gossip.multicast.AnnouncementChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Questions that are due to be repeated, which the thread that receives does between its
- * rounds. While that is behind, the answer may be among what it has not read, and more
- * questions would put it and the others further behind. Hosts take turns. Thread-safe.
+ * A queue of challenges that are due for a retry. The receiving thread sends them between its rounds of reading, not a timer: while that thread is behind, the response may still be unread, and more challenges would put it and the other nodes further behind. Hosts are served round-robin. Thread-safe.
  */
 final class ChallengeRetries {
 
 	/**
-	 * One in so many is repeated after a round, one at least: thousands do not wait for
-	 * as many rounds.
+	 * One in this many queued challenges is retried per round, and at least one, so that thousands of retries do not take thousands of rounds.
 	 */
 	static final int ONE_IN = 64;
 
 	private final AnnouncementChannel channel;
 
 	/**
-	 * The hosts that have any, the one first whose turn it is. In the order of access: to
-	 * put one behind the others takes no memory, for want of which its questions would be
-	 * lost. So a host waits as well while its questions still come and go.
+	 * The retries of each host, with the next host to serve first. The map is access-ordered so that moving a host to the back allocates nothing; running out of memory there would lose its retries. As a side effect, adding or removing a retry also moves its host to the back.
 	 */
 	private final Map<InetAddress, Deque<Question>> hosts = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -39,12 +34,11 @@ final class ChallengeRetries {
 	}
 
 	/**
-	 * Add a question.
-	 * @param host where its node was heard
-	 * @param nonce tells it from the others
-	 * @param repeated whether it was repeated before. Then it goes before the others of
-	 * its host: where time does not suffice for all, some are still asked in every way
-	 * @param repeat repeats it
+	 * Queue a retry.
+	 * @param host the address that the node's announcement came from
+	 * @param nonce the identifier of the challenge
+	 * @param repeated whether the challenge was retried before. If so, it goes to the front of its host's queue, so that some challenges still try every route when there is not enough time for all
+	 * @param repeat sends the retry
 	 */
 	synchronized void add(InetAddress host, String nonce, boolean repeated, Runnable repeat) {
 		Question question = new Question(nonce, repeat);
@@ -70,7 +64,7 @@ final class ChallengeRetries {
 	}
 
 	/**
-	 * Repeat a few. If more are due, the next round does not wait for datagrams.
+	 * Send a few retries. If more are due, the next round does not wait for datagrams.
 	 */
 	void repeatSome() {
 		for (int left = this.size; left > 0; left -= ONE_IN) {
@@ -91,7 +85,7 @@ final class ChallengeRetries {
 		InetAddress host = this.hosts.keySet().iterator().next();
 		Deque<Question> questions = Objects.requireNonNull(this.hosts.get(host));
 		Question question = questions.poll();
-		// There is none where there was no memory to add it
+		// The queue is empty if add() ran out of memory
 		if (question != null) {
 			this.size--;
 		}

@@ -10,20 +10,19 @@ import io.macula.gossip.net.HostRateLimiter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends questions where their nodes may hear them. Whoever announces a name may have
- * forged where it comes from: a host gets so many in a second, and no more.
+ * Sends a challenge to the addresses at which its node may receive it. The source address of an announcement can be forged, so challenges are rate-limited per host.
  */
 final class ChallengeSender {
 
 	/**
-	 * How many go to the sockets that a host announces from.
+	 * Limit for challenges sent directly to the source sockets of a host's announcements.
 	 */
 	static final int DIRECT_PER_SECOND_AND_HOST = 128;
 
 	private static final int DIRECT_PER_SECOND = 4096;
 
 	/**
-	 * How many go to the cluster's port at a host, and how many to the group for it.
+	 * Limit for challenges sent to the cluster's port on a host and, separately, for those multicast on behalf of that host.
 	 */
 	static final int WIDER_PER_SECOND_AND_HOST = 16;
 
@@ -43,9 +42,9 @@ final class ChallengeSender {
 
 	/**
 	 * Create a sender.
-	 * @param channel carries the questions
+	 * @param channel the channel that sends the challenges
 	 * @param port the cluster's port
-	 * @param clock tells the time, in nanoseconds of a monotonic clock
+	 * @param clock a monotonic clock, in nanoseconds
 	 */
 	ChallengeSender(AnnouncementChannel channel, int port, LongSupplier clock) {
 		this.channel = channel;
@@ -58,12 +57,12 @@ final class ChallengeSender {
 	}
 
 	/**
-	 * Send a question.
-	 * @param question the datagram
-	 * @param host where the node was heard
-	 * @param socket where it announces itself from, or {@code null} if that is not known
-	 * @param again whether it was asked before, and has not answered
-	 * @param everywhere whether the group is to hear it as well
+	 * Send a challenge.
+	 * @param question the encoded challenge
+	 * @param host the address that the node's announcement came from
+	 * @param socket the source socket of the node's announcements, or {@code null} if unknown
+	 * @param again whether this is a retry
+	 * @param everywhere whether to send it to the multicast group as well
 	 */
 	void send(byte[] question, InetAddress host, @Nullable InetSocketAddress socket, boolean again,
 			boolean everywhere) {
@@ -81,7 +80,7 @@ final class ChallengeSender {
 	}
 
 	/**
-	 * Send to one node, if there is a route to it; the group may reach it without one.
+	 * Send by unicast. This fails if there is no route to the node, which multicast may still reach.
 	 */
 	private boolean send(InetSocketAddress to, byte[] question) {
 		try {

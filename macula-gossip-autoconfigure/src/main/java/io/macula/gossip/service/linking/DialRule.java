@@ -19,10 +19,7 @@ import io.macula.gossip.service.config.GossipSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whom this node connects to, and where. The side that connects proves the cookie
- * first, in a way that can be passed on; so where there is a key, the other side has to
- * prove it before, for the port and the host that are then connected to, and is proven no
- * other cookie than the one that it has. Thread-safe; nothing here blocks.
+ * Decides which nodes to dial, and at which address. In the Erlang handshake the dialling side proves the cookie first, and that proof can be relayed. So if there is a key, the other node must first respond to a challenge, for the host and port that are then dialled. The handshake then uses only the cookie that the node has shown it knows. Thread-safe and non-blocking.
  */
 final class DialRule {
 
@@ -45,10 +42,10 @@ final class DialRule {
 	/**
 	 * Create a rule.
 	 * @param settings the settings
-	 * @param self name of this node
-	 * @param node connects
-	 * @param asks asks for proofs; {@code null} where there is no key
-	 * @param keys what can be proven, in the order of the proofs' numbers
+	 * @param self the name of this node
+	 * @param node the link layer that dials
+	 * @param asks sends challenges; {@code null} if there is no key
+	 * @param keys the accepted keys, indexed by the key number in a response
 	 */
 	DialRule(GossipSettings settings, NodeName self, LinkLayer node, @Nullable PendingChallenges asks, List<CookieChoice.Key> keys) {
 		this.self = self;
@@ -62,16 +59,15 @@ final class DialRule {
 	}
 
 	/**
-	 * Connect to a node that was heard, if the rule allows it.
+	 * Connect to an announced node, if the rule allows it.
 	 * @param member the node
-	 * @param linkPort the TCP port that it announced, which counts where there is no key,
-	 * or 0 to ask for it
-	 * @param refused takes why nothing was tried, in words as well
+	 * @param linkPort the announced TCP port, which is used only if there is no key, or 0 to look the port up
+	 * @param refused called with a reason and a description if no attempt is made
 	 */
 	void connect(Member member, int linkPort, BiConsumer<ConnectRefusal, String> refused) {
 		NodeName name = member.name();
 		if (!HandshakeMessages.canEncode(name)) {
-			// That fails at once, and nobody is asked on its account
+			// This attempt fails immediately, so it needs no look-up or challenge
 			this.node.connect(name, null);
 			return;
 		}
@@ -104,7 +100,7 @@ final class DialRule {
 	}
 
 	/**
-	 * A link to a node stands, whichever side connected.
+	 * Record an established link, whichever side dialled.
 	 * @param link the link
 	 */
 	void linked(NodeLink link) {
@@ -115,7 +111,7 @@ final class DialRule {
 	}
 
 	/**
-	 * A node is up. One that has proven nothing beforehand is asked whether it can.
+	 * Handle a node coming up. If it is not known to support challenges, send one to find out.
 	 * @param member the node
 	 */
 	void up(Member member) {
@@ -151,8 +147,7 @@ final class DialRule {
 	}
 
 	/**
-	 * Connects to a node that proves the key at the host of its name. What comes from
-	 * elsewhere may be somebody's who passes questions and answers on.
+	 * Connects to a node whose response comes from the host in its name. A response from another address may come from an attacker who relays challenges and responses.
 	 */
 	private final class ProofAnswer implements PendingChallenges.Answer {
 

@@ -15,8 +15,7 @@ import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that a node is at the host that its name tells, so that who uses its name
- * elsewhere cannot have this node connect to him. Thread-safe.
+ * Verifies that a datagram came from the host in the node's name. Otherwise an attacker could announce that name from elsewhere and make this node connect there. Thread-safe.
  */
 final class HostCheck {
 
@@ -33,7 +32,7 @@ final class HostCheck {
 	private final FairHostExecutor lookUps;
 
 	/**
-	 * For addresses, which take no look-up: who forges them gets no turn of those.
+	 * Checks names whose host is an IP address. These need no DNS, and are queued separately so that forged ones cannot delay the look-ups.
 	 */
 	private final FairHostExecutor comparisons;
 
@@ -48,16 +47,14 @@ final class HostCheck {
 	}
 
 	/**
-	 * Check where something came from. Never blocks: whatever takes a question to the
-	 * system is done on another thread.
-	 * @param node the node
-	 * @param source where it came from
-	 * @param known whether the node was linked there, and comes first
-	 * @param answer takes the address at which the node is to be reached, or what is
-	 * wrong
+	 * Check the source address of a datagram. Never blocks: queries to the operating system run on another thread.
+	 * @param node the node named in the datagram
+	 * @param source the source address
+	 * @param known whether the node was linked at that address before, which gives the check priority
+	 * @param answer receives the address to dial, or the reason for a refusal
 	 */
 	void check(NodeName node, InetAddress source, boolean known, Answer answer) {
-		// The scope is an interface, after which the system would have to be asked
+		// Drop the scope: resolving its interface would query the operating system
 		InetAddress literal = IpLiteral.parse(IpLiteral.withoutScope(node.host()));
 		if (source.equals(literal)) {
 			answer.right(source);
@@ -118,7 +115,7 @@ final class HostCheck {
 	}
 
 	/**
-	 * Takes the outcome.
+	 * Receives the result of a check.
 	 */
 	interface Answer {
 

@@ -40,8 +40,7 @@ import io.macula.gossip.service.peers.LearnedPeers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The links of one session. Nothing here blocks but {@link #open()} and {@link #close()}.
- * Thread-safe.
+ * Manages the links of one session. Only {@link #open()} and {@link #close()} block. Thread-safe.
  */
 public final class Links {
 
@@ -52,7 +51,7 @@ public final class Links {
 	private final MetadataExchange introductions;
 
 	/**
-	 * What nodes ask each other by datagram; {@code null} where links are no sockets.
+	 * The format of UDP challenges; {@code null} if the transport does not use sockets.
 	 */
 	private final @Nullable ChallengeFormat questions;
 
@@ -89,17 +88,17 @@ public final class Links {
 	private final ThreadPoolExecutor handlers;
 
 	/**
-	 * Create links; nothing happens yet.
+	 * Create the links without starting them.
 	 * @param settings the settings
-	 * @param cookies what to link with
-	 * @param self name of this node
-	 * @param channel carries what nodes ask each other before they connect
-	 * @param listener hears of the links, on one thread, one call at a time
+	 * @param cookies the cookies and keys that authenticate links
+	 * @param self the name of this node
+	 * @param channel the channel for challenges and responses
+	 * @param listener receives link events, on one thread, one call at a time
 	 * @param local the metadata and readiness of this node
-	 * @param registration knows whether the name is another node's
-	 * @param reporting takes what goes wrong with that
-	 * @param learned takes the peers that other nodes report
-	 * @param announceSoon is run when there are new peers
+	 * @param registration reports whether another node has this node's name
+	 * @param reporting receives warnings
+	 * @param learned receives the peers that other nodes report
+	 * @param announceSoon called when there are new peers
 	 * @throws GossipConfigurationException if this node cannot link under its name
 	 */
 	public Links(GossipSettings settings, CookieChoice cookies, NodeName self, AnnouncementChannel channel,
@@ -114,8 +113,8 @@ public final class Links {
 		this.configuredPort = settings.links().getPort();
 		this.groupPort = settings.group().getPort();
 		this.channel = channel;
-		// Apart from the application's own pools. A handler may wait for what another one
-		// does, so each has its thread while it has messages; what waits is in mailboxes.
+		// Separate from the application's pools. A handler may wait for another, so each
+		// has a thread while it has messages. Pending messages queue in the mailboxes.
 		this.handlers = settings.threads().elastic("gossip-" + settings.cluster() + "-handler");
 		this.node = settings.transport()
 			.createLinks(new DistributionSettings(self, cookies.cookies(), settings.links(), limits(settings),
@@ -169,14 +168,14 @@ public final class Links {
 	}
 
 	/**
-	 * Return what answers who asks this node, or {@code null} where links are no sockets.
+	 * Return the responder for incoming challenges, or {@code null} if the transport does not use sockets.
 	 */
 	public @Nullable ChallengeResponder proofs() {
 		return this.proofs;
 	}
 
 	/**
-	 * Return the TCP port at which others are to link to this node, or 0 if they are not.
+	 * Return the TCP port that other nodes should dial, or 0 if they should not connect.
 	 */
 	public int port() {
 		return isNameTaken() ? 0 : this.node.port();
@@ -187,7 +186,7 @@ public final class Links {
 	}
 
 	/**
-	 * Connect to a node, if that is allowed: else nothing was tried.
+	 * Connect to a node if that is allowed. A refusal means that no attempt was made.
 	 */
 	public void connect(Member member, int linkPort, BiConsumer<ConnectRefusal, String> refused) {
 		if (isNameTaken()) {
@@ -198,7 +197,7 @@ public final class Links {
 	}
 
 	/**
-	 * A link stands, of which nobody was told yet: the other node is told of this one.
+	 * Handle a new link, before it is reported elsewhere, and send this node's metadata over it.
 	 */
 	public void linked(NodeLink link) {
 		this.rule.linked(link);
@@ -215,7 +214,7 @@ public final class Links {
 	}
 
 	/**
-	 * A link has ended.
+	 * Discard the state of a closed link.
 	 */
 	public void unlinked(NodeName node) {
 		this.introductions.forget(node);
@@ -224,7 +223,7 @@ public final class Links {
 	}
 
 	/**
-	 * A node is up.
+	 * Handle a node coming up.
 	 */
 	public void up(Member member, MembershipView view) {
 		this.rule.up(member);
@@ -257,7 +256,7 @@ public final class Links {
 	}
 
 	/**
-	 * Tell all nodes the metadata of this one.
+	 * Send this node's metadata to all linked nodes of its environment.
 	 */
 	public void tellMetadata() {
 		this.introductions.tell(this.node.links()
@@ -275,7 +274,7 @@ public final class Links {
 	}
 
 	/**
-	 * Tell a node that is not ready that this one no longer routes to it.
+	 * Notify a node that is not ready that this one no longer routes to it.
 	 */
 	public void acknowledge(Member member) {
 		Readiness readiness = member.introduction().readiness();
@@ -293,7 +292,7 @@ public final class Links {
 	}
 
 	/**
-	 * Ask a node for a sign of life, once, over its link or by datagram.
+	 * Probe a node once, over its link or by UDP.
 	 */
 	public void probe(Member member, boolean byDatagram) {
 		if (byDatagram) {
@@ -305,8 +304,7 @@ public final class Links {
 	}
 
 	/**
-	 * Where it announces itself from, and at the cluster's port: a firewall may let pass
-	 * no more than that.
+	 * Send a challenge to the node's source socket and also to the cluster's port, which may be the only one that a firewall allows.
 	 */
 	private void ask(Member member) {
 		ChallengeFormat questions = this.questions;
@@ -325,7 +323,7 @@ public final class Links {
 			}
 		}
 		catch (IOException ex) {
-			// It is asked again
+			// The next probe retries
 		}
 	}
 

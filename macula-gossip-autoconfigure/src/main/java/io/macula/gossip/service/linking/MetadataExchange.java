@@ -19,21 +19,17 @@ import io.macula.gossip.membership.PublishedMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells linked nodes of this one: its application, and its metadata. What that is, the
- * application's code says, which may block or throw: it is asked on a thread that does
- * nothing else, so that nothing but its own answer comes late. Thread-safe.
+ * Sends this node's application name and metadata to linked nodes. The metadata comes from application code, which may block or throw, so it is read on a dedicated thread where it delays nothing else. Thread-safe.
  */
 final class MetadataExchange {
 
 	/**
-	 * Whom to tell, and what each was told when its link was new; {@code null} for
-	 * nothing, or if it is to be told in any case.
+	 * The nodes that wait for metadata, each with what it was sent when its link opened. The value is {@code null} if nothing was sent, or if the node must be sent the metadata even when it is unchanged.
 	 */
 	private final Map<NodeName, @Nullable PublishedMetadata> untold = new LinkedHashMap<>();
 
 	/**
-	 * Those of them whom the thread is telling: it goes on with them where there was no
-	 * memory for it.
+	 * The nodes that the thread is currently sending to. Kept in a field so that the thread can resume after running out of memory.
 	 */
 	private final Map<NodeName, @Nullable PublishedMetadata> beingTold = new LinkedHashMap<>();
 
@@ -56,14 +52,13 @@ final class MetadataExchange {
 	private volatile @Nullable PublishedMetadata last;
 
 	/**
-	 * Create introductions.
-	 * @param thread asks for the metadata; is closed with this
-	 * @param application name of the application, if it has one
-	 * @param metadata returns the metadata; where it throws, what it returned before is
-	 * told again
-	 * @param tell tells a node
-	 * @param failed takes what the metadata throws
-	 * @param watched has the background watched
+	 * Create an exchange.
+	 * @param thread the executor that reads the metadata; shut down on close
+	 * @param application the application name, if any
+	 * @param metadata supplies the metadata; if it throws, the previous values are sent
+	 * @param tell sends metadata to a node
+	 * @param failed receives what the metadata supplier throws
+	 * @param watched wraps the executor so that the transport can track its tasks
 	 */
 	MetadataExchange(ExecutorService thread, @Nullable String application, Supplier<Map<String, String>> metadata,
 			BiConsumer<NodeName, PublishedMetadata> tell, Consumer<Throwable> failed, UnaryOperator<Executor> watched) {
@@ -76,7 +71,7 @@ final class MetadataExchange {
 	}
 
 	/**
-	 * Ask what there is to tell before there is anybody to be told. Returns at once.
+	 * Read the metadata in the background, ahead of the first link. Returns immediately.
 	 */
 	void prepare() {
 		synchronized (this.untold) {
@@ -87,8 +82,7 @@ final class MetadataExchange {
 	}
 
 	/**
-	 * A node has a new link: tell it what was last to be told, at once, and soon what is
-	 * now if that differs.
+	 * Send the last known metadata over a new link immediately, and the current metadata soon afterwards if it differs.
 	 */
 	void greet(NodeName node) {
 		PublishedMetadata known = this.last;
@@ -99,7 +93,7 @@ final class MetadataExchange {
 	}
 
 	/**
-	 * Tell nodes what there is to tell now, soon. Returns at once.
+	 * Send the current metadata to the given nodes in the background. Returns immediately.
 	 */
 	void tell(Collection<NodeName> nodes) {
 		Map<NodeName, @Nullable PublishedMetadata> toTell = new LinkedHashMap<>();
@@ -122,7 +116,7 @@ final class MetadataExchange {
 			if (first) {
 				boolean started = false;
 				try {
-					// Nobody would be told ever again if it came to nothing
+					// If this task were lost, no later one would be submitted
 					this.executor.execute(() -> ThreadFaults.insist(this.telling));
 					started = true;
 				}
@@ -136,7 +130,7 @@ final class MetadataExchange {
 	}
 
 	/**
-	 * A node has no link any more.
+	 * Cancel the pending send to a node whose link has closed.
 	 */
 	void forget(NodeName node) {
 		synchronized (this.untold) {
@@ -145,7 +139,7 @@ final class MetadataExchange {
 	}
 
 	/**
-	 * Ask what there is to tell. Takes as long as the application does.
+	 * Read the current metadata. Blocks for as long as the application's supplier does.
 	 */
 	PublishedMetadata ask() {
 		PublishedMetadata known = this.last;
@@ -163,7 +157,7 @@ final class MetadataExchange {
 	}
 
 	/**
-	 * Tell nobody any more. Does not wait.
+	 * Stop sending metadata. Does not block.
 	 */
 	void close() {
 		List<Runnable> waiting;
@@ -172,7 +166,7 @@ final class MetadataExchange {
 			this.untold.clear();
 			waiting = this.thread.shutdownNow();
 		}
-		// Somebody may wait for what is watched
+		// Run the dropped tasks: a caller may be waiting for tracked tasks to finish
 		waiting.forEach(Runnable::run);
 	}
 

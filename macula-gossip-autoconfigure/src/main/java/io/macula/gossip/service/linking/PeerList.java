@@ -56,7 +56,7 @@ record PeerList(@Nullable InetAddress host, int port, List<MemberAddress> member
 
 	/**
 	 * Read a message, skipping invalid members.
-	 * @return the list, or {@code null} if the message is none
+	 * @return the list, or {@code null} if the term is not a peer list
 	 */
 	static @Nullable PeerList read(Term term, int maxMembers) {
 		if (!(term instanceof TupleTerm tuple) || tuple.size() < 4 || !TAG.equals(tuple.get(0))

@@ -26,42 +26,34 @@ import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes that this one has asked to prove that they have the key, until they do where
- * they should or have had their time. Each is asked by unicast where it announces itself
- * from; when that is not answered, at the cluster's port of its host too, and at last, or
- * where it cannot be sent to, at the group: a firewall may let pass no more than that,
- * and what was heard last under the name may have been somebody else.
- * {@link ChallengeRetries} sets the pace. Thread-safe.
+ * Tracks the challenges that this node has sent, until a response from the right host arrives or they time out. A challenge first goes by unicast to the source socket of the node's announcements. Retries also go to the cluster's port on that host. The last retries, and those that cannot be sent by unicast, go to the multicast group. A firewall may allow only those routes, and the latest announcement of the name may have come from another sender. {@link ChallengeRetries} paces the retries. Thread-safe.
  */
 final class PendingChallenges {
 
 	/**
-	 * How many nodes may be asked at once.
+	 * Maximum number of outstanding challenges.
 	 */
 	static final int MAX = 4096;
 
 	/**
-	 * How many of them may have been heard at one address.
+	 * Maximum number of outstanding challenges for nodes announced from one address.
 	 */
 	static final int MAX_PER_HOST = 512;
 
 	/**
-	 * How many times one is asked more than there are keys, so that each key is used
-	 * where it announces itself from, at the port and at the group.
+	 * Number of attempts in addition to one per key, so that each key is tried at the source socket, at the cluster's port and by multicast.
 	 */
 	private static final int MORE_THAN_KEYS = 2;
 
 	private static final Duration EACH_TRY = Duration.ofMillis(200);
 
 	/**
-	 * From how many other addresses than the one where a node was heard its proof is
-	 * looked at.
+	 * Maximum number of source addresses from which a response is examined. The address of the node's announcement is examined even beyond this limit.
 	 */
 	private static final int MAX_ELSEWHERE = 8;
 
 	/**
-	 * How long after the time of all tries the proof of a node still leads to a link: one
-	 * that has just started on a busy machine may take longer than others can wait for.
+	 * How long after the time for all attempts a response still leads to a link. A node that has just started on a busy machine may respond later than the others can wait.
 	 */
 	static final Duration LATE = Duration.ofSeconds(3);
 
@@ -84,8 +76,7 @@ final class PendingChallenges {
 	private final Map<String, Ask> outstanding = new HashMap<>();
 
 	/**
-	 * Those that count as silent, whose places others have, the one first that has been
-	 * the longest.
+	 * Challenges that have timed out and released their permits, but still accept a late response. Oldest first.
 	 */
 	private final Map<String, Ask> late = new LinkedHashMap<>();
 
@@ -99,14 +90,14 @@ final class PendingChallenges {
 	}
 
 	/**
-	 * Create asks.
-	 * @param format what questions look like
-	 * @param channel carries them
+	 * Create an instance with no pending challenges.
+	 * @param format the wire format of challenges
+	 * @param channel the channel that sends them
 	 * @param port the cluster's port
-	 * @param timer tells when they are to be repeated; is closed with this
-	 * @param warnings takes what goes wrong
-	 * @param eachTry how long each has to be answered before it is repeated
-	 * @param clock tells the time, in nanoseconds of a monotonic clock
+	 * @param timer schedules the retries; shut down on close
+	 * @param warnings receives failures
+	 * @param eachTry how long to wait for a response before a retry
+	 * @param clock a monotonic clock, in nanoseconds
 	 */
 	PendingChallenges(ChallengeFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
 			RateLimitedLog warnings, Duration eachTry, LongSupplier clock) {
@@ -121,12 +112,12 @@ final class PendingChallenges {
 	}
 
 	/**
-	 * Ask a node. Returns at once.
+	 * Challenge a node. Returns immediately.
 	 * @param node the node
-	 * @param address where it was heard
-	 * @param socket where it announces itself from, or {@code null} if that is not known
-	 * @param answer takes the outcome, unless it is cancelled or all is closed before
-	 * @return whether it was asked; not if as many are as may be
+	 * @param address the address that its announcement came from
+	 * @param socket the source socket of its announcements, or {@code null} if unknown
+	 * @param answer receives the outcome, unless the challenge is cancelled or this instance is closed first
+	 * @return {@code false} if too many challenges are outstanding
 	 */
 	boolean ask(NodeName node, InetAddress address, @Nullable InetSocketAddress socket, Answer answer) {
 		byte[] nonce = ChallengeFormat.newNonce();
@@ -143,15 +134,14 @@ final class PendingChallenges {
 	}
 
 	/**
-	 * Ask a few again whose answers are overdue. For the thread that receives, after each
-	 * round; its channel is woken up for as long as there are such.
+	 * Retry a few challenges whose responses are overdue. The receiving thread calls this after each round, and its channel is woken up for as long as retries are due.
 	 */
 	void repeatSome() {
 		this.due.repeatSome();
 	}
 
 	/**
-	 * End the questions that a node is being asked, without an outcome: it is linked.
+	 * Cancel the challenges to a node that is now linked, without reporting an outcome.
 	 */
 	void cancel(NodeName node) {
 		synchronized (this.outstanding) {
@@ -164,10 +154,9 @@ final class PendingChallenges {
 	}
 
 	/**
-	 * A proof came. The question stays open until {@link #settle}: it may have come from
-	 * the wrong host. One that comes late counts as well, for a while.
-	 * @param proof the proof, made with the key
-	 * @param source where it came from
+	 * Handle a response. It may have come from the wrong host, so the challenge stays open until {@link #settle}. A late response is accepted for a limited time.
+	 * @param proof the response, already verified against the key
+	 * @param source the source address
 	 */
 	void answered(Decoded.Proof proof, InetAddress source) {
 		Ask ask;
@@ -181,9 +170,9 @@ final class PendingChallenges {
 	}
 
 	/**
-	 * End a question: its answer will do.
-	 * @param proof the answer
-	 * @return whether it was open until now
+	 * Accept a response and complete its challenge.
+	 * @param proof the response
+	 * @return whether the challenge was still open
 	 */
 	boolean settle(Decoded.Proof proof) {
 		synchronized (this.outstanding) {
@@ -209,7 +198,7 @@ final class PendingChallenges {
 	}
 
 	/**
-	 * Forget those that have been silent for too long, and the oldest of too many.
+	 * Evict timed-out challenges that have expired, and the oldest ones if there are too many.
 	 */
 	private void pruneLate() {
 		Iterator<Ask> oldest = this.late.values().iterator();
@@ -247,14 +236,14 @@ final class PendingChallenges {
 			return;
 		}
 		byte[] question = this.format.ask(ask.node, ask.nonce, number % this.format.keys());
-		// The last with each key goes wherever it may be heard
+		// The last attempt with each key uses every route
 		this.sender.send(question, ask.address, ask.socket, number > 0, number >= this.tries - this.format.keys());
 		Runnable overdue = () -> overdue(ask, number + 1);
 		try {
 			this.timer.schedule(() -> runOrGiveUp(ask, overdue), this.eachTry.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (RejectedExecutionException ex) {
-			// All is closed
+			// Already closed
 		}
 	}
 
@@ -271,7 +260,7 @@ final class PendingChallenges {
 	}
 
 	/**
-	 * Without an outcome who asked would never ask again, whatever goes wrong.
+	 * Run a step, and report a timeout if it throws. Without an outcome, the caller would never challenge the node again.
 	 */
 	private void runOrGiveUp(Ask ask, Runnable step) {
 		try {
@@ -300,20 +289,19 @@ final class PendingChallenges {
 	}
 
 	/**
-	 * Takes what came of a question.
+	 * Receives the outcome of a challenge.
 	 */
 	interface Answer {
 
 		/**
-		 * The node has the key. Told once for each of some addresses, until the question
-		 * is settled.
-		 * @param proof what it has proven
-		 * @param source where the proof came from
+		 * Called when the node has proven that it has the key. Called once per source address, for a limited number of addresses, until the challenge is completed.
+		 * @param proof the response
+		 * @param source the source address of the response
 		 */
 		void proven(Decoded.Proof proof, InetAddress source);
 
 		/**
-		 * No answer came in time that settled the question. One may come later.
+		 * Called when no response has completed the challenge in time. A late one may still arrive.
 		 */
 		default void silent() {
 		}
@@ -321,7 +309,7 @@ final class PendingChallenges {
 	}
 
 	/**
-	 * A node that was asked, and until when its proof counts.
+	 * A challenge that was sent, and the deadline for its response.
 	 */
 	private record Ask(NodeName node, InetAddress address, @Nullable InetSocketAddress socket, byte[] nonce, long until,
 			Answer answer, Set<InetAddress> answeredFrom) {

@@ -9,9 +9,7 @@ import io.macula.gossip.distribution.NodeLink;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes that were linked to this one, and whether they are such as can prove the key
- * beforehand, as BEAM nodes cannot. When there are too many, the one that linked the
- * longest ago is forgotten. Thread-safe.
+ * Remembers the nodes that were linked to this one, and whether each can respond to a challenge. BEAM nodes cannot. When full, it evicts the node that linked least recently. Thread-safe.
  */
 final class PreviouslyLinkedNodes {
 
@@ -24,8 +22,7 @@ final class PreviouslyLinkedNodes {
 	}
 
 	/**
-	 * A node has linked. One that introduces itself can prove the key, though it may not
-	 * have come to it yet.
+	 * Record a link. A node that exchanges metadata supports challenges, even if it has not responded to one yet.
 	 * @param link the link
 	 */
 	synchronized void linked(NodeLink link) {
@@ -34,7 +31,7 @@ final class PreviouslyLinkedNodes {
 	}
 
 	/**
-	 * A node has proven the key, or is seen to be one that can. It has to from now on.
+	 * Record that a node supports challenges. From now on, it must respond to one before it is dialled.
 	 * @param node the node, which has the key or a link
 	 */
 	synchronized void canProve(NodeName node) {
@@ -43,8 +40,7 @@ final class PreviouslyLinkedNodes {
 	}
 
 	/**
-	 * Return the last link of a node that cannot prove the key, as far as is known, or
-	 * {@code null}.
+	 * Return the last link of a node that is not known to support challenges, or {@code null}.
 	 */
 	synchronized @Nullable NodeLink unproven(NodeName node) {
 		Former former = this.nodes.get(node);
@@ -52,7 +48,7 @@ final class PreviouslyLinkedNodes {
 	}
 
 	/**
-	 * Say whether a node was linked at an address.
+	 * Return whether a node's last link was to the given address.
 	 */
 	synchronized boolean wasLinked(NodeName node, InetAddress address) {
 		Former former = this.nodes.get(node);
@@ -67,10 +63,10 @@ final class PreviouslyLinkedNodes {
 	}
 
 	/**
-	 * What is known of one.
+	 * What is known about one node.
 	 *
-	 * @param link its last link, or {@code null} if it has only proven the key
-	 * @param proves whether it can prove the key beforehand
+	 * @param link its last link, or {@code null} if it has only responded to a challenge
+	 * @param proves whether it supports challenges
 	 */
 	private record Former(@Nullable NodeLink link, boolean proves) {
 

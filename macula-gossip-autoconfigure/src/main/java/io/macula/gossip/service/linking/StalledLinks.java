@@ -62,7 +62,7 @@ final class StalledLinks {
 	}
 
 	/**
-	 * Return what is wrong with a node's link, or was with its last one.
+	 * Return a description of the stall on a node's current or previous link, or {@code null} if there is none.
 	 */
 	@Nullable String describe(NodeName node) {
 		Stall stall = this.stalls.get(node);
