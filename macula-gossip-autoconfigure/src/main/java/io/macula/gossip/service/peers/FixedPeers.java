@@ -5,9 +5,9 @@ import java.util.List;
 import io.macula.gossip.GossipPeerSource;
 
 /**
- * The peers that were configured.
+ * The peer source for the {@code macula.gossip.peers} property.
  *
- * @param peers as they were configured, all of them valid
+ * @param peers the configured entries, all of them valid
  */
 public record FixedPeers(List<String> peers) implements GossipPeerSource {
 

@@ -15,20 +15,17 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peers that this node learned from its links. A member is one while it is connected
- * here or at a connected node, and for a while afterwards. A member whose multicast
- * arrives is sent nothing. Thread-safe.
+ * The peers that this node learned from its links. A member stays a peer while it is connected to this node or to a linked node, and for a while afterwards. A member whose multicast arrives gets no unicast announcements. Thread-safe.
  */
 public final class LearnedPeers {
 
 	/**
-	 * How long a member that fell silent is sought. A partition looks like a dead host,
-	 * and may outlast the seed.
+	 * How long announcements are still sent to an unreachable member. A partition looks like a dead host, and may outlast the seed node.
 	 */
 	static final Duration KEEP_UNREACHABLE = Duration.ofHours(24);
 
 	/**
-	 * After this time, it is sent only one announcement in {@link #SLOW_ROUNDS}.
+	 * After this time, an unreachable member is sent only one announcement in {@link #SLOW_ROUNDS}.
 	 */
 	static final Duration SLOW_AFTER = Duration.ofMinutes(5);
 
@@ -80,10 +77,10 @@ public final class LearnedPeers {
 	}
 
 	/**
-	 * Take the current state of this node, and forget the peers whose time is over.
+	 * Update the peers from this node's current state, and remove the expired ones.
 	 * @param connected the members that are up
-	 * @param linked the nodes whose reports still count
-	 * @param now the time now
+	 * @param linked the nodes whose reports are still valid
+	 * @param now the current monotonic time, in nanoseconds
 	 */
 	public synchronized void review(List<MemberAddress> connected, Set<NodeName> linked, long now) {
 		this.peers.values().forEach((peer) -> peer.connected = false);
@@ -108,10 +105,10 @@ public final class LearnedPeers {
 	}
 
 	/**
-	 * A member went down.
+	 * Record that a member went down.
 	 * @param node the member
-	 * @param unreachable whether it fell silent, rather than closing its link
-	 * @param now the time now
+	 * @param unreachable whether it stopped responding, rather than closing its link
+	 * @param now the current monotonic time, in nanoseconds
 	 */
 	public synchronized void down(NodeName node, boolean unreachable, long now) {
 		Peer peer = this.peers.get(node);
@@ -143,7 +140,7 @@ public final class LearnedPeers {
 	}
 
 	/**
-	 * A node announced itself by unicast. The answer replaces its next announcement.
+	 * Record a unicast announcement from a node. The reply to it replaces the next regular announcement to that node.
 	 */
 	synchronized void heardByUnicast(NodeName node) {
 		Peer peer = this.peers.get(node);

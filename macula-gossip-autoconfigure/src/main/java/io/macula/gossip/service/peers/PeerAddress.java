@@ -7,11 +7,11 @@ import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.net.IpLiteral;
 
 /**
- * A host whose nodes are announced to one by one.
+ * The host and port of a peer that receives announcements by unicast.
  *
- * @param text as it was configured
- * @param host a host name or an address
- * @param port the port that it listens on
+ * @param text the entry as it was configured
+ * @param host a host name or an IP address
+ * @param port the UDP port that the peer listens on
  */
 public record PeerAddress(String text, String host, int port) {
 
@@ -22,11 +22,10 @@ public record PeerAddress(String text, String host, int port) {
 	private static final Pattern HOST = Pattern.compile("(?=.{1,253}$)[A-Za-z0-9_]([A-Za-z0-9_.-]*[A-Za-z0-9_.])?");
 
 	/**
-	 * Return the peer that a text holds.
-	 * @param text a host name or IPv4 address, with {@code :port} or not, an IPv6
-	 * address, or one in brackets with {@code :port}
-	 * @param defaultPort the port if there is none in the text
-	 * @throws GossipConfigurationException if the text is not one
+	 * Parse a peer entry.
+	 * @param text a host name or IPv4 address with an optional {@code :port}, an IPv6 address, or a bracketed IPv6 address with an optional {@code :port}
+	 * @param defaultPort the port to use if the text has none
+	 * @throws GossipConfigurationException if the text is not a valid peer
 	 */
 	public static PeerAddress parse(String text, int defaultPort) {
 		if (isIpv6(text)) {
@@ -55,14 +54,14 @@ public record PeerAddress(String text, String host, int port) {
 	}
 
 	/**
-	 * An address whose scope is an interface that is not there yet is one all the same.
+	 * Ignores the scope, because its interface may not exist yet.
 	 */
 	private static boolean isIpv6(String text) {
 		return text.contains(":") && IpLiteral.parse(IpLiteral.withoutScope(text)) != null;
 	}
 
 	/**
-	 * A name of digits and dots is an address that is mistyped: no name server knows it.
+	 * Rejects a name of only digits and dots: it is a mistyped address that DNS cannot resolve.
 	 */
 	private static boolean isHost(String text) {
 		return IpLiteral.parse(text) != null || (HOST.matcher(text).matches() && !text.matches("[0-9.]+"));

@@ -14,7 +14,7 @@ import io.macula.gossip.GossipPeer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One host to announce to, whose name is looked up again and again. Thread-safe.
+ * One host to announce to, whose name is resolved periodically. Thread-safe.
  */
 final class PeerHost {
 
@@ -31,10 +31,10 @@ final class PeerHost {
 	private volatile @Nullable String failure;
 
 	/**
-	 * Create a host, which stands for no address yet.
-	 * @param peer the host
-	 * @param source what named it, for operators
-	 * @param lookUps looks it up
+	 * Create a host that is not resolved yet.
+	 * @param peer the host and port
+	 * @param source the name of the peer source, for error messages
+	 * @param lookUps runs the look-ups
 	 */
 	PeerHost(PeerAddress peer, String source, PeerLookUps lookUps) {
 		this.peer = peer;
@@ -47,7 +47,7 @@ final class PeerHost {
 	}
 
 	/**
-	 * Look it up again, unless that is under way.
+	 * Resolve the name again, unless a look-up is in progress.
 	 */
 	void refresh() {
 		this.lookUps.run(this.underWay, this::lookUp);
@@ -58,8 +58,7 @@ final class PeerHost {
 	}
 
 	/**
-	 * What stood for the name before is kept while nobody knows it: a name server that
-	 * does not answer must not part nodes that hear each other.
+	 * Keeps the previous addresses if the name does not resolve, so that a DNS outage does not separate nodes that can reach each other.
 	 */
 	private void lookUp() {
 		try {
@@ -80,8 +79,8 @@ final class PeerHost {
 	}
 
 	/**
-	 * Describe it.
-	 * @param unsent why the last announcement to an address could not be sent, in words
+	 * Describe this host and its last error.
+	 * @param unsent the error of the last announcement to each address where sending failed
 	 */
 	GossipPeer describe(Map<InetSocketAddress, String> unsent) {
 		String lastError = Stream

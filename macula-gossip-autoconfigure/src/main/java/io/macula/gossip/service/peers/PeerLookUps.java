@@ -8,16 +8,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.macula.gossip.concurrent.ThreadFaults;
 
 /**
- * Runs what may take long to find out who the peers are.
+ * Runs the potentially slow steps of finding peers: querying sources and resolving names.
  *
- * @param resolver looks up host names
+ * @param resolver resolves host names
  * @param executor runs the look-ups
- * @param resolved is told when a name that stood for nothing stands for something
+ * @param resolved called when a name resolves for the first time
  */
 public record PeerLookUps(Resolver resolver, Executor executor, Runnable resolved) {
 
 	/**
-	 * Run a look-up, unless the last one of its kind still runs.
+	 * Run a look-up, unless the previous one with the same flag is still in progress.
 	 */
 	void run(AtomicBoolean underWay, Runnable lookUp) {
 		if (!underWay.compareAndSet(false, true)) {
@@ -35,13 +35,13 @@ public record PeerLookUps(Resolver resolver, Executor executor, Runnable resolve
 		}
 		catch (RuntimeException | Error ex) {
 			ThreadFaults.survived(ex);
-			// It is tried again at the next announcement
+			// Retried at the next announcement
 			underWay.set(false);
 		}
 	}
 
 	/**
-	 * Looks up a host name or reads an address.
+	 * Resolves a host name or parses an IP address.
 	 */
 	public interface Resolver {
 

@@ -17,9 +17,7 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom this node announces itself to one by one: the hosts that its sources tell, and the
- * nodes that announce themselves to it in that way and may not hear its multicasts.
- * Nothing here blocks. Thread-safe.
+ * The targets of this node's unicast announcements. These are the hosts from the peer sources, the learned peers, and the nodes that announce themselves by unicast and so may not receive multicast. Thread-safe and non-blocking.
  */
 public final class Peers {
 
@@ -32,14 +30,13 @@ public final class Peers {
 	private final Map<InetSocketAddress, String> failures = new ConcurrentHashMap<>();
 
 	/**
-	 * Create peers.
-	 * @param sources tell the hosts to announce this node to
-	 * @param defaultPort the port of hosts that are named without one
-	 * @param lookUps asks the sources and looks up names
-	 * @param maxNodes most hosts of one source, and most nodes that are announced to
-	 * because they announce themselves
-	 * @param keepHeard how long they are remembered when they are silent
-	 * @param learned the peers that links report
+	 * Create the peers.
+	 * @param sources supply the hosts to announce this node to
+	 * @param defaultPort the port for entries that have none
+	 * @param lookUps queries the sources and resolves names
+	 * @param maxNodes the maximum number of hosts per source, and of tracked unicast senders
+	 * @param keepHeard how long a silent unicast sender is remembered
+	 * @param learned the peers that linked nodes report
 	 */
 	public Peers(List<GossipPeerSource> sources, int defaultPort, PeerLookUps lookUps, int maxNodes, Duration keepHeard,
 			LearnedPeers learned) {
@@ -51,7 +48,7 @@ public final class Peers {
 	}
 
 	/**
-	 * Ask the sources again.
+	 * Query the sources again.
 	 */
 	public void refresh() {
 		this.sources.forEach(SourcedPeers::refresh);
@@ -62,7 +59,7 @@ public final class Peers {
 	}
 
 	/**
-	 * A node announced itself to this host by unicast.
+	 * Record a unicast announcement from a node.
 	 */
 	public void heard(NodeName node, InetSocketAddress source, long now) {
 		this.senders.announced(node, source, now);
@@ -70,8 +67,7 @@ public final class Peers {
 	}
 
 	/**
-	 * A node answered a unicast announcement, so it is the one on its host that gets
-	 * them.
+	 * Record a reply to a unicast announcement. It shows that this is the node on its host that receives them.
 	 */
 	public void answered(NodeName node, InetSocketAddress source, long now) {
 		this.senders.answered(node, source, now);
@@ -100,7 +96,7 @@ public final class Peers {
 	}
 
 	/**
-	 * Return where to send a farewell: to all who have announcements of this node.
+	 * Return where to send the leave message: the sources' hosts and the recent unicast senders.
 	 */
 	public Collection<InetSocketAddress> farewellTargets(long now) {
 		Set<InetSocketAddress> targets = sourcedTargets();
@@ -115,7 +111,7 @@ public final class Peers {
 	}
 
 	/**
-	 * An announcement was sent, or not.
+	 * Record the result of sending an announcement; the failure is {@code null} on success.
 	 */
 	public void sent(InetSocketAddress target, @Nullable String failure) {
 		if (failure == null) {

@@ -16,7 +16,7 @@ import io.macula.gossip.GossipPeerSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hosts that one source tells, which is asked again and again. Thread-safe.
+ * The hosts from one peer source, which is queried periodically. Thread-safe.
  */
 public final class SourcedPeers {
 
@@ -39,9 +39,9 @@ public final class SourcedPeers {
 	/**
 	 * Create an empty set.
 	 * @param source the source
-	 * @param defaultPort the port of hosts that are named without one
-	 * @param maxHosts most hosts that it may name, unless they were configured
-	 * @param lookUps asks it and looks up its names
+	 * @param defaultPort the port for entries that have none
+	 * @param maxHosts the maximum number of hosts that the source may return; does not apply to {@link FixedPeers}
+	 * @param lookUps queries the source and resolves its names
 	 */
 	SourcedPeers(GossipPeerSource source, int defaultPort, int maxHosts, PeerLookUps lookUps) {
 		this.source = source;
@@ -52,7 +52,7 @@ public final class SourcedPeers {
 	}
 
 	/**
-	 * Return the name by which operators know a source. It is of another's making too.
+	 * Return the display name of a source. The name comes from application code, so the class name is used if it is missing or cannot be read.
 	 */
 	public static String nameOf(GossipPeerSource source) {
 		try {
@@ -62,13 +62,13 @@ public final class SourcedPeers {
 			}
 		}
 		catch (RuntimeException | Error ex) {
-			// What it tells matters, not what it is called
+			// The source's peers are usable without its name
 		}
 		return source.getClass().getName();
 	}
 
 	/**
-	 * Ask the source again, and look its names up.
+	 * Query the source again, and resolve its names.
 	 */
 	void refresh() {
 		this.lookUps.run(this.underWay, this::ask);
@@ -83,8 +83,8 @@ public final class SourcedPeers {
 	}
 
 	/**
-	 * Describe the hosts, and what is wrong with the source.
-	 * @param unsent why the last announcement to an address could not be sent, in words
+	 * Describe the hosts, and any errors of the source.
+	 * @param unsent the error of the last announcement to each address where sending failed
 	 */
 	List<GossipPeer> list(Map<InetSocketAddress, String> unsent) {
 		List<GossipPeer> described = new ArrayList<>();
@@ -94,8 +94,7 @@ public final class SourcedPeers {
 	}
 
 	/**
-	 * What a source of another's making throws is told, whatever it is: who asks it has
-	 * other sources to ask.
+	 * The source is application code. Whatever it throws is recorded as its error, because the calling thread has other sources to query.
 	 */
 	private void ask() {
 		try {

@@ -72,7 +72,7 @@ final class UnicastSenders {
 	}
 
 	/**
-	 * Add all nodes that have announced themselves lately.
+	 * Add all nodes that have announced themselves recently.
 	 */
 	synchronized void addRecent(Set<InetSocketAddress> targets, long now) {
 		for (Sender sender : this.senders.values()) {
@@ -121,12 +121,12 @@ final class UnicastSenders {
 		private boolean owed;
 
 		/**
-		 * Until when it is known to receive what is sent to its host.
+		 * Until when the node is known to receive what is sent to its host.
 		 */
 		private long hearsUsUntil;
 
 		/**
-		 * Until when it knows the same of this node.
+		 * Until when the node knows that this node receives what is sent to this host.
 		 */
 		private long knowsUntil;
 
