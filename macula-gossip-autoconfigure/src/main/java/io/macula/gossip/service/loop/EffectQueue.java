@@ -8,10 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * What inputs led to, to be carried out in the order in which it arose, one thing at a
- * time and without the lock of the state. Whoever has put something in carries out what
- * there is, unless another thread is at it, which then does it all. Thread-safe; waits
- * for nobody but in {@link #finish(Duration)}.
+ * Runs the effects of inputs in order, one at a time, outside the state lock. The thread that added an effect drains the queue, unless another thread is already draining it and so runs that effect too. Thread-safe; only {@link #finish(Duration)} waits for another thread.
  */
 final class EffectQueue {
 
@@ -22,22 +19,22 @@ final class EffectQueue {
 	private final Consumer<Throwable> failed;
 
 	/**
-	 * Create an empty effectQueue.
-	 * @param failed takes what is thrown; the rest is carried out all the same
+	 * Create an empty queue.
+	 * @param failed receives what an effect throws; the remaining effects still run
 	 */
 	EffectQueue(Consumer<Throwable> failed) {
 		this.failed = failed;
 	}
 
 	/**
-	 * Add something. With the lock of the state held, which makes the order.
+	 * Queue an effect. Call with the state lock held, which defines the order.
 	 */
 	void add(Runnable action) {
 		this.waiting.add(action);
 	}
 
 	/**
-	 * Carry out what there is. Never with the lock of the state held.
+	 * Run the queued effects. Never call with the state lock held.
 	 */
 	void carryOut() {
 		while (!this.waiting.isEmpty() && !this.carrying.isHeldByCurrentThread() && this.carrying.tryLock()) {
@@ -51,9 +48,8 @@ final class EffectQueue {
 	}
 
 	/**
-	 * Carry out what there is, and wait for a thread that is at it. Does not wait where
-	 * what is carried out calls it.
-	 * @param patience how long to wait
+	 * Run the queued effects, first waiting for any thread that is draining the queue. Returns immediately if called from an effect.
+	 * @param patience the maximum time to wait
 	 */
 	void finish(Duration patience) {
 		if (this.carrying.isHeldByCurrentThread()) {

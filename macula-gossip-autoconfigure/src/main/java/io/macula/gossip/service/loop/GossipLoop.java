@@ -21,16 +21,12 @@ import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Owns the state of a session. Inputs come from the receiving thread, from the links and
- * from ticks on the {@code TaskScheduler}; a lock hands the state from one to the other,
- * so that there is one owner at a time. What an input leads to is carried out after the
- * lock is released, in order; whoever only looks at the state does without the lock.
- * Thread-safe.
+ * Drives the membership state machine of one session. Inputs come from the receiving thread, from the links and from ticks on the {@code TaskScheduler}, and a lock serializes them. Their effects run in order after the lock is released. Queries read a snapshot without the lock. Thread-safe.
  */
 public final class GossipLoop {
 
 	/**
-	 * How long the end waits for what is being carried out on another thread.
+	 * How long closing waits for effects that are running on another thread.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -59,12 +55,12 @@ public final class GossipLoop {
 	private boolean closed;
 
 	/**
-	 * Create a loop, in which nothing happens before {@link #open()}.
+	 * Create a loop that is idle until {@link #open()}.
 	 * @param settings the settings
 	 * @param firstAt when the first announcement is due
-	 * @param reporting takes what goes wrong, and who comes and goes
-	 * @param owner carries out what the inputs lead to
-	 * @param now the time now
+	 * @param reporting receives errors and membership changes for the log
+	 * @param owner runs the effects
+	 * @param now the current monotonic time, in nanoseconds
 	 */
 	public GossipLoop(GossipSettings settings, long firstAt, Reporting reporting, Owner owner, long now) {
 		this.transport = settings.transport();
@@ -84,8 +80,7 @@ public final class GossipLoop {
 	}
 
 	/**
-	 * Take every node down that is up, and nothing in from now on. Returns when that is
-	 * carried out.
+	 * Mark all nodes that are up as down, and ignore further inputs. Returns when the effects have run, or the wait for them has timed out.
 	 */
 	public void close() {
 		String line;
@@ -104,14 +99,14 @@ public final class GossipLoop {
 	}
 
 	/**
-	 * Return the nodes for those who only look at them.
+	 * Return a read-only view of the members.
 	 */
 	public MembershipView view() {
 		return this.membership.view();
 	}
 
 	/**
-	 * Put an announcement in. For a node that is known this is all that there is to do.
+	 * Process an announcement. A known node needs no further handling.
 	 */
 	public AnnouncementOutcome heard(Decoded.Announcement announcement, InetSocketAddress source) {
 		AnnouncementOutcome hearing;
@@ -144,7 +139,7 @@ public final class GossipLoop {
 	}
 
 	/**
-	 * Put something else in.
+	 * Apply any other input to the membership.
 	 */
 	public void input(Input input) {
 		this.lock.lock();
@@ -164,28 +159,28 @@ public final class GossipLoop {
 	}
 
 	/**
-	 * This node was announced just now.
+	 * Record that an announcement has just been sent.
 	 */
 	public void announced() {
 		input((membership, now) -> this.schedule.announced(now));
 	}
 
 	/**
-	 * Have this node announced now.
+	 * Request an immediate announcement.
 	 */
 	public void expedite() {
 		input((membership, now) -> this.schedule.expedite(now));
 	}
 
 	/**
-	 * Have this node announced before long, and not again and again.
+	 * Request an early announcement. Repeated requests are coalesced.
 	 */
 	public void announceSoon() {
 		input((membership, now) -> this.schedule.newcomer(membership.view().size(), now));
 	}
 
 	/**
-	 * Have a tick that the scheduler lost replaced.
+	 * Replace the pending tick if the scheduler has lost it.
 	 */
 	public void keepTicking() {
 		input((membership, now) -> {
@@ -231,8 +226,7 @@ public final class GossipLoop {
 	}
 
 	/**
-	 * A tick may wait behind many effects, or for the log. The others would take that for
-	 * silence and all probe this node, just when it has too much to do.
+	 * A tick may be delayed by many effects or by slow logging. Without an announcement, the other nodes would all probe this one just when it is overloaded.
 	 */
 	private void announceIfOverdue() {
 		this.lock.lock();
@@ -259,7 +253,7 @@ public final class GossipLoop {
 	}
 
 	/**
-	 * Have the next tick come when something is next due. Only with the lock held.
+	 * Request a tick for the next deadline. Call with the lock held.
 	 */
 	private void wantTick(long now) {
 		if (!this.opened) {
@@ -279,7 +273,7 @@ public final class GossipLoop {
 	}
 
 	/**
-	 * An input led to something. With the lock held.
+	 * Queue an effect of an input. Called with the lock held.
 	 */
 	private void arose(Effect effect) {
 		if (effect instanceof Effect.Up up) {
@@ -312,7 +306,7 @@ public final class GossipLoop {
 	}
 
 	/**
-	 * Something that happened.
+	 * An event to apply to the membership, under the lock.
 	 */
 	public interface Input {
 
@@ -321,19 +315,17 @@ public final class GossipLoop {
 	}
 
 	/**
-	 * Carries out what the inputs lead to, without blocking, and not while the state is
-	 * locked.
+	 * Runs the effects of inputs. It is called without the state lock, and must not block.
 	 */
 	public interface Owner extends Effect.Executor {
 
 		/**
-		 * The loop runs.
+		 * Called on each tick of the loop.
 		 */
 		void ticked(long now);
 
 		/**
-		 * Announce this node. Any thread that puts something in may call it, several at
-		 * once.
+		 * Announce this node. Any thread that submits an input may call this, and calls may be concurrent.
 		 */
 		void announce();
 

@@ -13,13 +13,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * The ticks of a loop, of which one is under way at a time, by numbers that grow. Its
- * owner guards it with a lock, but for {@link #schedule(Tick)} and {@link #cancel()},
- * which call the scheduler: for one thread at a time, without that lock.
+ * Schedules the ticks of the loop. Ticks have increasing numbers, and one is pending at a time.
  * <p>
- * A scheduler may refuse a tick, lose it, or bring it late. One that is overdue is
- * replaced, and whichever of the two comes first counts: so that one that brings every
- * tick late still brings some.
+ * A scheduler may reject a tick, lose it, or run it late. An overdue tick is replaced, and whichever of the two runs first counts, so the loop makes progress even if every tick is late.
+ * <p>
+ * Guarded by the owner's lock, except for {@link #schedule(Tick)} and {@link #cancel()}. Those call the scheduler, and must be called without that lock, by one thread at a time.
  */
 final class LoopTicks {
 
@@ -46,7 +44,7 @@ final class LoopTicks {
 	private boolean underWay;
 
 	/**
-	 * The scheduler did not take the last one: there is no need to wait for it long.
+	 * Whether the scheduler rejected the last tick. If so, it is replaced after the initial timeout.
 	 */
 	private volatile boolean lastRefused;
 
@@ -57,13 +55,12 @@ final class LoopTicks {
 	private @Nullable ScheduledFuture<?> future;
 
 	/**
-	 * Create ticks, none of which is under way.
-	 * @param scheduler brings them
-	 * @param time the clock that the times of ticks are by
-	 * @param interval time between two announcements
-	 * @param tick takes each, with its number
-	 * @param refused takes what the scheduler throws, once it has thrown for some time:
-	 * one that is shutting down refuses too, and the owner is stopped next
+	 * Create an instance with no pending tick.
+	 * @param scheduler runs the ticks
+	 * @param time the monotonic clock for tick times, in nanoseconds
+	 * @param interval the time between two announcements
+	 * @param tick called for each tick, with its number
+	 * @param refused receives what the scheduler throws, but only after it has failed for some time: a scheduler that is shutting down also rejects tasks, and the owner is stopped next
 	 */
 	LoopTicks(TaskScheduler scheduler, LongSupplier time, Duration interval, LongConsumer tick,
 			Consumer<Throwable> refused) {
@@ -76,10 +73,10 @@ final class LoopTicks {
 	}
 
 	/**
-	 * Ask for a tick.
-	 * @param wanted when it is to come
-	 * @param now the time now
-	 * @return what to schedule, or {@code null} if the one under way does
+	 * Request a tick.
+	 * @param wanted when it should run
+	 * @param now the current time
+	 * @return the tick to schedule, or {@code null} if the pending one is early enough
 	 */
 	@Nullable Tick want(long wanted, long now) {
 		if (this.underWay && this.at - wanted <= 0) {
@@ -93,9 +90,9 @@ final class LoopTicks {
 	}
 
 	/**
-	 * Ask for another tick if the one under way is overdue.
-	 * @param now the time now
-	 * @return what to schedule, or {@code null} if it is not
+	 * Request a replacement if the pending tick is overdue.
+	 * @param now the current time
+	 * @return the tick to schedule, or {@code null} if none is overdue
 	 */
 	@Nullable Tick replaceLost(long now) {
 		if (!this.underWay || now - this.at <= (this.lastRefused ? this.firstPatience : this.patience)) {
@@ -108,8 +105,8 @@ final class LoopTicks {
 	}
 
 	/**
-	 * A tick has come.
-	 * @return whether it counts
+	 * Record that the scheduler has run a tick.
+	 * @return {@code false} if the tick is stale and must be ignored
 	 */
 	boolean arrived(long number, long now) {
 		if (number < this.oldestThatCounts) {
@@ -124,7 +121,7 @@ final class LoopTicks {
 	}
 
 	/**
-	 * Have the scheduler bring a tick, unless another has been asked for since.
+	 * Submit a tick to the scheduler, unless a newer one has been requested.
 	 */
 	void schedule(Tick wanted) {
 		if (wanted.number() != this.newest) {
@@ -141,8 +138,8 @@ final class LoopTicks {
 		}
 		catch (RuntimeException | Error ex) {
 			ThreadFaults.survived(ex);
-			// It counts as lost. Where the scheduler is shutting down it will stop us
-			// next; if not, health shows that the loop does not run.
+			// The tick counts as lost. If the scheduler is shutting down, the loop is
+			// stopped next; otherwise the health indicator shows that it is not running.
 			long now = this.time.getAsLong();
 			if (!this.lastRefused) {
 				this.refusedSince = now;
@@ -155,7 +152,7 @@ final class LoopTicks {
 	}
 
 	/**
-	 * Let no tick come any more.
+	 * Cancel the most recently scheduled tick.
 	 */
 	void cancel() {
 		ScheduledFuture<?> scheduled = this.future;
@@ -167,9 +164,9 @@ final class LoopTicks {
 	/**
 	 * A tick to be scheduled.
 	 *
-	 * @param number its number
-	 * @param at when it is to come
-	 * @param instead whether the one before need not come any more
+	 * @param number its sequence number
+	 * @param at when it should run
+	 * @param instead whether it cancels the previous tick
 	 */
 	record Tick(long number, long at, boolean instead) {
 

@@ -7,8 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes lines for the log of who comes and goes, at most one a second however many do.
- * Not thread-safe.
+ * Batches membership changes into log lines, at most one per second. Not thread-safe.
  */
 final class MembershipLog {
 
@@ -39,7 +38,7 @@ final class MembershipLog {
 	}
 
 	/**
-	 * Return whether there are changes that no line told yet.
+	 * Return whether there are changes that have not been logged yet.
 	 */
 	boolean isWaiting() {
 		return !this.changes.isEmpty();
@@ -65,8 +64,7 @@ final class MembershipLog {
 	}
 
 	/**
-	 * Return a line with the changes so far whenever the last one was, or {@code null} if
-	 * there are none.
+	 * Return a line with the changes so far, ignoring the rate limit, or {@code null} if there are none.
 	 */
 	@Nullable String takeLastLine() {
 		if (this.changes.isEmpty()) {
