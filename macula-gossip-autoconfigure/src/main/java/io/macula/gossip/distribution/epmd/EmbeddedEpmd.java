@@ -21,17 +21,16 @@ import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.net.QuietClose;
 
 /**
- * An EPMD in this process, for a host on which no real one runs (ERTS User's Guide,
- * "Distribution Protocol", section "EPMD Protocol"). Serves BEAM nodes and JVM nodes
- * alike, on one daemon thread of its own. As in epmd itself only peers on this host may
- * register a node, and all may look up; unlike there nobody can end it from outside. Safe
- * for use by several threads.
+ * An in-process EPMD for hosts that do not run one (ERTS User's Guide, "Distribution
+ * Protocol", section "EPMD Protocol"). It serves BEAM and JVM nodes on its own daemon
+ * thread. As with epmd, only local clients may register a node, and any client may look
+ * one up. Unlike epmd, it cannot be stopped by a client. Thread-safe.
  */
 public final class EmbeddedEpmd implements AutoCloseable {
 
 	/**
-	 * Connections that may wait to be accepted: room for all nodes of a host at once,
-	 * which come when the EPMD before has died.
+	 * The accept backlog. It fits all nodes of a host, which reconnect at once when the
+	 * previous EPMD dies.
 	 */
 	private static final int BACKLOG = 1024;
 
@@ -51,14 +50,14 @@ public final class EmbeddedEpmd implements AutoCloseable {
 	}
 
 	/**
-	 * Start an EPMD. Returns when it listens.
-	 * @param port the port to listen on, 1 to 65535; or 0 for any that is free
-	 * @param addresses the addresses to listen on; all where there is none or the
-	 * wildcard address. 127.0.0.1 is always among them
-	 * @param limits what clients are granted
+	 * Start an EPMD and return once it is listening.
+	 * @param port the port to listen on, 1 to 65535, or 0 for any free port
+	 * @param addresses the addresses to listen on; all addresses if it is empty or
+	 * contains the wildcard address. 127.0.0.1 is always included
+	 * @param limits the limits on clients
 	 * @return the running EPMD
-	 * @throws EpmdException with {@link Reason#PORT_UNAVAILABLE} if it cannot listen, for
-	 * example because another EPMD does
+	 * @throws EpmdException with {@link Reason#PORT_UNAVAILABLE} if the port cannot be
+	 * bound, for example because another EPMD uses it
 	 */
 	public static EmbeddedEpmd start(int port, Collection<InetAddress> addresses, EpmdLimits limits)
 			throws EpmdException {
@@ -74,9 +73,8 @@ public final class EmbeddedEpmd implements AutoCloseable {
 		};
 		boolean started = false;
 		try {
-			// The first close of a channel in a JVM needs a file descriptor of its own;
-			// let
-			// it not be one that is closed because none are left
+			// The first channel close in a JVM needs a file descriptor of its own.
+			// Trigger it now, before descriptors can run out
 			SocketChannel.open().close();
 			int boundPort = port;
 			List<ServerSocketChannel> listeners = new ArrayList<>();
@@ -105,7 +103,7 @@ public final class EmbeddedEpmd implements AutoCloseable {
 		}
 		finally {
 			if (!started) {
-				// Else the port might be bound for ever, and not served
+				// Otherwise the port could stay bound forever without being served
 				ThreadFaults.insist(closing);
 			}
 		}
@@ -126,24 +124,25 @@ public final class EmbeddedEpmd implements AutoCloseable {
 	}
 
 	/**
-	 * Return the port.
-	 * @return the port that is listened on, 1 to 65535
+	 * Return the listening port.
+	 * @return the port, 1 to 65535
 	 */
 	public int getPort() {
 		return this.port;
 	}
 
 	/**
-	 * Say whether clients are served.
-	 * @return whether this was neither closed nor ended by a failure, which is logged
+	 * Return whether this EPMD is serving clients.
+	 * @return {@code false} if it was closed or has stopped after a failure, which is
+	 * logged
 	 */
 	public boolean isRunning() {
 		return this.loop.isRunning();
 	}
 
 	/**
-	 * Close the port and all connections: the nodes that are registered notice at once.
-	 * Returns when that is done, within 2 s at most.
+	 * Close the port and all connections, which registered nodes detect immediately.
+	 * Blocks until that is done, for at most 2 s.
 	 */
 	@Override
 	public void close() {

@@ -5,11 +5,11 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the embedded EPMD answers to a request.
+ * The embedded EPMD's response to a request.
  *
  * @param bytes the bytes to send
- * @param registeredName the name that stands registered as long as the connection does,
- * or {@code null} if the connection has to end after the answer
+ * @param registeredName the name that stays registered while the connection is open, or
+ * {@code null} if the connection must be closed after the response
  */
 record EpmdAnswer(ByteBuffer bytes, @Nullable String registeredName) {
 

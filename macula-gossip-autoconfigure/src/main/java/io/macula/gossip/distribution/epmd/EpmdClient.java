@@ -11,16 +11,16 @@ import io.macula.gossip.distribution.epmd.EpmdException.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one EPMD (ERTS User's Guide, "Distribution Protocol", section "EPMD Protocol").
- * Holds no connection and no thread itself: each call makes a connection of its own and
- * blocks its caller, at most for both timeouts. Answers are taken for hostile: bounded in
- * length and time, and refused unless they are exactly what the protocol has. Immutable
- * and safe for use by several threads.
+ * A client for one EPMD (ERTS User's Guide, "Distribution Protocol", section "EPMD
+ * Protocol"). It holds no connection or thread: each call opens its own connection and
+ * blocks for at most the connect timeout plus the read timeout. Responses are untrusted,
+ * so they are bounded in length and time, and rejected unless they match the protocol
+ * exactly. Immutable and thread-safe.
  */
 public final class EpmdClient {
 
 	/**
-	 * The most that is read of an answer about all nodes: some five hundred.
+	 * Maximum number of bytes read from a NAMES response, enough for about 500 nodes.
 	 */
 	static final int MAX_NAMES_BYTES = 16 * 1024;
 
@@ -37,12 +37,12 @@ public final class EpmdClient {
 	private final Duration readTimeout;
 
 	/**
-	 * Create a client. Nothing is sent yet.
-	 * @param host the host name or address of the EPMD; a name is resolved at each call
-	 * @param port its port
-	 * @param connectTimeout the most that connecting may take, from 1 ms to an hour
-	 * @param readTimeout the most that a whole answer may take, from 1 ms to an hour
-	 * @throws IllegalArgumentException if a value is outside its range
+	 * Create a client without connecting.
+	 * @param host the host name or address of the EPMD; a name is resolved on each call
+	 * @param port the EPMD port
+	 * @param connectTimeout the connect timeout, from 1 ms to an hour
+	 * @param readTimeout the timeout for a complete response, from 1 ms to an hour
+	 * @throws IllegalArgumentException if a value is out of range
 	 */
 	public EpmdClient(String host, int port, Duration connectTimeout, Duration readTimeout) {
 		this.host = host;
@@ -52,11 +52,11 @@ public final class EpmdClient {
 	}
 
 	/**
-	 * Look a node up ({@code PORT_PLEASE2_REQ}).
-	 * @param name the node name's part before the {@code @}
-	 * @return the node, or empty if this EPMD has none of that name
-	 * @throws EpmdException if there is no answer, or none that can be understood
-	 * @throws IllegalArgumentException if the name is none, as {@link EpmdNode} has it
+	 * Look up a node ({@code PORT_PLEASE2_REQ}).
+	 * @param name the part of the node name before the {@code @}
+	 * @return the node, or empty if the name is not registered
+	 * @throws EpmdException if the response is missing or malformed
+	 * @throws IllegalArgumentException if the name is invalid; see {@link EpmdNode}
 	 */
 	public Optional<EpmdNode> lookUp(String name) throws EpmdException {
 		if (!EpmdProtocol.isName(name)) {
@@ -106,10 +106,10 @@ public final class EpmdClient {
 	}
 
 	/**
-	 * Ask for all nodes ({@code NAMES_REQ}).
-	 * @return the port of each by its name, of as many as fit into
+	 * List all registered nodes ({@code NAMES_REQ}).
+	 * @return the ports by node name, for as many nodes as fit into
 	 * {@value #MAX_NAMES_BYTES} bytes
-	 * @throws EpmdException if there is no answer, or none that can be understood
+	 * @throws EpmdException if the response is missing or malformed
 	 */
 	Map<String, Integer> names() throws EpmdException {
 		try (EpmdExchange exchange = open()) {
@@ -119,7 +119,7 @@ public final class EpmdClient {
 
 	static Map<String, Integer> names(EpmdExchange exchange) throws EpmdException {
 		exchange.send(EpmdProtocol.request(EpmdProtocol.NAMES_REQ, new byte[0]));
-		// Its own port, which was asked
+		// Skip EPMD's own port, which is already known
 		exchange.read(4);
 		String text = new String(exchange.readToEnd(MAX_NAMES_BYTES), StandardCharsets.UTF_8);
 		Map<String, Integer> ports = new HashMap<>();
@@ -141,7 +141,7 @@ public final class EpmdClient {
 				}
 			}
 			catch (NumberFormatException ex) {
-				// Whoever wants this node asks for it by itself
+				// Skip the line; the node can still be looked up individually
 			}
 		}
 	}
@@ -149,9 +149,9 @@ public final class EpmdClient {
 	/**
 	 * Register a node ({@code ALIVE2_REQ}).
 	 * @param node the node to register
-	 * @return the registration, which stands until it is closed or lost
-	 * @throws EpmdException if EPMD did not take it, with {@link Reason#REFUSED} where
-	 * the name is taken
+	 * @return the registration, which lasts until it is closed or lost
+	 * @throws EpmdException if the registration failed, with {@link Reason#REFUSED} if
+	 * the name is in use
 	 */
 	public EpmdRegistration register(EpmdNode node) throws EpmdException {
 		return register(node, open());
@@ -177,7 +177,8 @@ public final class EpmdClient {
 			return registration;
 		}
 		finally {
-			// Else the name would be taken by nobody, whatever went wrong
+			// After any failure, an open connection could keep the name registered with
+			// no owner
 			if (registration == null) {
 				exchange.close();
 			}
@@ -203,8 +204,8 @@ public final class EpmdClient {
 			.array();
 	}
 
-	// epmd has one result for every refusal; the others that it knows (a name too long
-	// or not UTF-8) cannot come of an EpmdNode
+	// epmd uses one result code for every refusal. Its other causes (a name that is too
+	// long or not UTF-8) cannot occur with an EpmdNode
 	private static EpmdException refused(EpmdNode node, String peer, int result) {
 		return new EpmdException(Reason.REFUSED,
 				"EPMD at %s refused the registration: name '%s' is already registered on this host (result %d); choose another name or stop the node that uses it"

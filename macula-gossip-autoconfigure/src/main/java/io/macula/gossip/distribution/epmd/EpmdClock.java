@@ -5,20 +5,20 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Time as the registrar sees it, so that its tests need not wait for it.
+ * The registrar's time source, which tests replace to avoid waiting.
  */
 interface EpmdClock {
 
 	/**
 	 * Return the monotonic time.
-	 * @return nanoseconds from some arbitrary start
+	 * @return nanoseconds since an arbitrary origin
 	 */
 	long nanoTime();
 
 	/**
-	 * Block for a while, or until there is no reason to any more.
-	 * @param duration for how long
-	 * @param closing ends the wait early when it is at zero
+	 * Block until the duration has passed or the latch is released.
+	 * @param duration the maximum time to wait
+	 * @param closing ends the wait early when it reaches zero
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	void pause(Duration duration, CountDownLatch closing) throws InterruptedException;
@@ -28,7 +28,7 @@ interface EpmdClock {
 	}
 
 	/**
-	 * The real time.
+	 * The system clock.
 	 */
 	final class SystemClock implements EpmdClock {
 

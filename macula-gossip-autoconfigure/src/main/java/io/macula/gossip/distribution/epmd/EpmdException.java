@@ -5,9 +5,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An exchange with an EPMD failed, or the embedded one could not be started. The message
- * names host, port and cause in words and says what to do; it is fit for a log or an
- * operator.
+ * Thrown when an EPMD request fails or the embedded EPMD cannot start. The message gives
+ * the host, port, cause and fix, so it can be logged or shown to an operator as it is.
  */
 public final class EpmdException extends IOException {
 
@@ -27,33 +26,34 @@ public final class EpmdException extends IOException {
 	}
 
 	/**
-	 * What went wrong.
+	 * The kind of failure.
 	 */
 	public enum Reason {
 
 		/**
-		 * No connection: nothing listens there, or no route leads there.
+		 * The connection failed: nothing listens on the port, or there is no route.
 		 */
 		UNREACHABLE,
 
 		/**
-		 * Connected, but the answer was not complete in time.
+		 * The connection succeeded, but the response was not complete in time.
 		 */
 		TIMED_OUT,
 
 		/**
-		 * The connection ended before the answer was complete, or a registration's
+		 * The connection closed before the response was complete, or a registration's
 		 * connection was lost.
 		 */
 		CLOSED,
 
 		/**
-		 * EPMD did not take the registration; the name is taken.
+		 * EPMD refused a registration because the name is in use, or {@link NodePorts}
+		 * found no node with the name.
 		 */
 		REFUSED,
 
 		/**
-		 * The answer is none that the protocol knows.
+		 * The response violates the protocol.
 		 */
 		MALFORMED,
 

@@ -18,9 +18,9 @@ import io.macula.gossip.net.Sockets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One TCP connection to an EPMD: a request goes out, its answer comes in, all within one
- * deadline, so that a peer that sends a byte now and then holds nobody up. Used by one
- * thread; only {@link #close()} may come from another.
+ * One TCP connection to an EPMD, carrying a request and its response. One deadline covers
+ * the whole exchange, so a peer that trickles bytes cannot block the caller. Used by one
+ * thread; only {@link #close()} may be called from another.
  */
 final class EpmdExchange implements AutoCloseable {
 
@@ -82,9 +82,9 @@ final class EpmdExchange implements AutoCloseable {
 	}
 
 	/**
-	 * Send a request and start the time within which its answer has to be complete.
+	 * Send a request and start the response timeout.
 	 * @param request the bytes to send
-	 * @throws EpmdException if the connection is gone
+	 * @throws EpmdException if the connection is lost
 	 */
 	void send(byte[] request) throws EpmdException {
 		this.deadline = System.nanoTime() + this.readTimeout.toNanos();
@@ -97,10 +97,10 @@ final class EpmdExchange implements AutoCloseable {
 	}
 
 	/**
-	 * Read a part of the answer.
+	 * Read part of the response.
 	 * @param length the number of bytes, which the caller has bounded
 	 * @return exactly that many bytes
-	 * @throws EpmdException if they do not come in time or the connection ends
+	 * @throws EpmdException if the read times out or the connection closes
 	 */
 	ByteBuffer read(int length) throws EpmdException {
 		byte[] bytes = new byte[length];
@@ -116,10 +116,10 @@ final class EpmdExchange implements AutoCloseable {
 	}
 
 	/**
-	 * Read what is left of the answer, until the connection ends.
-	 * @param most how many bytes to read at most
+	 * Read the rest of the response, until the connection closes.
+	 * @param most the maximum number of bytes to read
 	 * @return the bytes
-	 * @throws EpmdException if they do not come in time
+	 * @throws EpmdException if the read times out
 	 */
 	byte[] readToEnd(int most) throws EpmdException {
 		byte[] bytes = new byte[Math.min(FIRST_BYTES, most)];
@@ -156,9 +156,9 @@ final class EpmdExchange implements AutoCloseable {
 	}
 
 	/**
-	 * Block until the connection ends. EPMD says nothing on the connection of a
-	 * registration, so anything that it does say ends it too.
-	 * @return why the connection ended, or {@code null} if {@link #close()} did it
+	 * Block until the connection closes. EPMD sends nothing more on a registration's
+	 * connection, so any received data also closes it.
+	 * @return the cause, or {@code null} if {@link #close()} was called
 	 */
 	@Nullable EpmdException awaitEnd() {
 		EpmdException loss;

@@ -3,16 +3,16 @@ package io.macula.gossip.distribution.epmd;
 import java.time.Duration;
 
 /**
- * What the embedded EPMD grants its clients, so that a hostile one costs little.
+ * Limits on the embedded EPMD's clients, which bound the cost of a hostile one.
  *
- * @param connections the most connections that have not registered a node, 1 to 65536; at
- * one more the oldest of them is closed. More let more clients ask at the same moment and
- * cost a file descriptor and half a kilobyte each
- * @param registrations the most registered nodes, 1 to 65536; one more is refused. Each
- * costs a file descriptor
- * @param requestTimeout the most that a connection may take from its start until its
- * request is in and the answer is out, from 1 ms to an hour. A longer one is patient with
- * slow networks and with those that mean to hold connections
+ * @param connections the maximum number of connections that have not registered a node, 1
+ * to 65536. Beyond it, the oldest one is closed. A higher value allows more concurrent
+ * requests, and each connection costs a file descriptor and half a kilobyte
+ * @param registrations the maximum number of registered nodes, 1 to 65536. Further
+ * registrations are refused. Each costs a file descriptor
+ * @param requestTimeout the maximum time from accepting a connection until its response
+ * is sent, from 1 ms to an hour. A longer timeout tolerates slow networks, but lets
+ * hostile clients hold connections longer
  */
 public record EpmdLimits(int connections, int registrations, Duration requestTimeout) {
 

@@ -1,30 +1,29 @@
 package io.macula.gossip.distribution.epmd;
 
 /**
- * What EPMD knows of a node: what a registration tells it and what a look-up gets back
- * (ERTS User's Guide, "Distribution Protocol", sections "Register a Node in EPMD" and
- * "Get the Distribution Port of a Node"). Immutable.
+ * A node's entry in EPMD, as sent in a registration and returned by a look-up (ERTS
+ * User's Guide, "Distribution Protocol", sections "Register a Node in EPMD" and "Get the
+ * Distribution Port of a Node"). Immutable.
  *
- * @param name the node name's part before the {@code @}: 1 to 255 characters, none of
- * them a control or space character or {@code @}
+ * @param name the part of the node name before the {@code @}: 1 to 255 characters, with
+ * no control character, space or {@code @}
  * @param port the TCP port on which the node accepts links, 1 to 65535
- * @param hidden whether the node says that it keeps out of the others' lists of visible
- * nodes; a BEAM node never says so here, only when it links
- * @param lowestVersion the lowest distribution version it speaks, 0 to
+ * @param hidden whether the node registers as a hidden node; a BEAM node never does, and
+ * declares that only in the handshake
+ * @param lowestVersion the lowest supported distribution version, 0 to
  * {@code highestVersion}
- * @param highestVersion the highest distribution version it speaks, at most 65535; one
- * below 6 gets creations of 1 to 3 only
+ * @param highestVersion the highest supported distribution version, at most 65535; below
+ * 6, the node only gets creations from 1 to 3
  */
 public record EpmdNode(String name, int port, boolean hidden, int lowestVersion, int highestVersion) {
 
 	/**
-	 * The distribution version that every OTP from 25 on speaks, and this product with
-	 * it.
+	 * The distribution version used by OTP 25 and later, and by this library.
 	 */
 	public static final int DISTRIBUTION_VERSION = 6;
 
 	/**
-	 * Create a description.
+	 * Create an entry.
 	 * @throws IllegalArgumentException if a value is outside its range
 	 */
 	public EpmdNode {
@@ -44,11 +43,11 @@ public record EpmdNode(String name, int port, boolean hidden, int lowestVersion,
 	}
 
 	/**
-	 * Create a description of a node that speaks version {@value #DISTRIBUTION_VERSION}.
-	 * @param name the node name's part before the {@code @}
+	 * Create an entry for a node that supports version {@value #DISTRIBUTION_VERSION}.
+	 * @param name the part of the node name before the {@code @}
 	 * @param port the TCP port on which the node accepts links, 1 to 65535
-	 * @param hidden whether the node keeps out of the others' lists of visible nodes
-	 * @throws IllegalArgumentException if a value is outside its range
+	 * @param hidden whether the node registers as a hidden node
+	 * @throws IllegalArgumentException if a value is out of range
 	 */
 	public EpmdNode(String name, int port, boolean hidden) {
 		this(name, port, hidden, DISTRIBUTION_VERSION, DISTRIBUTION_VERSION);

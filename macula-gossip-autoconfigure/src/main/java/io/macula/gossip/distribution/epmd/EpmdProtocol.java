@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers and limits of the EPMD protocol (ERTS User's Guide, "Distribution Protocol",
- * section "EPMD Protocol"). Every integer on the wire is big-endian; every request is
- * preceded by its length in two bytes, no answer is.
+ * Constants and limits of the EPMD protocol (ERTS User's Guide, "Distribution Protocol",
+ * section "EPMD Protocol"). Integers are big-endian. Requests have a two-byte length
+ * prefix, and responses have none.
  */
 final class EpmdProtocol {
 
@@ -42,14 +42,14 @@ final class EpmdProtocol {
 	static final byte REFUSED = 1;
 
 	/**
-	 * Lowest "highest version" of a node that understands 32-bit creations and so gets an
-	 * {@code ALIVE2_X_RESP}.
+	 * A node whose highest version is at least this one supports 32-bit creations, and so
+	 * receives an {@code ALIVE2_X_RESP}.
 	 */
 	static final int FIRST_VERSION_WITH_BIG_CREATION = 6;
 
 	/**
-	 * Most characters of a name, as in epmd itself; {@value #MAX_NAME_BYTES} bytes at
-	 * most.
+	 * Maximum length of a name in characters, as in epmd. That is at most
+	 * {@value #MAX_NAME_BYTES} bytes.
 	 */
 	static final int MAX_NAME_LENGTH = 255;
 
@@ -58,7 +58,7 @@ final class EpmdProtocol {
 	static final int MAX_EXTRA_BYTES = MAX_NAME_BYTES;
 
 	/**
-	 * Bytes of an {@code ALIVE2_REQ} beside its name and its extra bytes.
+	 * Size of an {@code ALIVE2_REQ} in bytes, excluding the name and the extra field.
 	 */
 	static final int ALIVE2_REQ_OVERHEAD = 13;
 
@@ -74,10 +74,11 @@ final class EpmdProtocol {
 	}
 
 	/**
-	 * Say whether a text can be registered: the part of a node name before the {@code @}.
-	 * @param name the text
+	 * Return whether a name (the part of a node name before the {@code @}) can be
+	 * registered.
+	 * @param name the name
 	 * @return whether it has 1 to {@value #MAX_NAME_LENGTH} characters, none of which
-	 * could forge a line of a NAMES answer
+	 * could forge a line of a NAMES response
 	 */
 	static boolean isName(String name) {
 		int length = name.codePointCount(0, name.length());
@@ -85,9 +86,9 @@ final class EpmdProtocol {
 	}
 
 	/**
-	 * Say whether a text can be asked for, as epmd has it: it may be one that nobody
-	 * could register.
-	 * @param name the text
+	 * Return whether a name can be looked up. As in epmd, this includes names that cannot
+	 * be registered.
+	 * @param name the name
 	 * @return whether it has 1 to {@value #MAX_NAME_LENGTH} characters, and no NUL
 	 */
 	static boolean canBeLookedUp(String name) {
@@ -123,9 +124,9 @@ final class EpmdProtocol {
 	}
 
 	/**
-	 * Put a length before a request that carries at most a name.
-	 * @param opcode what is asked for
-	 * @param body what follows the opcode
+	 * Encode a length-prefixed request that carries at most a name.
+	 * @param opcode the request type
+	 * @param body the bytes after the opcode
 	 * @return the bytes to send
 	 */
 	static byte[] request(byte opcode, byte[] body) {

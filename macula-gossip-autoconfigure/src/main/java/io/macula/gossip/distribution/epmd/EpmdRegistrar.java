@@ -17,20 +17,19 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a node registered with the EPMD of its host from {@link #start()} to
- * {@link #close()}. An EPMD that answers at 127.0.0.1 is used, whoever serves it. Where
- * none answers, and settings allow it, this process serves the port: of several that try
- * the first to bind it wins, and the others register with the winner. The connection of
- * the registration tells when that EPMD is gone; then the same begins anew at once, so
- * that another process has taken over within 2 s. Safe for use by several threads; all
- * that blocks is done on one thread.
+ * Keeps a node registered with its host's EPMD from {@link #start()} to {@link #close()}.
+ * It uses any EPMD that responds on 127.0.0.1. If none does and the settings allow it,
+ * this process starts an embedded EPMD. When several processes try, the first to bind the
+ * port wins and the others register with it. The registration's connection closes when
+ * that EPMD exits. The procedure then restarts immediately, so another process takes over
+ * within 2 s. Thread-safe; all blocking work runs on one thread.
  */
 public final class EpmdRegistrar implements AutoCloseable {
 
 	private static final Log logger = LogFactory.getLog(EpmdRegistrar.class);
 
 	/**
-	 * Where BEAM nodes, too, look for the EPMD of their host.
+	 * The address at which BEAM nodes also look for their host's EPMD.
 	 */
 	private static final String LOCALHOST = "127.0.0.1";
 
@@ -70,11 +69,11 @@ public final class EpmdRegistrar implements AutoCloseable {
 	private boolean closedBefore;
 
 	/**
-	 * Create a registrar. Nothing happens yet.
+	 * Create a registrar without starting it.
 	 * @param node the node to register
-	 * @param settings where and how
-	 * @param threads makes the one thread that all work is done on
-	 * @param listener hears how the registration fares, on that thread
+	 * @param settings the EPMD settings
+	 * @param threads creates the registrar's single thread
+	 * @param listener notified of registration changes, on that thread
 	 */
 	public EpmdRegistrar(EpmdNode node, EpmdSettings settings, ThreadFactory threads, EpmdListener listener) {
 		this(node, settings, threads, listener, EpmdClock.system(), new SplittableRandom());
@@ -92,7 +91,7 @@ public final class EpmdRegistrar implements AutoCloseable {
 	}
 
 	/**
-	 * Start to register the node. Returns at once.
+	 * Start registering the node in the background.
 	 * @throws IllegalStateException if this was started or closed before
 	 */
 	public void start() {
@@ -104,8 +103,8 @@ public final class EpmdRegistrar implements AutoCloseable {
 	}
 
 	/**
-	 * Say whether this process serves the port of EPMD for this node.
-	 * @return whether it does
+	 * Return whether this registrar is running an embedded EPMD.
+	 * @return {@code true} if it is
 	 */
 	public boolean isEmbedded() {
 		EmbeddedEpmd embedded = this.embedded;
@@ -113,10 +112,10 @@ public final class EpmdRegistrar implements AutoCloseable {
 	}
 
 	/**
-	 * Unregister the node and close the embedded EPMD, if there is one; the other nodes
-	 * on this host notice at once and register elsewhere. Returns when that is done. An
-	 * attempt to register that is under way is not waited for longer than 2 s; it ends by
-	 * itself within the timeouts and comes to nothing. The listener hears nothing of it.
+	 * Unregister the node and close the embedded EPMD, if any. Other nodes on this host
+	 * detect that immediately and register elsewhere. Blocks until done, but waits at
+	 * most 2 s for a registration attempt in progress. Such an attempt ends within its
+	 * timeouts and is discarded. The listener is not notified.
 	 */
 	@Override
 	public void close() {
@@ -146,8 +145,8 @@ public final class EpmdRegistrar implements AutoCloseable {
 	}
 
 	/**
-	 * Register and stay registered, whatever goes wrong: without this thread the node
-	 * would never be registered again.
+	 * Register and hold the registration. Survives any failure, because without this
+	 * thread the node would never be registered again.
 	 */
 	private void registerAndHold() {
 		EpmdRegistration registration = null;
@@ -161,7 +160,7 @@ public final class EpmdRegistrar implements AutoCloseable {
 			}
 		}
 		catch (InterruptedException ex) {
-			// Nobody has reason to: it ends when it is closed
+			// Interrupts are ignored; only close() ends this thread
 			close(registration);
 		}
 		catch (RuntimeException | Error ex) {
@@ -177,7 +176,7 @@ public final class EpmdRegistrar implements AutoCloseable {
 			logger.warn("Failed to register '%s' with EPMD; retrying: %s".formatted(this.node.name(), failure));
 		}
 		catch (RuntimeException | Error ex) {
-			// What failed may fail the log too, and this thread must go on
+			// Logging may fail for the same reason, and this thread must survive
 		}
 	}
 
@@ -206,9 +205,9 @@ public final class EpmdRegistrar implements AutoCloseable {
 	}
 
 	/**
-	 * Serve the port.
-	 * @return why that cannot be, most likely because another process was faster; or
-	 * {@code null}
+	 * Start the embedded EPMD.
+	 * @return the failure, most likely because another process bound the port first, or
+	 * {@code null} on success
 	 */
 	private @Nullable EpmdException embed() {
 		try {
@@ -236,7 +235,8 @@ public final class EpmdRegistrar implements AutoCloseable {
 			return;
 		}
 		tell((listener) -> listener.lost(message(loss)));
-		// One that ends its registrations at once would otherwise be asked without pause
+		// Back off, or an EPMD that drops registrations immediately would cause a busy
+		// loop
 		if (this.clock.nanoTime() - since < LONGEST_PAUSE.toNanos()) {
 			this.clock.pause(Duration.ofNanos(this.backoff.nextNanos()), this.closing);
 		}
@@ -246,8 +246,8 @@ public final class EpmdRegistrar implements AutoCloseable {
 	}
 
 	private void failed(EpmdException ex) {
-		// A process that is being killed takes connections a moment longer and resets
-		// them
+		// A process that is being killed briefly still accepts connections and then
+		// resets them, so the first reset is not reported
 		boolean passing = ex.getReason() == Reason.CLOSED && !this.closedBefore;
 		this.closedBefore = ex.getReason() == Reason.CLOSED;
 		if (passing) {

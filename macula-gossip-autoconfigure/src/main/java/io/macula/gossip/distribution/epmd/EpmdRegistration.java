@@ -3,9 +3,9 @@ package io.macula.gossip.distribution.epmd;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's entry in an EPMD, which lives as long as the TCP connection that made it (ERTS
+ * A node's registration with an EPMD, which lasts as long as its TCP connection (ERTS
  * User's Guide, "Distribution Protocol", sections "Register a Node in EPMD" and
- * "Unregister a Node from EPMD"). Safe for use by several threads.
+ * "Unregister a Node from EPMD"). Thread-safe.
  */
 public final class EpmdRegistration implements AutoCloseable {
 
@@ -19,15 +19,16 @@ public final class EpmdRegistration implements AutoCloseable {
 	}
 
 	/**
-	 * Return the number that tells this registration from earlier ones of the same name.
-	 * @return the creation, 0 to 4294967295; an EPMD older than OTP 23 gives 1 to 3
+	 * Return the number that distinguishes this registration from earlier ones of the
+	 * same name.
+	 * @return the creation, 0 to 4294967295; an EPMD older than OTP 23 assigns 1 to 3
 	 */
 	public long creation() {
 		return this.creation;
 	}
 
 	/**
-	 * Block until the registration ends. For one thread.
+	 * Block until the registration ends. Only one thread may call this.
 	 * @return why it was lost, or {@code null} if {@link #close()} ended it
 	 */
 	@Nullable EpmdException awaitEnd() {
@@ -35,7 +36,7 @@ public final class EpmdRegistration implements AutoCloseable {
 	}
 
 	/**
-	 * End the registration: EPMD forgets the name. Has no effect the second time.
+	 * Unregister the name from EPMD. Idempotent.
 	 */
 	@Override
 	public void close() {

@@ -9,20 +9,20 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names that the embedded EPMD knows, and their creations. Owned by the thread that
- * serves it; no I/O.
+ * The names registered with the embedded EPMD, and their creations. Performs no I/O.
+ * Owned by the server thread.
  */
 final class EpmdRegistry {
 
 	/**
-	 * Most former names whose creation is remembered, as in epmd itself.
+	 * Maximum number of unregistered names whose creation is remembered, as in epmd.
 	 */
 	static final int MAX_FORMER_NAMES = 1000;
 
 	static final long LAST_CREATION = 0xFFFFFFFFL;
 
 	/**
-	 * First creation that cannot be taken for one of the old kind, 1 to 3.
+	 * The lowest creation that cannot be mistaken for a legacy one (1 to 3).
 	 */
 	static final long FIRST_CREATION = 4;
 
@@ -44,9 +44,9 @@ final class EpmdRegistry {
 
 	/**
 	 * Create an empty registry.
-	 * @param port the port that is served, which NAMES and DUMP tell
-	 * @param maximum the most names
-	 * @param random gives the creation of a name that is not remembered, from
+	 * @param port the EPMD port, which NAMES and DUMP responses include
+	 * @param maximum the maximum number of names
+	 * @param random supplies the creation for a name that is not remembered, from
 	 * {@link #FIRST_CREATION} to {@link #LAST_CREATION}
 	 */
 	EpmdRegistry(int port, int maximum, LongSupplier random) {
@@ -57,12 +57,12 @@ final class EpmdRegistry {
 	}
 
 	/**
-	 * Add a name.
+	 * Register a name.
 	 * @param name the name
-	 * @param port the port of its node
-	 * @param description what a look-up is to answer
-	 * @return its creation, never that of its last registration; or empty if the name is
-	 * taken or the registry full
+	 * @param port the node's port
+	 * @param description the node data to return from a look-up
+	 * @return the creation, which differs from that of the name's previous registration,
+	 * or empty if the name is in use or the registry is full
 	 */
 	OptionalLong register(String name, int port, byte[] description) {
 		if (this.entries.containsKey(name) || this.entries.size() >= this.maximum) {
@@ -103,16 +103,16 @@ final class EpmdRegistry {
 	}
 
 	/**
-	 * Return the answer to NAMES.
-	 * @return the answer; not to be changed
+	 * Return the NAMES response.
+	 * @return a shared array, which must not be modified
 	 */
 	byte[] names() {
 		return this.names.get();
 	}
 
 	/**
-	 * Return the answer to DUMP.
-	 * @return the answer; not to be changed
+	 * Return the DUMP response.
+	 * @return a shared array, which must not be modified
 	 */
 	byte[] dump() {
 		return this.dump.get();
@@ -126,8 +126,8 @@ final class EpmdRegistry {
 	}
 
 	/**
-	 * Lines of a DUMP end by a NUL, as epmd has it. There are no file descriptors to
-	 * tell: -1 stands for them.
+	 * As in epmd, each line of a DUMP ends with a NUL. File descriptors are not
+	 * available, so they are reported as -1.
 	 */
 	private byte[] writeDump() {
 		StringBuilder lines = new StringBuilder();

@@ -10,22 +10,22 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers EPMD requests: bytes in, bytes out, no I/O (ERTS User's Guide, "Distribution
- * Protocol", section "EPMD Protocol"). As in epmd itself, only peers on this host may
- * register and dump, all may look up and list names. Owned by the thread that serves the
- * registry.
+ * Turns EPMD requests into responses, without I/O (ERTS User's Guide, "Distribution
+ * Protocol", section "EPMD Protocol"). As with epmd, only local clients may register and
+ * dump, and any client may look up and list names. Owned by the server thread.
  */
 final class EpmdRequestHandler {
 
 	private static final Log logger = LogFactory.getLog(EpmdRequestHandler.class);
 
 	/**
-	 * Bytes of a node's description (port to extra length) beside name and extra bytes.
+	 * Size of a node description (from port to extra length) in bytes, excluding the name
+	 * and the extra field.
 	 */
 	private static final int DESCRIPTION_OVERHEAD = EpmdProtocol.ALIVE2_REQ_OVERHEAD - 1;
 
 	/**
-	 * The creation beside a refusal, as epmd has it; clients ignore it.
+	 * The creation that epmd sends with a refusal. Clients ignore it.
 	 */
 	private static final int NO_CREATION = 99;
 
@@ -36,10 +36,10 @@ final class EpmdRequestHandler {
 	}
 
 	/**
-	 * Answer a request.
-	 * @param request the request without its length, at least one byte
-	 * @param local says whether the peer is on this host; asked only where it matters
-	 * @return the answer, or {@code null} if the connection has to be closed without one
+	 * Handle a request.
+	 * @param request the request without its length prefix, at least one byte
+	 * @param local returns whether the client is on this host; evaluated only when needed
+	 * @return the response, or {@code null} if the connection must be closed without one
 	 */
 	@Nullable EpmdAnswer handle(ByteBuffer request, BooleanSupplier local) {
 		return switch (request.get()) {
@@ -56,7 +56,7 @@ final class EpmdRequestHandler {
 
 	private EpmdAnswer refuseKill() {
 		this.registry.foreign().refused("-kill");
-		// As epmd answers without -relaxed_command_check
+		// The same response as epmd without -relaxed_command_check
 		return EpmdAnswer.last(ByteBuffer.wrap("NO".getBytes(StandardCharsets.US_ASCII)));
 	}
 
@@ -105,7 +105,7 @@ final class EpmdRequestHandler {
 		if (highestVersion >= EpmdProtocol.FIRST_VERSION_WITH_BIG_CREATION) {
 			return ByteBuffer.allocate(6).put(EpmdProtocol.ALIVE2_X_RESP).put(result).putInt((int) creation).flip();
 		}
-		// Nodes of that age have room for two bits, and none for a zero
+		// Older nodes support only a non-zero two-bit creation
 		long oldCreation = (result == EpmdProtocol.OK) ? creation % 3 + 1 : creation;
 		return ByteBuffer.allocate(4).put(EpmdProtocol.ALIVE2_RESP).put(result).putShort((short) oldCreation).flip();
 	}

@@ -12,13 +12,14 @@ import io.macula.gossip.net.QuietClose;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client of the embedded EPMD: takes in a request, sends the answer, and stays for a
- * registration. Owned by the server's thread; never blocks.
+ * One client connection of the embedded EPMD. It reads a request, writes the response,
+ * and stays open if the request registered a node. Owned by the server thread; never
+ * blocks.
  */
 final class EpmdServerConnection {
 
 	/**
-	 * Room for all requests that are not hostile or unusual.
+	 * Large enough for any ordinary request.
 	 */
 	private static final int INITIAL_CAPACITY = 512;
 
@@ -48,20 +49,20 @@ final class EpmdServerConnection {
 	}
 
 	/**
-	 * Say whether a registration is made and told to the client, so that the connection
-	 * may stay for as long as it likes.
-	 * @return whether this is a registration
+	 * Return whether a node is registered and the response is fully sent, after which the
+	 * connection has no timeout.
+	 * @return whether the registration is complete
 	 */
 	boolean isSettled() {
 		return registeredName() != null && this.answer != null && !this.answer.bytes().hasRemaining();
 	}
 
 	/**
-	 * Do what the channel is ready for.
+	 * Read or write, depending on what the channel is ready for.
 	 * @param key the channel's key
-	 * @param handler answers requests
-	 * @return whether the connection goes on
-	 * @throws IOException if the connection broke
+	 * @param handler the request handler
+	 * @return whether the connection stays open
+	 * @throws IOException if the connection failed
 	 */
 	boolean serve(SelectionKey key, EpmdRequestHandler handler) throws IOException {
 		if (this.answer != null && !isSettled()) {
@@ -69,7 +70,7 @@ final class EpmdServerConnection {
 		}
 		int count = this.channel.read(this.input);
 		if (isSettled()) {
-			// A registered node has nothing to say; to speak or to leave unregisters it
+			// A registered node sends nothing more; data or end of stream unregisters it
 			return count == 0;
 		}
 		if (count < 0) {

@@ -22,21 +22,21 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves all clients of the embedded EPMD on one thread. Sleeps in the selector until a
- * channel is ready or the oldest request is overdue.
+ * The selector loop that serves all clients of the embedded EPMD on one thread. It blocks
+ * until a channel is ready or the oldest request times out.
  */
 final class EpmdServerLoop implements Runnable {
 
 	private static final Log logger = LogFactory.getLog(EpmdServerLoop.class);
 
 	/**
-	 * Most connections accepted before others get their turn.
+	 * Maximum number of connections accepted before other channels are served.
 	 */
 	private static final int ACCEPTS_AT_ONCE = 64;
 
 	/**
-	 * Rest after a failed accept. Most likely there are no file descriptors left, and the
-	 * listening channel stays ready all the while.
+	 * The pause after a failed accept. The likely cause is a lack of file descriptors,
+	 * during which the listening channel stays ready and the loop would spin.
 	 */
 	private static final long ACCEPT_REST = Duration.ofMillis(200).toNanos();
 
@@ -55,8 +55,8 @@ final class EpmdServerLoop implements Runnable {
 	private final EpmdRequestHandler handler;
 
 	/**
-	 * Connections that are not registrations, oldest first; so the first is also the one
-	 * whose deadline is next.
+	 * Connections without a complete registration, oldest first, so the first has the
+	 * earliest deadline.
 	 */
 	private final Set<EpmdServerConnection> pending = new LinkedHashSet<>();
 
@@ -72,16 +72,18 @@ final class EpmdServerLoop implements Runnable {
 
 	private volatile boolean closed;
 
-	/** Made before there may be no memory for it. */
+	/**
+	 * Allocated up front, because memory may be exhausted when it is needed.
+	 */
 	private final Runnable closing = this::closeAll;
 
 	/**
 	 * Create a loop.
-	 * @param selector the selector, closed at the end
-	 * @param listeners non-blocking channels that are bound, closed at the end
-	 * @param scope where connections are taken
-	 * @param limits what clients are granted
-	 * @param registry the names
+	 * @param selector the selector, closed when the loop ends
+	 * @param listeners bound, non-blocking channels, closed when the loop ends
+	 * @param scope decides which connections are accepted
+	 * @param limits the limits on clients
+	 * @param registry the registered names
 	 * @throws IOException if the channels cannot be registered with the selector
 	 */
 	EpmdServerLoop(Selector selector, List<ServerSocketChannel> listeners, ListeningScope scope, EpmdLimits limits,
@@ -101,7 +103,7 @@ final class EpmdServerLoop implements Runnable {
 	public void run() {
 		try {
 			while (!this.closed) {
-				// It would not wait any more for a thread that somebody interrupted
+				// Clear the interrupt flag, or select() would no longer block
 				Thread.interrupted();
 				this.selector.select(untilNextDeadline());
 				logAcceptFailure();
@@ -115,14 +117,14 @@ final class EpmdServerLoop implements Runnable {
 		}
 		finally {
 			this.closed = true;
-			// The whole host would ask in vain at a port that is bound and not served
+			// A port that is bound but not served would break EPMD for the whole host
 			ThreadFaults.insist(this.closing);
 		}
 	}
 
 	/**
-	 * Say so, unless the log fails for the same reason: the nodes that are registered
-	 * notice that it is gone, and one of them serves the port anew.
+	 * Log the failure, unless logging fails for the same reason. The registered nodes
+	 * detect that EPMD is gone, and one of them takes over the port.
 	 */
 	private static void failed(Throwable failure) {
 		ThreadFaults.survived(failure);
@@ -130,7 +132,7 @@ final class EpmdServerLoop implements Runnable {
 			logger.error("The embedded EPMD failed and has stopped", failure);
 		}
 		catch (RuntimeException | Error ex) {
-			// There is nobody left to tell
+			// There is no other way to report it
 		}
 	}
 
@@ -139,7 +141,7 @@ final class EpmdServerLoop implements Runnable {
 	}
 
 	/**
-	 * Make the loop end. Returns at once; for any thread.
+	 * Signal the loop to stop, without waiting. May be called from any thread.
 	 */
 	void stop() {
 		this.closed = true;
@@ -155,15 +157,15 @@ final class EpmdServerLoop implements Runnable {
 		if (!this.pending.isEmpty()) {
 			wait = Math.min(wait, this.pending.iterator().next().deadline() - now);
 		}
-		// Zero means for ever, and the selector takes whole milliseconds
+		// Zero means no timeout, and the selector takes whole milliseconds
 		return (wait != Long.MAX_VALUE) ? Math.max(1, wait / 1_000_000 + 1) : 0;
 	}
 
 	private void serveReady() {
 		List<SelectionKey> ready = new ArrayList<>(this.selector.selectedKeys());
 		this.selector.selectedKeys().clear();
-		// Registrations first: one that ended must have freed its name before a new
-		// connection asks for it
+		// Registrations first: one that has ended must release its name before a new
+		// connection requests it
 		for (SelectionKey key : ready) {
 			if (key.attachment() instanceof EpmdServerConnection connection && connection.isSettled()) {
 				serve(key, connection);
@@ -214,7 +216,8 @@ final class EpmdServerLoop implements Runnable {
 		catch (IOException ex) {
 			this.acceptFailure = ex;
 			if (this.pending.isEmpty()) {
-				// Else it may be strangers who hold what there is too little of
+				// With pending connections, unauthenticated hosts may have caused the
+				// shortage
 				ThreadFaults.failed(ex);
 			}
 			int half = this.pending.size() / 2;
@@ -226,7 +229,7 @@ final class EpmdServerLoop implements Runnable {
 	}
 
 	private boolean isMeant(Socket socket) {
-		// None where the other side has closed already
+		// The address is null if the client has already closed the connection
 		if (socket.getInetAddress() == null) {
 			return false;
 		}
@@ -252,8 +255,8 @@ final class EpmdServerLoop implements Runnable {
 			logger.warn("The embedded EPMD failed to accept a connection; check the open file limit", failure);
 		}
 		catch (RuntimeException | Error ex) {
-			// Without a descriptor, a logger may fail to load what it needs. EPMD is
-			// needed all the same
+			// Without a free descriptor, the logger may fail to load what it needs. EPMD
+			// must keep running
 		}
 	}
 
@@ -268,8 +271,8 @@ final class EpmdServerLoop implements Runnable {
 			connection.close();
 			throw ex;
 		}
-		// The newest is most likely to be honest: who asks at once is served before it
-		// grows old, whatever a flood brings
+		// Evict the oldest: a legitimate client sends its request immediately, so it is
+		// served before a flood can push it out
 		if (this.pending.size() >= this.limits.connections()) {
 			closeOldest();
 		}
@@ -311,8 +314,8 @@ final class EpmdServerLoop implements Runnable {
 	}
 
 	/**
-	 * Free the port before the registrations end: who loses one asks at once whether
-	 * anybody answers there, to take over if not.
+	 * Release the port before closing the registrations. A node that loses its
+	 * registration reconnects immediately, and takes over if nothing is listening.
 	 */
 	private void closeAll() {
 		ThreadFaults.requireMemory();

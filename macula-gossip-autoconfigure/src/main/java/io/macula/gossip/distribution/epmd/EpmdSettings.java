@@ -7,16 +7,16 @@ import java.util.List;
 import io.macula.gossip.net.ListeningScope;
 
 /**
- * How a node is kept registered with the EPMD of its host. Immutable.
+ * Settings for keeping a node registered with its host's EPMD. Immutable.
  *
- * @param port the port of EPMD on this host
- * @param embedded whether this process may serve the port where no EPMD answers
- * @param bindAddresses the addresses on which the embedded EPMD listens; all where the
- * list is empty. As with epmd's {@code ERL_EPMD_ADDRESS}, 127.0.0.1 is always among them
- * @param scope where it takes connections, of those that come to these addresses
- * @param limits what the embedded EPMD grants its clients
- * @param connectTimeout the most that connecting may take, from 1 ms to an hour
- * @param readTimeout the most that an answer may take, from 1 ms to an hour
+ * @param port the EPMD port on this host
+ * @param embedded whether this process may start an embedded EPMD if none responds
+ * @param bindAddresses the addresses on which the embedded EPMD listens, or empty for
+ * all. As with epmd's {@code ERL_EPMD_ADDRESS}, 127.0.0.1 is always included
+ * @param scope decides which connections to these addresses are accepted
+ * @param limits the limits on the embedded EPMD's clients
+ * @param connectTimeout the connect timeout, from 1 ms to an hour
+ * @param readTimeout the timeout for a complete response, from 1 ms to an hour
  */
 public record EpmdSettings(int port, boolean embedded, List<InetAddress> bindAddresses, ListeningScope scope,
 		EpmdLimits limits, Duration connectTimeout, Duration readTimeout) {
@@ -32,11 +32,11 @@ public record EpmdSettings(int port, boolean embedded, List<InetAddress> bindAdd
 	}
 
 	/**
-	 * Return settings as real epmd has them, on all addresses: 2 s to connect, and 3 s to
-	 * answer. An EPMD is one process among all those of its host, and they may all be
-	 * starting.
-	 * @param port the port of EPMD on this host
-	 * @param embedded whether this process may serve the port where no EPMD answers
+	 * Return default settings: listen on all addresses as epmd does, with a 2 s connect
+	 * timeout and a 3 s read timeout. The timeouts allow for EPMD competing with the
+	 * other processes on its host, which may all be starting.
+	 * @param port the EPMD port on this host
+	 * @param embedded whether this process may start an embedded EPMD if none responds
 	 * @return the settings
 	 */
 	public static EpmdSettings of(int port, boolean embedded) {
@@ -45,9 +45,8 @@ public record EpmdSettings(int port, boolean embedded, List<InetAddress> bindAdd
 	}
 
 	/**
-	 * Return the same with other addresses to listen on.
-	 * @param bindAddresses the addresses of the embedded EPMD; all where the list is
-	 * empty
+	 * Return a copy with other bind addresses.
+	 * @param bindAddresses the addresses of the embedded EPMD, or empty for all
 	 * @return the settings
 	 */
 	public EpmdSettings withBindAddresses(List<InetAddress> bindAddresses) {
@@ -56,8 +55,8 @@ public record EpmdSettings(int port, boolean embedded, List<InetAddress> bindAdd
 	}
 
 	/**
-	 * Return the same with a scope.
-	 * @param scope where the embedded EPMD takes connections
+	 * Return a copy with another scope.
+	 * @param scope decides which connections the embedded EPMD accepts
 	 * @return the settings
 	 */
 	public EpmdSettings within(ListeningScope scope) {

@@ -8,9 +8,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * The nodes of other programs that are registered with the embedded EPMD. They did not
- * choose an EPMD that ends with this application, so the operator is warned. Owned by the
- * thread that serves EPMD.
+ * Tracks the nodes of other programs that are registered with the embedded EPMD. They do
+ * not expect an EPMD that stops with this application, so the operator is warned. Owned
+ * by the server thread.
  */
 final class ForeignNodes {
 

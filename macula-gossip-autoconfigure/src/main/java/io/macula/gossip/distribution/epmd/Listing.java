@@ -7,21 +7,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list of all names, as clients get it: one array for all of them until a name comes or
- * goes, since many may ask at once and not read what they get. Where long lists change
- * all the time they get one that is outdated, so that what is held for them is bounded.
- * For one thread.
+ * A cached NAMES or DUMP response. All clients share one array until a name is added or
+ * removed, because many clients may request it at once and never read it. If a long list
+ * changes constantly, clients get a stale copy, which bounds the memory held for them.
+ * Not thread-safe.
  */
 final class Listing {
 
 	/**
-	 * How many bytes may be written anew in a period: lists of two hundred nodes, some
-	 * six hundred times.
+	 * Maximum number of bytes regenerated per period: about 600 lists of 200 nodes.
 	 */
 	static final int MOST_BYTES = 8 * 1024 * 1024;
 
 	/**
-	 * As long as a client may take to read its answer, by default.
+	 * The default time that a client has to read its response.
 	 */
 	static final Duration PERIOD = Duration.ofSeconds(10);
 
@@ -38,9 +37,9 @@ final class Listing {
 	private long bytes;
 
 	/**
-	 * Create a list.
-	 * @param writer writes it
-	 * @param clock tells the time, in nanoseconds of a monotonic clock
+	 * Create a cached response.
+	 * @param writer generates the response
+	 * @param clock a monotonic clock, in nanoseconds
 	 */
 	Listing(Supplier<byte[]> writer, LongSupplier clock) {
 		this.writer = writer;
@@ -49,15 +48,15 @@ final class Listing {
 	}
 
 	/**
-	 * A name came or went.
+	 * Mark the response as stale, after a name was added or removed.
 	 */
 	void changed() {
 		this.outdated = true;
 	}
 
 	/**
-	 * Return the list.
-	 * @return the list; not to be changed
+	 * Return the response.
+	 * @return a shared array, which must not be modified
 	 */
 	byte[] get() {
 		byte[] known = this.written;

@@ -12,21 +12,20 @@ import io.macula.gossip.distribution.epmd.EpmdException.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the EPMDs of other nodes for their ports, on the threads that need them. Where
- * many nodes of one host are connected to at once, its EPMD is asked for all of them
- * together: it is one process among them, and has no more time than any other. Safe for
- * use by several threads.
+ * Resolves the ports of other nodes through their hosts' EPMDs, on the calling thread.
+ * When many nodes of one host are dialled at once, one NAMES request serves them all,
+ * because that EPMD competes with those nodes for CPU time. Thread-safe.
  */
 public final class NodePorts {
 
 	/**
-	 * How many hosts are kept in mind. Each may hold some hundred kilobytes if its EPMD
-	 * is hostile.
+	 * Maximum number of cached hosts. A hostile EPMD can make an entry a few hundred
+	 * kilobytes large.
 	 */
 	static final int MAX_HOSTS = 64;
 
 	/**
-	 * For how long a list counts once it is there: a node that returns has another port.
+	 * How long a list is valid after it arrives. A restarted node has a different port.
 	 */
 	private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -35,24 +34,25 @@ public final class NodePorts {
 	private final Map<String, Host> hosts = new LinkedHashMap<>();
 
 	/**
-	 * Create a way to ask. Nothing is sent yet.
-	 * @param settings the port of every EPMD, and how long each may take
+	 * Create a resolver without connecting.
+	 * @param settings the port and timeouts to use for every EPMD
 	 */
 	public NodePorts(EpmdSettings settings) {
 		this.settings = settings;
 	}
 
 	/**
-	 * Return the port of a node. Blocks for as long as it takes to ask, twice at most, or
-	 * to wait for somebody else who asks for all.
-	 * @param address where its host is
-	 * @param name the node name's part before the {@code @}
-	 * @param since when the port was first wanted, as {@link System#nanoTime()} tells:
-	 * what was asked for before may have changed
-	 * @param over says whether nobody wants it any more, so that no more is asked
+	 * Return the port of a node. Blocks for at most two requests, or while another thread
+	 * fetches the host's list.
+	 * @param address the address of the node's host
+	 * @param name the part of the node name before the {@code @}
+	 * @param since the {@link System#nanoTime()} at which the port was first needed;
+	 * results of earlier requests may be stale
+	 * @param over returns whether the port is no longer needed, in which case no further
+	 * request is sent
 	 * @return the port, 1 to 65535
-	 * @throws EpmdException if there is no answer, or none that can be understood, or if
-	 * the EPMD knows no such node
+	 * @throws EpmdException if the response is missing or malformed, or the node is not
+	 * registered
 	 */
 	public int find(InetAddress address, String name, long since, BooleanSupplier over) throws EpmdException {
 		String host = address.getHostAddress();
@@ -82,7 +82,7 @@ public final class NodePorts {
 	}
 
 	/**
-	 * What an EPMD was asked, and what it said of all its nodes.
+	 * The request times and cached node list of one host's EPMD.
 	 */
 	private static final class Host {
 
@@ -99,8 +99,8 @@ public final class NodePorts {
 		private @Nullable EpmdException failure;
 
 		/**
-		 * Return the port of a node if the list has it, or {@code null} if the node is to
-		 * be asked for by itself. Nobody needs a list who is the only one to ask.
+		 * Return a node's port from the list, or {@code null} if the node must be looked
+		 * up individually. No list is fetched for a lone caller.
 		 */
 		@Nullable Integer find(String name, long since, BooleanSupplier over, EpmdClient client) throws EpmdException {
 			this.lock.lock();
@@ -132,8 +132,9 @@ public final class NodePorts {
 				this.ports = client.names();
 			}
 			catch (EpmdException ex) {
-				// Others take no time, and may be over soon; or there is no list, and
-				// each node has to be asked for by itself
+				// Cache only timeouts. Other failures are fast and may be transient, or
+				// mean that EPMD offers no list and each node must be looked up
+				// individually
 				this.failure = (ex.getCause() instanceof SocketTimeoutException) ? ex : null;
 			}
 			this.freshUntil = System.nanoTime() + FRESH_NANOS;

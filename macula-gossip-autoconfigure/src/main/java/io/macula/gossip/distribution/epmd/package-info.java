@@ -1,7 +1,7 @@
 /**
- * The Erlang port mapper, by which BEAM nodes find the port of a node: a client, a server
- * for hosts that have none, and what keeps a node registered with either. Knows nothing
- * of links.
+ * The Erlang Port Mapper Daemon (EPMD), which BEAM nodes use to find a node's port.
+ * Contains a client, an embedded server for hosts without EPMD, and a registrar that
+ * keeps a node registered with the host's EPMD. Independent of links.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "EPMD Protocol".
  */
