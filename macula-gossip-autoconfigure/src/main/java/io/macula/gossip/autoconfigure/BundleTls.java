@@ -24,8 +24,8 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslOptions;
 
 /**
- * The TLS of an SSL bundle, always that of its last update. Safe for use by several
- * threads.
+ * Supplies the link TLS configuration from the latest version of an SSL bundle.
+ * Thread-safe.
  */
 final class BundleTls implements Supplier<LinkTls> {
 
@@ -38,12 +38,12 @@ final class BundleTls implements Supplier<LinkTls> {
 	private volatile LinkTls current;
 
 	/**
-	 * Take the TLS of a bundle, and follow it.
+	 * Load a bundle and subscribe to its updates.
 	 * @param name the name of the bundle
-	 * @param bundles the bundles of the application, if it has any
-	 * @param verifyHost whether certificates must be for the host of the node name
-	 * @throws GossipConfigurationException if there is no such bundle, or it trusts
-	 * everybody
+	 * @param bundles the application's bundles, if any
+	 * @param verifyHost whether certificates must match the host of the node name
+	 * @throws GossipConfigurationException if the bundle does not exist, or has no
+	 * truststore and so trusts the public certificate authorities
 	 */
 	BundleTls(String name, @Nullable SslBundles bundles, boolean verifyHost) {
 		this.name = name;
@@ -92,7 +92,8 @@ final class BundleTls implements Supplier<LinkTls> {
 	}
 
 	/**
-	 * A bundle that was made of trust managers has no store either.
+	 * Compare with the JDK's default authorities, because a bundle built from custom
+	 * trust managers has no truststore either.
 	 */
 	private static boolean trustsPublicAuthorities(SslBundle bundle) {
 		try {

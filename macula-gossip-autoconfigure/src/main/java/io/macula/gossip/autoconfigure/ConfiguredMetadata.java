@@ -18,7 +18,7 @@ import org.springframework.context.event.SmartApplicationListener;
 class ConfiguredMetadata implements SmartApplicationListener {
 
 	/**
-	 * By name, because Spring Cloud is optional.
+	 * Matched by name, because Spring Cloud is optional.
 	 */
 	private static final String ENVIRONMENT_CHANGE = "org.springframework.cloud.context.environment.EnvironmentChangeEvent";
 
@@ -41,8 +41,8 @@ class ConfiguredMetadata implements SmartApplicationListener {
 	}
 
 	/**
-	 * Bind the map anew. Rebinding the properties bean would keep entries that were
-	 * removed.
+	 * Bind the map from scratch. Rebinding the properties bean would keep entries that
+	 * were removed.
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {

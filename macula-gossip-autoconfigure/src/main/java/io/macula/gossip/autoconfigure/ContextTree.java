@@ -28,10 +28,10 @@ import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.annotation.AnnotationAwareOrderComparator;
 
 /**
- * The context of the service and those below it, all of whose listeners hear each event
- * once. Spring itself hands an event to parents, and never down. No
- * {@code ApplicationEventPublisher}: a test that replaces that by a mock would replace
- * this. Thread-safe.
+ * Delivers each event once to the listeners of the service's context and of its
+ * descendant contexts. Spring itself propagates events only to parents. This class is
+ * deliberately not an {@code ApplicationEventPublisher}, because a test that mocks that
+ * type would replace it. Thread-safe.
  */
 @Internal
 public class ContextTree implements ApplicationListener<ApplicationContextEvent> {
@@ -41,8 +41,8 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	private final ApplicationContext context;
 
 	/**
-	 * The beans of the context, which tells them even once the context is closed: the
-	 * last events are delivered then.
+	 * The context's bean factory. Unlike the context, it can still be queried after the
+	 * context has closed, when the last events are delivered.
 	 */
 	private final ListableBeanFactory beans;
 
@@ -63,7 +63,7 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	}
 
 	/**
-	 * The events of a context reach its parents, so that we hear of those below us.
+	 * Track descendant contexts, whose events Spring propagates to this one.
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationContextEvent event) {
@@ -77,7 +77,7 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	}
 
 	/**
-	 * Return a publisher for a context and those below it.
+	 * Return a publisher for a context and its descendants.
 	 * @param context the context
 	 * @return the publisher, which takes only an {@link ApplicationEvent}
 	 */
@@ -104,7 +104,7 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	private void publishNow(Object event) {
 		this.context.publishEvent(event);
 		for (ApplicationContext child : this.below) {
-			// Not by the child's publishEvent, which tells the parents once more
+			// The child's publishEvent would notify the parents a second time
 			child
 				.getBean(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
 						ApplicationEventMulticaster.class)
@@ -113,22 +113,22 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	}
 
 	/**
-	 * Return the listeners of the context and its parents, then of those below it.
+	 * Return the listeners of the context and its parents, then those of its descendants.
 	 */
 	List<GossipListener> listeners() {
 		List<GossipListener> found = new ArrayList<>();
 		if (!this.delivery.join()) {
 			return found;
 		}
-		// Most often there are none, and the provider takes longer to tell than an event
-		// takes otherwise
+		// Usually there are none, and querying the provider would cost more than the rest
+		// of the event's delivery
 		if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, GossipListener.class).length > 0) {
 			found.addAll(this.listeners.orderedStream().toList());
 		}
 		for (ApplicationContext child : this.below) {
 			List<GossipListener> own = new ArrayList<>();
 			for (String name : child.getBeanNamesForType(GossipListener.class)) {
-				// Its proxy is one as well
+				// Skip a scoped target, because its proxy is also a listener
 				if (!ScopedProxyUtils.isScopedTarget(name)) {
 					own.add(child.getBean(name, GossipListener.class));
 				}
@@ -148,7 +148,7 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	}
 
 	/**
-	 * Have events wait, in their order, until a future completes.
+	 * Hold events back, in order, until a future completes.
 	 */
 	void holdUntil(CompletableFuture<Boolean> delivery) {
 		this.delivery = delivery;

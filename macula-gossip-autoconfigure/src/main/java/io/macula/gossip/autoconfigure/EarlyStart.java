@@ -12,8 +12,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Starts the service while beans are still being created, for a bean that needs the
- * members. Its events wait until the time at which it would have started, when all
- * listeners exist.
+ * members. Its events are held back until its normal start phase, when all listeners
+ * exist.
  */
 @Internal
 public final class EarlyStart implements SmartLifecycle, DisposableBean {
@@ -34,7 +34,7 @@ public final class EarlyStart implements SmartLifecycle, DisposableBean {
 	}
 
 	/**
-	 * Start the service now, unless it is not to start by itself.
+	 * Start the service now, unless auto-startup is off.
 	 */
 	public synchronized void startCluster() {
 		if (this.cluster.isAutoStartup() && !this.cluster.isRunning() && !this.delivery.isDone()) {

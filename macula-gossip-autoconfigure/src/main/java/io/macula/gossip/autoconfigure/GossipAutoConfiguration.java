@@ -138,7 +138,8 @@ public final class GossipAutoConfiguration {
 	}
 
 	/**
-	 * Clusters that cannot be told apart end the start, however they were made.
+	 * Fail at start-up if two clusters cannot be distinguished, however their services
+	 * were created.
 	 */
 	@Bean
 	static SmartInitializingSingleton gossipClustersCheck(ListableBeanFactory beans) {

@@ -26,28 +26,27 @@ import org.springframework.context.annotation.Bean;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link GossipEndpoint}, and for
- * what others of Spring Boot's endpoints may show of the configuration.
+ * masking secrets in Spring Boot's other endpoints.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 public final class GossipEndpointAutoConfiguration {
 
 	/**
-	 * Names of secrets and cookies, in whatever form they are asked for, and of the
-	 * variables that BEAM nodes read as well.
+	 * Matches the names of secret and cookie properties in any spelling, and the cookie
+	 * variables that BEAM nodes also read.
 	 */
 	private static final Pattern NAMES = Pattern
 		.compile("(?i).*gossip[._-].*(secret|cookie).*|(macula|release|erlang)[._-]cookie");
 
 	/**
-	 * Values that may hold one beside its name: a command line, JSON.
+	 * Matches values that may embed such a property, such as a command line or JSON.
 	 */
 	private static final Pattern VALUES = Pattern.compile("(?is).*gossip.*(secret|cookie).*");
 
 	/**
-	 * Have the keys of a cluster shown nowhere, even where
-	 * {@code management.endpoint.env.show-values} has all else shown: who has one can
-	 * link to every node.
+	 * Always mask the cluster's keys, even if {@code management.endpoint.env.show-values}
+	 * shows other values. Anyone with a key can connect to every node.
 	 */
 	@Bean
 	static SanitizingFunction gossipSanitizingFunction() {

@@ -13,8 +13,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for messages that are records and
- * beans, by the application's {@code JsonMapper} where it has one.
+ * {@link EnableAutoConfiguration Auto-configuration} that converts records and beans in
+ * messages with Jackson 3, using the application's {@code JsonMapper} if there is one.
  */
 @AutoConfiguration
 @ConditionalOnClass(JsonMapper.class)

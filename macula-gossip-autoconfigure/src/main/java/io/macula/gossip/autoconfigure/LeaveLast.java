@@ -35,7 +35,7 @@ class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 	private final ConfigurableListableBeanFactory beans;
 
 	/**
-	 * The stops that were taken over from Spring, in order.
+	 * The stop calls taken over from Spring, in order.
 	 */
 	private final List<Runnable> stops = new CopyOnWriteArrayList<>();
 

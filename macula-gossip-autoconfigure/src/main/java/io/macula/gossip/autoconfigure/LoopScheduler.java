@@ -7,13 +7,13 @@ import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
- * Has the scheduler that the loops of all services run on. That is no bean itself: where
- * an application has no other one, Spring would run its {@code @Async} and
- * {@code @Scheduled} methods on it, whatever its qualifiers say, and those would hold the
- * loops up.
+ * Holds the scheduler that runs the gossip loops of all services. The scheduler is not a
+ * bean itself: in an application without another one, Spring would run {@code @Async} and
+ * {@code @Scheduled} methods on it regardless of qualifiers, and they would delay the
+ * loops.
  *
  * @param taskScheduler the scheduler
- * @param shutdown ends it
+ * @param shutdown shuts the scheduler down
  */
 record LoopScheduler(TaskScheduler taskScheduler, Runnable shutdown) implements AutoCloseable {
 

@@ -11,9 +11,9 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Warns about an application without an embedded web server. On its own it exits, because
- * our threads are daemons so that a batch job can end. In a servlet container its port is
- * not known.
+ * Warns about an application without an embedded web server. A stand-alone application
+ * exits, because this library uses daemon threads so that a batch job can end. In a
+ * servlet container, the application's port is not known.
  */
 class NoWebServerAdvice implements ApplicationListener<ApplicationReadyEvent> {
 
@@ -32,7 +32,7 @@ class NoWebServerAdvice implements ApplicationListener<ApplicationReadyEvent> {
 			warnOfMissingPort();
 			return;
 		}
-		// A test keeps it for as long as it needs it
+		// A test keeps its context running for as long as it needs it
 		boolean kept = environment.getProperty("spring.main.keep-alive", Boolean.class, false)
 				|| environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME);
 		if (!kept && isAnyRunning() && !isAnotherThreadAlive()) {

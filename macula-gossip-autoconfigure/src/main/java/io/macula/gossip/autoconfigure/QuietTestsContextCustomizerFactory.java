@@ -13,9 +13,9 @@ import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 
 /**
- * Has the contexts of applications' tests start no service, so that no test sends a
- * packet that did not ask to. Comes before the application's own configuration, and after
- * what a test, the command line or the environment sets.
+ * Turns off auto-startup in an application's test contexts, so that a test sends no
+ * packets unless it opts in. The setting overrides the application's own configuration. A
+ * test's properties, the command line and the environment override it.
  */
 class QuietTestsContextCustomizerFactory implements ContextCustomizerFactory {
 
@@ -28,7 +28,7 @@ class QuietTestsContextCustomizerFactory implements ContextCustomizerFactory {
 	}
 
 	/**
-	 * One object, since contexts with equal customizers are shared between tests.
+	 * A singleton, because tests share a context only if their customizers are equal.
 	 */
 	private enum QuietTests implements ContextCustomizer {
 
