@@ -48,8 +48,8 @@ final class Placeholders {
 	}
 
 	/**
-	 * Say whether one of the values seen so far refers to a property or environment
-	 * variable.
+	 * Return whether one of the values seen so far refers to the given property or
+	 * environment variable.
 	 */
 	boolean isReferenced(ConfigurationPropertyName name) {
 		return this.referenced.contains(uniform(name.toString()));

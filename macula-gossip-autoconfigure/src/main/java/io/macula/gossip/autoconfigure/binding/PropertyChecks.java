@@ -51,8 +51,8 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 	}
 
 	/**
-	 * Handles the binding of one bean, on one thread. Does nothing for other beans than
-	 * ours.
+	 * Handles the binding of one bean, on one thread. Ignores beans other than the gossip
+	 * properties.
 	 */
 	private final class Handler extends AbstractBindHandler {
 

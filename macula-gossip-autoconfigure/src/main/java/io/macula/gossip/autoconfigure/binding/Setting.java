@@ -30,8 +30,8 @@ record Setting(ConfigurationProperty property, String text, Bindable<?> target) 
 		.toList();
 
 	/**
-	 * Return the value that is being bound, or {@code null} if the name stands for a
-	 * group of properties.
+	 * Return the value that is being bound, or {@code null} if the name denotes a group
+	 * of properties.
 	 */
 	static @Nullable Setting of(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
 		ConfigurationProperty property = context.getConfigurationProperty();

@@ -34,7 +34,7 @@ final class UnknownProperties {
 	private static final Pattern KEY_IN_NAME = Pattern.compile("(.*?(?:secret|cookie)).+");
 
 	/**
-	 * How many characters of the prefix may be wrong for a name to be taken as ours.
+	 * Maximum edit distance at which a prefix is still treated as {@code macula.gossip}.
 	 */
 	private static final int MAX_PREFIX_TYPOS = 2;
 
@@ -64,7 +64,8 @@ final class UnknownProperties {
 	/**
 	 * Return a warning for each unknown name.
 	 * @param sources the property sources
-	 * @param referenced says whether a name is used as a variable, and so is not unknown
+	 * @param referenced tests whether a name is used in a placeholder, and so is not
+	 * unknown
 	 */
 	Collection<String> find(Iterable<ConfigurationPropertySource> sources,
 			Predicate<ConfigurationPropertyName> referenced) {
@@ -142,8 +143,8 @@ final class UnknownProperties {
 	}
 
 	/**
-	 * Return how far a typed name is from a real one, 0 being closest. The real name's
-	 * group may be missing, and the typed one may go on, as with a map's key.
+	 * Return the distance between a typed name and a real one, 0 being closest. The typed
+	 * name may omit the real name's group, or have a suffix such as a map key.
 	 */
 	private static int difference(String typed, String real) {
 		String whole = letters(real);
