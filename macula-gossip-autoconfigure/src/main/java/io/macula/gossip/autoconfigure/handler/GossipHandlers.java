@@ -26,17 +26,17 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 
 /**
- * Registers the methods that are marked with {@link GossipHandler}, once all singletons
- * are there and before a service starts. Proxies, scopes and lazy beans are dealt with as
- * Spring does for {@code @EventListener}.
+ * Registers {@link GossipHandler} methods after all singletons are created and before a
+ * service starts. Proxies, scopes and lazy beans are treated as for Spring's
+ * {@code @EventListener}.
  */
 public class GossipHandlers implements SmartInitializingSingleton, DisposableBean {
 
 	private final ConfigurableListableBeanFactory beans;
 
 	/**
-	 * What takes the registrations back, of which the service of a parent context would
-	 * keep those of a context that is closed.
+	 * Actions that unregister the handlers. Without them, a service in a parent context
+	 * would keep the handlers of a closed child context.
 	 */
 	private final List<Runnable> registrations = new ArrayList<>();
 
@@ -70,8 +70,7 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 			return type;
 		}
 		catch (RuntimeException ex) {
-			// A bean whose class is not known, which has no methods that could be looked
-			// at
+			// The bean's class cannot be resolved, so its methods cannot be inspected
 			return null;
 		}
 	}
@@ -84,7 +83,7 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 						.findMergedAnnotation(method, GossipHandler.class));
 		}
 		catch (NoClassDefFoundError ex) {
-			// As of a bean with an optional dependency that is not there
+			// For example, a bean whose optional dependency is missing
 			return;
 		}
 		methods.forEach((method, annotation) -> handlers.add(new Handler(resolve(annotation.value()),
@@ -115,7 +114,7 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 			.resolveAutowireCandidates(this.beans, GossipClusterService.class)
 			.values();
 		Map<GossipClusterService, Map<String, HandlerMethod>> taken = new HashMap<>();
-		// Mocks that were told nothing have no name, and may be meant by any
+		// An unstubbed mock has no cluster name, so any handler may refer to it
 		boolean unnamed = services.stream().anyMatch((service) -> nameOf(service) == null);
 		for (Handler handler : handlers) {
 			GossipClusterService service = service(handler, services);
@@ -144,7 +143,7 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 					"Use a name of 1 to %d characters.".formatted(AtomTerm.MAX_LENGTH));
 		}
 		@Nullable GossipMessenger messenger = service.getMessenger();
-		// A mock that was told nothing
+		// An unstubbed mock
 		if (messenger == null) {
 			return;
 		}
@@ -187,7 +186,7 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 	}
 
 	/**
-	 * A method, and what it handles.
+	 * A handler method with its registered name and cluster.
 	 */
 	private record Handler(String name, String cluster, HandlerMethod method) {
 

@@ -18,8 +18,8 @@ import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A method of a bean as a handler. The bean is got for each message, so that it may be
- * lazy or of any scope.
+ * Adapts a bean method to a message handler. The bean is looked up for each message, so
+ * it may be lazy or have any scope.
  */
 final class HandlerMethod implements GossipMessageHandler {
 
@@ -39,14 +39,13 @@ final class HandlerMethod implements GossipMessageHandler {
 	}
 
 	/**
-	 * Return a method as a handler.
-	 * @param beans has the bean
-	 * @param bean name of the bean
-	 * @param type the bean's class, which may say what the type variables of the method
-	 * are
-	 * @param method the method, as it can be invoked on the bean
+	 * Create a handler for a method.
+	 * @param beans the bean factory
+	 * @param bean the name of the bean
+	 * @param type the bean's class, used to resolve the method's type variables
+	 * @param method the method, in a form that can be invoked on the bean
 	 * @return the handler
-	 * @throws InvalidGossipHandlerException if it cannot be one
+	 * @throws InvalidGossipHandlerException if the method is not a valid handler
 	 */
 	static HandlerMethod of(BeanFactory beans, String bean, Class<?> type, Method method) {
 		Type[] parameters = method.getGenericParameterTypes();

@@ -1,7 +1,7 @@
 package io.macula.gossip.autoconfigure.handler;
 
 /**
- * A method that is marked as a handler of messages cannot be one.
+ * Thrown when a {@code @GossipHandler} method is not a valid handler.
  */
 @SuppressWarnings("serial")
 public class InvalidGossipHandlerException extends RuntimeException {
