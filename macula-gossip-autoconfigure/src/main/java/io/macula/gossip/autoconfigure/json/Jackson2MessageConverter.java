@@ -15,8 +15,8 @@ import io.macula.gossip.GossipMessageConverter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Jackson 2 counterpart of {@code JacksonMessageConverter}, with the same rules: JSON
- * cannot name a class, and a fraction is not cut off a number.
+ * The Jackson 2 counterpart of {@code JacksonMessageConverter}, with the same rules:
+ * default typing is off, and fractions are not truncated to integers.
  */
 public class Jackson2MessageConverter implements GossipMessageConverter {
 

@@ -11,8 +11,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
- * Makes JSON with Jackson, and reads it as the application does, but cuts no fraction off
- * a number.
+ * Converts messages to and from JSON with Jackson 3. It uses the application's mapper
+ * settings, but does not truncate fractions to integers.
  */
 public class JacksonMessageConverter implements GossipMessageConverter {
 
@@ -21,14 +21,14 @@ public class JacksonMessageConverter implements GossipMessageConverter {
 	private final JsonMapper mapper;
 
 	/**
-	 * Reads what was no JSON, in which bytes would have been bytes, numbers numbers, and
-	 * constants of an enum texts.
+	 * Reads values that did not arrive as JSON. Their types are exact, so text is not
+	 * coerced to bytes or numbers, nor numbers to enum constants.
 	 */
 	private final JsonMapper valueMapper;
 
 	public JacksonMessageConverter(JsonMapper mapper) {
 		this.mapper = mapper.rebuild()
-			// By which the message would choose classes
+			// Default typing would let a message choose which classes to instantiate
 			.deactivateDefaultTyping()
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			.addModule(this.naming)

@@ -14,7 +14,7 @@ import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.type.ArrayType;
 
 /**
- * Has Jackson read no text as the Base64 of bytes.
+ * Keeps Jackson from decoding text as Base64 where bytes are expected.
  */
 class TextToBytesGuard extends ValueDeserializerModifier {
 
