@@ -13,9 +13,9 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 /**
- * Reports that a bean of ours is missing since {@code macula.gossip.enabled} is
- * {@code false}. Comes before Spring Boot's own report, which would suggest to define
- * one.
+ * Reports a gossip bean that is missing because {@code macula.gossip.enabled} is
+ * {@code false}. Runs before Spring Boot's own analyzer, which would suggest defining the
+ * bean.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class GossipDisabledFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoSuchBeanDefinitionException> {
