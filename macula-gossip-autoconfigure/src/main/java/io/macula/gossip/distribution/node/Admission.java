@@ -30,8 +30,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits nodes that connect to this one: a link for each that is allowed and has the key.
- * Safe for use by several threads.
+ * Runs the handshake on incoming connections, and starts a link for each node that is
+ * allowed and knows the cookie. Thread-safe.
  */
 final class Admission {
 
@@ -68,10 +68,11 @@ final class Admission {
 	}
 
 	/**
-	 * Do the handshake and start the link, or close the socket. Blocks for the time-out
-	 * of the handshake at most.
+	 * Run the handshake and start the link, or close the socket. Blocks for at most the
+	 * handshake timeout.
 	 * @param socket the connection
-	 * @param done says whether it may become a link, and keeps it from losing its place
+	 * @param done protects the connection from eviction, and returns {@code false} if it
+	 * has already been evicted
 	 */
 	void admit(Socket socket, BooleanSupplier done) {
 		Deadline deadline = Deadline.after(DistributionSettings.HANDSHAKE_TIMEOUT);
@@ -125,8 +126,8 @@ final class Admission {
 			handshake.answer(status);
 			Proof proof = handshake.challenge();
 			if (!this.settings.open() && proof.cookie().isKnownToAll()) {
-				// Where a key is being added, who has none is still let in, as he was
-				// before
+				// While a secret is being rolled out, nodes without it are still
+				// admitted, with the host check of an open cluster
 				requireHost(peer, connection);
 			}
 			Link old = acceptance.replaces;
@@ -169,7 +170,7 @@ final class Admission {
 	}
 
 	/**
-	 * Say why a node may not link.
+	 * Return why a node may not link, or {@code null} if it may.
 	 */
 	private @Nullable String objection(HandshakeNode peer, Connection connection)
 			throws IOException, InterruptedException {
@@ -187,7 +188,7 @@ final class Admission {
 		return objection;
 	}
 
-	// A node that gives way to our connection closes its own
+	// CLOSED is expected: a node that yields to this node's connection closes its own
 	private static boolean isOrdinary(Reason reason) {
 		return reason == Reason.SIMULTANEOUS || reason == Reason.ALREADY_CONNECTED || reason == Reason.CLOSED;
 	}

@@ -33,8 +33,8 @@ import io.macula.gossip.net.Sockets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to one address of a node: with each cookie that it may be proven in turn, on a
- * new connection each time, until one is right.
+ * Connects to one address of a node. Tries each candidate cookie on a new connection
+ * until one is accepted.
  */
 final class Connector {
 
@@ -116,7 +116,8 @@ final class Connector {
 				throw new HandshakeException(Reason.NOT_ALLOWED, objection);
 			}
 			if (this.table.begin(dial)) {
-				// What was lost of a handshake that is given up must not be sent again
+				// Abort on failure, so that TCP does not retransmit parts of an abandoned
+				// handshake
 				unused = connection::abort;
 				HandshakeNode peer = handshake(dial, self, connection, cookie);
 				Link link = new Link(peer, cookie, connection, this.settings, this.receiver);

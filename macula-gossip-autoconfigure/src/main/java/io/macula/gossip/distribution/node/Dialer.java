@@ -27,7 +27,7 @@ import io.macula.gossip.net.FairHostExecutor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to other nodes on threads of its own, some at a time.
+ * Connects to other nodes on a dedicated thread pool, with a concurrency limit.
  */
 final class Dialer {
 
@@ -36,19 +36,19 @@ final class Dialer {
 	private static final int MAX_ADDRESSES = 4;
 
 	/**
-	 * How many attempts may wait for each that is under way: more would wait for so long
-	 * that forged names could keep true ones from their turn.
+	 * Maximum queued attempts per thread. A longer queue would let forged names starve
+	 * real nodes.
 	 */
 	private static final int WAITING_PER_THREAD = 16;
 
 	/**
-	 * How long an attempt that gave way, or failed beside one of the other node, waits
-	 * for that to lead to a link.
+	 * How long to wait for the remote node's connection to become the link, after this
+	 * node's attempt has yielded to it or failed while it was in progress.
 	 */
 	private static final long YIELD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/**
-	 * How long an attempt waits that the other node is to make first.
+	 * How long to delay an attempt when the remote node should connect first.
 	 */
 	private static final long HEAD_START_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -85,9 +85,10 @@ final class Dialer {
 	}
 
 	/**
-	 * Connect to a node, unless there is a link or an attempt already. Returns at once.
+	 * Connect to a node, unless a link or an attempt already exists. Does not block.
 	 * @param node the node
-	 * @param destination where to connect, or {@code null} for where its name says
+	 * @param destination where to connect, or {@code null} to use the host in the node
+	 * name
 	 */
 	void connect(NodeName node, @Nullable Destination destination) {
 		Dial dial = new Dial(node, destination);
@@ -114,9 +115,9 @@ final class Dialer {
 	}
 
 	/**
-	 * Say which of two nodes connects first where there are more to be connected to than
-	 * can be at once: most likely many are new to each other, and all others would do the
-	 * same work for nothing. Each is the first for about half of them.
+	 * Decide which of two nodes connects first when attempts are queuing. A backlog
+	 * usually means that many nodes have just discovered each other, and dialling from
+	 * both ends would double the work. Each node goes first for about half of its peers.
 	 */
 	static boolean connectsFirst(NodeName node, NodeName other) {
 		boolean greater = node.compareTo(other) > 0;
@@ -146,7 +147,7 @@ final class Dialer {
 					return Dialer.this.run(dial);
 				}
 				finally {
-					// Whether there was memory to tell what came of it or not
+					// End the attempt even if there was no memory to report its outcome
 					if (!dial.hasYielded()) {
 						dial.end();
 					}
@@ -175,8 +176,9 @@ final class Dialer {
 	}
 
 	/**
-	 * Make the attempt.
-	 * @return whether the other host answered, well before the time was over
+	 * Run a connection attempt.
+	 * @return whether it finished within half of the timeout, which shows that the host
+	 * is responsive
 	 */
 	private boolean run(Dial dial) {
 		Deadline deadline = Deadline.after(this.settings.links().getConnectTimeout());
@@ -263,8 +265,8 @@ final class Dialer {
 	}
 
 	/**
-	 * In a cluster without EPMD, all nodes listen on one port, as with OTP's
-	 * {@code -erl_epmd_port}.
+	 * Fall back to this node's own port. In a cluster without EPMD, all nodes listen on
+	 * the same port, as with OTP's {@code -erl_epmd_port}.
 	 */
 	private void connectWithoutEpmd(Dial dial, HandshakeNode self, InetAddress host, Deadline deadline,
 			EpmdException noEpmd) throws IOException, InterruptedException {
@@ -281,8 +283,9 @@ final class Dialer {
 	}
 
 	/**
-	 * Return the addresses of a node's host. One of the link is the same on every link:
-	 * where the node was heard tells which is meant.
+	 * Return the addresses of a node's host. A link-local address is ambiguous between
+	 * interfaces, so it takes its scope from the address at which the node was
+	 * discovered.
 	 */
 	private static InetAddress[] addresses(Dial dial) throws UnknownHostException {
 		Destination destination = dial.destination();

@@ -45,9 +45,10 @@ import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node among Erlang nodes: listens, registers with EPMD, links to others and answers
- * what they may ask of a member. From {@link #start()} to {@link #close()}, once. Safe
- * for use by several threads; only {@code start} and {@code close} wait for anything.
+ * An Erlang distribution node: it listens, registers with EPMD, links to other nodes and
+ * responds to their control messages. It cannot be restarted: {@link #start()} and {@link
+ * #close()} take effect once. Thread-safe; only {@code start}, {@code close} and {@code
+ * send} with a timeout block.
  * <p>
  * Source: ERTS User's Guide, chapter "Distribution Protocol".
  */
@@ -60,10 +61,10 @@ public final class DistributionNode implements LinkLayer {
 	private final ScheduledThreadPoolExecutor timer;
 
 	/**
-	 * The creation of this node. EPMD gives one as well, but is one more to wait for: a
-	 * node that returns under its name has another one by chance, and by the time where a
-	 * restored checkpoint repeats what is by chance. Those up to 3 are of nodes before
-	 * OTP 23.
+	 * The creation number of this node. EPMD also assigns one, but start-up would have to
+	 * wait for it. The value is random, so a node that restarts under the same name gets
+	 * a new one. The time is mixed in because a restored checkpoint repeats random
+	 * numbers. Values up to 3 belong to nodes before OTP 23.
 	 */
 	private final long incarnation = Integer
 		.toUnsignedLong(ThreadLocalRandom.current().nextInt() ^ (int) System.currentTimeMillis()) | 4;
@@ -97,9 +98,9 @@ public final class DistributionNode implements LinkLayer {
 	private volatile @Nullable EpmdRegistrar registrar;
 
 	/**
-	 * Create a node. Nothing happens yet.
-	 * @param settings how it links
-	 * @param listener hears of its links
+	 * Create a node without starting it.
+	 * @param settings the link settings
+	 * @param listener receives link events
 	 */
 	public DistributionNode(DistributionSettings settings, DistributionListener listener) {
 		this.settings = settings;
@@ -126,9 +127,10 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	/**
-	 * Listen, and begin to register with EPMD. Returns as soon as the port is bound.
+	 * Start listening and begin to register with EPMD. Returns as soon as the port is
+	 * bound.
 	 * @throws IOException if the port cannot be bound
-	 * @throws IllegalStateException if this was started or closed before
+	 * @throws IllegalStateException if the node was already started or closed
 	 */
 	@Override
 	public void start() throws IOException {
@@ -174,25 +176,25 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	/**
-	 * Close the link to a node, if there is one. The other node sees it at once, though
-	 * this one may not hear from it any more.
+	 * Abort the link to a node, if there is one. The remote node notices at once, even if
+	 * this node no longer receives anything from it.
 	 * @param node the node
-	 * @param reason why, in words, for the listener
+	 * @param reason the description passed to the listener
 	 */
 	@Override
 	public void disconnect(NodeName node, String reason) {
 		Link link = this.table.link(node);
 		if (link != null) {
 			link.abort(reason);
-			// If that failed before, as for want of memory, it is not in the way of
-			// another
+			// An earlier removal may have failed, for example when out of memory, and the
+			// stale entry would block a new link
 			this.table.remove(link, reason);
 		}
 	}
 
 	/**
-	 * Ask a linked node for a sign of life. The listener hears of the answer, if one
-	 * comes within the tick time.
+	 * Probe a linked node. The listener is notified if the node responds within the tick
+	 * time.
 	 * @param node the node
 	 * @return whether there is a link to it
 	 */
@@ -217,8 +219,8 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	/**
-	 * Send a message to a process by its name. As in Erlang, nobody tells whether it
-	 * arrived or whether there is such a process.
+	 * Send a message to a registered process. As in Erlang, the sender does not learn
+	 * whether the message arrived or the process exists.
 	 * @param node the node
 	 * @param name the name of the process, 1 to 255 characters
 	 * @param message the message
@@ -248,15 +250,15 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	/**
-	 * Call a {@code gen_server} by its name and await the answer.
+	 * Call a registered {@code gen_server} asynchronously.
 	 * @param node the node
 	 * @param name the name of the process, 1 to 255 characters
 	 * @param request the request
-	 * @param timeout the most that the answer may take
-	 * @param reader reads the answer; what it throws is the failure
-	 * @return the answer, or a {@link CallException}, at once where there is no link or
-	 * no such process. Completed by a thread that waits for no handler and for no other
-	 * answer; whoever cancels it ends the call
+	 * @param timeout the maximum time to wait for the response
+	 * @param reader converts the response; an exception that it throws fails the call
+	 * @return the response, or a {@link CallException}, which comes at once if there is
+	 * no link or no such process. The completing thread waits for no handler and no other
+	 * response. Cancelling the future ends the call
 	 */
 	@Override
 	public <T extends @Nullable Object> CompletableFuture<T> call(NodeName node, String name, Payload request,
@@ -267,9 +269,9 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	/**
-	 * Give a process here a name, so that other nodes can send it messages.
+	 * Register a local process under a name, so that other nodes can send it messages.
 	 * @param name the name, 1 to 255 characters
-	 * @param handler takes the messages
+	 * @param handler handles the messages
 	 * @throws IllegalArgumentException if the name is taken
 	 */
 	@Override
@@ -279,7 +281,7 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	/**
-	 * End the process of a name. Those that monitor it are told.
+	 * End a registered process and notify the processes that monitor it.
 	 * @param name the name
 	 */
 	@Override
@@ -287,7 +289,7 @@ public final class DistributionNode implements LinkLayer {
 		Mailbox mailbox = this.processes.remove(name);
 		if (mailbox != null) {
 			for (Link link : this.table.links()) {
-				// Behind the answers that it gave, where there is room
+				// Queue the exit signal behind the process's responses, if there is room
 				link.watches().end(mailbox.process(), AtomTerm.of("normal")).forEach((frame) -> tellOfEnd(link, frame));
 			}
 			mailbox.tellDropped();
@@ -311,10 +313,6 @@ public final class DistributionNode implements LinkLayer {
 		}
 	}
 
-	/**
-	 * Return the links that stand, as the listener was told.
-	 * @return the links
-	 */
 	@Override
 	public void closeGracefully(NodeName node, String reason) {
 		Link link = this.table.link(node);
@@ -333,9 +331,9 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	/**
-	 * Close all links, so that the other nodes see it at once, leave EPMD and end all
-	 * threads. The listener hears of each link's end, and nothing after this returns,
-	 * which takes some seconds at most. Has no effect the second time.
+	 * Close all links so that the other nodes notice at once, unregister from EPMD and
+	 * stop all threads. The listener is notified of each closed link, and receives
+	 * nothing after this method returns. Takes a few seconds at most. Idempotent.
 	 */
 	@Override
 	public void close() {
@@ -358,7 +356,7 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	/**
-	 * What has become of a node.
+	 * The lifecycle state of a node.
 	 */
 	private enum State {
 

@@ -16,10 +16,10 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Listens for other nodes. Each connection has a thread to itself until its handshake is
- * done; those that get no {@linkplain PendingHandshakes place} are closed at once. The
- * threads are kept for the next ones: starting one waits for the processor, and beside a
- * flood the system would drop the connections that come meanwhile.
+ * Accepts TCP connections from other nodes. Each connection has its own thread until its
+ * handshake is done, and one that gets no {@linkplain PendingHandshakes permit} is closed
+ * at once. The threads are pooled: starting one has to wait for a CPU, and during a flood
+ * the operating system would drop the connections that arrive meanwhile.
  */
 final class LinkAcceptor {
 
@@ -57,11 +57,11 @@ final class LinkAcceptor {
 	}
 
 	/**
-	 * Start to listen.
-	 * @param settings tell where
-	 * @param threads starts the threads
-	 * @param handshake does the handshake, or closes the socket
-	 * @return what listens
+	 * Bind the port.
+	 * @param settings provides the port
+	 * @param threads creates the threads
+	 * @param handshake runs the handshake, or closes the socket
+	 * @return the acceptor
 	 * @throws IOException if the port cannot be bound
 	 */
 	static LinkAcceptor open(DistributionSettings settings, LinkThreads threads, Handshake handshake)
@@ -103,7 +103,7 @@ final class LinkAcceptor {
 	}
 
 	/**
-	 * Listen no more, and end what is in its handshake.
+	 * Stop listening and close the connections whose handshake is pending.
 	 */
 	void close() {
 		this.closed = true;
@@ -114,7 +114,7 @@ final class LinkAcceptor {
 
 	private void run() {
 		while (!this.closed) {
-			// Nobody has reason to interrupt it, and it could not pause any more
+			// Clear a stray interrupt, which would cut every later pause short
 			Thread.interrupted();
 			try {
 				accept(listening().accept());
@@ -123,8 +123,8 @@ final class LinkAcceptor {
 				if (!this.closed) {
 					ThreadFaults.failed(ex);
 					warn("failed to accept a connection", ex);
-					// Too many open files, most likely, which ends no sooner for being
-					// asked
+					// Most likely too many open files, which an immediate retry does not
+					// fix
 					ThreadFaults.pause();
 				}
 			}
@@ -132,8 +132,8 @@ final class LinkAcceptor {
 	}
 
 	/**
-	 * Return what listens: another socket on the same port where an interrupt has closed
-	 * the one before, as that of a virtual thread does.
+	 * Return the server socket, rebinding the same port if it was closed. Interrupting a
+	 * virtual thread closes the socket that it is blocked on.
 	 */
 	private ServerSocket listening() throws IOException {
 		if (this.server.isClosed() && !this.closed) {
@@ -146,8 +146,8 @@ final class LinkAcceptor {
 	}
 
 	/**
-	 * Say what went wrong, once in a while. The log may fail for the same reason, and
-	 * whoever calls this has to go on.
+	 * Log a rate-limited warning. Never throws: logging may fail for the same reason, and
+	 * the caller must continue.
 	 */
 	private void warn(String what, Throwable failure) {
 		long now = System.nanoTime();
@@ -159,7 +159,7 @@ final class LinkAcceptor {
 			logger.warn("Node '%s' %s: %s".formatted(this.settings.name(), what, failure));
 		}
 		catch (RuntimeException | Error ex) {
-			// There is nobody left to tell
+			// Logging itself failed, so nothing can be reported
 		}
 	}
 
@@ -213,15 +213,15 @@ final class LinkAcceptor {
 	}
 
 	/**
-	 * Does handshakes.
+	 * Runs the handshake on an accepted connection.
 	 */
 	interface Handshake {
 
 		/**
-		 * Do a handshake, or close the socket.
+		 * Run the handshake, or close the socket.
 		 * @param socket the connection
-		 * @param done to be asked before the link counts: whether it has kept its place
-		 * until then. Else it is closed already, or about to be
+		 * @param done must be called before the link is established; returns {@code
+		 * false} if the connection was evicted, and so is closed or about to be
 		 */
 		void admit(Socket socket, BooleanSupplier done);
 

@@ -10,9 +10,10 @@ import io.macula.gossip.net.HostQuota;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure, where the cookie keeps nobody out, that a node that connects is on the host
- * that its name tells. Host names are looked up on the thread of the handshake, some at
- * once, so that slow answers do not use up its places. Safe for use by several threads.
+ * Verifies that a connecting node is on the host in its node name. Used when the cookie
+ * is the well-known one and authenticates nobody. Host names are resolved on the
+ * handshake thread, with a concurrency limit so that slow DNS does not use up the
+ * handshake permits. Thread-safe.
  */
 final class NameCheck {
 
@@ -23,11 +24,11 @@ final class NameCheck {
 	private final HostQuota lookUps = new HostQuota(LOOK_UPS, LOOK_UPS_PER_HOST);
 
 	/**
-	 * Say why a node cannot be where it connects from. Blocks for a look-up if its host
+	 * Check a node's host against its source address. Blocks for a DNS lookup if the host
 	 * is a name.
 	 * @param node the node
-	 * @param remote where it connects from
-	 * @return why, in words, or {@code null} if it can
+	 * @param remote the source address
+	 * @return the reason to reject the node, or {@code null} if the address matches
 	 */
 	@Nullable String objection(NodeName node, InetAddress remote) {
 		NamedHost host = new NamedHost(node.host());

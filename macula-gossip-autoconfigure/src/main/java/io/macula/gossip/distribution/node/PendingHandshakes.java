@@ -16,20 +16,26 @@ import io.macula.gossip.net.QuietClose;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections that others have opened and whose handshake is not done. One source has
- * half of the places at most: an IPv4 address, or an IPv6 network of 64 bits, of which
- * one address has half of that. A handshake is left alone for a moment, so that a flood
- * of them does not cost a thread each. Whoever comes when there is no place takes that of
- * one that had its moment: of his own address if that has its part, else of his network
- * if that has its half, else of all; of these, the oldest of the address that holds the
- * most. Where all are taken and none had its moment, a source that has several gives one
- * to who has none. So silent connections keep nobody out. Safe for use by several
- * threads; waits for nothing.
+ * Limits the number of incoming connections whose handshake is not complete, and evicts
+ * old ones so that idle connections cannot lock other nodes out.
+ * <p>
+ * One source, which is an IPv4 address or an IPv6 /64 network, holds at most half of the
+ * permits. One IPv6 address holds at most half of its network's quota. A new handshake
+ * has a short grace period, so that a flood does not cost a thread per connection.
+ * <p>
+ * When no permit is available, a new connection evicts one whose grace period is over.
+ * The candidates are those of its own address if that has used its quota, otherwise those
+ * of its network if that has, otherwise all. The victim is the oldest candidate of the
+ * address that holds the most permits. If all permits are taken and all are in their
+ * grace period, the source with the most gives one up to a source that holds at least two
+ * fewer.
+ * <p>
+ * Thread-safe and non-blocking.
  */
 final class PendingHandshakes {
 
 	/**
-	 * How long a handshake has its place for certain: some round trips of a LAN.
+	 * How long a new handshake is protected from eviction: a few LAN round trips.
 	 */
 	private static final long CERTAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -44,9 +50,9 @@ final class PendingHandshakes {
 	private final LongAdder dropped = new LongAdder();
 
 	/**
-	 * Create places.
-	 * @param capacity how many there are, 1 or more
-	 * @param clock tells the time, in nanoseconds of a monotonic clock
+	 * Create an instance.
+	 * @param capacity the number of permits, at least 1
+	 * @param clock a monotonic clock, in nanoseconds
 	 */
 	PendingHandshakes(int capacity, LongSupplier clock) {
 		this.capacity = capacity;
@@ -54,9 +60,9 @@ final class PendingHandshakes {
 	}
 
 	/**
-	 * Give a connection a place, if need be that of another one, which is closed.
+	 * Acquire a permit for a connection, evicting and closing another one if necessary.
 	 * @param socket the connection
-	 * @return whether it has one
+	 * @return whether it got a permit
 	 */
 	boolean take(Socket socket) {
 		Socket given = null;
@@ -91,23 +97,23 @@ final class PendingHandshakes {
 	}
 
 	/**
-	 * Return how many connections got no place, or lost theirs to others.
+	 * Return how many connections were refused or evicted.
 	 */
 	long dropped() {
 		return this.dropped.sum();
 	}
 
 	/**
-	 * A connection needs its place no more. From then on it is not closed for another.
+	 * Release a connection's permit. It can no longer be evicted afterwards.
 	 * @param socket the connection
-	 * @return whether it had not left or lost it before
+	 * @return whether it still held the permit
 	 */
 	synchronized boolean leave(Socket socket) {
 		return remove(socket);
 	}
 
 	/**
-	 * Close all.
+	 * Close all pending connections.
 	 */
 	void close() {
 		List<Socket> all;
@@ -132,8 +138,8 @@ final class PendingHandshakes {
 	}
 
 	/**
-	 * Return the connection that gives its place: the oldest of the address that has the
-	 * most, unless all are too new for that.
+	 * Return the connection to evict: the oldest of the address that holds the most
+	 * permits, or {@code null} if all candidates are in their grace period.
 	 */
 	private @Nullable Socket replaceable(Predicate<Place> scope) {
 		long now = this.clock.getAsLong();
@@ -155,8 +161,8 @@ final class PendingHandshakes {
 	}
 
 	/**
-	 * Return the oldest connection of the source that has the most, however new it is,
-	 * unless none has more than its share.
+	 * Return the oldest connection of the source that holds the most permits, ignoring
+	 * the grace period, or {@code null} if no source holds more than the given number.
 	 */
 	private @Nullable Socket surplus(int share) {
 		Socket found = null;
