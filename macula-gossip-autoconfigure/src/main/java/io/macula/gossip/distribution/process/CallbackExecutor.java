@@ -9,24 +9,24 @@ import io.macula.gossip.concurrent.LinkThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 
 /**
- * Runs what depends on the answers to calls. It is the application's and may block, even
- * for the answer to another call: so nothing waits for a thread here, and there are as
- * many as there are answers being taken, up to a limit. Safe for use by several threads.
+ * Runs the application's callbacks on call responses. A callback may block, even on the
+ * response to another call, so callbacks are never queued: each gets its own thread, up
+ * to a limit. Thread-safe.
  */
 public final class CallbackExecutor {
 
 	private final ThreadPoolExecutor pool;
 
 	/**
-	 * Has its thread before it is needed, when there may be no other.
+	 * Its thread is started in advance, because none may be available when it is needed.
 	 */
 	private final ThreadPoolExecutor reserve;
 
 	/**
-	 * Create threads, of which none runs yet.
-	 * @param threads makes them
-	 * @param name their name
-	 * @param most how many there may be, beside the one in reserve
+	 * Create an executor without starting any thread.
+	 * @param threads creates the threads
+	 * @param name the thread name
+	 * @param most the maximum number of threads, excluding the reserve thread
 	 */
 	public CallbackExecutor(LinkThreads threads, String name, int most) {
 		this.pool = threads.pool(name, most);
@@ -35,18 +35,18 @@ public final class CallbackExecutor {
 	}
 
 	/**
-	 * Start the thread in reserve.
+	 * Start the reserve thread.
 	 */
 	public void start() {
 		this.reserve.prestartCoreThread();
 	}
 
 	/**
-	 * Run a task; or another one in its place, on the thread in reserve, where all others
-	 * are busy or the system has no more. After the end the other one is run by the
-	 * caller.
+	 * Run a task. If all threads are busy or no more can be created, run the fallback on
+	 * the reserve thread instead. Once this executor is closed, the fallback runs on the
+	 * calling thread.
 	 * @param task the task
-	 * @param instead what to run if it cannot be run
+	 * @param instead runs if the task is rejected
 	 */
 	void run(Runnable task, Runnable instead) {
 		try {
@@ -68,7 +68,7 @@ public final class CallbackExecutor {
 	}
 
 	/**
-	 * Let the threads end when they are done.
+	 * Let the threads exit once their tasks are done.
 	 */
 	public void close() {
 		this.pool.shutdown();

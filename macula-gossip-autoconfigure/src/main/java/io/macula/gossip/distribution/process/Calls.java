@@ -28,10 +28,9 @@ import io.macula.gossip.etf.TupleTerm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of this node that await their answer, or of which the application takes it
- * and has not returned. Each monitors the process it calls, where the other node has
- * agreed to that, so that it ends at once when there is no such process. Safe for use by
- * several threads.
+ * Tracks this node's outgoing calls until the response has arrived and the application's
+ * callback has returned. If the remote node supports monitors, each call monitors its
+ * target, so that it fails at once when the process does not exist. Thread-safe.
  */
 public final class Calls {
 
@@ -62,18 +61,18 @@ public final class Calls {
 	private final Semaphore free;
 
 	/**
-	 * How many more calls may be open or have their answer taken: each of them has a
-	 * thread for that.
+	 * One permit for each call that is pending or running its callback, which guarantees
+	 * it a callback thread.
 	 */
 	private final Semaphore threads;
 
 	/**
-	 * Create calls.
-	 * @param identifiers makes references
-	 * @param processes knows the process that calls
-	 * @param timer ends those that are not answered in time
-	 * @param answers runs what depends on an answer
-	 * @param limit how many there may be at once
+	 * Create an instance.
+	 * @param identifiers creates references
+	 * @param processes provides the calling process
+	 * @param timer expires calls that time out
+	 * @param answers runs the callbacks on responses
+	 * @param limit the maximum number of pending calls
 	 */
 	public Calls(Identifiers identifiers, RegisteredProcesses processes, ScheduledExecutorService timer,
 			CallbackExecutor answers, int limit) {
@@ -87,7 +86,7 @@ public final class Calls {
 	}
 
 	/**
-	 * Return how many threads may take answers, where so many calls may await theirs.
+	 * Return the maximum number of callback threads for a limit on pending calls.
 	 */
 	public static int threads(int limit) {
 		return (int) Math.min(2L * limit, Integer.MAX_VALUE);
@@ -98,17 +97,17 @@ public final class Calls {
 	}
 
 	/**
-	 * Call a process, unless as many calls as may be await their answer, or twice as many
-	 * do so or have it taken by code that has not returned.
+	 * Call a process. The call fails at once if the limit on pending calls is reached, or
+	 * if twice that many calls are pending or running their callbacks.
 	 * @param link the link to its node
-	 * @param name its name
+	 * @param name the name of the process
 	 * @param request the request
-	 * @param timeout the most that the answer may take
-	 * @param reader reads the answer
-	 * @return the answer, or a {@link CallException}; completed by the threads of
-	 * answers. Whoever completes it, as by cancelling it, ends the call
-	 * @throws io.macula.gossip.MessageTooLargeException if the request is larger than the
-	 * link carries
+	 * @param timeout the maximum time to wait for the response
+	 * @param reader converts the response
+	 * @return the response, or a {@link CallException}, completed on a callback thread.
+	 * Completing or cancelling the future ends the call
+	 * @throws io.macula.gossip.MessageTooLargeException if the request exceeds the link's
+	 * size limit
 	 */
 	public <T extends @Nullable Object> CompletableFuture<T> call(Link link, String name, Term request,
 			Duration timeout, ResponseReader<T> reader) {
@@ -156,13 +155,13 @@ public final class Calls {
 	}
 
 	/**
-	 * Wait for the end of a process however many calls there are and whatever else waits
-	 * to be sent: for what this node itself must know.
-	 * @param link the link to its node, which has agreed to monitors
-	 * @param name its name
+	 * Monitor a process for this node's own use, bypassing the call limit and any queued
+	 * data.
+	 * @param link the link to its node, which must support monitors
+	 * @param name the name of the process
 	 * @param timeout how long to wait
-	 * @return fails with a {@link CallException} that tells of the end, at once if there
-	 * is no such process; completed on threads that must not be held up
+	 * @return a future that fails with a {@link CallException} when the process exits, or
+	 * at once if it does not exist; completed on threads that must not be blocked
 	 */
 	CompletableFuture<Term> monitor(Link link, String name, Duration timeout) {
 		ReferenceTerm reference = this.identifiers.reference();
@@ -174,7 +173,7 @@ public final class Calls {
 		byte[] frame = Frames.sendToName(self(), name, GenCall.message(self(), reference, request));
 		link.requireFits(frame);
 		if (link.isFullFor(frame)) {
-			// Not even its monitor is sent: it would wait as well
+			// Skip the monitor too, because it would only add to the backlog
 			return failed(Reason.QUEUE_FULL, name, link.name(), FULL);
 		}
 		return open(link, name, reference, timeout,
@@ -214,7 +213,7 @@ public final class Calls {
 	}
 
 	/**
-	 * A time too long to be counted in nanoseconds is as good as one of 146 years.
+	 * Convert a timeout to nanoseconds, capped at 146 years to avoid overflow.
 	 */
 	private static long nanos(Duration timeout) {
 		if (timeout.isNegative()) {
@@ -238,8 +237,8 @@ public final class Calls {
 	}
 
 	/**
-	 * Take a message to the process that makes the calls. The process called may have
-	 * left the answer to one on another node.
+	 * Handle a message to the calling process. It may arrive on any link, because the
+	 * called process can delegate its reply to a process on another node.
 	 * @param message the message
 	 */
 	void deliver(Term message) {
@@ -247,7 +246,7 @@ public final class Calls {
 				&& tuple.get(0) instanceof ReferenceTerm reference) {
 			Call call = this.open.remove(reference);
 			if (call != null) {
-				// First what somebody waits for
+				// Complete first, because the caller is waiting
 				call.answer().complete(tuple.get(1));
 				demonitor(call, reference);
 			}
@@ -255,9 +254,10 @@ public final class Calls {
 	}
 
 	/**
-	 * End the call whose answer came and cannot be read.
-	 * @param beginning the first element of the answer, if that can be
-	 * @param why why the rest cannot, in words
+	 * Fail the call whose response cannot be decoded.
+	 * @param beginning the first element of the response, or empty if that cannot be
+	 * decoded either
+	 * @param why a description of the decoding error
 	 */
 	void unreadable(List<Term> beginning, String why) {
 		if (!beginning.isEmpty() && beginning.get(0) instanceof ReferenceTerm reference) {
@@ -266,14 +266,14 @@ public final class Calls {
 	}
 
 	/**
-	 * Take note that a monitored process has ended, or never was.
-	 * @param link the link that this came by
-	 * @param reference what the process was monitored by
-	 * @param reason why it ended
+	 * Handle the notification that a monitored process has exited or never existed.
+	 * @param link the link that it arrived on
+	 * @param reference the monitor reference
+	 * @param reason the exit reason
 	 */
 	void ended(Link link, ReferenceTerm reference, Term reason) {
 		Call call = this.open.get(reference);
-		// Another node cannot tell how the one ended that was asked
+		// Only the called node can report the exit of its process
 		if (call != null && call.link() == link && this.open.remove(reference, call)) {
 			if (reason.equals(NOPROC)) {
 				call.fail(Reason.NO_PROCESS, "no handler or process with that name is registered on the node");
@@ -291,9 +291,9 @@ public final class Calls {
 	}
 
 	/**
-	 * End the calls by a link that was closed.
+	 * Fail the pending calls on a closed link.
 	 * @param link the link
-	 * @param reason why it was closed, in words
+	 * @param reason a description of why it was closed
 	 */
 	void closed(Link link, String reason) {
 		this.open.forEach((reference, call) -> {
@@ -304,8 +304,8 @@ public final class Calls {
 	}
 
 	/**
-	 * End a call that nobody wants answered any more. Has no effect on others: they are
-	 * taken out before they are completed.
+	 * Clean up a call that its caller has cancelled. Does nothing for calls that ended
+	 * otherwise, because those are removed before they are completed.
 	 */
 	private void abandon(ReferenceTerm reference) {
 		Call call = this.open.remove(reference);
@@ -333,11 +333,11 @@ public final class Calls {
 	}
 
 	/**
-	 * A call that awaits its answer.
+	 * A pending call.
 	 *
-	 * @param link the link that it was sent by
-	 * @param name the name of the process called
-	 * @param answer the answer to be
+	 * @param link the link that it was sent on
+	 * @param name the name of the called process
+	 * @param answer the future response
 	 */
 	private record Call(Link link, String name, CompletableFuture<Term> answer) {
 

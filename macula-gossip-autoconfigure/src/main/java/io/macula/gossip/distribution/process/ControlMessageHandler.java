@@ -33,9 +33,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Does what other nodes may expect of a member, and refuses the rest in the terms of the
- * protocol, at once. Nothing that arrives is executed. Works on the links' reader
- * threads.
+ * Handles the control messages that other nodes send. Unsupported requests are refused at
+ * once with the protocol's own errors, and nothing received is ever executed. Runs on the
+ * links' reader threads.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", sections "Protocol between
  * Connected Nodes" and "Link Protocol".
@@ -53,34 +53,34 @@ public final class ControlMessageHandler implements LinkReceiver {
 	private static final AtomTerm YES = AtomTerm.of("yes");
 
 	/**
-	 * The reason of an end whose own reason cannot be read.
+	 * Replaces an exit reason that cannot be decoded.
 	 */
 	private static final AtomTerm UNREADABLE_REASON = AtomTerm.of("unreadable_reason");
 
 	/**
-	 * Why a call ends for which there is no room.
+	 * The exit reason for a call that exceeds a queue, size or memory limit.
 	 */
 	public static final AtomTerm SYSTEM_LIMIT = AtomTerm.of("system_limit");
 
 	/**
-	 * What OTP turns into <code>{badrpc, notsup}</code> and, for {@code spawn}, into a
-	 * process that ends at once with this reason.
+	 * The error for spawn requests. OTP turns it into <code>{badrpc, notsup}</code> or,
+	 * for {@code spawn}, into a process that exits at once with this reason.
 	 */
 	private static final String SPAWN_ERROR = "notsup";
 
 	/**
-	 * The most that a control tuple may have. What processes send one another is not in
-	 * it.
+	 * Maximum size of a control tuple, which does not include the message payload.
 	 */
 	private static final int CONTROL_BYTES = 64 * 1024;
 
 	/**
-	 * What a byte may take more when it is read, as it may be a value of its own.
+	 * Extra memory reserved per undecoded byte, because each byte may decode to a
+	 * separate value.
 	 */
 	private static final long UNREAD_VALUE_BYTES = 32;
 
 	/**
-	 * What a value takes beside its bytes while it waits for its handler.
+	 * Memory overhead of each decoded value while its message waits for the handler.
 	 */
 	private static final long VALUE_BYTES = 128;
 
@@ -140,11 +140,11 @@ public final class ControlMessageHandler implements LinkReceiver {
 	}
 
 	/**
-	 * Deal with a frame that was dropped before it was read as a whole. If it is a
-	 * message nobody gets it, and whoever called by it is told.
-	 * @param link the link that it came by
-	 * @param beginning how it begins
-	 * @param why why it was dropped, in words
+	 * Handle a frame that was dropped before it was fully read. A message is not
+	 * delivered; if it belongs to a call, the caller is notified.
+	 * @param link the link that it arrived on
+	 * @param beginning the first bytes of the frame
+	 * @param why a description of why it was dropped
 	 */
 	@Override
 	public void dropped(Link link, ByteBuffer beginning, String why) {
@@ -198,7 +198,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 		}
 	}
 
-	// What nobody here wants is not read: who called was told by the monitor of its call
+	// Messages for unknown processes are not decoded; a caller is notified by its monitor
 	private void send(Link link, Term target, ControlMessage control, ByteBudget.Share share) throws IOException {
 		boolean global = target.equals(GLOBAL_NAME_SERVER);
 		if (this.processes.process(target) == 0 && !global) {
@@ -206,10 +206,10 @@ public final class ControlMessageHandler implements LinkReceiver {
 		}
 		Mailbox mailbox = this.processes.mailbox(target);
 		long bytes = control.messageBytes();
-		// Each byte may be a value of its own
+		// Worst case: each byte decodes to a separate value
 		long most = (mailbox != null) ? bytes + UNREAD_VALUE_BYTES * Math.min(bytes, TermLimits.DEFAULTS.elements())
 				: bytes;
-		// Of introductions the newest of each link waits, and no more
+		// Metadata is not counted, because only the latest message of each link is kept
 		boolean counted = mailbox != null && !mailbox.name().equals(ReservedNames.METADATA);
 		if ((counted || most > IncomingFrames.OWN_BYTES) && !share.raise(most)) {
 			drop(link, target, control, SYSTEM_LIMIT,
@@ -221,7 +221,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 			message = control.message(this.messages);
 		}
 		catch (MalformedTermException ex) {
-			// Such as one with a kind of term that came after this version
+			// For example, a term type that is newer than this version
 			drop(link, target, control, Delivery.REQUEST_UNREADABLE, String.valueOf(ex.getMessage()));
 			return;
 		}
@@ -248,7 +248,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 	}
 
 	/**
-	 * Tell whoever called by a message that was dropped, there or here.
+	 * Fail the local or remote call that a dropped message belongs to.
 	 */
 	private void tellCaller(Link link, Term target, ControlMessage control, AtomTerm reason, String why)
 			throws IOException {
@@ -282,7 +282,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 		return values;
 	}
 
-	// That it ended matters more than why
+	// The exit must be handled even if its reason cannot be decoded
 	private Term reason(ControlMessage message) throws IOException {
 		try {
 			return message.message(this.messages);
@@ -321,7 +321,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 	private void monitor(Link link, PidTerm watcher, Term watched, ReferenceTerm reference) {
 		long process = this.processes.process(watched);
 		boolean watches = process != 0 && link.watches().monitor(reference, watched, watcher, process);
-		// It may have ended meanwhile, when nobody was told who was not known to watch it
+		// Check again: the process may have exited before the monitor was registered
 		if (!watches || (this.processes.process(watched) != process && link.watches().demonitor(reference) != null)) {
 			link.sendControl(Frames.monitorExit(watched, watcher, reference, NOPROC));
 		}

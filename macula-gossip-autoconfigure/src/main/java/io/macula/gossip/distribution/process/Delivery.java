@@ -19,25 +19,24 @@ import io.macula.gossip.etf.TupleTerm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands messages to handlers and answers to their callers. A call that fails here ends at
- * once for its caller, as if the process called had ended: by the monitor that comes with
- * it.
+ * Passes messages to handlers and sends their responses to the callers. When a call fails
+ * here, the caller's monitor is triggered as if the called process had exited, so the
+ * caller does not wait for its timeout.
  */
 public final class Delivery {
 
 	/**
-	 * Why a call ends whose handler cannot read the request.
+	 * The exit reason when the handler cannot read the request.
 	 */
 	public static final AtomTerm REQUEST_UNREADABLE = AtomTerm.of("request_unreadable");
 
 	/**
-	 * Why a call ends whose handler failed.
+	 * The exit reason when the handler throws.
 	 */
 	static final AtomTerm HANDLER_FAILED = AtomTerm.of("handler_failed");
 
 	/**
-	 * Why a call ends whose handler takes no more, as OTP has it where a process is
-	 * stopped in order.
+	 * The exit reason when the handler has stopped, as for an orderly shutdown in OTP.
 	 */
 	private static final AtomTerm SHUTDOWN = AtomTerm.of("shutdown");
 
@@ -48,9 +47,9 @@ public final class Delivery {
 	private final LinkTable table;
 
 	/**
-	 * Create a delivery.
-	 * @param identifiers make pids
-	 * @param table takes what nodes tell of themselves, and has the links to them
+	 * Create an instance.
+	 * @param identifiers creates pids
+	 * @param table receives the metadata of nodes and provides the links to them
 	 */
 	public Delivery(Identifiers identifiers, LinkTable table) {
 		this.identifiers = identifiers;
@@ -58,11 +57,11 @@ public final class Delivery {
 	}
 
 	/**
-	 * Have a message handled.
-	 * @param link the link that it came by
-	 * @param mailbox the mailbox that it is for
+	 * Queue a message for its handler.
+	 * @param link the link that it arrived on
+	 * @param mailbox the target mailbox
 	 * @param message the message
-	 * @param share the memory that it holds, handed over while it waits
+	 * @param share its memory reservation, which is taken over while it is queued
 	 */
 	void deliver(Link link, Mailbox mailbox, Term message, ByteBudget.Share share) {
 		GenCall call = GenCall.read(message);
@@ -116,8 +115,8 @@ public final class Delivery {
 	}
 
 	/**
-	 * Return the link to who called, which may be another node than the one that the call
-	 * came from: processes pass calls on.
+	 * Return the link to the caller's node. Processes can forward calls, so it may differ
+	 * from the link that the call arrived on.
 	 */
 	private @Nullable Link linkTo(GenCall call, Link cameBy) {
 		String caller = call.from().node().name();
@@ -138,11 +137,11 @@ public final class Delivery {
 	}
 
 	/**
-	 * End a call without an answer, where its caller monitors the process called: one
-	 * whose call was passed on does not.
-	 * @param link the link that it came by
+	 * Fail a call by triggering the caller's monitor. Does nothing if there is no
+	 * monitor, as with a forwarded call.
+	 * @param link the link that it arrived on
 	 * @param call the call
-	 * @param reason why there is no answer
+	 * @param reason the exit reason
 	 */
 	void refuse(Link link, GenCall call, Term reason) {
 		ReferenceTerm reference = call.monitor();

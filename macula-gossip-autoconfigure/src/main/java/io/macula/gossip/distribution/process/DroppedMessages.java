@@ -12,9 +12,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * The messages that were dropped since too many waited for their handlers: counted one by
- * one, and told to the listener when a series begins and when it has ended. Safe for use
- * by several threads.
+ * Counts dropped incoming messages. When a mailbox overflows, the listener is notified at
+ * the start and the end of each series of drops. Thread-safe.
  */
 public final class DroppedMessages {
 

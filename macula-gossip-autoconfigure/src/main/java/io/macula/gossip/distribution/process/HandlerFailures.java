@@ -8,9 +8,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Logs what one handler throws. Other nodes can have it throw as often as they send, and
- * as deep as they nest: so one in a second is logged, and of each the beginning. For one
- * thread at a time.
+ * Logs the exceptions of one handler. Remote nodes control how often it throws and, by
+ * nesting terms, how deep the stack is. So at most one exception per second is logged,
+ * and it is truncated. Not thread-safe.
  */
 final class HandlerFailures {
 
@@ -42,7 +42,7 @@ final class HandlerFailures {
 	}
 
 	/**
-	 * Return what {@link Throwable#printStackTrace()} prints, cut.
+	 * Return a truncated form of what {@link Throwable#printStackTrace()} prints.
 	 */
 	static String describe(Throwable failure) {
 		StringBuilder text = new StringBuilder();

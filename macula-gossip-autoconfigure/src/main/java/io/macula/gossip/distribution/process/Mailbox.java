@@ -12,9 +12,9 @@ import io.macula.gossip.distribution.MessageHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process in the eyes of other nodes: a name, a number and a bounded queue, worked off
- * by the executor one after the other. Safe for use by several threads; adding never
- * waits.
+ * A bounded message queue with a name and a process number, which other nodes see as an
+ * Erlang process. The executor handles its messages one at a time. Thread-safe; posting
+ * never blocks.
  */
 public final class Mailbox {
 
@@ -33,7 +33,7 @@ public final class Mailbox {
 	private final HandlerFailures failures;
 
 	/**
-	 * Made before there may be no memory for it.
+	 * Allocated in advance, because memory may be short when it is needed.
 	 */
 	private final Runnable turn;
 
@@ -42,7 +42,7 @@ public final class Mailbox {
 	private boolean running;
 
 	/**
-	 * How many were dropped since it was last half empty.
+	 * The number of messages dropped since the queue was last half empty.
 	 */
 	private long dropped;
 
@@ -71,18 +71,17 @@ public final class Mailbox {
 	}
 
 	/**
-	 * Return what is told of the handler's failures.
-	 * @return them, for the thread that the handler runs on
+	 * Return the log for the handler's failures.
+	 * @return the log, to be used only on the handler's thread
 	 */
 	HandlerFailures failures() {
 		return this.failures;
 	}
 
 	/**
-	 * Have a message delivered, or dropped where there is no room for it or the executor
-	 * takes nothing.
-	 * @param from the node that it came from
-	 * @param delivery what is to become of it
+	 * Queue a message, or drop it if the queue is full or the executor rejects the task.
+	 * @param from the sending node
+	 * @param delivery the callbacks that deliver or drop it
 	 */
 	void post(NodeName from, Delivery delivery) {
 		boolean room;
@@ -105,12 +104,13 @@ public final class Mailbox {
 
 	private void start(NodeName from) {
 		try {
-			// Nothing would be delivered ever again if it came to nothing
+			// Retry on failure, or the mailbox would stay marked as running and never
+			// deliver again
 			this.executor.execute(() -> ThreadFaults.insist(this.turn));
 		}
 		catch (RuntimeException | OutOfMemoryError ex) {
 			ThreadFaults.survived(ex);
-			// It is gone, or the system has no more threads
+			// The executor is shut down, or no more threads can be created
 			List<Delivery> lost;
 			synchronized (this.deliveries) {
 				this.running = false;
@@ -131,7 +131,7 @@ public final class Mailbox {
 	}
 
 	/**
-	 * Tell how many were dropped, if any were that nobody was told of.
+	 * Report the number of dropped messages that have not been reported yet, if any.
 	 */
 	public void tellDropped() {
 		synchronized (this.deliveries) {
@@ -149,14 +149,14 @@ public final class Mailbox {
 			}
 			catch (RuntimeException | Error ex) {
 				ThreadFaults.survived(ex);
-				// Not even the log took it: there is nobody left to tell
+				// Even logging the handler's failure failed, so nothing can be reported
 			}
 		}
 	}
 
 	private @Nullable Delivery next() {
 		synchronized (this.deliveries) {
-			// First, as there may be no memory for it
+			// Report before polling, so that running out of memory here loses no message
 			if (this.deliveries.size() <= this.capacity / 2 + 1) {
 				tellDropped();
 			}
@@ -167,17 +167,17 @@ public final class Mailbox {
 	}
 
 	/**
-	 * What becomes of a message.
+	 * The two possible outcomes of a posted message.
 	 */
 	interface Delivery {
 
 		/**
-		 * It is its turn. Called on the executor.
+		 * Deliver the message. Called on the executor.
 		 */
 		void deliver();
 
 		/**
-		 * It is not delivered. Called on the thread that brought it.
+		 * Discard the message. Called on the posting thread.
 		 */
 		void drop();
 

@@ -16,22 +16,22 @@ import io.macula.gossip.distribution.link.Link;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks nodes for a sign of life: by a monitor of a process that they do not have, of
- * which JVM and BEAM nodes alike say so at once. No question takes less on either side.
- * Whatever else comes will do: the answer of a node that is busy sending waits behind
- * what it sends. Those that have not agreed to monitors are asked nothing: their ticks
- * keep their links, or do not.
+ * Checks whether linked nodes are alive. A probe monitors a process that does not exist,
+ * to which JVM and BEAM nodes both respond at once; no request is cheaper for either
+ * side. Any other incoming data also counts, because a busy node's response is queued
+ * behind what it is already sending. Nodes that do not support monitors are not probed,
+ * and only their ticks keep their links open.
  */
 public final class Prober {
 
 	/**
-	 * How long a link gets to show that it is alive while a newcomer of the same name
-	 * waits.
+	 * How long an existing link has to respond while a new connection with the same node
+	 * name waits.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(1);
 
 	/**
-	 * How often to look meanwhile whether that newcomer has lost its place.
+	 * How often to check meanwhile whether the new connection has been evicted.
 	 */
 	private static final long STEP_MILLIS = 50;
 
@@ -42,11 +42,11 @@ public final class Prober {
 	}
 
 	/**
-	 * Ask a node.
+	 * Probe a node.
 	 * @param link the link to it
-	 * @param timeout how long to wait for the answer
-	 * @return whether it answered as a live node does, gave another sign of life before,
-	 * or cannot be asked and has its link; completed on threads that must not be held up
+	 * @param timeout how long to wait for the response
+	 * @return whether the node responded or sent anything else or, if it cannot be
+	 * probed, whether its link is open; completed on threads that must not be blocked
 	 */
 	public CompletableFuture<Boolean> probe(Link link, Duration timeout) {
 		if (!link.peer().monitorsNames()) {
@@ -59,19 +59,20 @@ public final class Prober {
 	}
 
 	/**
-	 * Who says that there is no such process is there to say so.
+	 * A failure reported by the remote node, such as {@code noproc}, shows that it is
+	 * alive.
 	 */
 	private static boolean isSignOfLife(@Nullable Throwable end) {
 		return end instanceof CallException ex && ex.getSide() == CallException.Side.THERE;
 	}
 
 	/**
-	 * Ask a node and wait for the answer, a second at most.
+	 * Probe a node and wait for at most one second.
 	 * @param link the link to it
-	 * @param newcomer the connection that wants its place
-	 * @return whether it answered
-	 * @throws IOException if the newcomer's connection was closed here meanwhile: else
-	 * its thread would outlast it
+	 * @param newcomer the new connection that would replace the link
+	 * @return whether the node responded
+	 * @throws IOException if the new connection is closed locally meanwhile, so that its
+	 * thread does not outlive it
 	 */
 	public boolean isAlive(Link link, Connection newcomer) throws IOException, InterruptedException {
 		CompletableFuture<Boolean> answer = probe(link, PATIENCE);
@@ -80,7 +81,7 @@ public final class Prober {
 				return answer.get(STEP_MILLIS, TimeUnit.MILLISECONDS);
 			}
 			catch (TimeoutException ex) {
-				// It has the rest of its time
+				// Keep waiting until the probe itself times out
 			}
 			catch (ExecutionException ex) {
 				throw new IllegalStateException(ex);

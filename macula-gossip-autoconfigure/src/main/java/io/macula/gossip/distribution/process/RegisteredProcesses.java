@@ -11,7 +11,7 @@ import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The processes of this node that have names. Safe for use by several threads.
+ * The registry of this node's named processes. Thread-safe.
  */
 public final class RegisteredProcesses {
 
@@ -54,14 +54,14 @@ public final class RegisteredProcesses {
 	}
 
 	/**
-	 * Tell how many messages were dropped that nobody was told of.
+	 * Report the dropped messages that have not been reported yet, for every mailbox.
 	 */
 	public void tellDropped() {
 		this.mailboxes.values().forEach(Mailbox::tellDropped);
 	}
 
 	/**
-	 * Return the mailbox that a pid or a name stands for.
+	 * Look up a mailbox by pid or registered name.
 	 * @param target the pid or name
 	 * @return the mailbox, or {@code null}
 	 */
@@ -80,9 +80,9 @@ public final class RegisteredProcesses {
 	}
 
 	/**
-	 * Return the number of the process that a pid or a name stands for.
+	 * Look up a process number by pid or registered name.
 	 * @param target the pid or name
-	 * @return the number, or 0 if there is none
+	 * @return the number, or 0 if there is no such process
 	 */
 	long process(Term target) {
 		if (target.equals(AtomTerm.of(ReservedNames.NET_KERNEL)) || target.equals(netKernel())) {
