@@ -7,9 +7,9 @@ import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
 import io.macula.gossip.distribution.handshake.HandshakeMessages.Reply;
 
 /**
- * The handshake of the side that accepts, version 6, as steps in the order of the
- * methods: a name comes, a status is sent, a challenge is sent and its answer comes, and
- * the answer to the other side's own challenge is sent. For one thread.
+ * The accepting side of the distribution handshake, version 6. Call the methods in order:
+ * read the name, send a status, challenge the remote node, and respond to its challenge.
+ * Not thread-safe.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Distribution Handshake".
  */
@@ -25,10 +25,10 @@ public final class AcceptingHandshake {
 
 	/**
 	 * Create a handshake.
-	 * @param channel carries its messages
-	 * @param self what we say of ourselves
-	 * @param cookies the cookies of which the other side has to prove one
-	 * @param challenges those of this node
+	 * @param channel carries the messages
+	 * @param self this node's identity
+	 * @param cookies the accepted cookies, one of which the remote node must know
+	 * @param challenges this node's outstanding challenges
 	 */
 	public AcceptingHandshake(HandshakeChannel channel, HandshakeNode self, List<Cookie> cookies,
 			Challenges challenges) {
@@ -39,9 +39,9 @@ public final class AcceptingHandshake {
 	}
 
 	/**
-	 * Read the name. A side that speaks no version of ours is refused.
-	 * @return what the other side says of itself, of which nothing is proven yet
-	 * @throws HandshakeException if it said nothing, or cannot be linked to
+	 * Read the name message. A node with an unsupported protocol version is refused.
+	 * @return the identity that the remote node claims, not yet authenticated
+	 * @throws HandshakeException if no name arrives, or the node is incompatible
 	 */
 	public HandshakeNode readName() throws HandshakeException {
 		ByteBuffer message = this.channel.read("name");
@@ -64,10 +64,10 @@ public final class AcceptingHandshake {
 	}
 
 	/**
-	 * Refuse the other side instead of answering it: tell it {@code not_allowed}.
-	 * @param words why
-	 * @return the end of the handshake, to be thrown
-	 * @throws HandshakeException if it cannot even be told
+	 * Refuse the remote node by sending the status {@code not_allowed}.
+	 * @param words the reason
+	 * @return the exception for the caller to throw
+	 * @throws HandshakeException if the status cannot be sent
 	 */
 	public HandshakeException refuse(String words) throws HandshakeException {
 		return refuse(Reason.NOT_ALLOWED, words);
@@ -79,10 +79,10 @@ public final class AcceptingHandshake {
 	}
 
 	/**
-	 * Answer the name.
+	 * Send the status in response to the name.
 	 * @param status {@code OK}, {@code OK_SIMULTANEOUS}, {@code NOK} or {@code ALIVE}
-	 * @throws HandshakeException if that is the end: with {@code NOK}, or where the other
-	 * side holds a link for alive as well
+	 * @throws HandshakeException if the handshake ends here: the status is {@code NOK},
+	 * or the remote node also considers the existing link alive
 	 */
 	public void answer(HandshakeStatus status) throws HandshakeException {
 		this.channel.write(HandshakeMessages.status(status));
@@ -99,9 +99,9 @@ public final class AcceptingHandshake {
 	}
 
 	/**
-	 * Challenge the other side to prove a cookie.
-	 * @return the proof that it has one of ours
-	 * @throws HandshakeException if it has none
+	 * Challenge the remote node and verify its response.
+	 * @return evidence that it knows an accepted cookie
+	 * @throws HandshakeException if it knows none
 	 */
 	public Proof challenge() throws HandshakeException {
 		int ourChallenge = this.challenges.give();
@@ -127,24 +127,24 @@ public final class AcceptingHandshake {
 	}
 
 	/**
-	 * Confirm to the other side, by proving the cookie in turn, that the link is made.
-	 * @param proof what it has proven
-	 * @throws HandshakeException if it has left
+	 * Complete the handshake by responding to the remote node's challenge.
+	 * @param proof the result of its authentication
+	 * @throws HandshakeException if the connection has closed
 	 */
 	public void confirm(Proof proof) throws HandshakeException {
 		this.channel.write(HandshakeMessages.ack(proof.digest));
 	}
 
 	/**
-	 * Says that the other side has proven a cookie. Nothing but {@link #challenge()}
-	 * makes one.
+	 * Evidence that the remote node knows an accepted cookie. Only {@link #challenge()}
+	 * creates one.
 	 */
 	public static final class Proof {
 
 		private final Cookie cookie;
 
 		/**
-		 * The answer to the other side's challenge.
+		 * The response to the remote node's challenge.
 		 */
 		private final byte[] digest;
 
@@ -154,7 +154,7 @@ public final class AcceptingHandshake {
 		}
 
 		/**
-		 * Return what was proven.
+		 * Return the cookie that the remote node used.
 		 * @return the cookie
 		 */
 		public Cookie cookie() {

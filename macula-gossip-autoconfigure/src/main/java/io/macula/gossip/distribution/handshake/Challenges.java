@@ -5,10 +5,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The challenges that a node has given out and that await their answer, on all its
- * connections. It answers none of them itself: who hands one over as his own wants to
- * have the answer from the one node that must not give it. Safe for use by several
- * threads; there are as many as there are handshakes.
+ * The outstanding handshake challenges of a node, across all its connections. The node
+ * never responds to one of its own challenges, because an attacker could reflect it to
+ * obtain the correct digest. Holds at most one entry per handshake in progress.
+ * Thread-safe.
  */
 public final class Challenges {
 
@@ -17,8 +17,8 @@ public final class Challenges {
 	private final Set<Integer> outstanding = new HashSet<>();
 
 	/**
-	 * Give out a challenge, which {@link #end(int)} has to follow.
-	 * @return a number that nobody can foresee and that awaits no other answer
+	 * Issue a challenge. The caller must pass it to {@link #end(int)} afterwards.
+	 * @return an unpredictable number that is not already outstanding
 	 */
 	synchronized int give() {
 		int challenge = RANDOM.nextInt();
@@ -29,7 +29,7 @@ public final class Challenges {
 	}
 
 	/**
-	 * Take note that a challenge was answered, or never will be.
+	 * Forget a challenge that has been answered or abandoned.
 	 * @param challenge the challenge
 	 */
 	synchronized void end(int challenge) {
@@ -37,9 +37,9 @@ public final class Challenges {
 	}
 
 	/**
-	 * Check that a challenge of another node may be answered.
+	 * Check that it is safe to respond to a remote node's challenge.
 	 * @param challenge the challenge
-	 * @throws HandshakeException if it is one of our own that awaits its answer
+	 * @throws HandshakeException if it is one of this node's outstanding challenges
 	 */
 	synchronized void check(int challenge) throws HandshakeException {
 		if (this.outstanding.contains(challenge)) {

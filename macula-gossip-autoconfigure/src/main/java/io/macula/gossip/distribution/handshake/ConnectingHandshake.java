@@ -7,9 +7,9 @@ import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
 import io.macula.gossip.distribution.handshake.HandshakeMessages.Challenge;
 
 /**
- * The handshake of the side that connects, version 6, as steps in the order of the
- * methods: a name is sent and its status comes, a challenge comes and is answered with
- * one of our own, whose answer comes. For one thread.
+ * The connecting side of the distribution handshake, version 6. Call the methods in
+ * order: send the name and read the status, read the challenge, then respond with a
+ * counter-challenge and verify the acknowledgement. Not thread-safe.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Distribution Handshake".
  */
@@ -25,10 +25,10 @@ public final class ConnectingHandshake {
 
 	/**
 	 * Create a handshake.
-	 * @param channel carries its messages
-	 * @param self what we say of ourselves
-	 * @param peer the node that should answer
-	 * @param challenges those of this node
+	 * @param channel carries the messages
+	 * @param self this node's identity
+	 * @param peer the expected remote node
+	 * @param challenges this node's outstanding challenges
 	 */
 	public ConnectingHandshake(HandshakeChannel channel, HandshakeNode self, NodeName peer, Challenges challenges) {
 		this.channel = channel;
@@ -38,10 +38,10 @@ public final class ConnectingHandshake {
 	}
 
 	/**
-	 * Send our name and read the status.
-	 * @return {@code OK}, {@code OK_SIMULTANEOUS} or, where the other side has a link to
-	 * us already and wonders whether it is dead, {@code ALIVE}, which wants an answer
-	 * @throws HandshakeException if there will be no link
+	 * Send this node's name and read the status.
+	 * @return {@code OK}, {@code OK_SIMULTANEOUS} or {@code ALIVE}; the last means that
+	 * the remote node already has a link to this one, and must be told whether it is dead
+	 * @throws HandshakeException if the handshake cannot continue
 	 */
 	public HandshakeStatus sendName() throws HandshakeException {
 		this.channel.write(HandshakeMessages.name(this.self));
@@ -66,9 +66,9 @@ public final class ConnectingHandshake {
 	}
 
 	/**
-	 * Answer the status {@code ALIVE}.
-	 * @param dead whether the link that the other side has is dead
-	 * @throws HandshakeException if it is not, and this the end
+	 * Respond to the status {@code ALIVE}.
+	 * @param dead whether the remote node's existing link is dead
+	 * @throws HandshakeException if the link is alive, which ends the handshake
 	 */
 	public void answerAlive(boolean dead) throws HandshakeException {
 		this.channel.write(HandshakeMessages.status((dead) ? HandshakeStatus.TRUE : HandshakeStatus.FALSE));
@@ -79,9 +79,10 @@ public final class ConnectingHandshake {
 
 	/**
 	 * Read the challenge.
-	 * @return the challenge, with what the other side says of itself, of which nothing is
-	 * proven yet
-	 * @throws HandshakeException if it is another node, or cannot be linked to
+	 * @return the challenge and the identity that the remote node claims, not yet
+	 * authenticated
+	 * @throws HandshakeException if a different node responded, or the node is
+	 * incompatible
 	 */
 	public Challenge readChallenge() throws HandshakeException {
 		Challenge challenge = HandshakeMessages.readChallenge(this.channel.read("challenge"));
@@ -100,11 +101,11 @@ public final class ConnectingHandshake {
 	}
 
 	/**
-	 * Prove a cookie, and have the other side prove it too.
-	 * @param challenge what the other side wants answered
+	 * Respond to the challenge, and verify that the remote node knows the same cookie.
+	 * @param challenge the remote node's challenge
 	 * @param cookie the cookie
-	 * @throws HandshakeException if the other side has another, or wants a challenge of
-	 * ours answered
+	 * @throws HandshakeException if the remote node has another cookie, or has reflected
+	 * one of this node's challenges
 	 */
 	public void prove(Challenge challenge, Cookie cookie) throws HandshakeException {
 		this.challenges.check(challenge.number());
@@ -121,7 +122,7 @@ public final class ConnectingHandshake {
 		}
 	}
 
-	// A node that finds the digest wrong says nothing: it closes the connection
+	// A node that rejects the digest sends no error; it closes the connection
 	private byte[] readAck() throws HandshakeException {
 		try {
 			return HandshakeMessages.readAck(this.channel.read("challenge acknowledgement"));

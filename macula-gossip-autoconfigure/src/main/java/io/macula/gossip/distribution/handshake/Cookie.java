@@ -8,27 +8,25 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key that two nodes must share to link: Erlang's magic cookie. It is never sent,
- * only digests made with it, and {@link #toString()} does not show it. Immutable; equal
- * by text.
+ * Erlang's magic cookie, the secret that two nodes must share to link. Only digests made
+ * with it are sent, and {@link #toString()} does not show it. Immutable; equal by text.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Distribution Handshake".
  */
 public final class Cookie {
 
 	/**
-	 * The most characters that a cookie can have, as it is an atom in Erlang.
+	 * Maximum length in characters, because a cookie is an atom in Erlang.
 	 */
 	public static final int MAX_LENGTH = 255;
 
 	/**
-	 * Text of the cookie of a cluster that nobody closed. Known to all, so it keeps
-	 * nobody out.
+	 * The text of the default cookie. It is public, so it provides no access control.
 	 */
 	public static final String KNOWN_TO_ALL = "macula";
 
 	/**
-	 * The cookie of a cluster that nobody closed.
+	 * The default cookie, used by open clusters.
 	 */
 	public static final Cookie OF_OPEN_CLUSTERS = of(KNOWN_TO_ALL);
 
@@ -42,12 +40,12 @@ public final class Cookie {
 	}
 
 	/**
-	 * Return the cookie of a text.
-	 * @param text 1 to {@value #MAX_LENGTH} characters of ISO 8859-1, as all that Erlang
-	 * can make a digest of
+	 * Create a cookie.
+	 * @param text 1 to {@value #MAX_LENGTH} characters of ISO 8859-1, the only ones that
+	 * Erlang can digest
 	 * @return the cookie
 	 * @throws IllegalArgumentException if the text is empty, too long or has other
-	 * characters; the message does not repeat it
+	 * characters; the message does not include the text
 	 */
 	public static Cookie of(String text) {
 		if (text.isEmpty() || text.length() > MAX_LENGTH) {
@@ -61,17 +59,17 @@ public final class Cookie {
 	}
 
 	/**
-	 * Say whether this is the cookie that everybody knows.
-	 * @return {@code true} for that of open clusters
+	 * Return whether this is the well-known default cookie.
+	 * @return {@code true} for the cookie of open clusters
 	 */
 	public boolean isKnownToAll() {
 		return this.knownToAll;
 	}
 
 	/**
-	 * Return the digest that answers a challenge: MD5 over the cookie and the challenge's
+	 * Compute the response to a challenge: MD5 over the cookie and the challenge's
 	 * decimal digits.
-	 * @param challenge the challenge, 32 bits without a sign
+	 * @param challenge the challenge, an unsigned 32-bit number
 	 * @return the digest, 16 bytes
 	 */
 	public byte[] digest(int challenge) {

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A point in time by which something has to be done. Immutable.
+ * The point in time at which a timeout expires. Immutable.
  *
- * @param limit the time that was given
- * @param nanoTime when it is over, on the scale of {@link System#nanoTime()}
+ * @param limit the original timeout
+ * @param nanoTime the expiry time, on the scale of {@link System#nanoTime()}
  */
 public record Deadline(Duration limit, long nanoTime) {
 
@@ -20,8 +20,8 @@ public record Deadline(Duration limit, long nanoTime) {
 	}
 
 	/**
-	 * Return the milliseconds left, for interfaces on which 0 means for ever.
-	 * @return the milliseconds left, 1 at least
+	 * Return the remaining milliseconds, for APIs where 0 means no timeout.
+	 * @return the remaining milliseconds, at least 1
 	 */
 	public int remainingMillis() {
 		return (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(remainingNanos()));

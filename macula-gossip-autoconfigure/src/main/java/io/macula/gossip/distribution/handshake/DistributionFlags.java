@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What nodes can say in a handshake that they understand.
+ * The capability flags that nodes exchange in the handshake.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Distribution Flags".
  */
@@ -59,21 +59,20 @@ public final class DistributionFlags {
 	static final long ALTACT_SIG = 1L << 37;
 
 	/**
-	 * That this side tells of itself before anything else, in a message to
-	 * {@code macula_gossip}. Ours alone: BEAM nodes neither say it nor mind, and OTP
-	 * takes its new flags from the other end.
+	 * This side sends its metadata to {@code macula_gossip} as the first message. A
+	 * private flag: BEAM nodes neither set nor check it, and OTP allocates new flags from
+	 * the low bits.
 	 */
 	static final long INTRODUCES_ITSELF = 1L << 62;
 
 	/**
-	 * That this side reads messages that tell the types of their values. Ours alone as
-	 * well.
+	 * This side reads messages that carry the Java types of their values. A private flag.
 	 */
 	static final long TYPED_MESSAGES = 1L << 61;
 
 	/**
-	 * That this side takes large frames in fragments, and all others as they are: OTP's
-	 * own flag stands for a header before each. Ours alone, as the one above.
+	 * This side accepts large frames in fragments, and other frames unchanged. A private
+	 * flag, because OTP's own fragment flag implies a header on every frame.
 	 */
 	static final long TAKES_FRAGMENTS = 1L << 60;
 
@@ -84,19 +83,21 @@ public final class DistributionFlags {
 	static final long READINESS = 1L << 59;
 
 	/**
-	 * What OTP 25 demands; {@link #MANDATORY_25_DIGEST} may stand for all of it.
+	 * The flags that OTP 25 requires; {@link #MANDATORY_25_DIGEST} can stand for all of
+	 * them.
 	 */
 	static final long MANDATORY_25 = EXTENDED_REFERENCES | FUN_TAGS | EXTENDED_PIDS_PORTS | NEW_FUN_TAGS
 			| EXPORT_PTR_TAG | BIT_BINARIES | NEW_FLOATS | UTF8_ATOMS | MAP_TAG | BIG_CREATION | HANDSHAKE_23;
 
 	/**
-	 * What OTP 26, 27 and 28 demand beyond {@link #MANDATORY_25}.
+	 * The flags that OTP 26, 27 and 28 require in addition to {@link #MANDATORY_25}.
 	 */
 	static final long MANDATORY_26 = V4_NC | UNLINK_ID;
 
 	/**
-	 * What we say: all that is mandatory, and what this node truly handles. No atom
-	 * cache, no distribution header, and so none of OTP's fragments.
+	 * The flags that this node advertises: the mandatory ones and those that it
+	 * implements. It has no atom cache and no distribution header, and therefore no OTP
+	 * fragments.
 	 */
 	static final long OURS = MANDATORY_25 | MANDATORY_26 | MANDATORY_25_DIGEST | DIST_MONITOR | DIST_MONITOR_NAME
 			| SMALL_ATOM_TAGS | SEND_SENDER | EXIT_PAYLOAD | SPAWN | ALIAS | ALTACT_SIG | INTRODUCES_ITSELF
@@ -112,8 +113,8 @@ public final class DistributionFlags {
 	}
 
 	/**
-	 * Return what this node says.
-	 * @param hidden whether it keeps out of the others' lists of visible nodes
+	 * Return the flags that this node advertises.
+	 * @param hidden whether it stays out of other nodes' lists of visible nodes
 	 * @return the flags
 	 */
 	public static long ours(boolean hidden) {
@@ -125,10 +126,10 @@ public final class DistributionFlags {
 	}
 
 	/**
-	 * Name what a peer lacks of what we need of it. We send and await nothing that needs
-	 * more than OTP 25 demands.
+	 * List the required flags that a peer lacks. This node requires only those that OTP
+	 * 25 does.
 	 * @param flags the peer's flags
-	 * @return the names of what is missing
+	 * @return the names of the missing flags
 	 */
 	static List<String> missing(long flags) {
 		long missing = MANDATORY_25 & ~expand(flags);

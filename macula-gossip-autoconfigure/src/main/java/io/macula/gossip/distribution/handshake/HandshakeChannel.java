@@ -10,15 +10,15 @@ import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the messages of a handshake over a pair of blocking streams: each message after
- * its length, in two bytes on TCP and in four on TLS. Reads no byte beyond the message
- * and none after the deadline; that a read which blocks ends by then is up to the owner
- * of the streams, who closes them. For one thread.
+ * Reads and writes length-prefixed handshake messages on a pair of blocking streams. The
+ * prefix has two bytes on TCP and four on TLS. Never reads past the end of a message or
+ * starts a read after the deadline. The owner of the streams must close them at the
+ * deadline to end a blocked read. Not thread-safe.
  */
 public final class HandshakeChannel {
 
 	/**
-	 * More than any message of the protocol has, with a name of 255 characters.
+	 * Larger than any handshake message, even with a name of 255 characters.
 	 */
 	private static final int MAX_LENGTH = 1024;
 
@@ -56,9 +56,9 @@ public final class HandshakeChannel {
 
 	/**
 	 * Read a message.
-	 * @param awaited what it should be, in words
+	 * @param awaited the name of the expected message, for error messages
 	 * @return the message, not empty
-	 * @throws HandshakeException if it is too long, or did not come whole in time
+	 * @throws HandshakeException if it is too long, or does not arrive completely in time
 	 */
 	ByteBuffer read(String awaited) throws HandshakeException {
 		try {

@@ -5,14 +5,14 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A handshake came to nothing. The message says in words what the other node did or said
- * and what to do about it; it never shows a cookie.
+ * Thrown when a handshake fails. The message describes what the remote node did and how
+ * to fix it, and never contains a cookie.
  */
 @SuppressWarnings("serial")
 public final class HandshakeException extends IOException {
 
 	/**
-	 * How the message of a {@link Reason#WRONG_COOKIE} begins.
+	 * The message prefix for {@link Reason#WRONG_COOKIE}.
 	 */
 	public static final String COOKIES_DIFFER = "the cookies differ";
 
@@ -28,8 +28,8 @@ public final class HandshakeException extends IOException {
 	}
 
 	/**
-	 * Return what went wrong, for callers that act on it.
-	 * @return what went wrong
+	 * Return why the handshake failed, for callers that act on it.
+	 * @return the reason
 	 */
 	public Reason getReason() {
 		return this.reason;
@@ -40,18 +40,18 @@ public final class HandshakeException extends IOException {
 	}
 
 	/**
-	 * What went wrong.
+	 * Why a handshake failed.
 	 */
 	public enum Reason {
 
 		/**
-		 * The two cookies are not the same. Where the other node is the one to check, all
-		 * it does is to close the connection on our digest.
+		 * The cookies differ. When the remote node detects this, it only closes the
+		 * connection after receiving this node's digest.
 		 */
 		WRONG_COOKIE,
 
 		/**
-		 * One side does not take the other ({@code not_allowed}).
+		 * One side refused the other ({@code not_allowed}).
 		 */
 		NOT_ALLOWED,
 
@@ -61,22 +61,24 @@ public final class HandshakeException extends IOException {
 		ALREADY_CONNECTED,
 
 		/**
-		 * Both nodes connected at once, and the other connection goes on ({@code nok}).
+		 * Both nodes connected at the same time, and the other connection wins ({@code
+		 * nok}).
 		 */
 		SIMULTANEOUS,
 
 		/**
-		 * The other node lacks what OTP 25 demands: it is older, or no such node.
+		 * The remote side lacks flags that OTP 25 requires: it is older, or not an Erlang
+		 * node.
 		 */
 		MISSING_FLAGS,
 
 		/**
-		 * What came is no message of the handshake.
+		 * The received data is not a valid handshake message.
 		 */
 		MALFORMED,
 
 		/**
-		 * The handshake was not complete in time.
+		 * The handshake did not complete in time.
 		 */
 		TIMED_OUT,
 
@@ -86,12 +88,12 @@ public final class HandshakeException extends IOException {
 		CLOSED,
 
 		/**
-		 * A node of another name answered.
+		 * A node with a different name responded.
 		 */
 		NAME_MISMATCH,
 
 		/**
-		 * The other side handed over a challenge of ours as its own.
+		 * The remote side sent one of this node's challenges as its own.
 		 */
 		RELAYED
 

@@ -7,8 +7,8 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
 
 /**
- * The bytes of the handshake's messages, version 6. Names are in ISO 8859-1, as OTP has
- * them.
+ * Encodes and decodes the messages of handshake version 6. Names are in ISO 8859-1, as in
+ * OTP.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Distribution Handshake".
  */
@@ -17,7 +17,7 @@ public final class HandshakeMessages {
 	static final byte NAME = 'N';
 
 	/**
-	 * The tag of a name or a challenge of version 5, which OTP 25 gave up.
+	 * The tag of a name or a challenge in version 5, which OTP 25 dropped.
 	 */
 	static final byte OLD_NAME = 'n';
 
@@ -165,7 +165,7 @@ public final class HandshakeMessages {
 	/**
 	 * The accepting side's challenge.
 	 *
-	 * @param node what that side says of itself
+	 * @param node the identity that the accepting side claims
 	 * @param number the challenge
 	 */
 	public record Challenge(HandshakeNode node, int number) {
@@ -173,10 +173,10 @@ public final class HandshakeMessages {
 	}
 
 	/**
-	 * The connecting side's answer to it.
+	 * The connecting side's response to the challenge.
 	 *
-	 * @param challenge the challenge of that side
-	 * @param digest the answer
+	 * @param challenge the connecting side's own challenge
+	 * @param digest the response to the accepting side's challenge
 	 */
 	record Reply(int challenge, byte[] digest) {
 

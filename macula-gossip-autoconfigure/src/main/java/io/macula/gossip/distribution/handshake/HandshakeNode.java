@@ -6,11 +6,11 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one side of a handshake says of itself.
+ * The identity and capabilities that a node presents in the handshake.
  *
  * @param name its name
  * @param flags its {@link DistributionFlags}
- * @param creation its incarnation, 32 bits without a sign
+ * @param creation its incarnation, an unsigned 32-bit number
  * @param environment the name of its environment, if it has one
  */
 public record HandshakeNode(NodeName name, long flags, long creation, @Nullable String environment) {
@@ -34,9 +34,9 @@ public record HandshakeNode(NodeName name, long flags, long creation, @Nullable 
 	}
 
 	/**
-	 * Say whether it and we have agreed to monitor processes by their names, and so to
-	 * calls as {@code gen_server} makes them. Nodes of {@code libei} have not, and end
-	 * their link when they are sent a monitor.
+	 * Return whether both sides support monitoring processes by name, which {@code
+	 * gen_server} calls use. Nodes built on {@code libei} do not, and close the link when
+	 * they receive a monitor.
 	 * @return whether this node may send it monitors
 	 */
 	public boolean monitorsNames() {
@@ -44,7 +44,7 @@ public record HandshakeNode(NodeName name, long flags, long creation, @Nullable 
 	}
 
 	/**
-	 * Say whether it and we have agreed to messages to aliases, as up to OTP 29.
+	 * Return whether both sides support messages to aliases, as used up to OTP 29.
 	 * @return whether this node may send them
 	 */
 	public boolean takesAliasMessages() {
@@ -52,8 +52,8 @@ public record HandshakeNode(NodeName name, long flags, long creation, @Nullable 
 	}
 
 	/**
-	 * Say whether it and we have agreed to messages whose target is told by flags, as
-	 * since OTP 28.
+	 * Return whether both sides support messages whose kind of target is given by flags
+	 * ({@code ALTACT_SIG}), available since OTP 28.
 	 * @return whether this node may send them
 	 */
 	public boolean takesFlaggedMessages() {
@@ -61,7 +61,8 @@ public record HandshakeNode(NodeName name, long flags, long creation, @Nullable 
 	}
 
 	/**
-	 * Say whether it and we have agreed to messages that tell the types of their values.
+	 * Return whether both sides support messages that carry the Java types of their
+	 * values.
 	 * @return whether this node may send them
 	 */
 	public boolean takesTypes() {
@@ -69,7 +70,7 @@ public record HandshakeNode(NodeName name, long flags, long creation, @Nullable 
 	}
 
 	/**
-	 * Say whether both sides exchange readiness.
+	 * Return whether both sides exchange readiness.
 	 * @return whether this node may send it
 	 */
 	public boolean takesReadiness() {
@@ -77,8 +78,8 @@ public record HandshakeNode(NodeName name, long flags, long creation, @Nullable 
 	}
 
 	/**
-	 * Say whether it and we have agreed to large frames in fragments, which BEAM nodes
-	 * never do.
+	 * Return whether both sides support sending large frames in fragments, which is never
+	 * the case with a BEAM node.
 	 * @return whether this node may send them
 	 */
 	public boolean takesFragments() {

@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the accepting side says to a name.
+ * The status with which the accepting side responds to a name message.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Distribution Handshake",
  * {@code recv_status}.
@@ -13,37 +13,38 @@ import org.jspecify.annotations.Nullable;
 public enum HandshakeStatus {
 
 	/**
-	 * The handshake goes on.
+	 * The handshake continues.
 	 */
 	OK,
 
 	/**
-	 * It goes on, beside the accepting side's own attempt to connect or in its place.
+	 * The handshake continues, alongside or instead of the accepting side's own
+	 * connection attempt.
 	 */
 	OK_SIMULTANEOUS,
 
 	/**
-	 * It ends, as the accepting side's own attempt to connect goes on.
+	 * The handshake ends, because the accepting side's own connection attempt continues.
 	 */
 	NOK,
 
 	/**
-	 * It ends: the name, or the node, is not allowed.
+	 * The handshake ends, because the name or the node is not allowed.
 	 */
 	NOT_ALLOWED,
 
 	/**
-	 * The accepting side has a link to that name: shall this one replace it?
+	 * The accepting side already has a link to that name, and asks whether to replace it.
 	 */
 	ALIVE,
 
 	/**
-	 * The answer yes to {@link #ALIVE}.
+	 * The response to {@link #ALIVE} that replaces the existing link.
 	 */
 	TRUE,
 
 	/**
-	 * The answer no to {@link #ALIVE}.
+	 * The response to {@link #ALIVE} that keeps the existing link.
 	 */
 	FALSE;
 

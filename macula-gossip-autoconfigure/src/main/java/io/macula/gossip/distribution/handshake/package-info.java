@@ -1,6 +1,6 @@
 /**
- * The handshake with which two nodes prove to each other that they know the cookie, as
- * steps, for either side. Knows nothing of links.
+ * Both sides of the handshake in which two nodes prove to each other that they know the
+ * cookie. Does not depend on links.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Distribution Handshake".
  */
