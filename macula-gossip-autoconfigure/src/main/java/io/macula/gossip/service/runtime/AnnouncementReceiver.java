@@ -27,8 +27,8 @@ import io.macula.gossip.service.peers.Peers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts into the loop what the datagrams say, or finds out why not. Belongs to the thread
- * that receives.
+ * Decodes received datagrams and passes them to the gossip loop, or records why they were
+ * rejected. Owned by the receiving thread.
  */
 final class AnnouncementReceiver implements GroupChannel.Handler {
 
@@ -88,8 +88,9 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	}
 
 	/**
-	 * A round is over: what waited at the sockets was read, or there was nothing. The
-	 * loop is told now and then, since rounds are many.
+	 * Called after each receive round, when the pending datagrams have been read or there
+	 * were none. Rounds are frequent, so the loop is notified only a few times per
+	 * interval.
 	 */
 	void listening() {
 		if (this.proofs != null) {
@@ -104,7 +105,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	}
 
 	/**
-	 * Something kept datagrams from being received or handled.
+	 * Report a failure to receive or handle datagrams.
 	 */
 	void receiveFailed(Throwable failure) {
 		this.diagnosis.receiveFailed(failure.toString());
@@ -128,8 +129,9 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	}
 
 	/**
-	 * A proof is as good as an announcement for a node that is suspected, as only then it
-	 * was asked for a sign of life. It may come from another port.
+	 * Count a challenge response as an announcement, but only for a suspected node,
+	 * because only then was the challenge a liveness probe. The response may come from a
+	 * different port.
 	 */
 	private void proven(NodeName node, InetSocketAddress source) {
 		this.loop.input((membership, now) -> {
@@ -141,7 +143,8 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	}
 
 	/**
-	 * What we sent is ours under whatever name: it may be an earlier one.
+	 * A datagram that this node sent counts as its own under any name, because it may
+	 * carry a previous name.
 	 */
 	private boolean isOwn(NodeName node, Origin origin) {
 		return origin.own() || node.equals(this.self);

@@ -21,8 +21,8 @@ import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends this node's announcements and, as the last thing it does, its farewell: to the
- * group on each interface, and to each peer. Thread-safe.
+ * Sends this node's announcements, and finally its leave message, to the multicast group
+ * on each interface and to each peer. Thread-safe.
  */
 final class Announcer {
 
@@ -53,13 +53,13 @@ final class Announcer {
 	/**
 	 * Create an announcer.
 	 * @param settings the settings
-	 * @param channel sends
+	 * @param channel the channel to send on
 	 * @param self name of this node
-	 * @param linkPort tells the TCP port at which it can be linked to, or 0
-	 * @param peers whom to announce it to one by one
-	 * @param diagnosis is told what could be sent
-	 * @param reporting counts and logs
-	 * @param lookAgain is told when the network seems to have changed
+	 * @param linkPort supplies the TCP port that accepts links, or 0
+	 * @param peers the unicast targets
+	 * @param diagnosis records the outcome of each send
+	 * @param reporting the counters and logs
+	 * @param lookAgain called when the network appears to have changed
 	 */
 	Announcer(GossipSettings settings, AnnouncementChannel channel, NodeName self, IntSupplier linkPort, Peers peers,
 			Diagnosis diagnosis, Reporting reporting, Runnable lookAgain) {
@@ -84,9 +84,9 @@ final class Announcer {
 	}
 
 	/**
-	 * Say farewell. No announcement follows it, which would bring this node back to life
-	 * at the others.
-	 * @param epochMillis the time now, in milliseconds since 1970-01-01T00:00Z
+	 * Send the leave message. No announcement follows, because it would make other nodes
+	 * consider this node alive again.
+	 * @param epochMillis the current time, in milliseconds since 1970-01-01T00:00Z
 	 */
 	void leave(long epochMillis) {
 		end();
@@ -97,7 +97,8 @@ final class Announcer {
 	}
 
 	/**
-	 * Announce no more. Where nodes link, the end of the link is farewell enough.
+	 * Stop announcing. Linked nodes need no leave datagram, because they see the link
+	 * close.
 	 */
 	void end() {
 		synchronized (this.monitor) {
@@ -125,7 +126,7 @@ final class Announcer {
 	}
 
 	/**
-	 * Send once, and say what went wrong.
+	 * Send one datagram, and return a description of the failure, if any.
 	 */
 	private @Nullable String send(Transmission transmission, boolean farewell, Outcome outcome) {
 		synchronized (this.monitor) {
@@ -137,7 +138,7 @@ final class Announcer {
 				transmission.run();
 			}
 			catch (ClosedChannelException ex) {
-				// The interface went away meanwhile
+				// The interface has been removed in the meantime
 				return null;
 			}
 			catch (IOException ex) {

@@ -13,13 +13,13 @@ import io.macula.gossip.net.IpLiteral;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names for nodes that are given none: {@code application-pid@address}, with a number
- * behind the process id where one process has several nodes. Thread-safe.
+ * Generates default node names of the form {@code application-pid@address}. A counter
+ * follows the process id if one process runs several nodes. Thread-safe.
  */
 final class DefaultNodeNames {
 
 	/**
-	 * Stands for an application that has no name.
+	 * Used when the application has no name.
 	 */
 	private static final String ANONYMOUS = "application";
 
@@ -34,8 +34,8 @@ final class DefaultNodeNames {
 	private static final int COUNT_LENGTH = 8;
 
 	/**
-	 * In a container the first processes of each have the same ids, and with the host's
-	 * network the containers have one address.
+	 * Process ids repeat across containers, and containers on the host's network also
+	 * share an address.
 	 */
 	private static final long CONTAINER_PROCESS_ID = 1;
 
@@ -49,14 +49,14 @@ final class DefaultNodeNames {
 	private static final Path PROCESS_IDS = Path.of("/proc/self/ns/pid");
 
 	/**
-	 * The namespace of process ids that a Linux machine starts with (PROC_PID_INIT_INO).
+	 * The initial PID namespace of a Linux host (PROC_PID_INIT_INO).
 	 */
 	private static final String MACHINE_PROCESS_IDS = "pid:[4026531836]";
 
 	private final Set<String> inUse = new HashSet<>();
 
 	/**
-	 * Return what the names of one application in this process begin with.
+	 * Return the prefix of an application's node names in this process.
 	 */
 	static String base(@Nullable String application, long processId) {
 		return base((application != null) ? application : ANONYMOUS, processId, PROCESS_IDS);
@@ -68,8 +68,9 @@ final class DefaultNodeNames {
 	}
 
 	/**
-	 * Take a name that no other node of this process has, in whatever cluster and at
-	 * whatever address: one EPMD knows them all by what is before the address.
+	 * Reserve a name that no other node in this process uses, regardless of cluster and
+	 * address. They all share one EPMD, which identifies a node by the local part of its
+	 * name.
 	 */
 	NodeName acquire(String base, InetAddress address) {
 		return acquire(base, IpLiteral.withoutScope(address.getHostAddress()));
@@ -91,8 +92,9 @@ final class DefaultNodeNames {
 	}
 
 	/**
-	 * Say whether no other process of this machine has the same id: where that is not
-	 * told there are no such namespaces.
+	 * Return whether this process is in the host's PID namespace, so that its id is
+	 * unique on the machine. A system that does not expose the namespace is assumed to
+	 * have none.
 	 */
 	private static boolean areTheMachines(Path processIds) {
 		try {
@@ -103,7 +105,8 @@ final class DefaultNodeNames {
 		}
 	}
 
-	// The time as well: copies of one checkpoint draw the same random numbers
+	// Mixes in the time, because processes restored from one checkpoint generate the same
+	// random numbers
 	private static String randomSuffix() {
 		int random = ThreadLocalRandom.current().nextInt() ^ (int) System.nanoTime();
 		return Integer.toHexString(LEAST_SUFFIX + Math.floorMod(random, SUFFIXES));

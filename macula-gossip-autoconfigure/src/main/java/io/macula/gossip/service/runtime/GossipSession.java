@@ -55,8 +55,8 @@ import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One life under one name: puts what sockets and links bring into the loop, and carries
- * out what comes of it.
+ * This node's participation in the cluster under one node name. Passes input from the
+ * sockets and links to the gossip loop, and executes the resulting effects.
  */
 public final class GossipSession implements DistributionListener, GossipLoop.Owner {
 
@@ -106,14 +106,14 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	private final @Nullable Links links;
 
 	/**
-	 * Create a session on an open channel, which outlasts it.
+	 * Create a session on an open channel, which outlives the session.
 	 * @param settings the settings
 	 * @param channel the channel
-	 * @param peers whom to announce this node to one by one
+	 * @param peers the unicast targets for announcements
 	 * @param self name of this node
-	 * @param reporting takes what the session has to report
+	 * @param reporting receives the session's events, counts and logs
 	 * @param local the metadata and readiness of this node
-	 * @param lookAgain is told when the network seems to have changed
+	 * @param lookAgain called when the network appears to have changed
 	 * @throws GossipConfigurationException if this node cannot link under its name
 	 */
 	GossipSession(GossipSettings settings, AnnouncementChannel channel, Peers peers, NodeName self, Reporting reporting,
@@ -145,7 +145,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	}
 
 	/**
-	 * Take part from now on.
+	 * Join the cluster.
 	 * @param interfaces the interfaces in use
 	 * @throws GossipConfigurationException if links cannot be accepted as configured
 	 */
@@ -159,7 +159,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	}
 
 	/**
-	 * Leave. Nothing is heard any more when the farewell goes out.
+	 * Leave the cluster. Receiving stops before the leave datagram is sent.
 	 */
 	void close() {
 		Links closing = this.links;
@@ -183,28 +183,28 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	}
 
 	/**
-	 * Other interfaces are in use than before.
+	 * Called when the set of interfaces in use has changed.
 	 */
 	void networkChanged(List<InterfaceBinding> interfaces) {
 		this.diagnosis.networkChanged(interfaces, this.transport.nanoTime());
 	}
 
 	/**
-	 * An interface is in use that was not before.
+	 * Called when this node starts to receive on an additional interface.
 	 */
 	void hearsAnew() {
 		this.loop.input(Membership::hearsAnew);
 	}
 
 	/**
-	 * Replace a tick that the scheduler lost, however little is heard.
+	 * Reschedule a tick that the scheduler lost, even if no datagrams arrive.
 	 */
 	void keepTicking() {
 		this.loop.keepTicking();
 	}
 
 	/**
-	 * Announce this node to peers that were found just now.
+	 * Announce this node to newly resolved peers.
 	 */
 	void peersFound() {
 		this.loop.announceSoon();
@@ -258,7 +258,8 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	}
 
 	/**
-	 * Return whether a node is announcing itself that is not up yet and may still be.
+	 * Return whether any node is announcing itself that is not up yet but may still come
+	 * up.
 	 */
 	public boolean isConnecting() {
 		long now = this.transport.nanoTime();

@@ -13,23 +13,24 @@ import io.macula.gossip.service.config.GossipSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of this node: the one that was set, or one that holds the address at which the
- * others reach it. Not thread-safe, but for {@link #get()}.
+ * Holds this node's name: the configured one, or a generated one that contains the
+ * address at which other nodes reach it. Not thread-safe, except for {@link #get()}.
  */
 public final class LocalNodeName {
 
 	private static final DefaultNodeNames defaultNames = new DefaultNodeNames();
 
 	/**
-	 * How long an interface may be away before another gives its address to the name.
+	 * Announcement intervals that an interface may be missing before the name switches to
+	 * the address of another one.
 	 */
 	private static final int PATIENCE_INTERVALS = 2;
 
 	private final GossipSettings settings;
 
 	/**
-	 * What the name begins with. Made by the first start: copies of one checkpoint have
-	 * the same state before that.
+	 * The prefix of the generated name. Computed at the first start, because processes
+	 * restored from one checkpoint have identical state until then.
 	 */
 	private @Nullable String base;
 
@@ -38,7 +39,7 @@ public final class LocalNodeName {
 	private @Nullable InetAddress address;
 
 	/**
-	 * The addresses that this machine had when that of the name was last in use.
+	 * This machine's addresses at the last time that the name's address was in use.
 	 */
 	private List<InetAddress> knownAddresses = List.of();
 
@@ -56,7 +57,7 @@ public final class LocalNodeName {
 	}
 
 	/**
-	 * Take the name that fits the network.
+	 * Acquire a name that matches the current network.
 	 */
 	NodeName take(NetworkState network) {
 		release();
@@ -78,7 +79,8 @@ public final class LocalNodeName {
 	}
 
 	/**
-	 * Say whether the others reach this node by its name, as far as it is up to us.
+	 * Return whether other nodes can reach this node by its name, as far as the local
+	 * interfaces show.
 	 */
 	boolean fits(NetworkState network) {
 		InetAddress current = this.address;
@@ -94,10 +96,10 @@ public final class LocalNodeName {
 	}
 
 	/**
-	 * Say whether the others can no longer reach this node by its name, while another
-	 * name would do. An interface that goes away has time to return before another one
-	 * that was there as well gives its address to the name. An address that is new takes
-	 * its place at once, and any address that of this machine alone.
+	 * Return whether this node has become unreachable by its name and another name would
+	 * work. A missing interface gets a grace period to return before the name switches to
+	 * another interface that already existed. A new address replaces the old one
+	 * immediately, and any address immediately replaces a loopback address.
 	 */
 	boolean isOutdated(NetworkState network, long now) {
 		if (fits(network)) {
@@ -116,7 +118,7 @@ public final class LocalNodeName {
 	}
 
 	/**
-	 * Leave the name to others.
+	 * Release a generated name for reuse.
 	 */
 	void release() {
 		NodeName taken = this.name;

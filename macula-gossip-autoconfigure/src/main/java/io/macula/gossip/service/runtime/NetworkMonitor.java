@@ -9,10 +9,10 @@ import io.macula.gossip.concurrent.ThreadFaults;
 import org.apache.commons.logging.Log;
 
 /**
- * Looks at the network again and again, on a thread of its own: listing the interfaces
- * may take long on some systems, and a new name ends links. It looks often while
- * something is missing, at once when an announcement could not be sent, and seldom
- * otherwise.
+ * Polls the network interfaces for changes. It polls frequently while the network is not
+ * as expected, immediately after a failed announcement, and rarely otherwise. It has its
+ * own thread, because listing the interfaces is slow on some systems and a name change
+ * closes links.
  */
 final class NetworkMonitor implements Runnable {
 
@@ -35,10 +35,10 @@ final class NetworkMonitor implements Runnable {
 	private volatile boolean closed;
 
 	/**
-	 * Create a follower.
+	 * Create a monitor.
 	 * @param interval time between two announcements
-	 * @param look looks at the network, and says whether it is as it should be
-	 * @param logger logs what goes wrong
+	 * @param look polls the network, and returns whether it is as expected
+	 * @param logger logs failures
 	 * @param threadName name of the thread
 	 */
 	NetworkMonitor(Duration interval, BooleanSupplier look, Log logger, String threadName) {
@@ -60,14 +60,14 @@ final class NetworkMonitor implements Runnable {
 	}
 
 	/**
-	 * Look now.
+	 * Poll immediately.
 	 */
 	void wakeUp() {
 		this.wakeUps.release();
 	}
 
 	/**
-	 * Look no more, once a look that is under way has ended.
+	 * Stop polling. A poll in progress runs to completion.
 	 */
 	void close() {
 		this.closed = true;
@@ -90,7 +90,7 @@ final class NetworkMonitor implements Runnable {
 				}
 			}
 			catch (InterruptedException ex) {
-				// Nobody has reason to: it ends when it is closed
+				// Ignored: only close() ends this thread
 			}
 			catch (RuntimeException | Error ex) {
 				log(ex);
@@ -108,7 +108,7 @@ final class NetworkMonitor implements Runnable {
 			this.logger.error("Failed to check the network interfaces for changes; continuing", failure);
 		}
 		catch (RuntimeException | Error ex) {
-			// What failed may fail the log too, and this thread must go on
+			// The same fault may break logging, and this thread must keep running
 		}
 	}
 

@@ -11,7 +11,8 @@ import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.multicast.AnnouncementChannel;
 
 /**
- * Has what the channel receives handed over on a thread of its own, until it is closed.
+ * A dedicated thread that passes datagrams from the channel to the receiver until it is
+ * closed.
  */
 final class ReceivingThread implements Runnable {
 
@@ -32,10 +33,11 @@ final class ReceivingThread implements Runnable {
 	private volatile boolean closed;
 
 	/**
-	 * Create a thread, which does nothing yet.
-	 * @param channel brings datagrams
-	 * @param receiver takes them, and is told after each round that there are no more
-	 * @param patience how long a round waits when it is quiet
+	 * Create the thread without starting it.
+	 * @param channel the source of datagrams
+	 * @param receiver handles the datagrams, and is notified at the end of each receive
+	 * round
+	 * @param patience how long a round waits if no datagram arrives
 	 * @param name name of the thread
 	 */
 	ReceivingThread(AnnouncementChannel channel, AnnouncementReceiver receiver, Duration patience, String name) {
@@ -51,7 +53,8 @@ final class ReceivingThread implements Runnable {
 	}
 
 	/**
-	 * Take no more, and return when the thread has ended or is held up somewhere.
+	 * Stop receiving, and wait briefly for the thread to end. Returns anyway if the
+	 * thread is blocked.
 	 */
 	void close() {
 		this.closed = true;
@@ -68,7 +71,8 @@ final class ReceivingThread implements Runnable {
 	@Override
 	public void run() {
 		while (!this.closed) {
-			// A selector would not wait any more for a thread that somebody interrupted
+			// Clear the interrupt flag, because a selector does not block an interrupted
+			// thread
 			Thread.interrupted();
 			try {
 				IOException failure = this.channel.receive(this.buffer, this.patience, this.receiver);
@@ -82,7 +86,7 @@ final class ReceivingThread implements Runnable {
 			}
 			catch (IOException | RuntimeException | Error ex) {
 				tell(ex);
-				// Takes no memory, which may be what there is none of
+				// Does not allocate, because the failure may be a lack of memory
 				LockSupport.parkNanos(PAUSE_AFTER_FAILURE_NANOS);
 			}
 		}
@@ -94,7 +98,8 @@ final class ReceivingThread implements Runnable {
 			this.receiver.receiveFailed(failure);
 		}
 		catch (RuntimeException | Error ex) {
-			// Without memory even that may fail, and this thread must go on
+			// Reporting can also fail when out of memory, and this thread must keep
+			// running
 		}
 	}
 

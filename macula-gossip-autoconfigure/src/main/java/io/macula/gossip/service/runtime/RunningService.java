@@ -34,9 +34,8 @@ import io.macula.gossip.service.peers.SourcedPeers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's part in a cluster from start to stop. Follows the network: the channel
- * outlasts what changes there, and a session lasts for as long as its name is right.
- * Thread-safe.
+ * The service's state from start to stop. It monitors the network: the channel survives
+ * network changes, and a session lasts as long as its node name is valid. Thread-safe.
  */
 public final class RunningService {
 
@@ -71,14 +70,14 @@ public final class RunningService {
 	private long renameAt;
 
 	/**
-	 * What the last look at the network found.
+	 * The result of the last network poll.
 	 */
 	private volatile NetworkState network;
 
 	private List<String> loggedProblems = List.of();
 
 	/**
-	 * The name under which this node last took part.
+	 * The name of the last session that was opened.
 	 */
 	private @Nullable NodeName lastName;
 
@@ -88,8 +87,8 @@ public final class RunningService {
 	 * Open the sockets; nothing is sent yet.
 	 * @param settings the settings
 	 * @param name the name of this node
-	 * @param reporting takes what there is to report
-	 * @param messenger sends over the links of the session at the time
+	 * @param reporting receives events, counts and logs
+	 * @param messenger sends over the links of the current session
 	 * @param local the metadata and readiness of this node
 	 * @throws GossipConfigurationException if the sockets cannot be opened as configured
 	 */
@@ -122,7 +121,7 @@ public final class RunningService {
 	}
 
 	/**
-	 * Take part from now on.
+	 * Join the cluster.
 	 * @throws GossipConfigurationException if links cannot be accepted as configured
 	 */
 	public synchronized void open() {
@@ -137,8 +136,8 @@ public final class RunningService {
 	}
 
 	/**
-	 * Resolve the peers before the node takes its name, if they can change the interface.
-	 * Peers that resolve later are followed as any change of the network is.
+	 * Resolve the peers before the node acquires its name, if they can affect the choice
+	 * of interface. Peers that resolve later are handled like any other network change.
 	 */
 	private void chooseInterfaceByPeers() {
 		boolean ipv4 = this.settings.group().getAddress() instanceof Inet4Address;
@@ -185,8 +184,8 @@ public final class RunningService {
 	}
 
 	/**
-	 * Return the session of the name that this node has now, or {@code null} while none
-	 * can be opened.
+	 * Return the session for this node's current name, or {@code null} while none can be
+	 * opened.
 	 */
 	public @Nullable GossipSession session() {
 		return this.session;
@@ -212,15 +211,16 @@ public final class RunningService {
 	}
 
 	/**
-	 * Look at the network. Interfaces that are new are used once the name is right: who
-	 * is heard under another one would be up, and at once down again.
-	 * @return whether it is as it should be, and the name right
+	 * Poll the network and apply any changes. New interfaces are used only once the node
+	 * name is valid; otherwise nodes discovered under the old name would come up and
+	 * immediately go down again.
+	 * @return whether the network is as expected and the name is valid
 	 */
 	private synchronized boolean follow() {
 		if (this.closed) {
 			return true;
 		}
-		// Where the scheduler does not run
+		// A fallback in case the scheduler is not running
 		this.reporting.warnings().logNoted();
 		this.reporting.waitingEvents().run();
 		NetworkState found = look();
@@ -278,7 +278,8 @@ public final class RunningService {
 	}
 
 	/**
-	 * Links belong to a name: the old one leaves, and the new one joins.
+	 * Leave under the old name and join under the new one, because links are bound to a
+	 * name.
 	 */
 	private void rename(long now) {
 		NodeName before = this.lastName;
@@ -301,8 +302,8 @@ public final class RunningService {
 	}
 
 	/**
-	 * Open a session. It is there before its first event, so that a listener that asks is
-	 * not told that there is nobody.
+	 * Open a session. The field is set before the first event, so that a listener that
+	 * queries the service does not see an empty cluster.
 	 */
 	private void openSession() {
 		NetworkState found = this.network;
@@ -340,9 +341,9 @@ public final class RunningService {
 	}
 
 	/**
-	 * Log what is wrong with the network, as soon as the log may take it. Its text names
-	 * the interfaces of the machine: those of containers come and go, and are no reason
-	 * to say it again and again.
+	 * Log network problems as soon as the rate limit allows. The text lists the machine's
+	 * interfaces, and container interfaces that come and go must not cause a stream of
+	 * repeated warnings.
 	 */
 	private void logProblems() {
 		List<String> found = this.network.problems();

@@ -179,7 +179,7 @@ final class TrustedNodes {
 
 	/**
 	 * Warn once for each node. Any host can join an open cluster, so the rate is limited;
-	 * a node over the limit is named after a later change.
+	 * a node over the limit is reported after a later change.
 	 */
 	private void warn(GossipNode node) {
 		if (System.nanoTime() - this.warningsSince >= TimeUnit.MINUTES.toNanos(1)) {
