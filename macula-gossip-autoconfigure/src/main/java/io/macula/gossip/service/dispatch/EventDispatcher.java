@@ -21,13 +21,13 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers events one at a time and in order, on a thread that does nothing else and ends
- * when there is nothing to do. Thread-safe.
+ * Delivers events to listeners one at a time and in order. It uses a dedicated thread
+ * that ends when idle. Thread-safe.
  */
 public final class EventDispatcher {
 
 	/**
-	 * How many events wait when it is time to say so.
+	 * Number of queued events at which a warning is logged.
 	 */
 	private static final int LONG_BACKLOG = 10_000;
 
@@ -56,13 +56,14 @@ public final class EventDispatcher {
 
 	/**
 	 * Create a dispatcher.
-	 * @param executor has one thread, on which events are delivered
-	 * @param maxDiscovered most discoveries that wait while a listener blocks; more are
-	 * dropped
-	 * @param listeners are looked up and called in this order for each event
-	 * @param readinessListeners the same, for changes of readiness
-	 * @param logger logs what listeners throw, each time
-	 * @param warnings logs that a listener is slow
+	 * @param executor the single-threaded executor that delivers events
+	 * @param maxDiscovered maximum number of discovery events queued while a listener
+	 * blocks; further ones are dropped
+	 * @param listeners the listener sources, resolved and called in this order for each
+	 * event
+	 * @param readinessListeners the same, for readiness changes
+	 * @param logger logs every exception that a listener throws
+	 * @param warnings the rate-limited log for warnings about slow listeners
 	 */
 	public EventDispatcher(Executor executor, int maxDiscovered, List<Supplier<List<Consumer<GossipEvent>>>> listeners,
 			List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners, Log logger,
@@ -76,7 +77,7 @@ public final class EventDispatcher {
 	}
 
 	/**
-	 * Deliver an event soon, on the dispatcher's thread.
+	 * Queue an event for delivery on the dispatcher's thread.
 	 */
 	public void dispatch(GossipEvent event) {
 		boolean added = this.lanes.add(event);
@@ -89,8 +90,8 @@ public final class EventDispatcher {
 	}
 
 	/**
-	 * Have what waits delivered if no thread is at it: the system may have had none left
-	 * when it came.
+	 * Start delivering queued events if no thread is doing so. The system may have been
+	 * unable to create a thread when they were queued.
 	 */
 	public void resume() {
 		try {
@@ -98,7 +99,7 @@ public final class EventDispatcher {
 		}
 		catch (RuntimeException | OutOfMemoryError ex) {
 			ThreadFaults.survived(ex);
-			// Nor has it now
+			// Still no thread available
 		}
 	}
 
@@ -115,7 +116,7 @@ public final class EventDispatcher {
 			started = true;
 		}
 		finally {
-			// The next event tries again, or who resumes
+			// The next event or resume() tries again
 			if (!started) {
 				deliveryEnded();
 			}
@@ -169,7 +170,7 @@ public final class EventDispatcher {
 			}
 		}
 		finally {
-			// The next event has the rest delivered with it
+			// The remaining events are delivered with the next one
 			if (!ended) {
 				deliveryEnded();
 			}
@@ -184,8 +185,8 @@ public final class EventDispatcher {
 	}
 
 	/**
-	 * A change of readiness is queued as a metadata event, so that it is ordered and
-	 * coalesced in the same way, and is told apart here.
+	 * A readiness change is queued as a metadata event, so that it is ordered and
+	 * coalesced in the same way. This method separates the two again.
 	 */
 	private void deliver(GossipEvent event) {
 		GossipNode node = event.getNode();
@@ -214,9 +215,10 @@ public final class EventDispatcher {
 	}
 
 	/**
-	 * A failure of the application's own is logged however often it comes, and whatever
-	 * strangers do to the log; but for those on discoveries, which strangers can cause.
-	 * Nothing that is thrown ends the delivery, not even by the log.
+	 * Run a delivery and log any failure. Listener failures bypass the rate limit, so
+	 * that unauthenticated hosts cannot suppress them by flooding the log. Failures on
+	 * discovery events are rate-limited, because such hosts can trigger them. No
+	 * exception ends the delivery, not even one from the logger.
 	 */
 	private void guarded(GossipEvent event, Runnable delivery) {
 		try {
@@ -228,7 +230,7 @@ public final class EventDispatcher {
 			}
 			catch (RuntimeException | Error unlogged) {
 				ThreadFaults.survived(unlogged);
-				// There is nobody left to tell
+				// Logging failed, so there is no way to report this
 			}
 		}
 	}

@@ -6,37 +6,37 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Has the messages of one handler handled one after the other, though former links of
- * this node may have brought some that still wait. Thread-safe.
+ * A lock that makes one handler process its messages sequentially, even while messages
+ * from this node's previous links are still queued. Thread-safe.
  */
 final class HandlerLock {
 
 	/**
-	 * Who has the turn holds it. One that is held by who is stuck is given up.
+	 * Held by the thread that is running the handler. Replaced if that thread is stuck.
 	 */
 	private final AtomicReference<ReentrantLock> lock = new AtomicReference<>(new ReentrantLock(true));
 
 	/**
-	 * Counts what shows that who has the turn gets on.
+	 * A progress counter, which shows that the holder is not stuck.
 	 */
 	private final AtomicLong steps = new AtomicLong();
 
 	private final long stuckNanos;
 
 	/**
-	 * Create a turn that nobody has.
-	 * @param stuckNanos for how long others wait for one message, in nanoseconds: it may
-	 * never end
+	 * Create an unlocked lock.
+	 * @param stuckNanos how long other threads wait for a single message, which may never
+	 * complete, in nanoseconds
 	 */
 	HandlerLock(long stuckNanos) {
 		this.stuckNanos = stuckNanos;
 	}
 
 	/**
-	 * Wait for those who came before, as long as they get on. An interrupt is kept for
-	 * later.
-	 * @param stuck called if one of them does not, and is waited for no more
-	 * @return what to {@link #leave}
+	 * Acquire the lock, waiting for earlier threads as long as they make progress. An
+	 * interrupt does not end the wait; the flag is restored on return.
+	 * @param stuck called if the holder makes no progress and is no longer waited for
+	 * @return the lock to pass to {@link #leave}
 	 */
 	ReentrantLock take(Runnable stuck) {
 		boolean interrupted = false;
@@ -68,7 +68,7 @@ final class HandlerLock {
 	}
 
 	/**
-	 * Leave the turn to the next.
+	 * Release the lock.
 	 */
 	void leave(ReentrantLock taken) {
 		handled();
@@ -76,16 +76,16 @@ final class HandlerLock {
 	}
 
 	/**
-	 * A message has been handled.
+	 * Record that a message has been handled.
 	 */
 	void handled() {
 		this.steps.incrementAndGet();
 	}
 
 	/**
-	 * Wait until nobody has the turn. Does not wait for the thread that calls this.
+	 * Wait until the lock is free. Returns immediately if the calling thread holds it.
 	 * @param nanos how long to wait, in nanoseconds
-	 * @return whether nobody has
+	 * @return whether the lock is free
 	 */
 	boolean awaitEnd(long nanos) throws InterruptedException {
 		ReentrantLock current = this.lock.get();

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ParameterizedTypeReference;
 
 /**
- * Sends over the links of whatever session is running, and keeps the handlers from one to
- * the next. Thread-safe.
+ * Sends messages over the links of the current session, and keeps handlers registered
+ * across sessions. Thread-safe.
  */
 public final class Messenger implements GossipMessenger {
 
@@ -38,7 +38,8 @@ public final class Messenger implements GossipMessenger {
 	private volatile @Nullable LinkLayer links;
 
 	/**
-	 * The last links there were, which may still drop what comes while they close.
+	 * The most recently attached links, which may still drop incoming messages while they
+	 * close.
 	 */
 	private @Nullable LinkLayer last;
 
@@ -64,8 +65,8 @@ public final class Messenger implements GossipMessenger {
 	}
 
 	/**
-	 * Make a message for whatever node it goes to. What a node tells of itself is asked
-	 * for in plain terms, by JVM and BEAM nodes alike.
+	 * Create a payload that is encoded to suit its destination. Metadata requests always
+	 * use plain terms, for JVM and BEAM nodes alike.
 	 */
 	private Payload payload(String process, @Nullable Object message) {
 		boolean plain = ReservedNames.METADATA.equals(process);
@@ -126,12 +127,12 @@ public final class Messenger implements GossipMessenger {
 		if (links != null) {
 			links.unregister(process);
 		}
-		// Not before callers were told that it is gone
+		// Stop only after callers have been notified that the process is gone
 		removed.stop();
 	}
 
 	/**
-	 * Use the links of a new session, and give them the handlers.
+	 * Use the links of a new session, and register the handlers with them.
 	 */
 	public synchronized void attach(LinkLayer links) {
 		this.droppedBefore = statistics().dropped();
@@ -141,22 +142,22 @@ public final class Messenger implements GossipMessenger {
 	}
 
 	/**
-	 * Use the links of the session no more.
+	 * Stop using the session's links.
 	 */
 	public synchronized void detach() {
 		this.links = null;
 	}
 
 	/**
-	 * Have messages handled by the links to come.
+	 * Enable the handlers for links that are attached from now on.
 	 */
 	public synchronized void startHandlers() {
 		this.handlers.replaceAll((process, handler) -> handler.next());
 	}
 
 	/**
-	 * Have no more messages handled until {@link #startHandlers()}.
-	 * @return what was at work until now
+	 * Stop handling messages until {@link #startHandlers()}.
+	 * @return the handlers that were stopped
 	 */
 	public synchronized List<RegisteredHandler> stopHandlers() {
 		List<RegisteredHandler> stopped = List.copyOf(this.handlers.values());

@@ -13,13 +13,16 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events that wait for delivery, in two lanes. What says that a node came up or is
- * down goes first and is never dropped, but of nodes that came and went while many events
- * waited: there may be any number of those. That one was discovered anybody can cause who
- * sends datagrams, and metadata whoever is linked, as often as they like: those wait for
- * the others, a node's newest metadata takes the place of what it told before, and
- * discoveries beyond a number are dropped. The events of one node keep their order
- * whatever lane they are in. Thread-safe.
+ * The queue of undelivered events, with two priorities.
+ * <p>
+ * Up and down events have high priority. They are dropped only for nodes that came and
+ * went during a long backlog, because the number of such nodes is unbounded.
+ * <p>
+ * Discovery and metadata events have low priority, because any host that sends datagrams
+ * can cause the former, and any linked node the latter, at any rate. A node's newest
+ * metadata event replaces its queued one, and discovery events over a limit are dropped.
+ * <p>
+ * The events of one node keep their order regardless of priority. Thread-safe.
  */
 final class PriorityEventQueue {
 
@@ -30,7 +33,8 @@ final class PriorityEventQueue {
 	private final Set<GossipEvent> first = new LinkedHashSet<>();
 
 	/**
-	 * What of {@link #first} tells that a node is up, and what goes with it.
+	 * For each node, its up event in {@link #first} and the events that were promoted
+	 * with it.
 	 */
 	private final Map<NodeName, List<GossipEvent>> arrivals = new HashMap<>();
 
@@ -43,10 +47,10 @@ final class PriorityEventQueue {
 	private long dropped;
 
 	/**
-	 * Create empty lanes.
-	 * @param maxDiscovered most discoveries that wait
-	 * @param longBacklog how many events wait before those are left out of who came and
-	 * went meanwhile
+	 * Create an empty queue.
+	 * @param maxDiscovered maximum number of queued discovery events
+	 * @param longBacklog the backlog from which the events of a node that came and went
+	 * before delivery are dropped
 	 */
 	PriorityEventQueue(int maxDiscovered, int longBacklog) {
 		this.maxDiscovered = maxDiscovered;
@@ -123,8 +127,8 @@ final class PriorityEventQueue {
 	}
 
 	/**
-	 * Have what waits of a node go first.
-	 * @return what does
+	 * Promote a node's deferred events to high priority.
+	 * @return the promoted events
 	 */
 	private List<GossipEvent> prefer(NodeName node) {
 		List<GossipEvent> preferred = new ArrayList<>();
@@ -142,7 +146,7 @@ final class PriorityEventQueue {
 	}
 
 	/**
-	 * What waits of one node.
+	 * The low-priority events of one node.
 	 */
 	private static final class Deferred {
 

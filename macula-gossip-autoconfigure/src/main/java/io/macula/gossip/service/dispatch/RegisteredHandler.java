@@ -19,16 +19,16 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A handler of the application, from its registration or a start until the next stop. It
- * has one message at a time, also while those of former links wait, but for one that
- * takes longer than a minute.
+ * Adapts an application's message handler, from its registration or a start until the
+ * next stop. It handles one message at a time, even while messages from previous links
+ * are still queued, unless one takes longer than a minute.
  */
 public final class RegisteredHandler implements MessageHandler {
 
 	private static final Log logger = LogFactory.getLog(GossipClusterService.class);
 
 	/**
-	 * For how long the messages of new links wait for one of former ones.
+	 * How long messages from new links wait for a message from previous links.
 	 */
 	private static final long STUCK_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -62,25 +62,26 @@ public final class RegisteredHandler implements MessageHandler {
 	}
 
 	/**
-	 * Handle nothing more, not what waits either.
+	 * Stop handling messages, including queued ones.
 	 */
 	void stop() {
 		this.stopped = true;
 	}
 
 	/**
-	 * Return the handler for what comes after the next start. Its first message waits for
-	 * the last of this one.
+	 * Return the handler to use after the next start. Its first message waits for this
+	 * handler's last message to complete.
 	 */
 	RegisteredHandler next() {
 		return new RegisteredHandler(this.cluster, this.process, this.handler, this.codec, this.observer, this.turn);
 	}
 
 	/**
-	 * Wait for the messages that are being handled, but for one that calls this.
+	 * Wait for the messages that are being handled, except one whose handler calls this
+	 * method.
 	 * @param handlers the handlers, which have been stopped
-	 * @param timeout the most that it may take
-	 * @return whether none is being handled any more
+	 * @param timeout the maximum total time to wait
+	 * @return whether all handlers are idle
 	 */
 	public static boolean awaitEnd(List<RegisteredHandler> handlers, Duration timeout) {
 		long begin = System.nanoTime();
@@ -121,7 +122,8 @@ public final class RegisteredHandler implements MessageHandler {
 		try {
 			return this.observer.handle(this.cluster, this.process, taken, () -> {
 				Object answer = AsyncResults.await(this.handler.handle(taken));
-				// Nobody awaits one to a message, so it may be what cannot be sent
+				// Encode the result only for a call: otherwise it is unused and may not
+				// be encodable
 				return this.codec.write((taken.call()) ? answer : null, message.typed());
 			});
 		}
