@@ -8,17 +8,17 @@ import io.macula.gossip.distribution.handshake.Cookie;
 /**
  * The cookies of a node. Immutable.
  *
- * @param proven those that are proven by connecting, one after the other, and accepted;
- * at least one
- * @param acceptedOnly further ones that are accepted from who connects to this node, and
- * never proven by connecting: a digest says nothing of whom it is for, so whoever makes
- * this node connect could pass it on to a node that has the cookie
+ * @param proven the cookies that are tried in order on outgoing connections, and also
+ * accepted; at least one
+ * @param acceptedOnly further cookies that are accepted on incoming connections but never
+ * used on outgoing ones. A digest does not identify its recipient, so an attacker who
+ * makes this node connect could relay it to a node that has the cookie
  */
 public record Cookies(List<Cookie> proven, List<Cookie> acceptedOnly) {
 
 	/**
 	 * Create cookies.
-	 * @throws IllegalArgumentException if there is none to prove
+	 * @throws IllegalArgumentException if there is no cookie for outgoing connections
 	 */
 	public Cookies {
 		proven = List.copyOf(proven);
@@ -29,7 +29,7 @@ public record Cookies(List<Cookie> proven, List<Cookie> acceptedOnly) {
 	}
 
 	/**
-	 * Create cookies that are all proven by connecting.
+	 * Create cookies that are all used for outgoing connections.
 	 * @param cookies the cookies, at least one
 	 */
 	public Cookies(Cookie... cookies) {
@@ -37,7 +37,7 @@ public record Cookies(List<Cookie> proven, List<Cookie> acceptedOnly) {
 	}
 
 	/**
-	 * Return the cookies that another node may prove.
+	 * Return the cookies that another node may authenticate with.
 	 * @return the cookies, at least one
 	 */
 	public List<Cookie> accepted() {

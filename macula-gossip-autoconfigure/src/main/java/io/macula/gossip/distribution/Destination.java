@@ -8,20 +8,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where to connect to a node. Immutable.
  *
- * @param address an address of its host
- * @param certain whether it is there and nowhere else; if not, its host is looked up, and
- * the address tells on which link a link-local one is meant
- * @param port the TCP port that it accepts links on, or 0 to ask its EPMD
- * @param incarnation its creation, or 0 if any will do
- * @param known whether it was linked there before, and comes before those that were not
- * @param cookie the only cookie to prove to it, or {@code null} for each that may be
+ * @param address an address of the node's host
+ * @param certain whether to connect to exactly this address; otherwise the host name is
+ * resolved, and the address only supplies the scope of a link-local result
+ * @param port the TCP port that accepts links, or 0 to query the host's EPMD
+ * @param incarnation the node's creation, or 0 to accept any
+ * @param known whether the node was linked at this address before, which gives it
+ * priority over other nodes
+ * @param cookie the only cookie to authenticate with, or {@code null} to try each
+ * outgoing cookie
  */
 public record Destination(InetAddress address, boolean certain, int port, long incarnation, boolean known,
 		@Nullable Cookie cookie) {
 
 	/**
-	 * Return the destination of a node whose host is to be looked up.
-	 * @param address where it was heard
+	 * Return the destination of a node whose host name is to be resolved.
+	 * @param address the source address of its announcement
 	 * @return the destination
 	 */
 	public static Destination heardAt(InetAddress address) {
@@ -29,7 +31,8 @@ public record Destination(InetAddress address, boolean certain, int port, long i
 	}
 
 	/**
-	 * Return the destination of a node that is at an address and known to the EPMD there.
+	 * Return the destination of a node at an exact address, whose port is queried from
+	 * EPMD.
 	 * @param address the address
 	 * @return the destination
 	 */
@@ -38,10 +41,10 @@ public record Destination(InetAddress address, boolean certain, int port, long i
 	}
 
 	/**
-	 * Return the destination of a node that has told its port itself.
+	 * Return the destination of a node that has reported its port.
 	 * @param address the address
 	 * @param port the port, 1 to 65535
-	 * @param incarnation its creation, or 0 if it did not tell
+	 * @param incarnation the node's creation, or 0 if unknown
 	 * @return the destination
 	 */
 	public static Destination at(InetAddress address, int port, long incarnation) {
@@ -49,8 +52,8 @@ public record Destination(InetAddress address, boolean certain, int port, long i
 	}
 
 	/**
-	 * Return the same for a node that was linked there before or was not.
-	 * @param known whether it was
+	 * Return a copy that records whether the node was linked at this address before.
+	 * @param known whether it was linked there before
 	 * @return the destination
 	 */
 	public Destination known(boolean known) {
@@ -58,8 +61,8 @@ public record Destination(InetAddress address, boolean certain, int port, long i
 	}
 
 	/**
-	 * Return the same for a node that has proven to have a cookie already.
-	 * @param cookie the cookie, which is the only one that it is proven
+	 * Return a copy for a node that has already proven that it has a cookie.
+	 * @param cookie the only cookie to authenticate with
 	 * @return the destination
 	 */
 	public Destination proving(Cookie cookie) {

@@ -3,46 +3,45 @@ package io.macula.gossip.distribution;
 import io.macula.gossip.distribution.frame.OutgoingFrames;
 
 /**
- * What other nodes may cost this one. Immutable.
+ * Limits on the resources that other nodes can consume on this node. Immutable.
  *
- * @param frameBytes how many bytes one message may have, 1024 to 134217728; a larger one
- * is refused to its sender here, and one that comes is dropped. Turned up, a hostile
- * member can take as much more heap for each link; turned down, large messages are not
- * sent
- * @param queuedFrames how many messages may wait to be written to one link, 1 or more;
- * those beyond are refused to their senders. Turned up, a stuck node holds more heap;
- * turned down, short bursts are refused
- * @param queuedBytes how many bytes of them may wait, {@code frameBytes} or more; an
- * eighth more for what keeps the link going
- * @param incomingBytes how many bytes messages that came in may hold in all, from when
- * they begin to arrive until they are handled, 1024 or more; those beyond are dropped,
- * but never what keeps links going. Turned up, hostile members can take more heap; turned
- * down, large messages are dropped
- * @param outgoingBytes how many bytes messages that wait to be sent may hold in all, 1024
- * or more; those beyond are refused to their senders. A quarter more is for what keeps
- * links going, beyond 16 KiB of it for each; a link for which more waits than there is
- * room for is closed. Turned up, stuck nodes hold more heap; turned down, short bursts
- * are refused
- * @param links how many links there may be, 1 or more
- * @param connecting how many connects may be under way at once, 1 to 1000; to one host or
- * IPv6 network of 64 bits no more than a half of them, to nodes that were never linked
- * three quarters. Turned up, a flood of forged names takes more threads; turned down,
- * hosts that do not answer delay the others
- * @param accepting how many connections that came in may be in their handshake at once, 1
- * to 10000; to one host or IPv6 network of 64 bits no more than a half of them. One that
- * is a tenth of a second old gives its place to the next; those that find none are closed
- * @param mailbox how many messages may wait for one handler here, 1 or more; those beyond
- * are dropped, calls with an error at once
- * @param calls how many calls may await their answer at once, 1 or more; twice as many
- * with those that have it taken by code that has not returned. Turned up, code that
- * blocks can take more threads; turned down, more calls are refused
+ * @param frameBytes maximum size of a message in bytes, 1024 to 134217728. A larger
+ * outgoing message is rejected, and a larger incoming one is dropped. A higher value lets
+ * a hostile member use that much more heap per link; a lower one prevents sending large
+ * messages
+ * @param queuedFrames maximum number of messages queued for one link, 1 or more; further
+ * sends are rejected. A higher value lets a stuck node hold more heap; a lower one
+ * rejects short bursts
+ * @param queuedBytes maximum bytes queued for one link, {@code frameBytes} or more;
+ * control traffic may use an additional eighth
+ * @param incomingBytes maximum total bytes of incoming messages, from their first byte
+ * until they are handled, 1024 or more. Further messages are dropped, but control traffic
+ * never is. A higher value lets hostile members use more heap; a lower one drops large
+ * messages
+ * @param outgoingBytes maximum total bytes of queued outgoing messages, 1024 or more;
+ * further sends are rejected. Control traffic has 16 KiB per link, and an additional
+ * quarter of this limit beyond that; a link whose control traffic does not fit is closed.
+ * A higher value lets stuck nodes hold more heap; a lower one rejects short bursts
+ * @param links maximum number of links, 1 or more
+ * @param connecting maximum number of concurrent outgoing connection attempts, 1 to 1000.
+ * One host or IPv6 /64 network may use half of them, and nodes that were never linked
+ * three quarters. A higher value lets a flood of forged names use more threads; a lower
+ * one lets unresponsive hosts delay the others
+ * @param accepting maximum number of concurrent incoming handshakes, 1 to 10000. One host
+ * or IPv6 /64 network may use half of them. A handshake that is 100 ms old yields its
+ * permit to a new connection; a connection that gets no permit is closed
+ * @param mailbox maximum number of messages queued for one local handler, 1 or more;
+ * further messages are dropped, and further calls fail immediately
+ * @param calls maximum number of calls awaiting a response, 1 or more; twice as many
+ * including calls whose callbacks are still running. A higher value lets blocking
+ * callbacks use more threads; a lower one rejects more calls
  */
 public record DistributionLimits(int frameBytes, int queuedFrames, long queuedBytes, long incomingBytes,
 		long outgoingBytes, int links, int connecting, int accepting, int mailbox, int calls) {
 
 	/**
-	 * The part of the heap that messages may hold that came in and are not handled, and
-	 * as much again those that wait to be sent.
+	 * Divisor of the maximum heap size that gives the limit for unhandled incoming
+	 * messages. Queued outgoing messages get the same amount again.
 	 */
 	private static final int HEAP_PART = 4;
 
@@ -68,10 +67,11 @@ public record DistributionLimits(int frameBytes, int queuedFrames, long queuedBy
 	}
 
 	/**
-	 * Return limits for a cluster of some thousand nodes: messages of 16 MiB, 10,000 of
-	 * them or 32 MiB waiting for each link, a quarter of the heap for all that come in
-	 * and as much for all that wait to be sent, 4096 links, 16 connects and 128 incoming
-	 * handshakes at once, 1000 messages waiting for each handler, 10,000 open calls.
+	 * Return limits for a cluster of a few thousand nodes: 16 MiB per message, 10,000
+	 * messages or 32 MiB queued per link, a quarter of the heap each for all incoming and
+	 * all outgoing messages, 4096 links, 16 concurrent connection attempts, 128
+	 * concurrent incoming handshakes, 1000 messages queued per handler, and 10,000
+	 * pending calls.
 	 * @return the limits
 	 */
 	public static DistributionLimits defaults() {
@@ -81,16 +81,18 @@ public record DistributionLimits(int frameBytes, int queuedFrames, long queuedBy
 	}
 
 	/**
-	 * Return how many bytes a message may have to be sent.
-	 * @return the number
+	 * Return the maximum size of an outgoing message.
+	 * @return the size in bytes
 	 */
 	public int sentBytes() {
 		return (int) Math.min(this.frameBytes, this.outgoingBytes - OutgoingFrames.FRAME_BYTES);
 	}
 
 	/**
-	 * Return how many links one address may have by the cookie that everybody knows.
-	 * @return a quarter of all, but at least 64
+	 * Return the maximum number of links that one address may have with the public
+	 * cookie.
+	 * @return a quarter of the link limit, but at least 64, and never more than that
+	 * limit
 	 */
 	public int linksPerHost() {
 		return Math.min(this.links, Math.max(this.links / HOST_PART, MIN_PER_HOST));

@@ -7,92 +7,94 @@ import io.macula.gossip.distribution.handshake.HandshakeException;
 import io.macula.gossip.etf.Term;
 
 /**
- * Hears of a node's links. All calls come on one thread, one at a time, in the order in
- * which things happened; for each node {@code linkUp} and {@code linkDown} alternate, one
- * of each for every link. A call that blocks delays later ones and nothing else; what a
- * call throws is logged.
+ * Receives notifications about a node's links. All methods are called on one thread, one
+ * at a time, in the order of the events. For each node, {@code linkUp} and {@code
+ * linkDown} alternate, once each per link. A method that blocks delays only later
+ * notifications. Exceptions are logged.
  */
 public interface DistributionListener {
 
 	/**
-	 * A link stands: both nodes have proven the cookie. Another incarnation than before
-	 * says that the other node was started anew.
+	 * Called when a link is established and both nodes have proven the cookie. A changed
+	 * incarnation means that the other node has restarted.
 	 * @param link the link
 	 */
 	void linkUp(NodeLink link);
 
 	/**
-	 * A node has told of itself, in a message to {@link LinkLayer#INTRODUCTIONS}; only
-	 * between its {@code linkUp} and {@code linkDown}. Where it told several times since
-	 * the last call, the newest counts.
+	 * Called when a node has sent its metadata in a message to {@code
+	 * ReservedNames.METADATA}, only between its {@code linkUp} and {@code linkDown}. If
+	 * it sent several messages since the last call, only the newest is reported.
 	 * @param node the other node
-	 * @param introduction what it sent, whatever that is
+	 * @param introduction the term that it sent, not validated
 	 */
 	default void introduced(NodeName node, Term introduction) {
 	}
 
 	/**
-	 * A link has ended.
+	 * Called when a link has closed.
 	 * @param node the other node
-	 * @param reason why, in words
+	 * @param reason a human-readable reason
 	 */
 	void linkDown(NodeName node, String reason);
 
 	/**
-	 * An attempt to connect that was asked for came to nothing. There is no next one
-	 * unless it is asked for.
+	 * Called when a requested connection attempt has failed. It is not retried
+	 * automatically.
 	 * @param node the other node
-	 * @param reason why, in words, with the remedy where there is one
+	 * @param reason a human-readable reason, with the fix if there is one
 	 */
 	void connectFailed(NodeName node, String reason);
 
 	/**
-	 * A node has answered a probe.
+	 * Called when a node has responded to a probe.
 	 * @param node the other node
 	 */
 	void probeAnswered(NodeName node);
 
 	/**
-	 * A connection from another node was refused. Not proven: anyone can use any name.
-	 * Not told where two nodes connected at once, nor of connections that the other node
-	 * closed itself.
-	 * @param node the name that it used
-	 * @param remote the address that it came from
-	 * @param cause what was wrong
-	 * @param reason the same in words
+	 * Called when an incoming connection was refused. The name is not authenticated, so
+	 * any host can claim it. Not called for simultaneous connects, or for connections
+	 * that the other node closed.
+	 * @param node the name that the other node claimed
+	 * @param remote the source address
+	 * @param cause the kind of failure
+	 * @param reason a human-readable reason
 	 */
 	default void refused(NodeName node, InetAddress remote, HandshakeException.Reason cause, String reason) {
 	}
 
 	/**
-	 * Messages to a name here are being dropped, as too many wait for its handler. Told
-	 * once for a series, which ends when half of them are worked off.
-	 * @param process the name
-	 * @param waiting how many wait
+	 * Called when a local process starts to drop messages because its mailbox is full.
+	 * Called once per episode, which ends when half of the queued messages have been
+	 * handled.
+	 * @param process the name of the process
+	 * @param waiting the number of queued messages
 	 * @param from the node whose message was dropped first
 	 */
 	default void droppingBegan(String process, int waiting, NodeName from) {
 	}
 
 	/**
-	 * Messages to a name here are dropped no more, or never again.
-	 * @param process the name
-	 * @param count how many were dropped, 1 or more
+	 * Called when a local process has stopped dropping messages, or has ended.
+	 * @param process the name of the process
+	 * @param count the number of dropped messages, 1 or more
 	 */
 	default void droppingEnded(String process, long count) {
 	}
 
 	/**
-	 * The registration with EPMD stands. Told again after each loss.
+	 * Called when this node is registered with EPMD, and again after each recovery.
 	 */
 	default void registered() {
 	}
 
 	/**
-	 * The registration with EPMD was lost or did not succeed; attempts go on.
-	 * @param reason why, in words, with the remedy where there is one
-	 * @param nameRefused whether EPMD does not take the name, most likely because another
-	 * node has it
+	 * Called when the registration with EPMD has failed or was lost. It is retried
+	 * automatically.
+	 * @param reason a human-readable reason, with the fix if there is one
+	 * @param nameRefused whether EPMD rejected the name, most likely because another node
+	 * has it
 	 */
 	default void notRegistered(String reason, boolean nameRefused) {
 	}

@@ -15,16 +15,16 @@ import io.macula.gossip.net.ListeningScope;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a node has to know. Immutable, as it keeps a copy of the links' settings,
- * which nobody changes.
+ * The settings of a distribution node. Immutable, because it keeps its own copy of the
+ * link settings, which is never modified.
  *
- * @param name the name of the node, in characters of ISO 8859-1
- * @param cookies the keys that others must share
- * @param links how links are made
- * @param limits what other nodes may cost this one
+ * @param name the name of the node, in ISO 8859-1 characters
+ * @param cookies the cookies that other nodes must share
+ * @param links the link settings
+ * @param limits the resource limits
  * @param handlers runs the message handlers
- * @param open whether the cookie keeps nobody out, so that a node has to connect from the
- * host that its name tells
+ * @param open whether the cookie is public, in which case a node must connect from the
+ * host in its name
  * @param scope where this node listens
  * @param environment the name of this node's environment, if it has one
  */
@@ -32,13 +32,13 @@ public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings 
 		Executor handlers, boolean open, ListeningScope scope, @Nullable String environment) {
 
 	/**
-	 * The most that the handshake of either side may take, as in Erlang.
+	 * Timeout for the handshake on either side, as in Erlang.
 	 */
 	public static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(7);
 
 	/**
 	 * Create settings.
-	 * @throws GossipConfigurationException if the name has other characters
+	 * @throws GossipConfigurationException if the name has characters outside ISO 8859-1
 	 */
 	public DistributionSettings {
 		if (!HandshakeMessages.canEncode(name)) {
@@ -51,11 +51,11 @@ public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings 
 	}
 
 	/**
-	 * Create settings for a cookie that is not known to all, listening everywhere.
+	 * Create settings for a node that has a private cookie and listens on all addresses.
 	 * @param name the name of the node
-	 * @param cookies the keys that others must share
-	 * @param links how links are made
-	 * @param limits what other nodes may cost this one
+	 * @param cookies the cookies that other nodes must share
+	 * @param links the link settings
+	 * @param limits the resource limits
 	 * @param handlers runs the message handlers
 	 */
 	public DistributionSettings(NodeName name, Cookies cookies, LinkSettings links, DistributionLimits limits,
@@ -64,9 +64,9 @@ public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings 
 	}
 
 	/**
-	 * Return what this node says of itself.
-	 * @param creation its incarnation
-	 * @return what it says
+	 * Return the identity that this node presents in a handshake.
+	 * @param creation this node's incarnation
+	 * @return the identity
 	 */
 	public HandshakeNode self(long creation) {
 		return new HandshakeNode(this.name, DistributionFlags.ours(this.links.isHidden()), creation, this.environment);

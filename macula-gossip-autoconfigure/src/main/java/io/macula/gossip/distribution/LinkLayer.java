@@ -16,35 +16,38 @@ import org.jspecify.annotations.Nullable;
 public interface LinkLayer extends AutoCloseable {
 
 	/**
-	 * Accept links from now on.
-	 * @throws IOException if that cannot be
+	 * Start accepting links.
+	 * @throws IOException if links cannot be accepted
 	 */
 	void start() throws IOException;
 
 	/**
-	 * Return the port that links are accepted on.
-	 * @return a TCP port; 0 while none are accepted, or if it takes none
+	 * Return the port that accepts links.
+	 * @return a TCP port; 0 while links are not accepted, or if the implementation needs
+	 * no port
 	 */
 	int port();
 
 	/**
-	 * Return what tells this node from earlier ones of its name.
+	 * Return the number that distinguishes this node from earlier nodes with the same
+	 * name.
 	 * @return its creation, or 0 if it has none yet
 	 */
 	long incarnation();
 
 	/**
-	 * Connect to a node, unless there is a link or an attempt already. The listener hears
-	 * of the link, or of the failure.
+	 * Connect to a node, unless a link or an attempt already exists. The listener is
+	 * notified of the link or the failure.
 	 * @param node the node
-	 * @param destination where to connect, or {@code null} for where its name says
+	 * @param destination where to connect, or {@code null} for the host in the node's
+	 * name
 	 */
 	void connect(NodeName node, @Nullable Destination destination);
 
 	/**
 	 * Close the link to a node, if there is one.
 	 * @param node the node
-	 * @param reason why, in words, for the listener
+	 * @param reason a human-readable reason, passed to the listener
 	 */
 	void disconnect(NodeName node, String reason);
 
@@ -52,14 +55,14 @@ public interface LinkLayer extends AutoCloseable {
 	 * Close the link to a node without a reset, so that the node can finish its
 	 * handshake.
 	 * @param node the node
-	 * @param reason why, for the listener
+	 * @param reason a human-readable reason, passed to the listener
 	 */
 	default void closeGracefully(NodeName node, String reason) {
 		disconnect(node, reason);
 	}
 
 	/**
-	 * Ask a linked node for a sign of life, of which the listener hears.
+	 * Send a liveness probe to a linked node. The listener is notified of the response.
 	 * @param node the node
 	 * @return whether there is a link to it
 	 */
@@ -75,49 +78,50 @@ public interface LinkLayer extends AutoCloseable {
 	}
 
 	/**
-	 * Send a message to a process by its name. Does not wait.
+	 * Send a message to a registered process without blocking.
 	 * @param node the node
 	 * @param name the name of the process
 	 * @param message the message
-	 * @return whether it is on its way: {@code false} if there is no link to the node or
-	 * too much waits to be sent to it already
-	 * @throws io.macula.gossip.MessageTooLargeException if it is larger than a link
-	 * carries
+	 * @return whether it was queued: {@code false} if there is no link to the node or its
+	 * send queue is full
+	 * @throws io.macula.gossip.MessageTooLargeException if the message exceeds the size
+	 * limit
 	 */
 	boolean send(NodeName node, String name, Payload message);
 
 	/**
-	 * Send a message that is the same for every node.
+	 * Send a message whose encoding does not depend on the node.
 	 * @param node the node
 	 * @param name the name of the process
 	 * @param message the message
-	 * @return whether it is on its way
+	 * @return whether it was queued
 	 */
 	default boolean send(NodeName node, String name, Term message) {
 		return send(node, name, (typed) -> message);
 	}
 
 	/**
-	 * Send a message to a process by its name, and wait while too much waits to be sent.
+	 * Send a message to a registered process, blocking while the send queue is full.
 	 * @param node the node
 	 * @param name the name of the process
 	 * @param message the message
-	 * @param timeout how long to wait at most
-	 * @return whether it is on its way: {@code false} if there is no link to the node or
-	 * too much waited for all of the time
+	 * @param timeout the maximum time to wait
+	 * @return whether it was queued: {@code false} if there is no link to the node or its
+	 * send queue stayed full until the timeout
 	 * @throws InterruptedException if the thread is interrupted while it waits
-	 * @throws io.macula.gossip.MessageTooLargeException if it is larger than a link
-	 * carries
+	 * @throws io.macula.gossip.MessageTooLargeException if the message exceeds the size
+	 * limit
 	 */
 	boolean send(NodeName node, String name, Payload message, Duration timeout) throws InterruptedException;
 
 	/**
-	 * Send a message that is the same for every node, and wait while too much waits.
+	 * Send a message whose encoding does not depend on the node, blocking while the send
+	 * queue is full.
 	 * @param node the node
 	 * @param name the name of the process
 	 * @param message the message
-	 * @param timeout how long to wait at most
-	 * @return whether it is on its way
+	 * @param timeout the maximum time to wait
+	 * @return whether it was queued
 	 * @throws InterruptedException if the thread is interrupted while it waits
 	 */
 	default boolean send(NodeName node, String name, Term message, Duration timeout) throws InterruptedException {
@@ -125,71 +129,72 @@ public interface LinkLayer extends AutoCloseable {
 	}
 
 	/**
-	 * Tell a process by its name what this node is like now. That goes before messages
-	 * that wait, and takes the place of what the process was told before and waits as
-	 * well. Does not wait.
+	 * Send this node's current state to a registered process without blocking. The state
+	 * overtakes queued messages, and replaces any earlier state that is still queued for
+	 * the same process.
 	 * @param node the node
 	 * @param name the name of the process
-	 * @param state what to tell
+	 * @param state the state to send
 	 */
 	void tell(NodeName node, String name, Term state);
 
 	/**
-	 * Call a process by its name and await the answer.
+	 * Call a registered process.
 	 * @param node the node
 	 * @param name the name of the process
 	 * @param request the request
-	 * @param timeout the most that the answer may take
-	 * @param reader reads the answer; what it throws is the failure
-	 * @param <T> what the answer is read as
-	 * @return the answer, or a {@code CallException}
-	 * @throws io.macula.gossip.MessageTooLargeException if the request is larger than a
-	 * link carries
+	 * @param timeout the maximum time to wait for the response
+	 * @param reader converts the response; an exception from it fails the call
+	 * @param <T> the type of the converted response
+	 * @return a future that completes with the response or a {@code CallException}
+	 * @throws io.macula.gossip.MessageTooLargeException if the request exceeds the size
+	 * limit
 	 */
 	<T extends @Nullable Object> CompletableFuture<T> call(NodeName node, String name, Payload request,
 			Duration timeout, ResponseReader<T> reader);
 
 	/**
-	 * Call a process with a request that is the same for every node.
+	 * Call a process with a request whose encoding does not depend on the node.
 	 * @param node the node
 	 * @param name the name of the process
 	 * @param request the request
-	 * @param timeout the most that the answer may take
-	 * @return the answer, or a {@code CallException}
+	 * @param timeout the maximum time to wait for the response
+	 * @return a future that completes with the response or a {@code CallException}
 	 */
 	default CompletableFuture<Term> call(NodeName node, String name, Term request, Duration timeout) {
 		return call(node, name, (typed) -> request, timeout, (answer) -> answer);
 	}
 
 	/**
-	 * Give a process here a name.
+	 * Register a local process under a name.
 	 * @param name the name
-	 * @param handler takes the messages
+	 * @param handler handles its messages
 	 */
 	void register(String name, MessageHandler handler);
 
 	/**
-	 * End the process of a name.
+	 * Unregister and end a local process.
 	 * @param name the name
 	 */
 	void unregister(String name);
 
 	/**
-	 * Return how many messages were dropped, calls among them, since too many waited for
-	 * their handler or they were too large, each or together, or could not be read.
-	 * @return a number that never falls
+	 * Return the number of dropped messages, including calls. A message is dropped if its
+	 * mailbox is full, if it exceeds the individual or total size limit, or if it cannot
+	 * be decoded.
+	 * @return a count that never decreases
 	 */
 	long droppedMessages();
 
 	/**
-	 * Return how many connections of others were closed amid their handshake or before
-	 * it, since more came than may be in theirs at once.
-	 * @return a number that never falls
+	 * Return the number of incoming connections that were closed before or during their
+	 * handshake because too many handshakes were in progress.
+	 * @return a count that never decreases
 	 */
 	long droppedHandshakes();
 
 	/**
-	 * Return the links that stand.
+	 * Return the established links.
 	 * @return the links
 	 */
 	List<NodeLink> links();

@@ -4,13 +4,13 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.Term;
 
 /**
- * A message to a handler here.
+ * A message for a local handler.
  *
- * @param node the node that it came from
+ * @param node the sending node
  * @param kind how it was sent
- * @param body what was sent; for a call or a cast without what {@code gen_server} wraps
- * around it
- * @param typed whether the node reads types, in an answer as well
+ * @param body the content; for a call or a cast, without the {@code gen_server} envelope
+ * @param typed whether the sender can read typed values, which also applies to the
+ * response
  */
 public record Message(NodeName node, Kind kind, Term body, boolean typed) {
 
@@ -20,7 +20,8 @@ public record Message(NodeName node, Kind kind, Term body, boolean typed) {
 	public enum Kind {
 
 		/**
-		 * By {@code gen_server:call} or {@code GenServer.call}: an answer is awaited.
+		 * By {@code gen_server:call} or {@code GenServer.call}; the sender awaits a
+		 * response.
 		 */
 		CALL,
 
@@ -30,7 +31,7 @@ public record Message(NodeName node, Kind kind, Term body, boolean typed) {
 		CAST,
 
 		/**
-		 * Plainly, by {@code !} or {@code send}.
+		 * By {@code !} or {@code send}.
 		 */
 		PLAIN
 

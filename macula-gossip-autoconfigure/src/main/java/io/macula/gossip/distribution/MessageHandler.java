@@ -4,35 +4,35 @@ import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the messages to a name here. Called on the executor of the
- * {@link DistributionSettings}, for one message of its name at a time, in the order in
- * which they arrived.
+ * Handles the messages for a locally registered name. Called on the executor of the
+ * {@link DistributionSettings}, for one message per name at a time, in order of arrival.
  */
 @FunctionalInterface
 public interface MessageHandler {
 
 	/**
-	 * Take a message.
+	 * Handle a message.
 	 * @param message the message
-	 * @return the answer to a call, where {@code null} becomes the atom
-	 * {@code undefined}; ignored for other messages
-	 * @throws Exception if the message cannot be dealt with: it is logged, and a caller's
-	 * call ends with an error at once
+	 * @return the response to a call, where {@code null} becomes the atom {@code
+	 * undefined}; ignored for other messages
+	 * @throws Exception if handling fails; the exception is logged, and a call fails
+	 * immediately
 	 */
 	@Nullable Term handle(Message message) throws Exception;
 
 	/**
-	 * Say whether nothing more is handled: who calls is told that the process has ended.
-	 * @return whether nothing is
+	 * Return whether this handler has stopped. Callers are then notified that the process
+	 * has ended.
+	 * @return whether it has stopped
 	 */
 	default boolean isStopped() {
 		return false;
 	}
 
 	/**
-	 * Have messages handled that follow one another. Called on the thread that then calls
-	 * {@link #handle} for each: the place to wait for what else has to be over.
-	 * @param messages handles them, and throws nothing
+	 * Run a batch of consecutive messages. Called on the thread that then calls {@link
+	 * #handle} for each, so an implementation can wait here for other work to finish.
+	 * @param messages handles the messages, and never throws
 	 */
 	default void inTurn(Runnable messages) {
 		messages.run();

@@ -3,16 +3,17 @@ package io.macula.gossip.distribution;
 import io.macula.gossip.etf.Term;
 
 /**
- * What is to be sent, in the form that suits the node that it goes to.
+ * An outgoing message that is encoded to suit its destination node.
  */
 @FunctionalInterface
 public interface Payload {
 
 	/**
-	 * Return the message. Called by whoever sends, before that returns, and at most once.
-	 * @param typed whether the other node reads types, as JVM nodes do
+	 * Encode the message. Called at most once, on the sending thread, before the send
+	 * returns.
+	 * @param typed whether the other node can read typed values, as JVM nodes can
 	 * @return the message
-	 * @throws IllegalArgumentException if there is none
+	 * @throws IllegalArgumentException if the message cannot be encoded
 	 */
 	Term as(boolean typed);
 
