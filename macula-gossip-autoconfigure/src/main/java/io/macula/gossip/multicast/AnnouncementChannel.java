@@ -13,37 +13,37 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries datagrams to a group and from it, and to single nodes: over sockets, as
- * {@link GroupChannel} does, or in memory for tests. Thread-safe.
+ * Sends and receives group and unicast datagrams. {@link GroupChannel} uses sockets; the
+ * implementation for tests works in memory. Thread-safe.
  */
 public interface AnnouncementChannel extends Closeable {
 
 	/**
-	 * Look at the network again.
-	 * @return what was found
+	 * Poll the network interfaces.
+	 * @return the current state of the network
 	 */
 	NetworkState look();
 
 	/**
-	 * From the next look on, prefer the interface that reaches these hosts.
+	 * Prefer the interface that reaches the given hosts, starting with the next poll.
 	 * @param peers the addresses of the configured peers
 	 */
 	default void preferRoutesTo(Set<InetAddress> peers) {
 	}
 
 	/**
-	 * Use what the last look found.
+	 * Start using the interfaces that the last poll found.
 	 */
 	void use();
 
 	/**
-	 * Return what sends to the group on each interface in use.
-	 * @return a list that does not change, possibly empty
+	 * Return a group sender for each interface in use.
+	 * @return an immutable list, possibly empty
 	 */
 	List<? extends Sender> interfaces();
 
 	/**
-	 * Send a datagram to the group on each interface in use that takes it.
+	 * Send a datagram to the group on each interface in use, ignoring I/O errors.
 	 * @param datagram the bytes to send
 	 */
 	default void sendToGroup(byte[] datagram) {
@@ -52,7 +52,7 @@ public interface AnnouncementChannel extends Closeable {
 				on.send(datagram);
 			}
 			catch (IOException ex) {
-				// The others may take it
+				// The other interfaces may still work
 			}
 		}
 	}
@@ -61,57 +61,58 @@ public interface AnnouncementChannel extends Closeable {
 	 * Send a datagram to one node.
 	 * @param destination address and port of the node
 	 * @param datagram the bytes to send
-	 * @throws IOException if it is not taken
+	 * @throws IOException if the datagram cannot be sent
 	 */
 	void send(InetSocketAddress destination, byte[] datagram) throws IOException;
 
 	/**
-	 * Answer the datagram that is being handed over the way it came, to its sender or to
-	 * the group on the same interface. Only for a {@link GroupChannel.Handler}, while it
-	 * is called.
-	 * @param source where the datagram came from
+	 * Reply to the datagram being handled by the path on which it arrived: to its sender,
+	 * or to the group on the same interface. May be called only from within a {@link
+	 * GroupChannel.Handler}.
+	 * @param source the source of the datagram being handled
 	 * @param datagram the bytes to send
-	 * @throws IOException if it is not taken
+	 * @throws IOException if the datagram cannot be sent
 	 */
 	void answer(InetSocketAddress source, byte[] datagram) throws IOException;
 
 	/**
-	 * From now on, {@link #send} to the source of the datagram that is being handed over
-	 * from the port at which it arrived. Only for a {@link GroupChannel.Handler}, while
-	 * it is called.
-	 * @param source where the datagram came from
+	 * Make later {@link #send} calls to the source of the datagram being handled use the
+	 * port at which that datagram arrived. May be called only from within a {@link
+	 * GroupChannel.Handler}.
+	 * @param source the source of the datagram being handled
 	 */
 	default void keepReplyPath(InetSocketAddress source) {
 	}
 
 	/**
-	 * Wait for datagrams, and hand over those that are there. Returns without any after
-	 * {@link #wakeUp()}, or if none comes in time.
-	 * @param buffer takes one after the other; a longer datagram loses its end
-	 * @param patience how long to wait for the first, at least a millisecond
-	 * @param handler takes what is in the buffer, on this thread
-	 * @return what a socket failed with, or {@code null}
+	 * Wait for datagrams and pass the available ones to the handler. Returns without any
+	 * after {@link #wakeUp()} or on timeout.
+	 * @param buffer the buffer that is reused for each datagram; a longer datagram is
+	 * truncated
+	 * @param patience how long to wait for the first datagram, at least one millisecond
+	 * @param handler called on the current thread for each datagram
+	 * @return the failure of an individual socket, or {@code null}
 	 * @throws ClosedChannelException if the channel is closed
 	 * @throws IOException if the system reports an error
 	 */
 	@Nullable IOException receive(ByteBuffer buffer, Duration patience, GroupChannel.Handler handler) throws IOException;
 
 	/**
-	 * Have a {@link #receive} that waits return.
+	 * Make a blocked {@link #receive} return.
 	 */
 	void wakeUp();
 
 	/**
-	 * Say whether an address of this machine is on an interface that was chosen, as far
-	 * as the last look tells. Does not wait.
-	 * @param address the address
-	 * @return whether it is
+	 * Return whether a local address belongs to a selected interface, as of the last
+	 * poll. Does not block.
+	 * @param address the local address
+	 * @return whether its interface is selected
 	 */
 	boolean isChosen(InetAddress address);
 
 	/**
 	 * Return why this channel receives no unicast datagrams at the cluster's port.
-	 * @return a sentence, or {@code null} if it receives them
+	 * @return the reason as a sentence, or {@code null} if unicast works
 	 */
 	default @Nullable String unicastFailure() {
 		return null;
@@ -124,14 +125,14 @@ public interface AnnouncementChannel extends Closeable {
 
 		/**
 		 * Return the interface.
-		 * @return the interface and this node's address there
+		 * @return the interface and this node's address on it
 		 */
 		InterfaceBinding binding();
 
 		/**
 		 * Send a datagram to the group.
 		 * @param datagram the bytes to send
-		 * @throws IOException if it is not taken
+		 * @throws IOException if the datagram cannot be sent
 		 */
 		void send(byte[] datagram) throws IOException;
 

@@ -1,13 +1,15 @@
 package io.macula.gossip.multicast;
 
 /**
- * How much was read from a socket since it was last found empty. Where that is more than
- * its buffer holds, the system may have dropped datagrams: Java has no way to ask it. Not
- * thread-safe.
+ * Counts the bytes read from a socket since it was last found empty. If the count exceeds
+ * the receive buffer, the system may have dropped datagrams, which Java does not report.
+ * Not thread-safe.
  */
 final class Backlog {
 
-	/** About what a datagram takes of the buffer beside its content. */
+	/**
+	 * Approximate buffer space that a datagram uses in addition to its payload.
+	 */
 	private static final int OVERHEAD_BYTES = 512;
 
 	private final int capacity;
@@ -15,8 +17,8 @@ final class Backlog {
 	private long bytes;
 
 	/**
-	 * Create one for a socket that is empty.
-	 * @param capacity the size of its receive buffer, in bytes
+	 * Create a counter for an empty socket.
+	 * @param capacity the size of the socket's receive buffer, in bytes
 	 */
 	Backlog(int capacity) {
 		this.capacity = capacity;

@@ -14,11 +14,11 @@ import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
 
 /**
- * What is announced to: a multicast group, or everyone on the wire by broadcast.
+ * The destination of announcements: a multicast group or the broadcast address.
  *
  * @param address address of the group without a scope, or 255.255.255.255
  * @param port the port
- * @param ttl how many routers its datagrams may pass plus one
+ * @param ttl the time to live: the number of routers that a datagram may cross, plus one
  */
 record Group(InetAddress address, int port, int ttl) {
 
@@ -33,7 +33,7 @@ record Group(InetAddress address, int port, int ttl) {
 	}
 
 	/**
-	 * Say whether it is an IPv6 group that is the same on every link.
+	 * Return whether this is an IPv6 group with a scope wider than link-local.
 	 */
 	boolean isWiderThanLink() {
 		return this.address instanceof Inet6Address && !isOfOneLink();
@@ -48,8 +48,8 @@ record Group(InetAddress address, int port, int ttl) {
 	}
 
 	/**
-	 * Return the address as it is written for sockets of one interface: where each link
-	 * has a group of its own the interface belongs to it.
+	 * Return the group's socket address for one interface. A link-local or node-local
+	 * IPv6 group gets the interface as its scope.
 	 */
 	InetSocketAddress on(NetworkInterface networkInterface) throws IOException {
 		InetAddress scoped = this.address;
@@ -60,7 +60,7 @@ record Group(InetAddress address, int port, int ttl) {
 	}
 
 	/**
-	 * Say whether a multicast receiver can bind the group's port.
+	 * Return whether a multicast receiver can bind the group's port.
 	 */
 	boolean canBind() {
 		try (DatagramChannel probe = DatagramChannel.open(family())) {

@@ -15,8 +15,9 @@ import io.macula.gossip.GossipConfigurationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends to a group and receives from it, on the interfaces that are wanted and there, and
- * exchanges datagrams with single nodes. Thread-safe.
+ * The socket-based {@link AnnouncementChannel}. It exchanges group datagrams on the
+ * selected interfaces that are available, and unicast datagrams with individual nodes.
+ * Thread-safe.
  */
 public final class GroupChannel implements AnnouncementChannel {
 
@@ -37,17 +38,17 @@ public final class GroupChannel implements AnnouncementChannel {
 	private volatile Set<InetAddress> peers = Set.of();
 
 	/**
-	 * The addresses of this machine when it was last looked at.
+	 * The local addresses at the last poll.
 	 */
 	private volatile List<InetAddress> addresses = List.of();
 
 	/**
-	 * The networks of this machine at that time.
+	 * The local networks at the last poll.
 	 */
 	private volatile LocalNetworks networks = new LocalNetworks(Map.of());
 
 	/**
-	 * The addresses of the interfaces that were chosen then.
+	 * The addresses of the interfaces selected at the last poll.
 	 */
 	private volatile SelectedAddresses chosen = new SelectedAddresses(List.of());
 
@@ -59,12 +60,12 @@ public final class GroupChannel implements AnnouncementChannel {
 	}
 
 	/**
-	 * Open a channel, which uses no interface before the first {@link #look()} and
-	 * {@link #use()}.
+	 * Open a channel. It uses no interface until {@link #look()} and {@link #use()} have
+	 * been called.
 	 * @param group the group, or 255.255.255.255 to broadcast, and the port
-	 * @param ttl how many routers its datagrams may pass plus one, from 0 to 255
-	 * @param wanted names, addresses or networks of the interfaces to use; empty to have
-	 * one chosen
+	 * @param ttl the number of routers that a datagram may cross, plus one; from 0 to 255
+	 * @param wanted names, addresses or networks of the interfaces to use; empty for
+	 * automatic selection
 	 * @return an open channel
 	 * @throws GossipConfigurationException if the port cannot be bound
 	 */
@@ -103,11 +104,10 @@ public final class GroupChannel implements AnnouncementChannel {
 	}
 
 	/**
-	 * Look at the interfaces of this machine again. Those that are no longer wanted or
-	 * there are let go; the sockets of the others are opened, and nothing is sent to the
-	 * group or received from it on them before {@link #use()}. One that failed is tried
-	 * again.
-	 * @return what was found
+	 * Poll the network interfaces. Closes the sockets of interfaces that are gone or no
+	 * longer selected, opens those of new interfaces, and retries those that failed to
+	 * open. A new interface carries no group traffic until {@link #use()} is called.
+	 * @return the current state of the network
 	 */
 	@Override
 	public synchronized NetworkState look() {
@@ -125,7 +125,7 @@ public final class GroupChannel implements AnnouncementChannel {
 		}
 		InterfaceBindings found = this.interfaces.prepare(wanted, System.nanoTime());
 		if (!found.interfaces().equals(open) || !this.addresses.equals(before)) {
-			// A socket that was closed is let go at the next selection
+			// The selector releases a closed socket only at its next select
 			this.inboxes.wakeUp();
 		}
 		boolean settled = found.problems().isEmpty() && (!this.watcher.isAutomatic()
@@ -138,9 +138,6 @@ public final class GroupChannel implements AnnouncementChannel {
 		this.peers = peers;
 	}
 
-	/**
-	 * Use the interfaces that the last look found.
-	 */
 	@Override
 	public synchronized void use() {
 		boolean waited = false;
@@ -154,21 +151,11 @@ public final class GroupChannel implements AnnouncementChannel {
 		}
 	}
 
-	/**
-	 * Return the sockets of the interfaces in use.
-	 * @return a list that does not change, possibly empty
-	 */
 	@Override
 	public List<InterfaceChannel> interfaces() {
 		return this.interfaces.inUse();
 	}
 
-	/**
-	 * Send a datagram to one node.
-	 * @param destination address and port of the node
-	 * @param datagram the bytes to send
-	 * @throws IOException if the system does not take it
-	 */
 	@Override
 	public void send(InetSocketAddress destination, byte[] datagram) throws IOException {
 		try {
@@ -177,18 +164,11 @@ public final class GroupChannel implements AnnouncementChannel {
 			}
 		}
 		catch (RuntimeException ex) {
-			// An address of a family that this machine does not have
+			// This machine does not support the address family
 			throw new IOException(String.valueOf(ex.getMessage()), ex);
 		}
 	}
 
-	/**
-	 * Answer the datagram that is being handed over the way it came, to its sender or to
-	 * the group on the same interface. Only for a {@link Handler}, while it is called.
-	 * @param source where the datagram came from
-	 * @param datagram the bytes to send
-	 * @throws IOException if the system does not take it
-	 */
 	@Override
 	public void answer(InetSocketAddress source, byte[] datagram) throws IOException {
 		this.inboxes.answer(source, datagram);
@@ -196,20 +176,22 @@ public final class GroupChannel implements AnnouncementChannel {
 
 	@Override
 	public void keepReplyPath(InetSocketAddress source) {
-		// A reply to the cluster's port would be taken for an announcement and answered
+		// A reply to the cluster's port would be treated as an announcement and replied
+		// to in turn
 		if (source.getPort() != this.group.port()) {
 			this.replyPaths.put(source, this.inboxes.replyPath());
 		}
 	}
 
 	/**
-	 * Wait for datagrams, and hand over those that are there. Returns without any after
-	 * {@link #wakeUp()}, or if none comes in time. A socket that fails rests for half a
-	 * second, while the others go on.
-	 * @param buffer takes one after the other; a longer datagram loses its end
-	 * @param patience how long to wait for the first, at least a millisecond
-	 * @param handler takes what is in the buffer, on this thread
-	 * @return what a socket failed with, or {@code null}
+	 * Wait for datagrams and pass the available ones to the handler. Returns without any
+	 * after {@link #wakeUp()} or on timeout. A socket that fails is suspended for 500 ms,
+	 * while the others are still read.
+	 * @param buffer the buffer that is reused for each datagram; a longer datagram is
+	 * truncated
+	 * @param patience how long to wait for the first datagram, at least one millisecond
+	 * @param handler called on the current thread for each datagram
+	 * @return the failure of an individual socket, or {@code null}
 	 * @throws java.nio.channels.ClosedChannelException if the channel is closed
 	 * @throws IOException if the system reports an error
 	 */
@@ -218,9 +200,6 @@ public final class GroupChannel implements AnnouncementChannel {
 		return this.inboxes.receive(buffer, patience, handler);
 	}
 
-	/**
-	 * Have a {@link #receive(ByteBuffer, Duration, Handler)} that waits return.
-	 */
 	@Override
 	public void wakeUp() {
 		this.inboxes.wakeUp();
@@ -244,8 +223,8 @@ public final class GroupChannel implements AnnouncementChannel {
 	}
 
 	/**
-	 * Listen at the addresses that this machine has now. What was sent from the others
-	 * may still be on its way.
+	 * Listen on the current local addresses. Removed addresses are remembered, because
+	 * datagrams sent from them may still be in flight.
 	 */
 	private void followAddresses() throws IOException {
 		List<InetAddress> here = this.watcher.addresses();
@@ -270,8 +249,8 @@ public final class GroupChannel implements AnnouncementChannel {
 	}
 
 	/**
-	 * Have what arrives at a socket received. A broadcast arrives at the sockets of both
-	 * families, and counts at that of its own.
+	 * Start receiving from a socket. A broadcast arrives at both the IPv4 and the IPv6
+	 * socket, and is accepted only at the socket of its own family.
 	 */
 	private void register(DatagramChannel channel, Arrival arrival) throws IOException {
 		boolean ipv6Only = this.group.isBroadcast() && arrival != Arrival.ANSWER
@@ -305,45 +284,45 @@ public final class GroupChannel implements AnnouncementChannel {
 	public enum Arrival {
 
 		/**
-		 * It was sent to the group.
+		 * Sent to the group.
 		 */
 		GROUP,
 
 		/**
-		 * It was sent to this host alone.
+		 * Sent by unicast to the cluster's port on this host.
 		 */
 		UNICAST,
 
 		/**
-		 * It was sent to this node alone, whose datagrams its sender had.
+		 * Sent to this node's unicast source port, in reply to a datagram from it.
 		 */
 		ANSWER,
 
 		/**
-		 * It was sent to this node alone, to where its datagrams to the group come from.
+		 * Sent by unicast to the source address and port of this node's group datagrams.
 		 */
 		DIRECT
 
 	}
 
 	/**
-	 * Takes what was received, on the thread that receives.
+	 * Callback for received datagrams, invoked on the receiving thread.
 	 */
 	public interface Handler {
 
 		/**
-		 * A datagram was received.
-		 * @param datagram holds it from its start to its position, until this method
-		 * returns
-		 * @param source where it came from
-		 * @param arrival how it arrived
-		 * @param origin whose it is
+		 * Handle a datagram.
+		 * @param datagram the content, from index 0 to the buffer's position; valid only
+		 * until this method returns
+		 * @param source the source address
+		 * @param arrival how the datagram arrived
+		 * @param origin whether this node or another one sent it
 		 */
 		void received(ByteBuffer datagram, InetSocketAddress source, Arrival arrival, Origin origin);
 
 		/**
-		 * Datagrams come faster than they are read, and some may be lost. Called for each
-		 * one that is read while that lasts.
+		 * Called for each datagram read while datagrams arrive faster than they are read,
+		 * so that some may be lost.
 		 */
 		default void overloaded() {
 		}

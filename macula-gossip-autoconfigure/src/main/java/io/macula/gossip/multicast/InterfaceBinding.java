@@ -4,17 +4,19 @@ import java.net.InetAddress;
 import java.util.List;
 
 /**
- * A network interface, and the address there, that a cluster uses.
+ * A network interface that the cluster uses, with this node's address on it.
  *
  * @param name name of the interface, such as {@code eth0}
- * @param index its number, which one that was removed and added again has not kept
+ * @param index the interface index, which changes if the interface is removed and added
+ * again
  * @param address this node's address on it, the source of its announcements
- * @param reason why it was chosen, in words
+ * @param reason a human-readable explanation of why it was selected
  */
 public record InterfaceBinding(String name, int index, InetAddress address, String reason) {
 
 	/**
-	 * Return what sockets are opened for: they outlast a new reason, and nothing else.
+	 * Return the key that identifies this binding's sockets. They are reopened if any
+	 * component other than the reason changes.
 	 */
 	List<Object> place() {
 		return List.of(this.name, this.index, this.address);

@@ -3,10 +3,10 @@ package io.macula.gossip.multicast;
 import java.util.List;
 
 /**
- * Interfaces, to be used or used.
+ * The result of selecting or opening interfaces.
  *
  * @param interfaces the interfaces, possibly none
- * @param problems why one that was asked for is not among them, in sentences
+ * @param problems sentences that explain why requested interfaces are missing
  */
 record InterfaceBindings(List<InterfaceBinding> interfaces, List<String> problems) {
 

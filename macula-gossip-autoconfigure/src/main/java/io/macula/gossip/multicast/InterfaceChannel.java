@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sockets of one interface. Thread-safe.
  * <p>
- * One is bound to the group and joined there, so that it takes nothing but what is sent
- * to the group. The other sends, bound to the address there: so the source address is
- * this node's own choice, and its port tells this node's own announcements from those of
- * another.
+ * The receiver is bound to the group address and joins the group on the interface, so it
+ * receives only group traffic. The sender is bound to this node's address on the
+ * interface. This fixes the source address, and the source port distinguishes this node's
+ * announcements from those of other nodes.
  */
 public final class InterfaceChannel implements Closeable, AnnouncementChannel.Sender {
 
@@ -37,8 +37,8 @@ public final class InterfaceChannel implements Closeable, AnnouncementChannel.Se
 	private final InetSocketAddress localAddress;
 
 	/**
-	 * Whether it is a tunnel without multicast, such as WireGuard's, which would fail
-	 * each send.
+	 * Whether the interface is a tunnel without multicast, such as WireGuard's, on which
+	 * every send to the group would fail.
 	 */
 	private final boolean unicastOnly;
 
@@ -75,10 +75,6 @@ public final class InterfaceChannel implements Closeable, AnnouncementChannel.Se
 		}
 	}
 
-	/**
-	 * Return the interface and why it was chosen.
-	 * @return the interface
-	 */
 	@Override
 	public InterfaceBinding binding() {
 		return this.binding;
@@ -88,7 +84,7 @@ public final class InterfaceChannel implements Closeable, AnnouncementChannel.Se
 	 * Send a datagram to the group.
 	 * @param datagram the bytes to send
 	 * @throws java.nio.channels.ClosedChannelException if the interface is no longer used
-	 * @throws IOException if the system does not take it
+	 * @throws IOException if the datagram cannot be sent
 	 */
 	@Override
 	public void send(byte[] datagram) throws IOException {
@@ -99,7 +95,7 @@ public final class InterfaceChannel implements Closeable, AnnouncementChannel.Se
 
 	/**
 	 * Send a datagram.
-	 * @param to where to, or {@code null} for the group
+	 * @param to the destination, or {@code null} for the group
 	 * @param datagram the bytes to send
 	 */
 	void send(@Nullable InetSocketAddress to, byte[] datagram) throws IOException {
@@ -109,36 +105,37 @@ public final class InterfaceChannel implements Closeable, AnnouncementChannel.Se
 	}
 
 	/**
-	 * Return whose the datagrams are that it sends.
+	 * Return the origin of the datagrams that this channel sends.
 	 */
 	Origin origin() {
 		return this.origin;
 	}
 
 	/**
-	 * Return where its datagrams come from.
+	 * Return the source address of the datagrams that this channel sends.
 	 */
 	InetSocketAddress localAddress() {
 		return this.localAddress;
 	}
 
 	/**
-	 * Return the socket that receives, or {@code null} if broadcasts are awaited on the
-	 * socket that takes datagrams to every address.
+	 * Return the multicast receiver, or {@code null} in broadcast mode, where datagrams
+	 * arrive at the wildcard socket.
 	 */
 	@Nullable DatagramChannel receiver() {
 		return this.receiver;
 	}
 
 	/**
-	 * Return the socket that sends, and receives what is sent to it alone.
+	 * Return the sending socket, which also receives the unicast datagrams addressed to
+	 * it.
 	 */
 	DatagramChannel sender() {
 		return this.sender;
 	}
 
 	/**
-	 * Return all that receive.
+	 * Return all sockets that can receive.
 	 */
 	List<DatagramChannel> sockets() {
 		return (this.receiver != null) ? List.of(this.receiver, this.sender) : List.of(this.sender);
@@ -174,7 +171,8 @@ public final class InterfaceChannel implements Closeable, AnnouncementChannel.Se
 		DatagramChannel sender = DatagramChannel.open(group.family());
 		try {
 			sender.bind(new InetSocketAddress(address, 0));
-			// In blocking mode a thread that was interrupted would close it for all.
+			// In blocking mode, an interrupted thread would close the socket for all
+			// threads
 			sender.configureBlocking(false);
 			if (group.isBroadcast()) {
 				sender.setOption(StandardSocketOptions.SO_BROADCAST, true);

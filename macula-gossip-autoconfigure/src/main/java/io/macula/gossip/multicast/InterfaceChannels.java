@@ -14,8 +14,8 @@ import io.macula.gossip.net.QuietClose;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sockets of the interfaces in use: opened for those that appear and closed for those
- * that go. What cannot be opened is tried again, after longer and longer. Thread-safe.
+ * Opens and closes the sockets of the selected interfaces as these appear and disappear.
+ * A failed open is retried with exponential backoff. Thread-safe.
  */
 final class InterfaceChannels implements Closeable {
 
@@ -38,30 +38,27 @@ final class InterfaceChannels implements Closeable {
 	/**
 	 * Create an empty set.
 	 * @param opener opens the sockets of an interface
-	 * @param former is told of those that are closed
+	 * @param former records the source addresses of closed sockets
 	 */
 	InterfaceChannels(Opener opener, RecentLocalAddresses former) {
 		this.opener = opener;
 		this.former = former;
 	}
 
-	/**
-	 * Return the sockets of the interfaces in use.
-	 */
 	List<InterfaceChannel> inUse() {
 		return this.inUse;
 	}
 
 	/**
-	 * Return the interfaces whose sockets are open, in use or not yet.
+	 * Return the interfaces whose sockets are open, including those not yet in use.
 	 */
 	synchronized List<InterfaceBinding> bindings() {
 		return this.open.stream().map(InterfaceChannel::binding).toList();
 	}
 
 	/**
-	 * Say whose a datagram is, as far as the interfaces in use tell. Is asked for each
-	 * datagram: makes no garbage, and waits for nobody.
+	 * Return the origin of a datagram, considering only the interfaces in use. Runs for
+	 * every datagram, so it neither allocates nor blocks.
 	 */
 	Origin origin(InetSocketAddress source) {
 		List<InterfaceChannel> all = this.inUse;
@@ -74,9 +71,9 @@ final class InterfaceChannels implements Closeable {
 	}
 
 	/**
-	 * Close the sockets of all interfaces but these, and open those of these, which are
-	 * in use from {@link #use()} on.
-	 * @return the interfaces whose sockets are open, and why others' are not
+	 * Open the sockets of the given interfaces and close all others. New sockets are not
+	 * used until {@link #use()} is called.
+	 * @return the interfaces whose sockets are open, and why the others are not
 	 */
 	synchronized InterfaceBindings prepare(InterfaceBindings wanted, long now) {
 		if (this.closed) {
@@ -96,14 +93,15 @@ final class InterfaceChannels implements Closeable {
 			}
 		}
 		this.open = List.copyOf(after);
-		// Ours at any time: remembered first, let go then
+		// Record the addresses before removing the channels, so that this node's own
+		// datagrams are recognized throughout
 		before.stream().filter((channel) -> !after.contains(channel)).forEach(this::retire);
 		this.inUse = this.inUse.stream().filter(after::contains).toList();
 		return new InterfaceBindings(bindings(), problems);
 	}
 
 	/**
-	 * Use all whose sockets are open.
+	 * Start using all interfaces whose sockets are open.
 	 * @return their sockets
 	 */
 	synchronized List<InterfaceChannel> use() {

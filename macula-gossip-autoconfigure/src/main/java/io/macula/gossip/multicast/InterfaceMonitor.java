@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which interfaces to use, as time goes by. Not thread-safe.
+ * Polls the local interfaces and updates the selection when they or the peers change. Not
+ * thread-safe.
  */
 final class InterfaceMonitor {
 
@@ -38,9 +39,9 @@ final class InterfaceMonitor {
 	private boolean hadNetwork;
 
 	/**
-	 * Create a watcher.
+	 * Create a monitor.
 	 * @param group the group
-	 * @param configured names, addresses or networks; empty to choose one interface
+	 * @param configured names, addresses or networks; empty for automatic selection
 	 */
 	InterfaceMonitor(Group group, List<String> configured) {
 		this.group = group;
@@ -52,10 +53,10 @@ final class InterfaceMonitor {
 	}
 
 	/**
-	 * Choose from what there is now.
+	 * Poll the local interfaces and select those to use.
 	 * @param open the interfaces whose sockets are open
 	 * @param peers the addresses of the configured peers
-	 * @return the same value as before if nothing changed
+	 * @return the selection; the same instance as before if nothing changed
 	 */
 	InterfaceBindings look(List<InterfaceBinding> open, Set<InetAddress> peers) throws SocketException {
 		List<LocalInterface> there = this.localInterfaces.list();
@@ -71,30 +72,29 @@ final class InterfaceMonitor {
 	}
 
 	/**
-	 * Return the addresses that this machine had at the last look, on interfaces that are
-	 * up.
+	 * Return the addresses of the interfaces that were up at the last poll.
 	 */
 	List<InetAddress> addresses() {
 		return this.available.stream().flatMap((there) -> there.addresses().stream()).toList();
 	}
 
 	/**
-	 * Return the addresses of some interfaces at the last look.
+	 * Return the addresses of the given interfaces at the last poll.
 	 */
 	SelectedAddresses addressesOf(List<InterfaceBinding> interfaces) {
 		return SelectedAddresses.of(interfaces, this.available);
 	}
 
 	/**
-	 * Return the networks that this machine was in at the last look.
+	 * Return the local networks at the last poll.
 	 */
 	LocalNetworks networks() {
 		return this.networks;
 	}
 
 	/**
-	 * A machine that loses its network waits for it: as long as it lasts, nodes that were
-	 * elsewhere have not moved to the loopback interface.
+	 * Apply the rules. A machine that has had a network waits for it to return instead of
+	 * falling back to loopback, because nodes on other hosts cannot be reached there.
 	 */
 	private InterfaceBindings apply(InterfaceRules rules) {
 		if (!isAutomatic()) {
@@ -111,8 +111,8 @@ final class InterfaceMonitor {
 	}
 
 	/**
-	 * Return the addresses that the system sends to the peers from, the most used first.
-	 * This machine counts only if it is the only peer, as it is for the first task of a
+	 * Return the source addresses of the routes to the peers, most frequent first. This
+	 * machine counts only if it is the only peer, as it is for the first task of a
 	 * service.
 	 */
 	private List<InetAddress> towardsPeers() {

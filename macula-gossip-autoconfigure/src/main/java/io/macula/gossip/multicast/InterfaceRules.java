@@ -15,7 +15,7 @@ import io.macula.gossip.net.IpNetwork;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the interfaces to use, from what this machine has at the moment.
+ * Selects the interfaces to use from a snapshot of the local interfaces.
  */
 final class InterfaceRules {
 
@@ -35,12 +35,12 @@ final class InterfaceRules {
 	 * Create rules.
 	 * @param group the group
 	 * @param available the interfaces that are up
-	 * @param inUse the interfaces in use, which are kept where they fit: an address that
-	 * was added beside another is no reason to move
-	 * @param home the LAN interface that was chosen first, which is returned to, or
-	 * {@code null}
-	 * @param towardsPeers the addresses that the system sends to the peers from, the most
-	 * used first
+	 * @param inUse the interfaces in use, which are kept while they qualify, so that an
+	 * additional address causes no switch
+	 * @param home the first LAN interface ever selected, which is preferred whenever it
+	 * is available, or {@code null}
+	 * @param towardsPeers the source addresses of the routes to the peers, most frequent
+	 * first
 	 */
 	InterfaceRules(InetAddress group, List<LocalInterface> available, List<InterfaceBinding> inUse,
 			@Nullable InterfaceBinding home, List<InetAddress> towardsPeers) {
@@ -52,9 +52,9 @@ final class InterfaceRules {
 	}
 
 	/**
-	 * Choose the interfaces that were asked for.
+	 * Select the configured interfaces.
 	 * @param wanted names, addresses or networks
-	 * @return those that are there, and who is not
+	 * @return the matching interfaces, and a problem for each entry without a match
 	 */
 	InterfaceBindings configured(List<String> wanted) {
 		List<InterfaceBinding> bindings = new ArrayList<>();
@@ -76,11 +76,11 @@ final class InterfaceRules {
 	}
 
 	/**
-	 * Choose one interface: the one that reaches the peers, or else the LAN.
-	 * @param routed the address that the system would send to the group from, or
-	 * {@code null} if it has no route there
-	 * @param mayBeLoopback whether the loopback interface is better than none
-	 * @return the interface, or why there is none
+	 * Select automatically: the interface that reaches the peers, or else the LAN.
+	 * @param routed the source address of the route to the group, or {@code null} if
+	 * there is no route
+	 * @param mayBeLoopback whether to fall back to the loopback interface
+	 * @return the selection, or why it is empty
 	 */
 	InterfaceBindings automatic(@Nullable InetAddress routed, boolean mayBeLoopback) {
 		InterfaceBinding chosen = better(better(returnHome(), keep()), choose(routed, mayBeLoopback));
@@ -100,15 +100,15 @@ final class InterfaceRules {
 	}
 
 	/**
-	 * Say whether an interface leads to a LAN, as far as one can see.
+	 * Return whether an interface appears to be a LAN interface.
 	 */
 	boolean isLan(InterfaceBinding binding) {
 		return find((candidate) -> candidate.index() == binding.index() && candidate.isLan()) != null;
 	}
 
 	/**
-	 * Return the interface that reaches the peers. One that is in use stays while it
-	 * reaches any.
+	 * Return the interface that reaches the peers. An interface in use is kept as long as
+	 * it reaches any of them.
 	 */
 	private @Nullable InterfaceBinding toPeers() {
 		List<InterfaceBinding> reaching = new ArrayList<>();
@@ -144,8 +144,8 @@ final class InterfaceRules {
 	}
 
 	/**
-	 * Return the interfaces with a name, or else with that text in their display name,
-	 * physical ones if there are any.
+	 * Return the interfaces with the given name. If there are none, return those whose
+	 * display name contains the text, preferring physical ones.
 	 */
 	private List<LocalInterface> named(String pattern) {
 		Stream<Predicate<LocalInterface>> rules = Stream.of((candidate) -> candidate.isNamed(pattern),
@@ -168,8 +168,9 @@ final class InterfaceRules {
 	}
 
 	/**
-	 * Return the first one, unless it has only an address of its link, and the other has
-	 * more: where nobody gives out addresses, nobody else may be either.
+	 * Return the first binding, unless it is missing, or its address is link-local and
+	 * the other's is not. A network that assigns no addresses may have no other hosts
+	 * either.
 	 */
 	private static @Nullable InterfaceBinding better(@Nullable InterfaceBinding first,
 			@Nullable InterfaceBinding other) {
@@ -188,8 +189,8 @@ final class InterfaceRules {
 	}
 
 	/**
-	 * An address of the link is used only until there is one that everybody can connect
-	 * to: at first an interface has no other.
+	 * Return whether an address is in use and should be kept. A new interface has only a
+	 * link-local address at first, which is kept only until a routable one appears.
 	 */
 	private boolean isInUse(LocalInterface candidate, InetAddress address) {
 		List<InetAddress> addresses = candidate.addressesFor(this.group);
@@ -228,7 +229,8 @@ final class InterfaceRules {
 	}
 
 	/**
-	 * The system routes from an address of the link until the others are ready for use.
+	 * Replace a link-local source address with the interface's best address. The system
+	 * routes from a link-local address until the others are ready for use.
 	 */
 	private InetAddress lasting(LocalInterface preferred, InetAddress routed) {
 		return routed.isLinkLocalAddress() ? preferred.addressesFor(this.group).get(0) : routed;
@@ -254,8 +256,8 @@ final class InterfaceRules {
 	}
 
 	/**
-	 * Bind an interface. The address in use stays, whatever addresses come and go beside
-	 * it.
+	 * Create a binding. The address in use is kept when other addresses are added or
+	 * removed.
 	 */
 	private InterfaceBinding binding(LocalInterface chosen, InetAddress preferred, String reason) {
 		List<InetAddress> addresses = chosen.addressesFor(this.group);

@@ -19,17 +19,17 @@ import java.util.stream.Collectors;
 import io.macula.gossip.net.IpNetwork;
 
 /**
- * A network interface of this machine, as far as choosing one needs it.
+ * The properties of a local network interface that matter for selection.
  *
  * @param name name of the interface
  * @param displayName its description on Windows, and its name elsewhere
- * @param index its number
- * @param loopback whether it leads back to this machine
- * @param pointToPoint whether it leads to one other machine, as a VPN's does
- * @param multicast whether it carries multicast
+ * @param index the interface index
+ * @param loopback whether it is a loopback interface
+ * @param pointToPoint whether it is a point-to-point interface, such as a VPN tunnel
+ * @param multicast whether it supports multicast
  * @param virtual whether it belongs to a VPN, or leads to containers or virtual machines
  * @param addresses its addresses, the preferred one first
- * @param networks the networks that it leads to
+ * @param networks the networks that it is attached to
  */
 record LocalInterface(String name, String displayName, int index, boolean loopback, boolean pointToPoint,
 		boolean multicast, boolean virtual, List<InetAddress> addresses, List<IpNetwork> networks) {
@@ -39,8 +39,8 @@ record LocalInterface(String name, String displayName, int index, boolean loopba
 	private static final Pattern WINDOWS_WIFI_NAME = Pattern.compile("(wlan|wireless_)\\d+");
 
 	/**
-	 * Return whether a text is the interface's name, its display name or, as in the scope
-	 * of an address, its number.
+	 * Return whether a text is the interface's name, its display name or, as in an IPv6
+	 * scope, its index.
 	 */
 	boolean isNamed(String text) {
 		return this.name.equals(text) || String.valueOf(this.index).equals(text)
@@ -70,8 +70,7 @@ record LocalInterface(String name, String displayName, int index, boolean loopba
 	}
 
 	/**
-	 * Return the addresses of the family that the group is of, first those that others
-	 * can connect to without knowing the link.
+	 * Return the addresses of the group's address family, with link-local addresses last.
 	 */
 	List<InetAddress> addressesFor(InetAddress group) {
 		return this.addresses.stream()

@@ -7,8 +7,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The interfaces of this machine that are up. They are looked at again and again: looking
- * costs little while nothing changes. Not thread-safe.
+ * Lists the local interfaces that are up. The list is polled, so it is cached while
+ * nothing changes. Not thread-safe.
  */
 final class LocalInterfaces {
 
@@ -33,8 +33,8 @@ final class LocalInterfaces {
 				}
 			}
 			catch (SocketException ex) {
-				// It went away while we looked; or there is no descriptor left, with
-				// which this fails as well
+				// Skip an interface that was just removed. The call also fails when file
+				// descriptors run out, which must be reported
 				if (NetworkInterface.getByName(networkInterface.getName()) != null) {
 					throw ex;
 				}

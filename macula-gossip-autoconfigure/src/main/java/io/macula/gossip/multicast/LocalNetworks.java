@@ -9,14 +9,15 @@ import java.util.TreeMap;
 import io.macula.gossip.net.IpNetwork;
 
 /**
- * The networks that this machine is in, by the interface that leads to them.
+ * The networks that this machine is attached to, by interface.
  * <p>
- * On Linux a socket that joined an IPv6 group wider than a link on one interface is given
- * what comes for the group on any other as well, once a socket has joined it there. The
- * source tells where a datagram came from, as far as hosts are honest; what is checked is
- * that the operator's choice of interfaces holds, not who may link.
+ * On Linux, a socket that joined an IPv6 group wider than link-local on one interface
+ * also receives the group's traffic from every other interface on which any socket has
+ * joined it. The source address indicates the arrival interface, unless it is spoofed.
+ * This check enforces the operator's choice of interfaces; it is not access control for
+ * links.
  *
- * @param byIndex the networks by the number of the interface
+ * @param byIndex the networks by interface index
  */
 record LocalNetworks(Map<Integer, List<IpNetwork>> byIndex) {
 
@@ -27,11 +28,11 @@ record LocalNetworks(Map<Integer, List<IpNetwork>> byIndex) {
 	}
 
 	/**
-	 * Say whether a datagram may have come in on an interface.
-	 * @param index the number of the interface
-	 * @param source where the datagram came from
-	 * @return whether the source is on that interface's link, or on none of this
-	 * machine's: then a router passed it on
+	 * Return whether a datagram may have arrived on an interface.
+	 * @param index the interface index
+	 * @param source the source address of the datagram
+	 * @return whether the source is on that interface's link, or is on no local network
+	 * and was therefore routed
 	 */
 	boolean mayComeFrom(int index, InetAddress source) {
 		if (source instanceof Inet6Address scoped && source.isLinkLocalAddress()) {

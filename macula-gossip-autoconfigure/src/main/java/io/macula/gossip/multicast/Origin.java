@@ -3,22 +3,22 @@ package io.macula.gossip.multicast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose a datagram is. There is one value per socket, so that what is received makes no
- * garbage.
+ * Identifies whether this node sent a received datagram. There is one instance per
+ * socket, so receiving allocates none.
  *
- * @param own whether the channel sent it that received it
- * @param sentBy by which of the interfaces in use, or {@code null} if it is another's, or
- * if it was sent to a single node or by a socket that is closed by now
+ * @param own whether the receiving channel sent the datagram itself
+ * @param sentBy the interface in use that sent it, or {@code null} if it came from
+ * another node, was sent by unicast, or came from a socket that is now closed
  */
 public record Origin(boolean own, @Nullable InterfaceBinding sentBy) {
 
 	/**
-	 * Another sent it.
+	 * Sent by another node.
 	 */
 	public static final Origin OTHER = new Origin(false, null);
 
 	/**
-	 * We sent it, but by none of the interfaces in use.
+	 * Sent by this node, but not through an interface in use.
 	 */
 	public static final Origin OWN = new Origin(true, null);
 

@@ -25,13 +25,14 @@ import io.macula.gossip.multicast.GroupChannel.Handler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sockets that receive. Each has its turn, whatever arrives at the others; one that
- * fails rests for a while, and the others go on. Thread-safe.
+ * Reads from all receiving sockets through one selector. Sockets are read in rotation, so
+ * a busy one cannot starve the others. A socket that fails is suspended briefly, while
+ * the others are still read. Thread-safe.
  */
 final class ReceiveSockets implements Closeable {
 
 	/**
-	 * How many datagrams one socket may bring before the others have their turn.
+	 * Maximum number of datagrams read from one socket before moving on to the next.
 	 */
 	private static final int MAX_IN_A_ROW = 64;
 
@@ -50,14 +51,14 @@ final class ReceiveSockets implements Closeable {
 	private long restUntil;
 
 	/**
-	 * Where the datagram arrived that is being handed over. The receiving thread's own.
+	 * The socket of the datagram being handled. Confined to the receiving thread.
 	 */
 	private @Nullable Inbox handingOver;
 
 	/**
 	 * Create an empty set.
-	 * @param origins says whose the datagrams from an address are
-	 * @throws IOException if the system has no more of what it takes
+	 * @param origins maps a source address to its origin
+	 * @throws IOException if the selector cannot be opened
 	 */
 	ReceiveSockets(Function<InetSocketAddress, Origin> origins) throws IOException {
 		this(origins, DatagramChannel::receive);
@@ -70,10 +71,10 @@ final class ReceiveSockets implements Closeable {
 	}
 
 	/**
-	 * Have what arrives at a socket received.
-	 * @param arrival how datagrams arrive there
-	 * @param from says whether those from an address are to be taken here; the others
-	 * arrive at another socket too, or are not wanted
+	 * Register a socket and start receiving from it.
+	 * @param arrival how datagrams arrive at this socket
+	 * @param from accepts source addresses; the rejected datagrams are unwanted or also
+	 * arrive at another socket
 	 */
 	void add(DatagramChannel channel, Arrival arrival, Predicate<InetAddress> from) throws IOException {
 		channel.register(this.selector, SelectionKey.OP_READ, new Inbox(arrival, from,
@@ -82,8 +83,8 @@ final class ReceiveSockets implements Closeable {
 	}
 
 	/**
-	 * The same, but what arrives waits until it is to be {@link #read}.
-	 * @param answers sends answers to it
+	 * Register a socket, but leave its datagrams queued until {@link #read} is called.
+	 * @param answers sends replies to the datagrams that arrive at this socket
 	 */
 	void addWaiting(DatagramChannel channel, Arrival arrival, Predicate<InetAddress> from, Answers answers)
 			throws IOException {
@@ -91,8 +92,9 @@ final class ReceiveSockets implements Closeable {
 	}
 
 	/**
-	 * Have what waits at a socket received, and what arrives there from now on.
-	 * @return whether it was not before, and {@link #wakeUp()} has to follow
+	 * Start receiving from a registered socket, including its queued datagrams.
+	 * @return whether the socket was paused, in which case the caller must call {@link
+	 * #wakeUp()}
 	 */
 	boolean read(DatagramChannel channel) {
 		SelectionKey key = channel.keyFor(this.selector);
@@ -104,14 +106,14 @@ final class ReceiveSockets implements Closeable {
 	}
 
 	/**
-	 * Answer the datagram that is being handed over, as {@link GroupChannel#answer} says.
+	 * Reply to the datagram being handled; see {@link GroupChannel#answer}.
 	 */
 	void answer(InetSocketAddress source, byte[] datagram) throws IOException {
 		replyPath().send(source, datagram);
 	}
 
 	/**
-	 * Return what sends from the socket of the datagram that is being handed over.
+	 * Return the reply path of the datagram being handled.
 	 */
 	Answers replyPath() {
 		Inbox inbox = this.handingOver;
@@ -122,7 +124,7 @@ final class ReceiveSockets implements Closeable {
 	}
 
 	/**
-	 * Wait for datagrams, as {@link GroupChannel#receive} says.
+	 * Wait for datagrams; see {@link GroupChannel#receive}.
 	 */
 	@Nullable IOException receive(ByteBuffer buffer, Duration patience, Handler handler) throws IOException {
 		try {
@@ -160,7 +162,7 @@ final class ReceiveSockets implements Closeable {
 				drain(key, buffer, handler);
 			}
 			catch (ClosedChannelException | CancelledKeyException ex) {
-				// Its interface went away
+				// The socket's interface was removed
 			}
 			catch (IOException ex) {
 				failure = ex;
@@ -191,7 +193,8 @@ final class ReceiveSockets implements Closeable {
 	}
 
 	/**
-	 * One that goes on failing would otherwise be ready again at once, for ever.
+	 * Suspend a failed socket. One that keeps failing is always ready, and would cause a
+	 * busy loop.
 	 */
 	private void rest(SelectionKey key) {
 		if (this.resting.isEmpty()) {
@@ -216,7 +219,7 @@ final class ReceiveSockets implements Closeable {
 			key.interestOps(SelectionKey.OP_READ);
 		}
 		catch (CancelledKeyException ex) {
-			// Its interface went away
+			// The socket's interface was removed
 		}
 	}
 
@@ -227,14 +230,14 @@ final class ReceiveSockets implements Closeable {
 
 		/**
 		 * Read a datagram.
-		 * @return where it came from, or {@code null} if there is none
+		 * @return its source address, or {@code null} if no datagram is available
 		 */
 		@Nullable SocketAddress read(DatagramChannel channel, ByteBuffer buffer) throws IOException;
 
 	}
 
 	/**
-	 * Sends an answer the way its question came.
+	 * Sends a reply by the path on which the original datagram arrived.
 	 */
 	interface Answers {
 
@@ -243,12 +246,12 @@ final class ReceiveSockets implements Closeable {
 	}
 
 	/**
-	 * What is known of datagrams that arrive at one socket.
+	 * The state attached to one registered socket.
 	 *
-	 * @param arrival how they arrived
-	 * @param from says whether those from an address are taken
-	 * @param answers sends answers to them
-	 * @param backlog how much of them was read in a row
+	 * @param arrival how datagrams arrive at the socket
+	 * @param from accepts or rejects source addresses
+	 * @param answers sends replies
+	 * @param backlog the bytes read since the socket was last empty
 	 */
 	private record Inbox(Arrival arrival, Predicate<InetAddress> from, Answers answers, Backlog backlog) {
 

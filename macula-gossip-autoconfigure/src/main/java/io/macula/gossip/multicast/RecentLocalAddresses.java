@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Where our datagrams came from that may still be on their way back: sockets that are
- * closed, addresses that are gone. They are forgotten after a while, since the system
- * gives addresses and ports to others. Thread-safe; who asks waits for nobody.
+ * The source addresses that this node used until recently, before a socket was closed or
+ * an address was removed. Datagrams sent from them may still loop back. Entries expire
+ * because the system reassigns addresses and ports. Thread-safe; reads do not block.
  */
 final class RecentLocalAddresses {
 
@@ -34,8 +34,8 @@ final class RecentLocalAddresses {
 	}
 
 	/**
-	 * Say whether a datagram came from one of them. Is asked for each that another sent:
-	 * makes no garbage.
+	 * Return whether a source address was recently this node's. Runs for every datagram
+	 * from another node, so it does not allocate.
 	 */
 	boolean contain(InetSocketAddress source) {
 		List<Former> all = this.remembered;

@@ -29,7 +29,7 @@ final class ReplyPaths {
 
 	/**
 	 * Send a datagram as a reply.
-	 * @return {@code false} if there is no open socket that heard from the destination
+	 * @return {@code false} if no open socket has received from the destination
 	 */
 	boolean send(InetSocketAddress destination, byte[] datagram) throws IOException {
 		ReceiveSockets.Answers path = get(destination);
@@ -40,7 +40,7 @@ final class ReplyPaths {
 			return path != null;
 		}
 		catch (ClosedChannelException ex) {
-			// The socket's address has gone
+			// The socket's address was removed
 			return false;
 		}
 	}

@@ -7,8 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * All addresses of the interfaces that were chosen, whether their sockets are open or
- * not.
+ * All addresses of the selected interfaces, whether or not their sockets are open.
  */
 record SelectedAddresses(List<LocalInterface> interfaces) {
 
@@ -19,8 +18,8 @@ record SelectedAddresses(List<LocalInterface> interfaces) {
 	}
 
 	/**
-	 * Say whether an address is one of these. One of a link may be there on several
-	 * interfaces.
+	 * Return whether an address belongs to a selected interface. Several interfaces can
+	 * have the same link-local address, so its IPv6 scope must match too.
 	 */
 	boolean contain(InetAddress address) {
 		return this.interfaces.stream()

@@ -25,26 +25,25 @@ import io.macula.gossip.net.LocalAddresses;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sockets for datagrams to and from single nodes, of either family. Thread-safe, but
- * for {@link #follow(Collection)}.
+ * The IPv4 and IPv6 sockets for unicast datagrams. Thread-safe, except for {@link
+ * #follow(Collection)}.
  * <p>
- * Those that listen are bound to the cluster's port; broadcasts arrive there too. The one
- * that sends has a port of its own, at which the answers arrive: so that they find one of
- * several nodes on a host.
+ * The listeners are bound to the cluster's port, and also receive broadcasts. The sender
+ * has its own ephemeral port, so replies reach the right node when several share a host.
  */
 final class UnicastChannel implements Closeable {
 
 	/**
-	 * How often the system is asked at most whose an address is.
+	 * Minimum interval between system queries for whether an address is local.
 	 */
 	private static final long ASK_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	private final int port;
 
 	/**
-	 * Whether each IPv6 address needs a socket of its own. On Linux a socket of JDK 17
-	 * that is bound to every IPv6 address is given what is sent to IPv6 groups that it
-	 * did not join.
+	 * Whether each IPv6 address needs its own socket. With JDK 17 on Linux, a socket
+	 * bound to the IPv6 wildcard address receives traffic for IPv6 groups that it did not
+	 * join.
 	 */
 	private final boolean boundByAddress;
 
@@ -57,8 +56,8 @@ final class UnicastChannel implements Closeable {
 	private final List<DatagramChannel> listeners = new ArrayList<>();
 
 	/**
-	 * By the text of the address and the number of its interface: the same address on
-	 * another one, or on one that was made anew, is another one.
+	 * Listeners keyed by address and interface index. The same address on another
+	 * interface, or on a recreated one, needs a new socket.
 	 */
 	private final Map<String, DatagramChannel> byAddress = new HashMap<>();
 
@@ -88,7 +87,7 @@ final class UnicastChannel implements Closeable {
 	}
 
 	/**
-	 * Return the sockets that listen from the start to the end.
+	 * Return the listeners that stay open for the lifetime of this channel.
 	 */
 	List<DatagramChannel> listeners() {
 		return this.listeners;
@@ -111,8 +110,8 @@ final class UnicastChannel implements Closeable {
 	}
 
 	/**
-	 * Listen at these addresses of this machine, where that takes sockets of their own.
-	 * An address that cannot be bound yet is tried again the next time.
+	 * Update the per-address listeners, if they are needed, to match the given local
+	 * addresses. An address that cannot be bound yet is retried on the next call.
 	 * @return the sockets that were opened
 	 */
 	List<DatagramChannel> follow(Collection<InetAddress> addresses) throws IOException {
@@ -135,7 +134,8 @@ final class UnicastChannel implements Closeable {
 					opened.add(listener);
 				}
 				catch (SocketException ex) {
-					// It went away, or its uniqueness is still being checked
+					// The address was removed, or duplicate address detection is still
+					// running
 				}
 			}
 		}
@@ -154,12 +154,12 @@ final class UnicastChannel implements Closeable {
 	}
 
 	/**
-	 * Say whether a datagram came from here. The sending socket has no address of its
-	 * own: the system gives each datagram the one that fits its destination.
-	 * @param source where it came from
-	 * @param here the addresses of this machine when it was last looked at. Only of
-	 * others the system is asked, and seldom, as that takes up to some hundred
-	 * microseconds: anybody can send from that port
+	 * Return whether this channel sent a datagram. The sender is bound to the wildcard
+	 * address, so the system chooses the source address for each destination.
+	 * @param source the source address of the datagram
+	 * @param here the local addresses at the last poll; other addresses need a system
+	 * query, which is rate-limited because it takes up to a few hundred microseconds and
+	 * any host can send from the same port number
 	 */
 	boolean isOwn(InetSocketAddress source, List<InetAddress> here) {
 		return source.getPort() == this.senderPort && (source.getAddress().isLoopbackAddress()
@@ -187,18 +187,20 @@ final class UnicastChannel implements Closeable {
 	}
 
 	/**
-	 * Only now: the system could have given it the cluster's port.
+	 * Bind the sender. This must follow the listeners, or the system could assign it the
+	 * cluster's port.
 	 */
 	private void bindSender() throws IOException {
 		this.sender.bind(new InetSocketAddress(0));
-		// In blocking mode a thread that was interrupted would close it for all.
+		// In blocking mode, an interrupted thread would close the socket for all threads
 		this.sender.configureBlocking(false);
 		this.senderPort = ((InetSocketAddress) this.sender.getLocalAddress()).getPort();
 	}
 
 	/**
-	 * The family of the group must be there. The other one need not. A port that is taken
-	 * is fatal unless multicast can still be received on it.
+	 * Bind the listeners. The group's address family is required, and the other is
+	 * optional. A port that is in use is fatal unless multicast can still be received on
+	 * it.
 	 */
 	private void listen(Group group) throws IOException {
 		InetAddress any = InetAddress.getByAddress(new byte[4]);
@@ -225,7 +227,8 @@ final class UnicastChannel implements Closeable {
 			this.listeners.add(listen(this.boundByAddress ? any : anyIpv6));
 		}
 		catch (UnsupportedOperationException | SocketException ex) {
-			// This machine has one family only, or another program has the port there
+			// This machine has only one address family, or another program uses the port
+			// in the other family
 		}
 	}
 

@@ -1,5 +1,6 @@
 /**
- * Sockets, interfaces and groups. Knows nothing of what the datagrams say.
+ * UDP sockets, interface selection and multicast groups. Independent of the content of
+ * the datagrams.
  */
 @Internal
 @NullMarked
