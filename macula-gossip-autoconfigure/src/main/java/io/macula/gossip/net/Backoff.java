@@ -6,9 +6,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pauses between attempts at something that fails: each twice as long as the one before,
- * up to a longest one. Where many who failed together would try again together, a random
- * part of up to a half is taken off. Not thread-safe.
+ * Exponential backoff between retries: the delay doubles up to a maximum. Optional jitter
+ * shortens each delay by up to half, so that callers that failed together do not retry
+ * together. Not thread-safe.
  */
 public final class Backoff {
 
@@ -21,10 +21,10 @@ public final class Backoff {
 	private long next;
 
 	/**
-	 * Create a back-off.
-	 * @param first the first pause, before a part is taken off; at least 2 ns
-	 * @param longest the longest pause
-	 * @param random takes a part off each; {@code null} to take nothing off
+	 * Create a backoff.
+	 * @param first the initial delay before jitter, at least 2 ns
+	 * @param longest the maximum delay
+	 * @param random the source of jitter, or {@code null} for no jitter
 	 */
 	public Backoff(Duration first, Duration longest, @Nullable RandomGenerator random) {
 		this.first = first.toNanos();
@@ -34,8 +34,8 @@ public final class Backoff {
 	}
 
 	/**
-	 * Return how long to wait now, and wait for longer the next time.
-	 * @return the pause in nanoseconds
+	 * Return the current delay and increase the next one.
+	 * @return the delay in nanoseconds
 	 */
 	public long nextNanos() {
 		long pause = this.next;
@@ -44,7 +44,7 @@ public final class Backoff {
 	}
 
 	/**
-	 * Begin anew: it succeeded.
+	 * Return to the initial delay, typically after a success.
 	 */
 	public void reset() {
 		this.next = this.first;

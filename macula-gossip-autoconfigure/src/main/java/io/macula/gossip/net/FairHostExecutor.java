@@ -16,13 +16,16 @@ import io.macula.gossip.concurrent.ThreadFaults;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work on account of other hosts that takes long where they do not answer, some at a
- * time. Hosts have their turns one after the other, and each only a half of the places,
- * so that one with many names uses up no more than its share. The hosts of one IPv6
- * network of 64 bits share a turn and that half, and each has a half of it: they may be a
- * LAN, and they may be a single host, which can use any of these addresses. Those that
- * are known for good come first and have places of their own; those that did not answer
- * lately come last. Safe for use by several threads.
+ * Runs slow per-host tasks, such as dialling, with a concurrency limit and fair
+ * scheduling between hosts. Thread-safe.
+ * <p>
+ * Hosts are served round-robin, and each may hold at most half of the permits, so a host
+ * with many node names cannot starve the others. An IPv6 /64 network is scheduled and
+ * limited like one host, and each of its addresses may hold half of that quota: the
+ * network may be a LAN, or a single host that can use any of its addresses.
+ * <p>
+ * Known hosts have priority and reserved permits. Hosts that recently failed to respond
+ * come last.
  */
 public final class FairHostExecutor {
 
@@ -43,7 +46,7 @@ public final class FairHostExecutor {
 	private final Map<String, Integer> runningOfNetwork = new HashMap<>();
 
 	/**
-	 * Until when each host that did not answer comes last.
+	 * The time until which each unresponsive host has the lowest priority.
 	 */
 	private final Map<String, Long> slow = new LinkedHashMap<>();
 
@@ -60,11 +63,11 @@ public final class FairHostExecutor {
 	private boolean closed;
 
 	/**
-	 * Create turns.
-	 * @param executor runs as many at once as there are places
-	 * @param places how many that are, 1 or more
-	 * @param capacity how many may wait
-	 * @param clock tells the time, in nanoseconds of a monotonic clock
+	 * Create an executor.
+	 * @param executor runs the tasks; must be able to run one per permit concurrently
+	 * @param places the maximum number of concurrent tasks, 1 or more
+	 * @param capacity the maximum number of queued tasks
+	 * @param clock a monotonic clock, in nanoseconds
 	 */
 	public FairHostExecutor(Executor executor, int places, int capacity, LongSupplier clock) {
 		this.executor = executor;
@@ -74,21 +77,21 @@ public final class FairHostExecutor {
 	}
 
 	/**
-	 * Have something done in turn. If too much waits already, the network for which the
-	 * most does, and the host there, has its newest turn dropped. Returns at once.
+	 * Queue a task without blocking. If the queue is full, the newest task of the busiest
+	 * host in the busiest network is dropped.
 	 * @param host the host
-	 * @param known whether it is known for good, and comes first
-	 * @param turn what to do
+	 * @param known whether the host is known to be legitimate, which gives it priority
+	 * @param turn the task
 	 */
 	public void submit(InetAddress host, boolean known, Turn turn) {
 		submit(Networks.of(host).getHostAddress(), host.getHostAddress(), known, turn);
 	}
 
 	/**
-	 * Have something done in turn for a host of which only the name is known.
-	 * @param host the name
-	 * @param known whether it is known for good, and comes first
-	 * @param turn what to do
+	 * Queue a task for a host that is identified only by name.
+	 * @param host the host name
+	 * @param known whether the host is known to be legitimate, which gives it priority
+	 * @param turn the task
 	 */
 	public void submit(String host, boolean known, Turn turn) {
 		submit(host, host, known, turn);
@@ -114,7 +117,7 @@ public final class FairHostExecutor {
 	}
 
 	/**
-	 * Forget what waits.
+	 * Discard the queued tasks and ignore new ones.
 	 */
 	public synchronized void close() {
 		this.closed = true;
@@ -123,7 +126,7 @@ public final class FairHostExecutor {
 	}
 
 	/**
-	 * Return how many wait.
+	 * Return the number of queued tasks.
 	 * @return 0 or more
 	 */
 	public synchronized int waiting() {
@@ -171,7 +174,8 @@ public final class FairHostExecutor {
 	}
 
 	/**
-	 * Return the host of a network that has its turn, if there is a place for one.
+	 * Return the next host of a network, or {@code null} if the network or all of its
+	 * hosts have reached their quota.
 	 */
 	private @Nullable String next(String name, Network network) {
 		int most = (this.places + 1) / 2;
@@ -190,7 +194,7 @@ public final class FairHostExecutor {
 		Turn turn = network.takeFirst(host);
 		line.networks.remove(name);
 		if (network.waiting > 0) {
-			// Behind the other networks
+			// Move to the back of the queue
 			line.networks.put(name, network);
 		}
 		this.waitingInTotal--;
@@ -201,8 +205,8 @@ public final class FairHostExecutor {
 	}
 
 	/**
-	 * A quarter of the places is for those that are known, and a half not for those that
-	 * come last.
+	 * Return whether a permit is available. A quarter of the permits is reserved for
+	 * known hosts, and unresponsive hosts may hold at most half.
 	 */
 	private boolean hasPlace(Line line) {
 		int unknown = this.fresh.running + this.last.running;
@@ -236,7 +240,8 @@ public final class FairHostExecutor {
 	}
 
 	/**
-	 * Those that are known have to give way only where nobody else waits.
+	 * Remove one task from a full queue. Tasks of known hosts are dropped only if no
+	 * others are queued.
 	 */
 	private @Nullable Turn dropOne() {
 		boolean onlyKnown = this.fresh.networks.isEmpty() && this.last.networks.isEmpty();
@@ -263,31 +268,31 @@ public final class FairHostExecutor {
 	}
 
 	/**
-	 * Something to be done for a host.
+	 * A task for one host.
 	 */
 	public interface Turn {
 
 		/**
-		 * Do it, on a thread of the executor.
-		 * @return whether the host answered, whatever it said
+		 * Run the task on a thread of the executor.
+		 * @return whether the host responded, regardless of the response
 		 */
 		boolean run();
 
 		/**
-		 * It will not be done.
-		 * @param reason why, in words
+		 * Called when the task is dropped without being run.
+		 * @param reason a human-readable reason
 		 */
 		void dropped(String reason);
 
 	}
 
 	/**
-	 * Networks that wait for their turns.
+	 * The queued tasks of one priority level.
 	 */
 	private static final class Line {
 
 		/**
-		 * What waits in each of them, the network first whose turn comes first.
+		 * The queued tasks by network, in round-robin order.
 		 */
 		private final Map<String, Network> networks = new LinkedHashMap<>();
 
@@ -296,12 +301,12 @@ public final class FairHostExecutor {
 	}
 
 	/**
-	 * Hosts of a network that wait for their turns.
+	 * The queued tasks of one network.
 	 */
 	private static final class Network {
 
 		/**
-		 * What waits for each of them, the host first whose turn comes first.
+		 * The queued tasks by host, in round-robin order.
 		 */
 		private final Map<String, Deque<Turn>> hosts = new LinkedHashMap<>();
 
@@ -316,7 +321,7 @@ public final class FairHostExecutor {
 			Deque<Turn> turns = Objects.requireNonNull(this.hosts.remove(host));
 			Turn turn = turns.removeFirst();
 			if (!turns.isEmpty()) {
-				// Behind the other hosts
+				// Move to the back of the queue
 				this.hosts.put(host, turns);
 			}
 			this.waiting--;

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Counts what hosts hold: per address, per {@linkplain Networks network} and in total.
- * Not thread-safe.
+ * Counts the resources that hosts hold: per address, per {@linkplain Networks network}
+ * and in total. Not thread-safe.
  */
 public final class HostCounts {
 

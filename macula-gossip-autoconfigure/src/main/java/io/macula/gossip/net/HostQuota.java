@@ -3,10 +3,10 @@ package io.macula.gossip.net;
 import java.net.InetAddress;
 
 /**
- * A number of places of which each host can have only so many, so that whoever wants more
- * uses up his own share. The hosts of one IPv6 network of 64 bits have a half of all
- * between them: they may be a LAN, and they may be a single host, which can use any of
- * these addresses. Safe for use by several threads.
+ * A fixed number of permits with a quota per host, so that a greedy host exhausts only
+ * its own quota. An IPv6 /64 network may hold half of all permits, or one host's quota if
+ * that is more: it may be a LAN, or a single host that can use any of its addresses.
+ * Thread-safe.
  */
 public final class HostQuota {
 
@@ -19,9 +19,9 @@ public final class HostQuota {
 	private final HostCounts taken = new HostCounts();
 
 	/**
-	 * Create shares, of which none is taken.
-	 * @param total how many places there are, 1 or more
-	 * @param perSource how many of them one address may have, 1 or more
+	 * Create a quota with all permits available.
+	 * @param total the number of permits, 1 or more
+	 * @param perSource the maximum number of permits per address, 1 or more
 	 */
 	public HostQuota(int total, int perSource) {
 		this.total = total;
@@ -30,9 +30,9 @@ public final class HostQuota {
 	}
 
 	/**
-	 * Take a place.
-	 * @param source the host that it is for
-	 * @return whether there was one for it
+	 * Acquire a permit if one is available.
+	 * @param source the host to charge
+	 * @return whether a permit was acquired
 	 */
 	public synchronized boolean take(InetAddress source) {
 		if (this.taken.total() >= this.total || this.taken.ofAddress(source) >= this.perSource
@@ -44,15 +44,15 @@ public final class HostQuota {
 	}
 
 	/**
-	 * Give a place back.
-	 * @param source the host that it was taken for
+	 * Release a permit.
+	 * @param source the host for which it was acquired
 	 */
 	public synchronized void giveBack(InetAddress source) {
 		this.taken.decrement(source);
 	}
 
 	/**
-	 * Give all places back.
+	 * Release all permits.
 	 */
 	public synchronized void clear() {
 		this.taken.clear();

@@ -3,8 +3,8 @@ package io.macula.gossip.net;
 import java.net.InetAddress;
 
 /**
- * How much of something hosts may have done in a second, each and all together, by
- * {@link HostQuota}. Thread-safe.
+ * Limits operations per second, both per host and in total, using a {@link HostQuota}
+ * that is reset every second. Thread-safe.
  */
 public final class HostRateLimiter {
 
@@ -15,10 +15,10 @@ public final class HostRateLimiter {
 	private long since;
 
 	/**
-	 * Create a budget.
-	 * @param perSource how much a host may have in a second
-	 * @param total how much all may have together
-	 * @param now the time now, of a monotonic clock in nanoseconds
+	 * Create a rate limiter.
+	 * @param perSource the maximum number of operations per second for one host
+	 * @param total the maximum number of operations per second for all hosts together
+	 * @param now the current time of a monotonic clock, in nanoseconds
 	 */
 	public HostRateLimiter(int perSource, int total, long now) {
 		this.shares = new HostQuota(total, perSource);
@@ -26,10 +26,10 @@ public final class HostRateLimiter {
 	}
 
 	/**
-	 * Take one from the budget.
-	 * @param source the host that it is for
-	 * @param now the time now
-	 * @return whether there was one left
+	 * Acquire a permit for one operation if the limits allow it.
+	 * @param source the host to charge
+	 * @param now the current time, in nanoseconds
+	 * @return whether a permit was acquired
 	 */
 	public synchronized boolean take(InetAddress source, long now) {
 		if (now - this.since >= SECOND_NANOS) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * IP addresses written out, read without ever asking a name server.
+ * Parses IP address literals without a DNS look-up.
  */
 public final class IpLiteral {
 
@@ -28,11 +28,11 @@ public final class IpLiteral {
 	}
 
 	/**
-	 * Return the address that a text holds. Asks the system for an interface if the text
-	 * has a scope, and otherwise nobody.
-	 * @param text an IPv4 address with four decimal parts; or an IPv6 address as RFC 4291
-	 * section 2.2 has it, with a scope of an interface that is here or not
-	 * @return the address, or {@code null} if the text is not one
+	 * Parse an address literal. Queries the system only to resolve the interface of a
+	 * scope.
+	 * @param text a dotted-quad IPv4 address, or an IPv6 address as in RFC 4291 section
+	 * 2.2, optionally with the scope of a local interface
+	 * @return the address, or {@code null} if the text is not a valid literal
 	 */
 	public static @Nullable InetAddress parse(String text) {
 		if (text.indexOf(':') == -1) {
@@ -71,8 +71,8 @@ public final class IpLiteral {
 	}
 
 	/**
-	 * Eight groups of up to four digits, of which two colons leave out some that are
-	 * zero; the last two may be written as an IPv4 address.
+	 * Parse eight groups of up to four hex digits. A double colon stands for a run of
+	 * zero groups, and the last two groups may be written as an IPv4 address.
 	 */
 	private static byte @Nullable [] ipv6(String text) {
 		if (text.length() > LONGEST_IPV6) {
@@ -144,8 +144,8 @@ public final class IpLiteral {
 	}
 
 	/**
-	 * A scope is the number or the name of an interface; a name must be that of one that
-	 * is here, with an address of the same scope.
+	 * Create a scoped address. The scope is an interface index or name. A named interface
+	 * must exist and have an address of the same scope.
 	 */
 	private static @Nullable InetAddress scoped(byte[] bytes, String scope) {
 		try {

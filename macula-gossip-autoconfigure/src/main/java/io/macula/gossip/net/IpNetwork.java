@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 public record IpNetwork(InetAddress address, int prefixLength) {
 
 	/**
-	 * Return the network that a text holds.
-	 * @param text an address and the length of the prefix, with a slash between
-	 * @return the network, or {@code null} if the text is not one
+	 * Parse a network in CIDR notation.
+	 * @param text an address, a slash and a prefix length
+	 * @return the network, or {@code null} if the text is not valid
 	 */
 	public static @Nullable IpNetwork parse(String text) {
 		int slash = text.indexOf('/');
@@ -31,9 +31,9 @@ public record IpNetwork(InetAddress address, int prefixLength) {
 	}
 
 	/**
-	 * Say whether an address is in the network.
+	 * Return whether an address is in the network.
 	 * @param other the address
-	 * @return whether it is; never for one of the other family
+	 * @return whether the prefix matches; {@code false} for the other address family
 	 */
 	public boolean contains(InetAddress other) {
 		byte[] ours = this.address.getAddress();

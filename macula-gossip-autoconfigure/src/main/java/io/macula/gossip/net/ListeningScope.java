@@ -4,9 +4,9 @@ import java.net.InetAddress;
 import java.util.function.Predicate;
 
 /**
- * Where this machine listens. Sockets are bound to every address, since interfaces come,
- * go and change theirs, and who came to one that is not meant is closed before anything
- * is read of him.
+ * The local addresses on which connections are accepted. Listeners bind the wildcard
+ * address, because interfaces and their addresses change. A connection to an address
+ * outside the scope is closed before anything is read from it.
  */
 public final class ListeningScope {
 
@@ -17,7 +17,7 @@ public final class ListeningScope {
 	}
 
 	/**
-	 * Return the scope that includes all.
+	 * Return the scope that includes all addresses.
 	 * @return the scope
 	 */
 	public static ListeningScope everywhere() {
@@ -25,9 +25,10 @@ public final class ListeningScope {
 	}
 
 	/**
-	 * Return a scope of some addresses and of this machine alone.
-	 * @param addresses says which addresses of this machine are meant at the moment; is
-	 * asked for each connection, and must not wait
+	 * Return a scope that includes the given addresses and connections within this
+	 * machine.
+	 * @param addresses tests whether a local address is currently in scope; called for
+	 * each connection, and must not block
 	 * @return the scope
 	 */
 	public static ListeningScope of(Predicate<InetAddress> addresses) {
@@ -35,12 +36,12 @@ public final class ListeningScope {
 	}
 
 	/**
-	 * Say whether a connection came to where this machine listens. One from an address to
-	 * itself is of this machine: systems take no packet with an address of their own for
-	 * its source from elsewhere.
-	 * @param local the address that it came to
-	 * @param remote the address that it came from
-	 * @return whether it may go on
+	 * Return whether a connection is in scope. A connection from an address to itself is
+	 * local, because operating systems drop external packets whose source is one of their
+	 * own addresses.
+	 * @param local the local address of the connection
+	 * @param remote the remote address of the connection
+	 * @return whether to accept the connection
 	 */
 	public boolean includes(InetAddress local, InetAddress remote) {
 		return local.isLoopbackAddress() || local.equals(remote) || this.addresses.test(local);

@@ -5,7 +5,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 
 /**
- * Tells which addresses are this machine's.
+ * Checks whether addresses belong to this machine.
  */
 public final class LocalAddresses {
 
@@ -13,22 +13,21 @@ public final class LocalAddresses {
 	}
 
 	/**
-	 * Say whether an address is one of this machine. Asks the system unless it is a
-	 * loopback address, which takes up to some hundred microseconds.
+	 * Return whether an address is local. Unless it is a loopback address, this queries
+	 * the system, which takes up to a few hundred microseconds.
 	 * @param address the address
-	 * @return whether an interface of this machine has it now; {@code false} as well
-	 * where the system does not tell, since more is granted to what is local
+	 * @return whether a local interface currently has it; {@code false} if the query
+	 * fails, because local addresses get more privileges
 	 */
 	public static boolean contain(InetAddress address) {
 		return contain(address, false);
 	}
 
 	/**
-	 * Say whether this machine has lost an address that was its own. Asks the system as
+	 * Return whether a formerly local address has been removed. Queries the system as
 	 * {@link #contain} does.
 	 * @param address the address
-	 * @return whether no interface has it now; {@code false} as well where the system
-	 * does not tell
+	 * @return whether no interface currently has it; {@code false} if the query fails
 	 */
 	public static boolean lack(InetAddress address) {
 		return !contain(address, true);

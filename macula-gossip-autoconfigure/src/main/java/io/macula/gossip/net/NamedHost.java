@@ -6,27 +6,27 @@ import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The host that a name tells, beside the address that something came from. All addresses
- * of this machine are one host.
+ * The host part of a node name, for comparison with a source address. All addresses of
+ * this machine count as one host.
  *
- * @param name a host name or an address written out
+ * @param name a host name or an IP literal
  */
 public record NamedHost(String name) {
 
 	/**
-	 * Say whether the name is this address, written out. Asks nobody.
-	 * @param source the address that something came from
-	 * @return whether it is
+	 * Return whether the name is the IP literal of an address. Performs no DNS look-up.
+	 * @param source the source address
+	 * @return whether the name is that address
 	 */
 	public boolean isWritten(InetAddress source) {
 		return source.equals(IpLiteral.parse(this.name));
 	}
 
 	/**
-	 * Return the addresses of the host. Blocks for a look-up, unless the name is an
-	 * address.
+	 * Return the addresses of the host. Blocks for a DNS look-up unless the name is an IP
+	 * literal.
 	 * @return the addresses, at least one
-	 * @throws UnknownHostException if it has none
+	 * @throws UnknownHostException if the name cannot be resolved
 	 */
 	public InetAddress[] addresses() throws UnknownHostException {
 		InetAddress literal = IpLiteral.parse(this.name);
@@ -34,12 +34,12 @@ public record NamedHost(String name) {
 	}
 
 	/**
-	 * Choose the address at which the host is to be reached, if that is the host that
-	 * something came from. Asks the system, and no name service.
-	 * @param addresses those of the host
-	 * @param source the address that something came from
-	 * @return the source itself if it is one of them, else the first one of this machine
-	 * if the source is one as well; {@code null} if it came from another host
+	 * Choose the address at which to reach a host, provided that the source address
+	 * belongs to that host. May query the local interfaces, but never DNS.
+	 * @param addresses the addresses of the host
+	 * @param source the source address
+	 * @return the source if it is one of the addresses; otherwise the first local one of
+	 * them if the source is local too; otherwise {@code null}
 	 */
 	public static @Nullable InetAddress choose(InetAddress[] addresses, InetAddress source) {
 		for (InetAddress address : addresses) {

@@ -6,8 +6,8 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 
 /**
- * Tells apart those who share what there is. One who has an IPv6 address has the whole
- * network of 64 bits that it is in, so that these count as one source.
+ * Maps addresses to the networks that quotas are charged to. An IPv6 host can use any
+ * address in its /64 network, so the whole network counts as one source.
  */
 public final class Networks {
 
@@ -19,10 +19,10 @@ public final class Networks {
 	}
 
 	/**
-	 * Return what an address is accounted to.
+	 * Return the network that an address is charged to.
 	 * @param address an address
-	 * @return the address itself if it is an IPv4 one, else the first of its network of
-	 * 64 bits
+	 * @return the address itself for IPv4, or the first address of its /64 network for
+	 * IPv6
 	 */
 	public static InetAddress of(InetAddress address) {
 		if (!(address instanceof Inet6Address)) {

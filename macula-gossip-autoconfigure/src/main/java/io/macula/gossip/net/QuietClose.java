@@ -8,7 +8,7 @@ import java.net.SocketException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes what is no longer needed.
+ * Closes sockets and similar resources, ignoring I/O errors.
  */
 public final class QuietClose {
 
@@ -16,9 +16,9 @@ public final class QuietClose {
 	}
 
 	/**
-	 * Close something of which it is closed all the same when that fails: a socket, a
-	 * channel or a selector.
-	 * @param closeable what to close, or {@code null}
+	 * Close a resource that is released even if closing fails, such as a socket, channel
+	 * or selector.
+	 * @param closeable the resource, or {@code null}
 	 */
 	public static void close(@Nullable Closeable closeable) {
 		if (closeable != null) {
@@ -32,8 +32,8 @@ public final class QuietClose {
 	}
 
 	/**
-	 * Close a connection at once: what the other side has not acknowledged is not sent
-	 * again, and it sees that this is the end.
+	 * Abort a connection with a TCP reset. Unacknowledged data is discarded, and the peer
+	 * sees that the connection has ended.
 	 * @param socket the connection
 	 */
 	public static void reset(Socket socket) {
@@ -41,7 +41,7 @@ public final class QuietClose {
 			socket.setSoLinger(true, 0);
 		}
 		catch (SocketException ex) {
-			// It is closed already
+			// Already closed
 		}
 		close(socket);
 	}

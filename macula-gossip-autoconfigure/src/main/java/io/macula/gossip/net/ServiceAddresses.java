@@ -12,10 +12,10 @@ public final class ServiceAddresses {
 	}
 
 	/**
-	 * Say whether a text is the host of a URI and nothing else.
+	 * Return whether a text is a valid URI host with no other URI parts.
 	 * @param host a host name, an IPv4 address, or an IPv6 address with or without
 	 * brackets
-	 * @return whether it is
+	 * @return whether the text is valid
 	 */
 	public static boolean isHost(String host) {
 		try {
@@ -30,7 +30,7 @@ public final class ServiceAddresses {
 	/**
 	 * Put an IPv6 address in brackets.
 	 * @param host a host
-	 * @return the host as a URI has it
+	 * @return the host in URI form
 	 */
 	public static String toUriHost(String host) {
 		return (host.contains(":") && !host.startsWith("[")) ? "[" + host + "]" : host;

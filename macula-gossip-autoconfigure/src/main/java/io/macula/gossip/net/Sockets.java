@@ -9,17 +9,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Makes TCP connections where packets may be lost, or dropped by a host whose queue of
- * connections is full.
+ * Opens TCP connections quickly despite packet loss or a full accept queue on the remote
+ * host.
  * <p>
- * Where the first packet is lost the system sends it again after a second, and waits for
- * two or three more whenever it then loses another one, since it could not measure how
- * far the other host is. A new socket has none of that.
+ * The system retransmits a lost SYN only after one second. It then has no round-trip
+ * estimate, so each later loss costs another two or three seconds. Retrying with a new
+ * socket avoids both delays.
  */
 public final class Sockets {
 
 	/**
-	 * How long the first socket has. Each further one has twice as long.
+	 * Timeout of the first attempt. It doubles with each further attempt.
 	 */
 	private static final int FIRST_MILLIS = 250;
 
@@ -29,18 +29,18 @@ public final class Sockets {
 	/**
 	 * Connect to an address.
 	 * @param address the address
-	 * @param millis how long that may take in all, in milliseconds, 1 or more
-	 * @param made takes each socket before it is connected. Whoever closes one, and the
-	 * next where there is one, ends this
+	 * @param millis the total timeout in milliseconds, 1 or more
+	 * @param made receives each socket before it connects; to cancel, close that socket
+	 * and any later one
 	 * @return the connected socket
-	 * @throws SocketTimeoutException if there was no answer in time
-	 * @throws IOException if there can be no connection
+	 * @throws SocketTimeoutException if the timeout expires
+	 * @throws IOException if the connection fails
 	 */
 	public static Socket connect(InetSocketAddress address, int millis, Consumer<Socket> made) throws IOException {
 		long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
 		for (int patience = FIRST_MILLIS;; patience *= 2) {
 			long left = Math.max(1, TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime()));
-			// Else a proxy would be looked for, by a URI, and a cluster is on a LAN
+			// Skip the URI-based proxy look-up, because a cluster is on a LAN
 			Socket socket = new Socket(Proxy.NO_PROXY);
 			boolean connected = false;
 			try {

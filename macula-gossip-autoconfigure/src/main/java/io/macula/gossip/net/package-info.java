@@ -1,6 +1,6 @@
 /**
- * What all that deals with sockets needs: addresses as text, which ones are this
- * machine's, when to try again. Knows only the JDK.
+ * Shared networking code: address parsing, local address checks, per-host limits and
+ * retry backoff. Uses no third-party library at run time.
  */
 @Internal
 @NullMarked
