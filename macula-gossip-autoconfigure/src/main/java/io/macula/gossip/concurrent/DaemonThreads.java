@@ -8,8 +8,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes pools of daemon threads that end when there is nothing to do. What the threads
- * are is the user's choice: virtual ones will do.
+ * Creates pools of daemon threads that exit when idle. The application chooses the kind
+ * of thread; virtual threads are supported.
  */
 public final class DaemonThreads {
 
@@ -20,8 +20,8 @@ public final class DaemonThreads {
 	private final ThreadFactory factory;
 
 	/**
-	 * Create a maker of pools.
-	 * @param factory makes the threads, which are given their names here
+	 * Create a pool factory.
+	 * @param factory creates the threads, which this class then names
 	 */
 	public DaemonThreads(ThreadFactory factory) {
 		this.factory = this.owned.tracking(factory);
@@ -42,8 +42,8 @@ public final class DaemonThreads {
 	}
 
 	/**
-	 * Make a pool in which no task waits for another: for those whose number is bounded
-	 * by what gives them to it.
+	 * Create an unbounded pool without a queue. The caller must limit the number of
+	 * concurrent tasks.
 	 */
 	public ThreadPoolExecutor elastic(String threadName) {
 		return new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
@@ -61,7 +61,7 @@ public final class DaemonThreads {
 	private Thread thread(String name, Runnable task) {
 		Thread thread = this.factory.newThread(ThreadFaults.noting(task));
 		thread.setName(name);
-		// A virtual one always is
+		// Virtual threads are always daemons
 		if (!thread.isDaemon()) {
 			thread.setDaemon(true);
 		}

@@ -11,7 +11,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Starts the threads of a node: daemons with names that tell what they are for.
+ * Creates the daemon threads of a node, each named after its purpose.
  */
 public final class LinkThreads {
 
@@ -39,11 +39,11 @@ public final class LinkThreads {
 	}
 
 	/**
-	 * Start a thread that leaves nothing undone.
-	 * @param name its name
-	 * @param task what it does
-	 * @param end what it does then, however the task ended and however often there is no
-	 * memory for it
+	 * Start a thread with a clean-up action that always runs.
+	 * @param name the thread name
+	 * @param task the task
+	 * @param end the clean-up, which runs however the task ends and is retried if memory
+	 * runs out
 	 */
 	public void start(String name, Runnable task, Runnable end) {
 		start(name, () -> {
@@ -57,10 +57,9 @@ public final class LinkThreads {
 	}
 
 	/**
-	 * Make a pool in which no task waits for another, and threads without one end after a
-	 * while.
+	 * Create a pool without a queue, whose idle threads exit.
 	 * @param name the name of each thread
-	 * @param most how many there may be; a task beyond is refused
+	 * @param most the maximum number of threads; further tasks are rejected
 	 */
 	public ThreadPoolExecutor pool(String name, int most) {
 		return new ThreadPoolExecutor(0, most, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
@@ -68,8 +67,8 @@ public final class LinkThreads {
 	}
 
 	/**
-	 * Make a timer with one thread. What a task throws is logged, as nobody asks for its
-	 * outcome.
+	 * Create a single-threaded timer. Task failures are logged, because no caller checks
+	 * the futures.
 	 * @param name the name of the thread
 	 */
 	public ScheduledThreadPoolExecutor timer(String name) {
@@ -100,7 +99,7 @@ public final class LinkThreads {
 			logger.error("A task of '%s' failed".formatted(name), failure);
 		}
 		catch (RuntimeException | Error ex) {
-			// What failed may fail the log too, and this thread must go on
+			// The same fault may break logging, and this thread must survive
 		}
 	}
 

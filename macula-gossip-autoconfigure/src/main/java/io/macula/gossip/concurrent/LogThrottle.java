@@ -3,8 +3,8 @@ package io.macula.gossip.concurrent;
 import java.time.Duration;
 
 /**
- * Limits how often one kind of line is logged, and counts the lines left out. It is a
- * token bucket. Times are nanoseconds of a monotonic clock. Not thread-safe.
+ * A token bucket that limits how often one kind of message is logged, and counts the
+ * suppressed messages. Times are nanoseconds of a monotonic clock. Not thread-safe.
  */
 public final class LogThrottle {
 

@@ -26,7 +26,7 @@ public final class OwnedThreads {
 	private final Set<Thread> threads = Collections.newSetFromMap(new WeakHashMap<>());
 
 	/**
-	 * Return a factory that adds the threads of another one.
+	 * Wrap a factory so that its threads are tracked.
 	 */
 	public ThreadFactory tracking(ThreadFactory factory) {
 		return (task) -> add(factory.newThread(task));

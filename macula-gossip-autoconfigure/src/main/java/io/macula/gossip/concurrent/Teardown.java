@@ -3,7 +3,7 @@ package io.macula.gossip.concurrent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes down what was built up: each step of it, whatever the others throw.
+ * Runs every clean-up step, even if some of them throw.
  */
 public final class Teardown {
 
@@ -34,8 +34,8 @@ public final class Teardown {
 	}
 
 	/**
-	 * Run all steps in order because something failed; that they fail as well is told
-	 * with it.
+	 * Run all steps in order after a failure. Exceptions from the steps are added to that
+	 * failure as suppressed.
 	 */
 	public static void after(Throwable failure, Runnable... steps) {
 		try {

@@ -6,10 +6,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether a thread of this process failed at its work lately, as for want of
- * memory, threads or file descriptors: of that the whole process has too little, whose
- * thread it was that struck it. Noting it takes no memory, which may be what there is
- * none of. Thread-safe.
+ * Records the most recent thread failure, such as running out of memory, threads or file
+ * descriptors. The state is static, because such a shortage affects the whole process,
+ * whichever thread encounters it. Recording does not allocate, because memory may be
+ * exhausted. Thread-safe.
  */
 public final class ThreadFaults {
 
@@ -31,8 +31,8 @@ public final class ThreadFaults {
 	}
 
 	/**
-	 * The thread that calls this was struck by something. Nothing but an error is noted:
-	 * a stranger may have sent what causes an exception.
+	 * Record a failure that the current thread caught, if it is an {@link Error}.
+	 * Exceptions are ignored, because input from an unauthenticated host can cause them.
 	 * @param failure what was thrown
 	 */
 	public static void survived(Throwable failure) {
@@ -42,7 +42,8 @@ public final class ThreadFaults {
 	}
 
 	/**
-	 * The thread that calls this cannot do its work, through no fault of others.
+	 * Record that the current thread cannot do its work, for a reason that no remote host
+	 * caused.
 	 * @param failure what was thrown
 	 */
 	public static synchronized void failed(Throwable failure) {
@@ -52,9 +53,9 @@ public final class ThreadFaults {
 	}
 
 	/**
-	 * Return a task that notes the error by which it ends, and ends by it all the same.
-	 * @param task what it does
-	 * @return the task
+	 * Wrap a task so that an {@link Error} from it is recorded and rethrown.
+	 * @param task the task to wrap
+	 * @return the wrapped task
 	 */
 	public static Runnable noting(Runnable task) {
 		return () -> {
@@ -69,9 +70,9 @@ public final class ThreadFaults {
 	}
 
 	/**
-	 * Do what must not be left undone, however often there is no memory for it. Returns
-	 * when it is done.
-	 * @param task what to do, of which a part may have been done before
+	 * Run an essential task, retrying after every {@link VirtualMachineError} until it
+	 * completes.
+	 * @param task the task, which must be safe to repeat after a partial run
 	 */
 	public static void insist(Runnable task) {
 		boolean interrupted = false;
@@ -82,9 +83,10 @@ public final class ThreadFaults {
 				done = true;
 			}
 			catch (VirtualMachineError ex) {
-				// Want of memory may come as another of them
+				// Memory exhaustion can also surface as an error other than
+				// OutOfMemoryError
 				survived(ex);
-				// Else there would be no pause
+				// Clear the interrupt flag, which would skip the pause
 				interrupted |= Thread.interrupted();
 				pause();
 			}
@@ -95,21 +97,22 @@ public final class ThreadFaults {
 	}
 
 	/**
-	 * Rest for 100 ms after a failure, unless the thread is interrupted. Where there is
-	 * no memory a virtual thread may not rest.
+	 * Sleep for 100 ms after a failure, unless the thread is interrupted. A virtual
+	 * thread may be unable to park when memory is exhausted.
 	 */
 	public static void pause() {
 		try {
 			LockSupport.parkNanos(PAUSE_NANOS);
 		}
 		catch (VirtualMachineError ex) {
-			// What failed is tried again the sooner
+			// The caller just retries sooner
 		}
 	}
 
 	/**
-	 * Fail if there is hardly any memory, before something is half done that can be begun
-	 * only once: a channel that was closed in vain is not closed again.
+	 * Throw {@link OutOfMemoryError} if memory is nearly exhausted. Call this before an
+	 * operation that cannot be retried: if closing a channel fails halfway, a second
+	 * close does nothing.
 	 */
 	public static void requireMemory() {
 		room = new byte[ROOM];
@@ -117,16 +120,17 @@ public final class ThreadFaults {
 	}
 
 	/**
-	 * Return the last failure, if it is not 2 s old.
-	 * @param since from when on it counts, as of {@link System#nanoTime()}
-	 * @return the thread and what was thrown, in words, or {@code null} if there is none
+	 * Describe the last failure, if it occurred within the last 2 s.
+	 * @param since the {@link System#nanoTime()} value before which failures are ignored
+	 * @return a description of the thread and the failure, or {@code null} if there is
+	 * none
 	 */
 	public static @Nullable String lately(long since) {
 		String where;
 		Throwable what;
 		synchronized (ThreadFaults.class) {
 			if (System.nanoTime() - failedAt > LATELY_NANOS) {
-				// It may know objects that are to be collected
+				// The throwable may keep other objects from being garbage collected
 				failure = null;
 			}
 			where = thread;
