@@ -363,9 +363,7 @@
 		<profile>
 			<id>full</id>
 			<modules>
-				<module>compatibility-tests</module>
-				<module>discovery-tests</module>
-				<module>integration-tests</module>
+				<module>tests</module>
 			</modules>
 			<properties>
 				<excluded.groups>jazzer</excluded.groups>

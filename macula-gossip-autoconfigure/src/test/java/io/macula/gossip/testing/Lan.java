@@ -1,6 +1,5 @@
 package io.macula.gossip.testing;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,8 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public class Lan implements AutoCloseable {
 
-	private static final String SCRIPT = Path.of("../macula-gossip-autoconfigure/src/test/scripts/hosts.sh")
-		.toAbsolutePath()
+	private static final String SCRIPT = Project.ROOT.resolve("macula-gossip-autoconfigure/src/test/scripts/hosts.sh")
 		.toString();
 
 	private static final AtomicInteger count = new AtomicInteger();

@@ -1,0 +1,133 @@
+package io.macula.gossip.integration.deployment;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Checks what the processes of a deployment have reported.
+ */
+final class History {
+
+	private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+	private final List<ShopProcess> processes = new ArrayList<>();
+
+	/**
+	 * The times from the start of a fault until the cluster had recovered.
+	 */
+	private final List<long[]> faults = new ArrayList<>();
+
+	private final Map<String, Long> counts = new TreeMap<>();
+
+	void started(ShopProcess process) {
+		this.processes.add(process);
+	}
+
+	void fault(long from, long to) {
+		this.faults.add(new long[] { from, to });
+	}
+
+	List<ShopProcess> processes() {
+		return this.processes;
+	}
+
+	void count(String what, long count) {
+		this.counts.merge(what, count, Long::sum);
+	}
+
+	Map<String, Long> counts() {
+		return this.counts;
+	}
+
+	void assertNoRequestFailedWithoutAFault() {
+		for (ShopProcess process : this.processes) {
+			for (String[] request : process.reports("request", "request-failed")) {
+				long at = Long.parseLong(request[1]);
+				count(request[0] + (isOrderly(at, at) ? "" : " during faults"), 1);
+				assertThat(request[0].equals("request") || !isOrderly(at, at))
+					.as(() -> String.join(" ", request) + "\n" + process.log())
+					.isTrue();
+			}
+		}
+	}
+
+	void assertTheJobRanOnOneInstanceAtATime() {
+		List<Run> runs = new ArrayList<>();
+		for (ShopProcess process : this.processes) {
+			List<String[]> ends = process.reports("job-end");
+			List<String[]> begins = process.reports("job-begin");
+			for (int i = 0; i < ends.size(); i++) {
+				runs.add(new Run(process, Long.parseLong(begins.get(i)[1]), Long.parseLong(ends.get(i)[1])));
+			}
+		}
+		runs.sort(Comparator.comparingLong(Run::begin));
+		count("job runs", runs.size());
+		for (int i = 1; i < runs.size(); i++) {
+			Run before = runs.get(i - 1);
+			Run run = runs.get(i);
+			if (!isOrderly(before.begin(), run.begin())) {
+				count("overlapping runs during faults", (run.begin() < before.end()) ? 1 : 0);
+			}
+			else if (run.process() != before.process()) {
+				long skipped = Math.max(0, Math.round((double) (run.begin() - before.begin()) / SECOND) - 1);
+				assertThat(run.begin()).as(() -> "overlap\n" + run.process().log()).isGreaterThan(before.end());
+				assertThat(skipped).as(() -> "skipped runs\n" + before.process().log() + run.process().log())
+					.isLessThanOrEqualTo(1);
+				count("orderly handovers", 1);
+				count("runs skipped in orderly handovers", skipped);
+			}
+		}
+	}
+
+	/**
+	 * Check that each gap in a sender's numbers was reported with its exact size.
+	 */
+	void assertEveryEventWasReceivedOrReported() {
+		for (ShopProcess receiver : this.processes) {
+			Map<String, Long> next = new HashMap<>();
+			for (String[] report : receiver.reports("received", "missed")) {
+				long value = Long.parseLong(report[2]);
+				if (report[0].equals("missed")) {
+					next.computeIfPresent(report[1], (sender, number) -> number + value);
+					count("events reported as missed", value);
+				}
+				else {
+					assertThat(value).as(() -> "event from " + report[1] + "\n" + receiver.log())
+						.isEqualTo(next.getOrDefault(report[1], value));
+					next.put(report[1], value + 1);
+					count("events received", 1);
+				}
+			}
+		}
+	}
+
+	/**
+	 * Return whether a receiver has had, or has been told that it missed, a sender's last
+	 * event.
+	 */
+	static boolean isUpToDate(ShopProcess receiver, ShopProcess sender) {
+		String name = sender.name();
+		long last = 0;
+		for (String[] report : receiver.reports("received", "missed")) {
+			if (report[1].equals(name)) {
+				last = Long.parseLong(report[2]) + (report[0].equals("missed") ? last : 0);
+			}
+		}
+		return last == sender.reports("published").size();
+	}
+
+	private boolean isOrderly(long from, long to) {
+		return this.faults.stream().noneMatch((fault) -> from <= fault[1] && to >= fault[0]);
+	}
+
+	private record Run(ShopProcess process, long begin, long end) {
+	}
+
+}

@@ -1,0 +1,48 @@
+package io.macula.gossip.integration.deployment;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.macula.gossip.testing.ApplicationProcess;
+import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.Lan;
+
+/**
+ * One life of a {@link Shop} on a host of a LAN.
+ */
+final class ShopProcess extends ApplicationProcess {
+
+	private static final String UNUSED = String.join(",",
+			"org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration",
+			"org.springframework.boot.data.jpa.autoconfigure.DataJpaRepositoriesAutoConfiguration",
+			"org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration",
+			"org.springframework.boot.data.redis.autoconfigure.DataRedisReactiveAutoConfiguration",
+			"org.springframework.boot.integration.autoconfigure.IntegrationAutoConfiguration");
+
+	ShopProcess(Lan lan, int host, String database) {
+		super(Stream
+			.concat(lan.command(host).stream(),
+					ChildProcess
+						.java("-XX:+UseSerialGC", "-Xmx192m", Shop.class.getName(), "--spring.application.name=shop",
+								"--spring.main.web-application-type=servlet", "--server.address=0.0.0.0",
+								"--spring.autoconfigure.exclude=" + UNUSED, "--spring.datasource.url=" + database,
+								"--spring.task.scheduling.pool.size=4",
+								"--spring.cloud.loadbalancer.retry.enabled=false", "--macula.gossip.secret=hush",
+								"--macula.gossip.drain.delay=500ms", "--macula.gossip.cache.names=prices",
+								"--macula.gossip.leader.enabled=true", "--macula.gossip.leader.minimum-nodes=2")
+						.stream())
+			.toList());
+	}
+
+	/**
+	 * Return the words of each report of some kinds, in order.
+	 */
+	List<String[]> reports(String... kinds) {
+		return lines().stream()
+			.filter((line) -> Stream.of(kinds)
+				.anyMatch((kind) -> line.startsWith(kind + " ", 2) && line.startsWith(">")))
+			.map((line) -> line.substring(2).split(" ", 3))
+			.toList();
+	}
+
+}
