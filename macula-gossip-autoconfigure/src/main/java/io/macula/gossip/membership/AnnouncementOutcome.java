@@ -1,46 +1,47 @@
 package io.macula.gossip.membership;
 
 /**
- * What an announcement was to the membership.
+ * The result of passing an announcement or a leave message to {@link Membership}.
  */
 public enum AnnouncementOutcome {
 
 	/**
-	 * From a node that is up.
+	 * The sender is already known, so no reply is needed.
 	 */
 	KNOWN,
 
 	/**
-	 * From a node that was not up before, and wants to hear of us.
+	 * The sender is new or has returned, and needs an early announcement in reply.
 	 */
 	NEWCOMER,
 
 	/**
-	 * From a node that was not up before, and that will hear of us by our connection.
+	 * The sender is new or has returned, and will discover this node through the
+	 * connection being made to it.
 	 */
 	CONTACTED,
 
 	/**
-	 * From a new node, for which there is no room: the table is full of nodes that are
-	 * up, or were.
+	 * The sender is new and was rejected: the table is full of nodes that are or were up.
 	 */
 	FULL,
 
 	/**
-	 * From a new node that has to wait: its address has all the names in the table that
-	 * one may have, or many that are not up, or names of which it will soon turn out what
-	 * they are have the last places.
+	 * The sender is new and was rejected for now. Its address has reached its quota or
+	 * has many nodes that are not up, or the last slots are held by nodes whose
+	 * connection attempts will soon finish.
 	 */
 	CROWDED,
 
 	/**
-	 * From a node that has just said farewell: sent before that, and received after it.
+	 * The sender has just left: the announcement was sent before its leave message but
+	 * arrived after it.
 	 */
 	LEFT,
 
 	/**
-	 * From a time that is not now, older than one that came before, or not from where its
-	 * node is.
+	 * The leave message has a timestamp too far from the current time, is older than an
+	 * earlier one, or did not come from the node's address.
 	 */
 	STALE
 

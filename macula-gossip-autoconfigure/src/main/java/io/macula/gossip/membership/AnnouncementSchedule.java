@@ -4,13 +4,14 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * When to announce this node: at once at the start, then every interval, and sooner when
- * a newcomer was heard, so that it need not wait for an interval to hear of us.
+ * Decides when this node announces itself: at start-up, then every interval, and early in
+ * reply to a newcomer, so that the newcomer need not wait an interval to discover it.
  * <p>
- * One answer serves every newcomer. It is delayed by chance, and no answer comes sooner
- * after another announcement than five times the longest delay; both grow with the number
- * of nodes, so that neither a hundred newcomers nor a thousand members cause a storm. One
- * that is connected to hears of us by that, and is answered later, in case it does not.
+ * One reply serves all newcomers. It has a random delay, and follows the previous
+ * announcement by at least five times the maximum delay. Both grow with the number of
+ * nodes, so that neither a hundred newcomers nor a thousand members cause a storm. A
+ * newcomer that is being dialled discovers this node through the connection, and gets a
+ * later reply as a fallback.
  * <p>
  * Times are nanoseconds of one monotonic clock. Not thread-safe.
  */
@@ -23,12 +24,13 @@ public final class AnnouncementSchedule {
 	private static final int GAP_SPREADS = 5;
 
 	/**
-	 * Others probe a node whose announcement is late by twice this part of an interval.
+	 * An announcement is overdue when it is late by the interval divided by this value.
+	 * Other nodes send a probe when it is twice as late.
 	 */
 	private static final int OVERDUE_FRACTION = 10;
 
 	/**
-	 * How long a node that is connected to waits for an answer.
+	 * Extra delay of the reply to a newcomer that is being dialled.
 	 */
 	private static final long CONTACT_NANOS = Duration.ofMillis(375).toNanos();
 
@@ -43,7 +45,7 @@ public final class AnnouncementSchedule {
 	/**
 	 * Create a schedule.
 	 * @param interval time between two announcements
-	 * @param random source of the delays
+	 * @param random the source of random delays
 	 * @param firstAt when the first announcement is due
 	 */
 	public AnnouncementSchedule(Duration interval, RandomGenerator random, long firstAt) {
@@ -54,18 +56,18 @@ public final class AnnouncementSchedule {
 	}
 
 	/**
-	 * A newcomer was heard.
-	 * @param nodes how many nodes are known
-	 * @param now the time now
+	 * Schedule an early announcement in reply to a newcomer.
+	 * @param nodes the number of known nodes
+	 * @param now the current time
 	 */
 	public void newcomer(int nodes, long now) {
 		answer(nodes, now);
 	}
 
 	/**
-	 * A newcomer was heard that is being connected to.
-	 * @param nodes how many nodes are known
-	 * @param now the time now
+	 * Schedule a fallback reply to a newcomer that is being dialled.
+	 * @param nodes the number of known nodes
+	 * @param now the current time
 	 */
 	public void contacted(int nodes, long now) {
 		answer(nodes, now + CONTACT_NANOS);
@@ -78,16 +80,16 @@ public final class AnnouncementSchedule {
 	}
 
 	/**
-	 * Have the next announcement come now.
-	 * @param now the time now
+	 * Make the next announcement due immediately.
+	 * @param now the current time
 	 */
 	public void expedite(long now) {
 		this.nextAt = MonotonicTime.earlier(this.nextAt, now);
 	}
 
 	/**
-	 * This node was announced.
-	 * @param now the time now
+	 * Record that an announcement was sent.
+	 * @param now the current time
 	 */
 	public void announced(long now) {
 		this.lastAt = now;
@@ -95,9 +97,9 @@ public final class AnnouncementSchedule {
 	}
 
 	/**
-	 * Say whether this node has not been announced for so long that others will miss it
-	 * soon.
-	 * @param now the time now
+	 * Return whether the next announcement is so late that other nodes will soon probe or
+	 * suspect this one.
+	 * @param now the current time
 	 * @return whether more than 1.1 intervals have passed
 	 */
 	public boolean isOverdue(long now) {

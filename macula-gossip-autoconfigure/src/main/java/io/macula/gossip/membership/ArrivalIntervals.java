@@ -3,8 +3,8 @@ package io.macula.gossip.membership;
 import java.util.Arrays;
 
 /**
- * How far apart the last announcements of one node came, where that is far: copies, and
- * answers to newcomers, do not count.
+ * The intervals between the latest announcements of one node. The caller leaves out short
+ * gaps, which come from duplicates and replies to newcomers.
  */
 final class ArrivalIntervals {
 
@@ -21,9 +21,10 @@ final class ArrivalIntervals {
 	private long shortestLongOne;
 
 	/**
-	 * Another announcement came.
-	 * @param gap the time since the one before
-	 * @param longFrom from what on a gap is longer than those of a node with our interval
+	 * Record an announcement.
+	 * @param gap the time since the previous announcement
+	 * @param longFrom the threshold from which a gap is too long for a node with the
+	 * local interval
 	 */
 	void add(long gap, long longFrom) {
 		this.last[this.count % REMEMBERED] = gap;
@@ -41,9 +42,9 @@ final class ArrivalIntervals {
 	}
 
 	/**
-	 * Return how long the next one may take, unless it is lost: the longest gap of late
-	 * but one, since one announcement may have been lost, or the only one; 0 if there is
-	 * none.
+	 * Return the expected time until the next announcement. This is the second longest
+	 * recent gap, because the longest may be due to a lost announcement; the only gap if
+	 * there is just one; or 0 if there is none.
 	 */
 	long usual() {
 		if (this.count <= 1) {
@@ -55,8 +56,8 @@ final class ArrivalIntervals {
 	}
 
 	/**
-	 * Return the interval of the node, if so many gaps in a row were long that this is
-	 * what it must be, or 0.
+	 * Return the node's interval if enough consecutive gaps were long to infer it,
+	 * otherwise 0.
 	 */
 	long interval() {
 		return (this.longOnes >= MANY) ? this.shortestLongOne : 0;

@@ -4,75 +4,76 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /**
- * What makes a node count as connected, and for how long. Takes every input about a node
- * that is in the table, whether or not it counts by this rule.
+ * Decides when a node counts as up and when it is down. A rule receives every input about
+ * a node in the table, including inputs that it ignores.
  */
 interface ConnectionRule {
 
 	/**
-	 * An announcement of the node was accepted.
-	 * @param source where it came from
-	 * @return whether it is the first that shows that a node which was lost is back
+	 * Handle an accepted announcement.
+	 * @param source the sender's socket address
+	 * @return whether this is the first announcement to show that a lost node is back
 	 */
 	boolean heard(MemberEntry entry, InetSocketAddress source, long now);
 
 	/**
-	 * A farewell of the node was accepted.
-	 * @return whether that ends its stay
+	 * Handle an accepted leave message.
+	 * @return whether to remove the node
 	 */
 	boolean saidFarewell(MemberEntry entry);
 
 	/**
-	 * A link to the node stands.
-	 * @param address where it is
-	 * @param introducesItself whether it will tell of itself over the link
+	 * Handle an established link.
+	 * @param address the remote address of the link
+	 * @param introducesItself whether the node will send its metadata over the link
 	 */
 	void linkUp(MemberEntry entry, InetAddress address, boolean introducesItself, long now);
 
 	/**
-	 * The link to the node has ended.
-	 * @param cause why, in words
+	 * Handle a closed link.
+	 * @param cause the human-readable reason
 	 */
 	void linkDown(MemberEntry entry, String cause, long now);
 
 	/**
-	 * An attempt to link to the node came to nothing.
-	 * @param cause why, in words
+	 * Handle a failed connection attempt.
+	 * @param cause the human-readable reason
 	 */
 	void connectFailed(MemberEntry entry, String cause, long now);
 
 	/**
-	 * No attempt to link to the node was made.
-	 * @param cause why not, in words
+	 * Handle this node's refusal to dial the node.
+	 * @param cause the human-readable reason
 	 */
 	void connectRefused(MemberEntry entry, String cause, long now);
 
 	/**
-	 * A link that the node wanted was refused; it has proven nothing.
-	 * @param cause why, in words
+	 * Handle a rejected incoming link, whose peer has not authenticated.
+	 * @param cause the human-readable reason
 	 */
 	void linkRefused(MemberEntry entry, String cause);
 
 	/**
-	 * The node answered a probe.
+	 * Handle a response to a probe.
 	 */
 	void probeAnswered(MemberEntry entry, long now);
 
 	/**
-	 * Time passed: suspect the node, which is up, or take it down if that is due.
-	 * @param mayTakeDown whether this process has listened for long enough to judge
+	 * Check a node that is up, and mark it suspected or down if its timeout has expired.
+	 * @param mayTakeDown whether this process has been receiving for long enough to
+	 * declare a node down
 	 */
 	void judge(MemberEntry entry, long now, boolean mayTakeDown);
 
 	/**
-	 * Return when the node, which is up, is next to be judged.
-	 * @param judgeFrom when this process may judge again
+	 * Return when a node that is up must next be checked.
+	 * @param judgeFrom the earliest time at which this process may declare a node down
 	 */
 	long deadline(MemberEntry entry, long judgeFrom);
 
 	/**
-	 * Time passed, and the node is not up: see whether to do something about it.
-	 * @return when to see next
+	 * Check a node that is not up, and reconnect to it if that is due.
+	 * @return when to check it next
 	 */
 	long seek(MemberEntry entry, long now);
 

@@ -5,24 +5,25 @@ import java.time.Duration;
 import io.macula.gossip.NodeDownReason;
 
 /**
- * What an input leads to, for the owner of the {@link Membership} to carry out in order.
+ * An action that results from an input. The owner of the {@link Membership} executes
+ * effects in order.
  */
 public sealed interface Effect {
 
 	/**
-	 * Return the node that it is about.
-	 * @return the node as it is after the input
+	 * Return the affected node.
+	 * @return the node's state after the input
 	 */
 	Member member();
 
 	/**
-	 * Have it carried out.
-	 * @param executor knows how to carry out every effect there is
+	 * Execute this effect.
+	 * @param executor the executor that handles each kind of effect
 	 */
 	void carryOut(Executor executor);
 
 	/**
-	 * Tell the listeners that a node not known before was heard.
+	 * Notify the listeners that a new node was discovered.
 	 *
 	 * @param member the node
 	 */
@@ -36,7 +37,7 @@ public sealed interface Effect {
 	}
 
 	/**
-	 * Tell the listeners that a node came up.
+	 * Notify the listeners that a node is up.
 	 *
 	 * @param member the node
 	 */
@@ -50,10 +51,10 @@ public sealed interface Effect {
 	}
 
 	/**
-	 * Tell the listeners that a node is down.
+	 * Notify the listeners that a node is down.
 	 *
 	 * @param member the node
-	 * @param reason why
+	 * @param reason why the node is down
 	 */
 	record Down(Member member, NodeDownReason reason) implements Effect {
 
@@ -65,7 +66,7 @@ public sealed interface Effect {
 	}
 
 	/**
-	 * Tell the listeners that a node told its metadata.
+	 * Notify the listeners that a node's metadata has changed.
 	 *
 	 * @param member the node
 	 */
@@ -79,10 +80,10 @@ public sealed interface Effect {
 	}
 
 	/**
-	 * Tell the operator that a node announces itself more seldom than this one.
+	 * Report to the operator that a node announces itself less often than this one.
 	 *
 	 * @param member the node
-	 * @param every its interval
+	 * @param every the node's announcement interval
 	 */
 	record Slower(Member member, Duration every) implements Effect {
 
@@ -94,10 +95,10 @@ public sealed interface Effect {
 	}
 
 	/**
-	 * Try to link to a node. The outcome is a further input: link up or connect failed.
+	 * Dial a node. The outcome comes back as an input: link up or connect failed.
 	 *
 	 * @param member the node
-	 * @param linkPort the TCP port that it announced, or 0 to ask for it
+	 * @param linkPort the announced TCP port, or 0 to look it up
 	 */
 	record Connect(Member member, int linkPort) implements Effect {
 
@@ -109,10 +110,10 @@ public sealed interface Effect {
 	}
 
 	/**
-	 * Ask a node that is up, once, whether it is alive.
+	 * Send one liveness probe to a node that is up.
 	 *
 	 * @param member the node
-	 * @param byDatagram whether by datagram, and not over its link
+	 * @param byDatagram whether to probe by UDP instead of over the link
 	 */
 	record Probe(Member member, boolean byDatagram) implements Effect {
 
@@ -127,7 +128,7 @@ public sealed interface Effect {
 	 * Close the link to a node.
 	 *
 	 * @param member the node
-	 * @param cause why, in words
+	 * @param cause the human-readable reason
 	 */
 	record Close(Member member, String cause) implements Effect {
 
@@ -139,61 +140,61 @@ public sealed interface Effect {
 	}
 
 	/**
-	 * Carries out effects, one method for each kind: one that is added does not compile
-	 * before every executor deals with it.
+	 * Executes effects. There is one method per kind, so a new effect does not compile
+	 * until every executor handles it.
 	 */
 	interface Executor {
 
 		/**
-		 * Carry out {@link Discovered}.
+		 * Execute {@link Discovered}.
 		 * @param member the node
 		 */
 		void discovered(Member member);
 
 		/**
-		 * Carry out {@link Up}.
+		 * Execute {@link Up}.
 		 * @param member the node
 		 */
 		void up(Member member);
 
 		/**
-		 * Carry out {@link Down}.
+		 * Execute {@link Down}.
 		 * @param member the node
-		 * @param reason why
+		 * @param reason why the node is down
 		 */
 		void down(Member member, NodeDownReason reason);
 
 		/**
-		 * Carry out {@link MetadataChanged}.
+		 * Execute {@link MetadataChanged}.
 		 * @param member the node
 		 */
 		void metadataChanged(Member member);
 
 		/**
-		 * Carry out {@link Slower}.
+		 * Execute {@link Slower}.
 		 * @param member the node
-		 * @param every its interval
+		 * @param every the node's announcement interval
 		 */
 		void slower(Member member, Duration every);
 
 		/**
-		 * Carry out {@link Connect}.
+		 * Execute {@link Connect}.
 		 * @param member the node
-		 * @param linkPort the TCP port that it announced, or 0 to ask for it
+		 * @param linkPort the announced TCP port, or 0 to look it up
 		 */
 		void connect(Member member, int linkPort);
 
 		/**
-		 * Carry out {@link Probe}.
+		 * Execute {@link Probe}.
 		 * @param member the node
-		 * @param byDatagram whether by datagram, and not over its link
+		 * @param byDatagram whether to probe by UDP instead of over the link
 		 */
 		void probe(Member member, boolean byDatagram);
 
 		/**
-		 * Carry out {@link Close}.
+		 * Execute {@link Close}.
 		 * @param member the node
-		 * @param cause why, in words
+		 * @param cause the human-readable reason
 		 */
 		void close(Member member, String cause);
 

@@ -7,39 +7,41 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who leaves the table when there is no room: of those that are not up, the one that was
- * heard the longest ago. Nobody who was up, or is being connected to, leaves for a name
- * that was merely heard, unless that comes from the same address; for one that is linked
- * they do, after the others. Finding it takes the same short time however many there are,
- * since who sends us names decides how often that is done.
+ * Chooses the entry to evict from a full table: the least recently seen node that is not
+ * up.
+ * <p>
+ * A node that was up, or is being dialled, is not evicted for a name that was merely
+ * announced, except that a node that was up may be evicted for a name from its own
+ * address. A linked node can evict both kinds, after all others. Selection takes constant
+ * time, because remote senders control how often it runs.
  */
 final class EvictionOrder {
 
 	private final Map<NodeName, MemberEntry> idle = newOrder();
 
 	/**
-	 * Those that were up, and to which no attempt to connect is under way.
+	 * Nodes that were up and are not being dialled.
 	 */
 	private final Map<NodeName, MemberEntry> lost = newOrder();
 
 	/**
-	 * Those that were merely heard, and to which an attempt to connect is under way.
+	 * Nodes that were never up and are being dialled.
 	 */
 	private final Map<NodeName, MemberEntry> tried = newOrder();
 
 	/**
-	 * The same of those that were up.
+	 * Nodes that were up and are being dialled.
 	 */
 	private final Map<NodeName, MemberEntry> returning = newOrder();
 
 	/**
-	 * The entry is new, was heard or has changed.
+	 * Reposition an entry that is new, was announced or has changed.
 	 */
 	void update(MemberEntry entry) {
 		Map<NodeName, MemberEntry> wanted = wanted(entry);
 		if (entry.order == wanted) {
 			if (wanted != null) {
-				// In order of access
+				// The maps are in access order, so a get moves the entry to the end
 				wanted.get(entry.name);
 				entry.source.idle.get(entry.name);
 			}
@@ -56,7 +58,7 @@ final class EvictionOrder {
 	}
 
 	/**
-	 * Say whether the entry has changed since it was last put in order.
+	 * Return whether the entry has changed category since its last update.
 	 */
 	boolean isOutdated(MemberEntry entry) {
 		return entry.order != wanted(entry);
@@ -71,8 +73,8 @@ final class EvictionOrder {
 	}
 
 	/**
-	 * Return who is to leave.
-	 * @param forLinked whether it is for a node that is linked
+	 * Return the next entry to evict.
+	 * @param forLinked whether the slot is for a linked node
 	 * @return the entry, or {@code null} if there is none
 	 */
 	@Nullable MemberEntry first(boolean forLinked) {
@@ -86,7 +88,8 @@ final class EvictionOrder {
 	}
 
 	/**
-	 * Say whether somebody has a place only until it turns out what he is.
+	 * Return whether a node that was never up holds a slot pending its connection
+	 * attempt.
 	 */
 	boolean hasTried() {
 		return !this.tried.isEmpty();

@@ -3,20 +3,22 @@ package io.macula.gossip.membership;
 import java.time.Duration;
 
 /**
- * How long a node may be silent. The first three are counted from the last sign of life.
+ * The timeouts of failure detection. The first three count from a node's last sign of
+ * life.
  *
- * @param suspectAfter when it is suspected: lower finds a dead node sooner, and takes
- * nodes down that pause for less. The link of one that has one is probed 0.9 intervals
- * before, though not within 1.2 intervals of its last sign of life
- * @param downAfter when a node without a link, in heartbeat mode, is down: lower is a
- * faster {@code NodeDown}, and takes nodes down that pause or whose announcements get
- * lost; a pause of {@code p} and {@code n} announcements lost in a row are survived if it
- * is longer than the interval plus {@code p}, and than {@code n + 1} intervals
- * @param forgetAfter when a node that is not up is no longer listed: higher keeps the
- * trace of dead nodes for longer, and their places in the table
- * @param probeTimeout how long a node that is linked and suspected has left to answer the
- * probe before it is down: lower is a faster {@code NodeDown}, and takes nodes down that
- * pause for less
+ * @param suspectAfter the silence after which a node is suspected. A lower value detects
+ * a dead node sooner but tolerates shorter pauses. A linked node is probed 0.9 intervals
+ * earlier, but not within 1.2 intervals of its last sign of life
+ * @param downAfter the silence after which a node is down in heartbeat mode, which has no
+ * links. A lower value gives a faster {@code NodeDown} but tolerates shorter pauses and
+ * fewer lost announcements. To survive a pause of {@code p}, it must exceed the interval
+ * plus {@code p}; to survive {@code n} consecutive lost announcements, {@code n + 1}
+ * intervals
+ * @param forgetAfter the silence after which a node that is not up is removed. A higher
+ * value keeps dead nodes listed, and their table slots occupied, for longer
+ * @param probeTimeout the time that a suspected linked node has left to respond to the
+ * probe before it is down. A lower value gives a faster {@code NodeDown} but tolerates
+ * shorter pauses
  */
 public record FailureDetection(Duration suspectAfter, Duration downAfter, Duration forgetAfter, Duration probeTimeout) {
 
@@ -29,7 +31,7 @@ public record FailureDetection(Duration suspectAfter, Duration downAfter, Durati
 	private static final double PROBE_INTERVALS = 1.2;
 
 	/**
-	 * Create limits.
+	 * Validate the timeouts.
 	 * @throws IllegalArgumentException unless all are positive and each of the first
 	 * three is longer than the one before
 	 */
@@ -45,8 +47,8 @@ public record FailureDetection(Duration suspectAfter, Duration downAfter, Durati
 	}
 
 	/**
-	 * Return the limits that suit an interval: at 1500 ms a pause of 3 s takes nobody
-	 * down, and a vanished host is down in less than 5 s.
+	 * Return the default timeouts for an interval. At 1500 ms, a 3 s pause is tolerated
+	 * and a lost host is down in less than 5 s.
 	 * @param interval time between two announcements of a node
 	 * @return suspected after 2.1, down after 3.2 and forgotten after 20 intervals; a
 	 * suspected node has 1.2 intervals left to answer the probe
@@ -65,7 +67,8 @@ public record FailureDetection(Duration suspectAfter, Duration downAfter, Durati
 	}
 
 	/**
-	 * Return the interval, in nanoseconds, that a limit of silence suits.
+	 * Return the announcement interval, in nanoseconds, for which the given timeout is
+	 * the default.
 	 */
 	static long intervalFor(Duration downAfter) {
 		return (long) (downAfter.toNanos() / DOWN_INTERVALS);

@@ -8,31 +8,35 @@ import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeState;
 
 /**
- * A node is up while its announcements keep coming. One whose interval is longer than
- * ours has more time, by the gaps between its last announcements. So has one whose
- * announcements this node may have lost in a flood.
+ * The rule of heartbeat mode: a node is up while its announcements keep arriving.
+ * <p>
+ * Timeouts are extended for a node whose interval is longer than the local one, based on
+ * the gaps between its latest announcements. They are also extended when this node may
+ * have dropped announcements in a flood.
  */
 final class HeartbeatRule implements ConnectionRule {
 
 	/**
-	 * The longest gap that limits follow, in our intervals.
+	 * The longest gap to which the timeouts adapt, in local intervals.
 	 */
 	private static final int MAX_GAP_INTERVALS = 8;
 
 	/**
-	 * For how long a node is where it was last heard, where anybody can announce it from
-	 * elsewhere: from there he cannot say farewell in its name.
+	 * How many intervals a node stays pinned to its last address when announcements can
+	 * be forged. This keeps a forger from moving the node to another address and sending
+	 * a leave message in its name from there.
 	 */
 	private static final int STAYS_INTERVALS = 2;
 
 	/**
-	 * By how many intervals whoever overloads this node can delay a Down.
+	 * The maximum number of intervals by which an overload of this node can delay
+	 * declaring a node down.
 	 */
 	private static final int MAX_GRACE_INTERVALS = 10;
 
 	/**
-	 * From how many names of one address on those that were heard only once are taken for
-	 * the flood itself, and have no grace: they would hold their places for longer.
+	 * Once an address has this many names, those announced only once count as part of the
+	 * flood. They get no grace period, which would let them hold their slots for longer.
 	 */
 	private static final int MANY_NAMES = 64;
 
@@ -49,7 +53,7 @@ final class HeartbeatRule implements ConnectionRule {
 	private final long stays;
 
 	/**
-	 * The interval for which the limits are made.
+	 * The announcement interval that the configured timeouts assume.
 	 */
 	private final long expectedGap;
 
@@ -89,7 +93,7 @@ final class HeartbeatRule implements ConnectionRule {
 	}
 
 	/**
-	 * Links count for nothing here.
+	 * Links are ignored in heartbeat mode.
 	 */
 	@Override
 	public void linkUp(MemberEntry entry, InetAddress address, boolean introducesItself, long now) {
@@ -161,8 +165,7 @@ final class HeartbeatRule implements ConnectionRule {
 	}
 
 	/**
-	 * Return how much of the node's silence does not count, since this one was
-	 * overloaded.
+	 * Return how much of the node's silence to discount because this node was overloaded.
 	 */
 	private long grace(MemberEntry entry) {
 		long unheard = this.attention.overloadedAt() - entry.lastAliveAt;
@@ -177,7 +180,7 @@ final class HeartbeatRule implements ConnectionRule {
 	}
 
 	/**
-	 * Only its own announcements bring it back.
+	 * Only an announcement brings a node back, so there is nothing to do.
 	 */
 	@Override
 	public long seek(MemberEntry entry, long now) {

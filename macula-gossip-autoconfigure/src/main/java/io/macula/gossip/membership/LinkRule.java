@@ -9,57 +9,61 @@ import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeState;
 
 /**
- * A node is up while a link to it stands. Silence is only a suspicion: the link is
- * probed, and only a probe without an answer takes the node down. It is probed before the
- * node is suspected, so that an announcement that was lost leaves it no less time to
- * stand still afterwards. Once it is suspected it is asked by datagram as well, again and
- * again: the longer a link's packets are lost, the longer it waits before it sends them
- * again. One that is no JVM node and never announced itself is not suspected: the ticks
- * of its link keep it, or do not.
+ * The rule of distribution mode: a node is up while a link to it is established.
+ * <p>
+ * Silence only makes a node suspected; it is down only after an unanswered probe. The
+ * link is probed before the node is suspected, so that a lost announcement does not
+ * shorten the pause that is tolerated after it. A suspected node is also probed
+ * repeatedly by UDP, because TCP retransmission backs off under packet loss. A non-JVM
+ * node that has never announced itself is not suspected: only its link's ticks decide
+ * whether it stays up.
  */
 final class LinkRule implements ConnectionRule {
 
 	private static final int MAX_DOUBLINGS = 4;
 
 	/**
-	 * How long before it is suspected a node is probed. With the usual limits that is as
-	 * soon as one announcement did not come; with longer ones TCP would not send a probe
-	 * again in time that was lost much earlier. With shorter ones it is less.
+	 * How many intervals before suspicion a node is probed. With the default timeouts,
+	 * that is as soon as one announcement is missing. With longer timeouts, a probe that
+	 * was sent and lost much earlier would not be retransmitted by TCP in time. With
+	 * shorter timeouts the lead shrinks.
 	 */
 	private static final double PROBE_LEAD_INTERVALS = 0.9;
 
 	/**
-	 * For how long no node is probed since its last sign of life, however soon it is
-	 * suspected: its next announcement is not late yet.
+	 * The minimum silence before a probe, in intervals, however short the timeouts are.
+	 * Until then the next announcement is not late.
 	 */
 	private static final double ANNOUNCED_INTERVALS = 1.2;
 
 	/**
-	 * How many times in an interval a suspected node is asked by datagram.
+	 * The number of UDP probes sent to a suspected node per interval.
 	 */
 	private static final int ASKED_PER_INTERVAL = 8;
 
 	/**
-	 * All that may be connected to again within this time are looked at at once: there
-	 * may be thousands, each with a time of its own.
+	 * Reconnect times are rounded up to this step, so that one tick handles many nodes.
+	 * There may be thousands, each with its own time.
 	 */
 	private static final long STEP = Duration.ofMillis(10).toNanos();
 
 	/**
-	 * How long a node that is up has to tell of itself before its link is probed: it
-	 * takes one message, but its application may not say what to tell.
+	 * How long a newly linked node has to send its metadata before the link is probed.
+	 * That takes only one message, but the node's application may fail to supply the
+	 * metadata.
 	 */
 	private static final long INTRODUCTION_TIMEOUT = Duration.ofMillis(500).toNanos();
 
 	/**
-	 * How much longer it has at most while other nodes link or tell of themselves: where
-	 * many are new at once, all of it takes longer, and probes would hold it up.
+	 * The maximum extension of the metadata timeout while other nodes are linking or
+	 * sending their metadata. When many nodes join at once, everything takes longer and
+	 * probes would add to the delay.
 	 */
 	private static final long INTRODUCTION_GRACE = Duration.ofMillis(4500).toNanos();
 
 	/**
-	 * How long an attempt may take at least before it counts as lost: with the usual
-	 * limits none takes longer but by waiting for its turn.
+	 * The minimum timeout of a connection attempt. With the default limits, an attempt
+	 * takes longer only if it waits in a queue.
 	 */
 	private static final long SHORTEST_PATIENCE = Duration.ofSeconds(10).toNanos();
 
@@ -92,10 +96,10 @@ final class LinkRule implements ConnectionRule {
 	}
 
 	/**
-	 * Where the node is told by its link, as long as there is one: what comes from
-	 * elsewhere under its name is no sign of life, since anybody can send it. An
-	 * announcement that comes while no attempt may be made leads to one as soon as it
-	 * may: the next announcement would come up to an interval later.
+	 * While a node is linked, the link determines its address. An announcement of its
+	 * name from another address is not a sign of life, because anyone can send one. An
+	 * announcement that arrives during back-off triggers an attempt as soon as the
+	 * back-off ends, because the next one could be up to an interval later.
 	 */
 	@Override
 	public boolean heard(MemberEntry entry, InetSocketAddress source, long now) {
@@ -117,7 +121,7 @@ final class LinkRule implements ConnectionRule {
 		entry.heardFrom(source);
 		entry.announces = true;
 		if (back) {
-			// What failed before did while it was away
+			// The earlier attempts failed while the node was away, so reset the back-off
 			entry.failedConnects = 0;
 			entry.connectFrom = now;
 			entry.refusedAddress = null;
@@ -139,7 +143,7 @@ final class LinkRule implements ConnectionRule {
 	}
 
 	/**
-	 * A link that stands or is being made outlasts a farewell.
+	 * A leave message does not remove a node that is linked or being dialled.
 	 */
 	@Override
 	public boolean saidFarewell(MemberEntry entry) {
@@ -167,9 +171,9 @@ final class LinkRule implements ConnectionRule {
 	}
 
 	/**
-	 * Return whether a node is at the source of its announcements although its link comes
-	 * from this machine, as it does through a sidecar proxy. If the name has an address,
-	 * no other source counts.
+	 * Return whether to treat the source of a node's announcements as its address
+	 * although its link comes from this machine, as it does through a sidecar proxy. If
+	 * the node name contains an IP address, only that source is accepted.
 	 */
 	private static boolean isBehindProxy(MemberEntry entry, InetAddress source) {
 		String host = entry.name.host();
@@ -187,8 +191,7 @@ final class LinkRule implements ConnectionRule {
 	}
 
 	/**
-	 * Wait before the next attempt, for longer the more have failed: a node that stays
-	 * unreachable, or a name that was forged, costs little.
+	 * Back off exponentially, so that an unreachable node or a forged name costs little.
 	 */
 	@Override
 	public void connectFailed(MemberEntry entry, String cause, long now) {
@@ -202,8 +205,9 @@ final class LinkRule implements ConnectionRule {
 	}
 
 	/**
-	 * The same name from the same host would be refused again, which costs a look-up: it
-	 * waits for an interval. From another host it may be the node's own.
+	 * Wait an interval before retrying this address: the same name from the same host
+	 * would be refused again, at the cost of a look-up. An announcement from another host
+	 * need not wait, because it may be genuine.
 	 */
 	@Override
 	public void connectRefused(MemberEntry entry, String cause, long now) {
@@ -216,8 +220,9 @@ final class LinkRule implements ConnectionRule {
 	}
 
 	/**
-	 * Say whether another attempt has begun at once: the node came back while this one
-	 * went on. What comes of an attempt after its end changes nothing about the next.
+	 * End the current attempt, and start another at once if the node came back during it.
+	 * An outcome reported after its attempt has ended does not affect the next one.
+	 * @return whether another attempt was started
 	 */
 	private boolean endAttempt(MemberEntry entry, String cause, long now) {
 		boolean cameBack = entry.connecting && entry.wanted;
@@ -297,8 +302,8 @@ final class LinkRule implements ConnectionRule {
 	}
 
 	/**
-	 * A link that was lost is made again whether its node is heard or not: multicast may
-	 * be what was lost with it.
+	 * Reconnect a lost link even without an announcement, because multicast may have
+	 * failed together with the link.
 	 */
 	@Override
 	public long seek(MemberEntry entry, long now) {
@@ -316,8 +321,9 @@ final class LinkRule implements ConnectionRule {
 	}
 
 	/**
-	 * What has become of an attempt is not told where a process had no memory for it, nor
-	 * perhaps of a link that stands.
+	 * Give up an attempt that has no outcome in time. The outcome can be lost when the
+	 * process runs out of memory. A link may then be established but unreported, so close
+	 * it too.
 	 */
 	private void attemptLost(MemberEntry entry, long now) {
 		String cause = "no link was made within %d ms".formatted(Duration.ofNanos(this.patience).toMillis());
@@ -326,8 +332,8 @@ final class LinkRule implements ConnectionRule {
 	}
 
 	/**
-	 * What makes a node wanted while this goes on is that it came back meanwhile: then
-	 * this was an attempt at its former process.
+	 * Start an attempt. During it, {@code reconnectRequested} is set only if the node comes back,
+	 * which means that the attempt was aimed at its previous process.
 	 */
 	private void connect(MemberEntry entry, long now) {
 		entry.connecting = true;
@@ -338,8 +344,9 @@ final class LinkRule implements ConnectionRule {
 	}
 
 	/**
-	 * An announcement, which shows that the node is there, may lead to a link at once.
-	 * Without one there is no hurry: it may just have stopped.
+	 * Schedule reconnection after a lost link. An announcement shows that the node is
+	 * running and may trigger an attempt at once. Otherwise the attempt is delayed,
+	 * because the node may simply have stopped.
 	 */
 	private void lost(MemberEntry entry, long now) {
 		entry.lost(now);

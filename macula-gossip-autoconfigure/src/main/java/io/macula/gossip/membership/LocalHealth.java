@@ -1,8 +1,9 @@
 package io.macula.gossip.membership;
 
 /**
- * Whether this process has listened for long enough to judge the silence of others: one
- * that was paused, or whose receiving stood still, has not heard what they said.
+ * Tracks whether this process has been receiving for long enough to declare silent nodes
+ * down. If the process was paused or its receiver stalled, the silence may be its own
+ * fault.
  */
 final class LocalHealth {
 
@@ -17,13 +18,14 @@ final class LocalHealth {
 	private long lastTick;
 
 	/**
-	 * Whether a late tick counted as a pause, and nobody could be judged since. No other
-	 * counts until then: a scheduler that is always late would have nobody judged, ever.
+	 * Whether a late tick was treated as a pause and failure detection has not resumed
+	 * since. Further late ticks are ignored until it does; otherwise a scheduler that is
+	 * always late would disable failure detection for good.
 	 */
 	private boolean excused;
 
 	/**
-	 * When what waited to be received was last read.
+	 * When the receiver last read its pending datagrams.
 	 */
 	private long listenedAt;
 
@@ -32,11 +34,11 @@ final class LocalHealth {
 	private long overloadedAt;
 
 	/**
-	 * Start listening.
+	 * Create a tracker.
 	 * @param interval time between two announcements
-	 * @param needsListening whether the silence of announcements is all that there is to
-	 * judge by: a probe is answered over a link
-	 * @param now the time now
+	 * @param needsListening whether announcements are the only sign of life; otherwise
+	 * probes are answered over links
+	 * @param now the current time
 	 */
 	LocalHealth(long interval, boolean needsListening, long now) {
 		this.interval = interval;
@@ -48,7 +50,7 @@ final class LocalHealth {
 	}
 
 	/**
-	 * What waited to be received was read, or there was nothing.
+	 * Record that the receiver read its pending datagrams, or found none.
 	 */
 	void listening(long now) {
 		wakeUpIfPaused(now);
@@ -57,7 +59,7 @@ final class LocalHealth {
 	}
 
 	/**
-	 * Datagrams were read, though more slowly than they came.
+	 * Record that the receiver read datagrams, but more slowly than they arrived.
 	 */
 	void overloaded(long now) {
 		listening(now);
@@ -65,21 +67,22 @@ final class LocalHealth {
 	}
 
 	/**
-	 * Return when this process was last overloaded, or else when it began.
+	 * Return when this process was last overloaded, or the start time if it never was.
 	 */
 	long overloadedAt() {
 		return this.overloadedAt;
 	}
 
 	/**
-	 * Time passed.
-	 * @param due when it should have been told of that
+	 * Record a tick.
+	 * @param due when the tick was scheduled
 	 */
 	void ticked(long now, long due) {
 		wakeUpIfPaused(now);
 		boolean late = now - due > this.interval / LATE_FRACTION;
 		if (late && !this.excused) {
-			// What came meanwhile waits in the buffers: time to read it is enough
+			// Datagrams that arrived meanwhile are buffered, so only allow time to read
+			// them
 			this.judgeFrom = MonotonicTime.later(this.judgeFrom, now + this.interval / 2);
 		}
 		this.excused = late && (!this.excused || now - this.judgeFrom < 0);
@@ -88,23 +91,24 @@ final class LocalHealth {
 	}
 
 	/**
-	 * This node hears where it did not before: what the others said there meanwhile is
-	 * lost, and each says something again within an interval.
+	 * Record that this node has started receiving on an interface. Earlier announcements
+	 * there are lost, and every node sends another within an interval.
 	 */
 	void hearsAnew(long now) {
 		this.judgeFrom = MonotonicTime.later(this.judgeFrom, now + PAUSE_INTERVALS * this.interval);
 	}
 
 	/**
-	 * Return from when on others may be judged, as far as is known now.
+	 * Return the earliest time at which a node may be declared down, as currently known.
 	 */
 	long judgeFrom() {
 		return this.judgeFrom;
 	}
 
 	/**
-	 * Neither thread ran: it was this process that stood still. Where only the ticks are
-	 * late, the others were heard all the same.
+	 * Suspend failure detection if neither the tick thread nor the receiver ran, which
+	 * means that this process was paused. If only the ticks are late, announcements were
+	 * still received.
 	 */
 	private void wakeUpIfPaused(long now) {
 		if (now - MonotonicTime.later(this.lastTick, this.listenedAt) > PAUSE_INTERVALS * this.interval) {
@@ -113,7 +117,7 @@ final class LocalHealth {
 	}
 
 	/**
-	 * There will be some time to read what waits.
+	 * Allow time to read the buffered datagrams after the receiver has stalled.
 	 */
 	private void wakeUpIfDeaf(long now) {
 		if (this.needsListening && now - this.listenedAt > PAUSE_INTERVALS * this.interval) {

@@ -8,18 +8,19 @@ import io.macula.gossip.NodeState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node in the table, at one moment. Times are in nanoseconds of the monotonic clock
- * that the inputs carry. Immutable.
+ * An immutable snapshot of a node in the table. Times are nanoseconds of the monotonic
+ * clock used for the inputs.
  *
  * @param name name of the node
- * @param state what is known of it
- * @param address where its last announcement came from
- * @param port the UDP port there that it came from; 0 if none came from there yet
- * @param discoveredAt when it was first heard
+ * @param state the node's state
+ * @param address the source address of its last announcement
+ * @param port the UDP source port of that announcement; 0 if none has come from this
+ * address yet
+ * @param discoveredAt when it was discovered
  * @param connectedAt when it last came up; {@code null} if it is not up
- * @param lastHeardAt when its last announcement came
+ * @param lastHeardAt when its last announcement arrived
  * @param downCause why it is not up; {@code null} if it is up or never was
- * @param introduction what it told of itself over its link
+ * @param introduction the metadata that it sent over its link
  */
 public record Member(NodeName name, NodeState state, InetAddress address, int port, long discoveredAt,
 		@Nullable Long connectedAt, long lastHeardAt, @Nullable String downCause, PublishedMetadata introduction) {
@@ -30,7 +31,7 @@ public record Member(NodeName name, NodeState state, InetAddress address, int po
 	}
 
 	/**
-	 * Return the same node before it is up.
+	 * Return a copy in the discovered state, as it was before the node came up.
 	 */
 	Member notUpYet() {
 		return new Member(this.name, NodeState.DISCOVERED, this.address, this.port, this.discoveredAt, null,
@@ -38,8 +39,9 @@ public record Member(NodeName name, NodeState state, InetAddress address, int po
 	}
 
 	/**
-	 * Return where its announcements come from.
-	 * @return the socket, or {@code null} if none came from where it is
+	 * Return the source of the node's announcements.
+	 * @return the socket address, or {@code null} if none has come from its current
+	 * address
 	 */
 	public @Nullable InetSocketAddress source() {
 		return (this.port != 0) ? new InetSocketAddress(this.address, this.port) : null;

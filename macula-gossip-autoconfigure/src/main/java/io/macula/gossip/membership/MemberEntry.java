@@ -11,8 +11,8 @@ import io.macula.gossip.NodeState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in the table. Changed by the owner of the {@link Membership} alone; any thread
- * may ask for a {@link #snapshot()}.
+ * The mutable state of one member. Only the owner of the {@link Membership} changes it;
+ * any thread may take a {@link #snapshot()}.
  */
 final class MemberEntry {
 
@@ -26,37 +26,44 @@ final class MemberEntry {
 	final Source source;
 
 	/**
-	 * Changed with each announcement: a field of its own, and no object to go through.
+	 * Changes with every announcement, so it is a plain field with no object to
+	 * dereference.
 	 */
 	private volatile long lastHeardAt;
 
 	/**
-	 * What all may see, but for the time when its last announcement came, which changes
-	 * too often to be copied each time.
+	 * The state visible to other threads, except for the time of the last announcement,
+	 * which changes too often to copy the record each time.
 	 */
 	private volatile Member shown;
 
 	/**
-	 * Where it stands among those that may have to leave the table.
+	 * The eviction queue that holds this entry, if any.
 	 */
 	@Nullable Map<NodeName, MemberEntry> order;
 
 	/**
-	 * When it last showed in any way that it is alive.
+	 * The time of the last sign of life of any kind.
 	 */
 	long lastAliveAt;
 
 	/**
-	 * Where it was before it was where it is, and when it was last heard of until then.
+	 * The node's previous address; {@code previousAddressUntil} is when it was last seen before it
+	 * moved.
 	 */
 	private @Nullable InetAddress formerAddress;
 
 	private long formerUntil;
 
-	/** When it was last heard where it is. */
+	/**
+	 * When an announcement last arrived from the current address.
+	 */
 	private long heardHereAt;
 
-	/** How long its next announcement may take, if longer than with our interval. */
+	/**
+	 * The expected gap between announcements if it exceeds the local interval, otherwise
+	 * 0.
+	 */
 	long usualGap;
 
 	private @Nullable ArrivalIntervals gaps;
@@ -64,8 +71,8 @@ final class MemberEntry {
 	private volatile @Nullable Duration announcesEvery;
 
 	/**
-	 * Whether it announces itself from where it is, or has to: then its silence is a
-	 * reason to suspect it.
+	 * Whether the node announces itself from its current address, or is expected to. Only
+	 * then does silence make it suspected.
 	 */
 	boolean announces;
 
@@ -74,7 +81,9 @@ final class MemberEntry {
 	 */
 	boolean localLink;
 
-	/** The TCP port that its announcements told last, or 0. */
+	/**
+	 * The last announced TCP port, or 0.
+	 */
 	int linkPort;
 
 	boolean connecting;
@@ -85,44 +94,55 @@ final class MemberEntry {
 	 */
 	volatile boolean excluded;
 
-	/** When an attempt to connect counts as lost. */
+	/**
+	 * When the current connection attempt times out.
+	 */
 	long connectingUntil;
 
 	/**
-	 * Whether the news that it is up waits for the first that comes by its link. Until
-	 * then nobody sees it up either.
+	 * Whether the up event is deferred until the first message arrives over the link.
+	 * Until then, snapshots do not show the node as up either.
 	 */
 	volatile boolean upUntold;
 
 	/**
-	 * When it is next asked for a sign of life if it has not told of itself until then.
+	 * When to probe the node next if its metadata has not arrived by then.
 	 */
 	long introductionDue;
 
-	/** Whether its link was lost, and it has had none since. */
+	/**
+	 * Whether its link was lost and has not been re-established.
+	 */
 	boolean lost;
 
-	/** When that was. */
+	/**
+	 * When the link was lost.
+	 */
 	private long lostAt;
 
-	/** Where its announcements came from until then. */
+	/**
+	 * The source port of its announcements when the link was lost.
+	 */
 	private int lostPort;
 
 	/**
-	 * Whether it was heard since, in a way that shows that it is there.
+	 * Whether an announcement since the loss has shown that the node is back.
 	 */
 	private boolean heardSinceLost;
 
 	/**
-	 * Whether to connect again once it may be, without another announcement.
+	 * Whether to reconnect as soon as allowed, without waiting for another announcement.
 	 */
 	boolean wanted;
 
-	/** Where the last attempt to connect was to go. */
+	/**
+	 * The target address of the last connection attempt.
+	 */
 	@Nullable InetAddress triedAddress;
 
 	/**
-	 * From where its name was refused, and until when it is refused without a look.
+	 * The address for which the name was refused. It is not checked again before {@code
+	 * refusedUntil}.
 	 */
 	@Nullable InetAddress refusedAddress;
 
@@ -131,20 +151,22 @@ final class MemberEntry {
 	int failedConnects;
 
 	/**
-	 * From when on an announcement may lead to an attempt to connect.
+	 * The earliest time at which an announcement may trigger a connection attempt.
 	 */
 	long connectFrom;
 
-	/** When to connect again without one. */
+	/**
+	 * When to reconnect without an announcement.
+	 */
 	long reconnectAt;
 
 	/**
-	 * Until when it stays listed, though nothing is heard of it.
+	 * The entry is kept until this time even without announcements.
 	 */
 	long keepUntil;
 
 	/**
-	 * When it is down if it is suspected, and gives no sign of life until then.
+	 * When a suspected node is declared down unless it shows a sign of life.
 	 */
 	long downAt;
 
@@ -173,7 +195,8 @@ final class MemberEntry {
 	}
 
 	/**
-	 * Return when its last announcement came, or its link up if none came since.
+	 * Return when the last announcement arrived, or when the entry was created if none
+	 * has.
 	 */
 	long lastHeardAt() {
 		return this.lastHeardAt;
@@ -189,7 +212,8 @@ final class MemberEntry {
 	}
 
 	/**
-	 * Return its interval, if that is known to be longer than ours. For any thread.
+	 * Return the node's interval if it is known to exceed the local one. Any thread may
+	 * call this.
 	 */
 	@Nullable Duration announcesEvery() {
 		return this.announcesEvery;
@@ -210,9 +234,10 @@ final class MemberEntry {
 	}
 
 	/**
-	 * Say whether its announcements come from an address: a node that sends on several
-	 * interfaces has several.
-	 * @param since from when on one that came from there counts, if later ones did not
+	 * Return whether the node's announcements come from an address. A node that sends on
+	 * several interfaces has several addresses.
+	 * @param since the previous address counts only if it was in use at or after this
+	 * time
 	 */
 	boolean isHeardAt(InetAddress address, long since) {
 		return isAt(address) || (address.equals(this.formerAddress) && this.formerUntil - since >= 0);
@@ -229,9 +254,10 @@ final class MemberEntry {
 	}
 
 	/**
-	 * Its announcement came from an address. It is there from now on, unless it was heard
-	 * where it is not long ago.
-	 * @param stays for how long after that it stays there, in nanoseconds
+	 * Record the source address of an announcement. It becomes the node's address unless
+	 * an announcement arrived from the current address recently.
+	 * @param stays how long the current address stays pinned after an announcement from
+	 * it, in nanoseconds
 	 */
 	void heardFrom(InetAddress address, long now, long stays) {
 		if (isAt(address) || now - this.heardHereAt >= stays) {
@@ -241,7 +267,7 @@ final class MemberEntry {
 	}
 
 	/**
-	 * Its announcement came from a socket.
+	 * Record the source address and port of an announcement.
 	 */
 	void heardFrom(InetSocketAddress source) {
 		if (!isAt(source.getAddress()) || this.shown.port() != source.getPort()) {
@@ -259,23 +285,23 @@ final class MemberEntry {
 	}
 
 	/**
-	 * Say whether it is to be connected to at {@link #reconnectAt}, whether it is heard
-	 * by then or not.
+	 * Return whether to dial the node at {@link #reconnectAt}, with or without an
+	 * announcement.
 	 */
 	boolean isSought(long now) {
 		return !isUp() && !this.connecting && !this.excluded && (this.wanted || now - this.keepUntil < 0);
 	}
 
 	/**
-	 * Say whether it may leave the table.
-	 * @param forgetAfter how long it is kept since it was heard
+	 * Return whether the entry has expired and may be removed.
+	 * @param forgetAfter how long an entry is kept after the last announcement
 	 */
 	boolean isForgotten(long now, long forgetAfter) {
 		return !isUp() && !this.connecting && now - lastHeardAt() >= forgetAfter && now - this.keepUntil >= 0;
 	}
 
 	/**
-	 * Its link was lost.
+	 * Record that the link was lost.
 	 */
 	void lost(long now) {
 		this.lost = true;
@@ -285,10 +311,10 @@ final class MemberEntry {
 	}
 
 	/**
-	 * An announcement came: say whether it is the first to show that a node whose link
-	 * was lost is there again, at the same address. What its former process sent last may
-	 * still be on its way then; another one sends from another port, or comes later.
-	 * @param late how long that may take
+	 * Return whether an announcement is the first to show that a node whose link was lost
+	 * is back at the same address. The last datagram of its previous process may still be
+	 * in flight, so the announcement must come from another port or arrive late enough.
+	 * @param late how long a datagram may be in flight
 	 */
 	boolean isBack(InetSocketAddress from, long now, long late) {
 		boolean back = this.lost && !this.heardSinceLost && isAt(from.getAddress())
@@ -298,14 +324,14 @@ final class MemberEntry {
 	}
 
 	/**
-	 * Say whether it was probed since it last showed that it is alive.
+	 * Return whether the node was probed since its last sign of life.
 	 */
 	boolean isProbed() {
 		return this.probedAt - this.lastAliveAt > 0;
 	}
 
 	/**
-	 * It is up, or still up.
+	 * Mark the node as up, clearing any suspicion.
 	 */
 	void up(long now) {
 		if (!isUp()) {
@@ -317,7 +343,7 @@ final class MemberEntry {
 	}
 
 	/**
-	 * It is up, and silent for longer than it should be.
+	 * Mark the node as suspected: still up, but silent for too long.
 	 */
 	void suspected() {
 		if (this.shown.state() != NodeState.SUSPECTED) {
@@ -326,7 +352,7 @@ final class MemberEntry {
 	}
 
 	/**
-	 * It is not up, for a reason in words.
+	 * Mark the node as not up, with a human-readable cause.
 	 */
 	void down(String cause) {
 		show(NodeState.DISCOVERED, null, cause, this.shown.introduction());
@@ -337,12 +363,12 @@ final class MemberEntry {
 	}
 
 	/**
-	 * Return what is known of it. For any thread.
+	 * Return the node's current state. Any thread may call this.
 	 */
 	Member snapshot() {
 		Member member;
 		boolean untold;
-		// Both of one moment
+		// Retry until the two fields are read consistently
 		do {
 			member = this.shown;
 			untold = this.upUntold;

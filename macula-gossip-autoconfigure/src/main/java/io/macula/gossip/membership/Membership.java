@@ -13,23 +13,26 @@ import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 
 /**
- * The table of nodes. The same inputs give the same effects.
+ * The state machine that tracks the nodes of the cluster. It is deterministic: the same
+ * inputs give the same effects.
  * <p>
- * Times are nanoseconds of one monotonic clock, and must not fall from one input to the
- * next. Not thread-safe: inputs go in one at a time.
+ * Times are nanoseconds of one monotonic clock, and must not decrease between inputs. Not
+ * thread-safe: the caller serializes the inputs.
  */
 public final class Membership {
 
-	/** How long a place from where a node was heard stays one of its own. */
+	/**
+	 * How many intervals a node's previous address remains valid.
+	 */
 	private static final int FORMER_INTERVALS = 2;
 
 	/**
-	 * How long to rest after a look at all nodes, for each hundred of them.
+	 * The minimum delay between two scans of the table, per hundred nodes.
 	 */
 	private static final long REST_NANOS_PER_HUNDRED = 1_000_000;
 
 	/**
-	 * The most of an interval that it takes.
+	 * The delay between scans is capped at the interval divided by this value.
 	 */
 	private static final int MOST_REST_FRACTION = 100;
 
@@ -55,10 +58,10 @@ public final class Membership {
 
 	/**
 	 * Create an empty table.
-	 * @param settings what it goes by
-	 * @param random source of the waits between attempts to connect
-	 * @param effects takes the effects of an input while it is handled
-	 * @param now the time now
+	 * @param settings the settings
+	 * @param random the source of random reconnect delays
+	 * @param effects receives the effects of an input while it is being handled
+	 * @param now the current time
 	 */
 	public Membership(MembershipSettings settings, RandomGenerator random, Consumer<Effect> effects, long now) {
 		this.settings = settings;
@@ -77,12 +80,12 @@ public final class Membership {
 	}
 
 	/**
-	 * An announcement was accepted.
-	 * @param node who sent it, not this node itself
-	 * @param source where it came from
-	 * @param linkPort the TCP port at which it takes links, or 0 if it does not tell
-	 * @param now the time now
-	 * @return what it was to this table
+	 * Handle an accepted announcement.
+	 * @param node the sender, never this node
+	 * @param source the sender's socket address
+	 * @param linkPort the TCP port on which it accepts links, or 0 if not announced
+	 * @param now the current time
+	 * @return the outcome
 	 */
 	public AnnouncementOutcome heard(NodeName node, InetSocketAddress source, int linkPort, long now) {
 		MemberEntry entry = this.table.get(node);
@@ -106,7 +109,8 @@ public final class Membership {
 		newcomer |= this.rule.heard(entry, source, now);
 		settle(entry, now);
 		if (newcomer) {
-			// Where there is a key, one that cannot prove it is left to connect to us
+			// With a key, a node that cannot answer a challenge must dial this one, so it
+			// needs an early reply
 			boolean contacted = entry.connecting && !entry.wanted && this.settings.forgeable();
 			return contacted ? AnnouncementOutcome.CONTACTED : AnnouncementOutcome.NEWCOMER;
 		}
@@ -114,17 +118,19 @@ public final class Membership {
 	}
 
 	/**
-	 * A farewell was accepted. It is honoured once: only of a node that is known, only
-	 * from where its announcements come, only while its time is near, and only if it is
-	 * newer than the last one of that node. For half an interval after it, announcements
-	 * of the node count as sent before it. A link, even one being made, outlasts it.
-	 * @param node who sent it, not this node itself
-	 * @param address where it came from
-	 * @param sentMillis when it was sent by the sender's wall clock
-	 * @param wallMillis the time now by our wall clock, in the same unit
-	 * @param now the time now
-	 * @return {@link AnnouncementOutcome#STALE} if it was refused, {@link AnnouncementOutcome#KNOWN} if it was
-	 * honoured, is a copy of one that was, or concerns nobody
+	 * Handle an accepted leave message. It is honoured once, and only if the node is
+	 * known, the message comes from the source of its announcements, and the timestamp is
+	 * close to the current time and newer than that of the node's previous leave message.
+	 * For half an interval afterwards, the node's announcements are treated as sent
+	 * before it. A node that is linked or being dialled is not removed.
+	 * @param node the sender, never this node
+	 * @param address the source address
+	 * @param sentMillis when it was sent, by the sender's wall clock
+	 * @param wallMillis the current time by the local wall clock, in the same unit
+	 * @param now the current time
+	 * @return {@link AnnouncementOutcome#STALE} if it was refused; {@link
+	 * AnnouncementOutcome#KNOWN} if it was honoured, duplicates one that was, or names an
+	 * unknown node
 	 */
 	public AnnouncementOutcome farewell(NodeName node, InetAddress address, long sentMillis, long wallMillis, long now) {
 		MemberEntry entry = this.table.get(node);
@@ -148,25 +154,26 @@ public final class Membership {
 	}
 
 	/**
-	 * A link to a node stands, whichever side made it. The news that a node is up which
-	 * will tell of itself waits for that, or for its answer to a probe.
+	 * Handle an established link, whichever side dialled. If the node will send its
+	 * metadata, the up event is deferred until the metadata or a probe response arrives.
 	 * @param node the node
-	 * @param address where it is
-	 * @param introducesItself whether it will tell of itself over the link, as JVM nodes
-	 * do. Any other is suspected for its silence only once it announced itself
-	 * @param now the time now
+	 * @param address the remote address of the link
+	 * @param introducesItself whether the node will send its metadata over the link, as
+	 * JVM nodes do. Other nodes are suspected for silence only once they have announced
+	 * themselves
+	 * @param now the current time
 	 */
 	public void linkUp(NodeName node, InetAddress address, boolean introducesItself, long now) {
 		linkUp(node, address, introducesItself, false, now);
 	}
 
 	/**
-	 * A link to a node is established.
+	 * Handle an established link.
 	 * @param node the node
 	 * @param address the remote address of the link
 	 * @param introducesItself whether the node will send its metadata
 	 * @param local whether the link is authenticated and its address is this machine's
-	 * @param now the time now
+	 * @param now the current time
 	 */
 	public void linkUp(NodeName node, InetAddress address, boolean introducesItself, boolean local, long now) {
 		MemberEntry entry = this.table.get(node);
@@ -185,12 +192,12 @@ public final class Membership {
 	}
 
 	/**
-	 * A node has authenticated, but belongs to another environment. It stays listed while
-	 * it announces itself, and is not dialled again.
+	 * Handle a node that has authenticated but belongs to another environment. It stays
+	 * listed while it announces itself, and is not dialled again.
 	 * @param node the node
 	 * @param address the remote address of its connection
 	 * @param cause the explanation
-	 * @param now the time now
+	 * @param now the current time
 	 */
 	public void excluded(NodeName node, InetAddress address, String cause, long now) {
 		MemberEntry entry = this.table.get(node);
@@ -207,21 +214,21 @@ public final class Membership {
 	}
 
 	/**
-	 * The link to a node has ended.
+	 * Handle a closed link.
 	 * @param node the node
-	 * @param cause why, in words
-	 * @param now the time now
+	 * @param cause the human-readable reason
+	 * @param now the current time
 	 */
 	public void linkDown(NodeName node, String cause, long now) {
 		ifKnown(node, now, (entry) -> this.rule.linkDown(entry, cause, now));
 	}
 
 	/**
-	 * A node told of itself over its link. Only between {@link #linkUp} and
-	 * {@link #linkDown} of it.
+	 * Handle metadata received over a link. Call this only between {@link #linkUp} and
+	 * {@link #linkDown} for the node.
 	 * @param node the node
-	 * @param introduction what it told
-	 * @param now the time now
+	 * @param introduction the metadata
+	 * @param now the current time
 	 */
 	public void introduced(NodeName node, PublishedMetadata introduction, long now) {
 		ifKnown(node, (entry) -> {
@@ -232,78 +239,79 @@ public final class Membership {
 	}
 
 	/**
-	 * An attempt to link to a node came to nothing.
+	 * Handle a failed connection attempt.
 	 * @param node the node
-	 * @param cause why, in words
-	 * @param now the time now
+	 * @param cause the human-readable reason
+	 * @param now the current time
 	 */
 	public void connectFailed(NodeName node, String cause, long now) {
 		ifKnown(node, now, (entry) -> this.rule.connectFailed(entry, cause, now));
 	}
 
 	/**
-	 * No attempt to link to a node was made, since its announcement may not be its own.
+	 * Handle this node's refusal to dial a node whose announcement may be forged.
 	 * @param node the node
-	 * @param cause why not, in words
-	 * @param now the time now
+	 * @param cause the human-readable reason
+	 * @param now the current time
 	 */
 	public void connectRefused(NodeName node, String cause, long now) {
 		ifKnown(node, now, (entry) -> this.rule.connectRefused(entry, cause, now));
 	}
 
 	/**
-	 * A node that wanted to link to this one was refused. It has proven nothing: anybody
-	 * can use any name.
+	 * Handle a rejected incoming link. The peer has not authenticated, and could be using
+	 * any name.
 	 * @param node the node
-	 * @param cause why, in words
+	 * @param cause the human-readable reason
 	 */
 	public void linkRefused(NodeName node, String cause) {
 		ifKnown(node, (entry) -> this.rule.linkRefused(entry, cause));
 	}
 
 	/**
-	 * A node answered a probe.
+	 * Handle a response to a probe.
 	 * @param node the node
-	 * @param now the time now
+	 * @param now the current time
 	 */
 	public void probeAnswered(NodeName node, long now) {
 		ifKnown(node, (entry) -> this.rule.probeAnswered(entry, now));
 	}
 
 	/**
-	 * What waited to be received was read, or there was nothing. Call it more often than
-	 * every two intervals, however quiet it is: without it nobody is taken down for
-	 * silence, since what the others said may still wait.
-	 * @param now the time now
+	 * Record that the receiver read its pending datagrams, or found none. Call this more
+	 * often than every two intervals, even when idle. Otherwise no node is declared down
+	 * for silence, because its announcements may still be buffered.
+	 * @param now the current time
 	 */
 	public void listening(long now) {
 		this.attention.listening(now);
 	}
 
 	/**
-	 * As {@link #listening}, where datagrams came faster than they were read. Without
-	 * links silence counts anew from now on, which delays a Down by ten intervals at
-	 * most.
-	 * @param now the time now
+	 * Like {@link #listening}, but datagrams arrived faster than they were read. In
+	 * heartbeat mode, silence is counted again from now, which delays declaring a node
+	 * down by at most ten intervals.
+	 * @param now the current time
 	 */
 	public void overloaded(long now) {
 		this.attention.overloaded(now);
 	}
 
 	/**
-	 * This node hears on an interface that is new or was away: for two intervals nobody
-	 * is taken down, who may have spoken while it was.
-	 * @param now the time now
+	 * Record that this node has started receiving on a new or restored interface. No node
+	 * is declared down for two intervals, because its announcements may have been lost
+	 * while the interface was unavailable.
+	 * @param now the current time
 	 */
 	public void hearsAnew(long now) {
 		this.attention.hearsAnew(now);
 	}
 
 	/**
-	 * Time passed. Call it at {@link #nextDeadline()}, and at least once an interval
-	 * whatever happens: a call that comes late is taken for a pause of this process,
-	 * which then judges nobody until it has had time to listen again.
-	 * @param now the time now
+	 * Run the timeouts that are due. Call this at {@link #nextDeadline()}, and at least
+	 * once per interval in any case. A late call is treated as a pause of this process,
+	 * and no node is declared down until there has been time to receive again.
+	 * @param now the current time
 	 */
 	public void tick(long now) {
 		this.attention.ticked(now, this.nextDeadline);
@@ -332,7 +340,7 @@ public final class Membership {
 	}
 
 	/**
-	 * This node stops: nobody is up any more, and the table is empty.
+	 * Mark all nodes as down and empty the table, because this node is stopping.
 	 */
 	public void stop() {
 		this.table.removeAll()
@@ -340,7 +348,7 @@ public final class Membership {
 	}
 
 	/**
-	 * Return when {@link #tick(long)} next has something to do, at the earliest.
+	 * Return the earliest time at which {@link #tick(long)} may have work to do.
 	 * @return a time of the monotonic clock
 	 */
 	public long nextDeadline() {
@@ -348,15 +356,16 @@ public final class Membership {
 	}
 
 	/**
-	 * Return the table for those who only look at it.
-	 * @return the view, the same one at all times
+	 * Return a read-only view of the table.
+	 * @return the view, always the same instance
 	 */
 	public MembershipView view() {
 		return this.table.view();
 	}
 
 	/**
-	 * Let others see what became of a node, and have the next tick come in time for it.
+	 * Update the entry's eviction order, and bring the next tick forward if the entry
+	 * needs it.
 	 */
 	private void settle(MemberEntry entry, long now) {
 		this.table.update(entry);

@@ -5,16 +5,16 @@ import java.time.Duration;
 import io.macula.gossip.ConnectionMode;
 
 /**
- * What a {@link Membership} goes by.
+ * The settings of a {@link Membership}.
  *
  * @param mode what makes a node count as connected
  * @param interval time between two announcements of a node
- * @param limits how long a node may be silent
- * @param maxNodes most nodes in the table, at least 1
- * @param maxPerSource most of them that announcements from one address may bring, at
- * least 1: lower keeps whoever sends forged names from filling the table, and keeps nodes
- * out that share an address with many others
- * @param forgeable whether anybody can announce any name
+ * @param limits the timeouts of failure detection
+ * @param maxNodes the maximum number of nodes in the table, at least 1
+ * @param maxPerSource the maximum number of nodes announced from one address, at least 1.
+ * A lower value keeps forged names from filling the table, but shuts out nodes that share
+ * an address with many others
+ * @param forgeable whether anyone can announce any name
  */
 public record MembershipSettings(ConnectionMode mode, Duration interval, FailureDetection limits, int maxNodes,
 		int maxPerSource, boolean forgeable) {
@@ -24,19 +24,20 @@ public record MembershipSettings(ConnectionMode mode, Duration interval, Failure
 	private static final int MIN_PER_SOURCE = 64;
 
 	/**
-	 * Create settings where whoever announces a name may have any number of them.
+	 * Create settings for announcements that cannot be forged, with no quota per address.
 	 * @param mode what makes a node count as connected
 	 * @param interval time between two announcements of a node
-	 * @param limits how long a node may be silent
-	 * @param maxNodes most nodes in the table
+	 * @param limits the timeouts of failure detection
+	 * @param maxNodes the maximum number of nodes in the table
 	 */
 	public MembershipSettings(ConnectionMode mode, Duration interval, FailureDetection limits, int maxNodes) {
 		this(mode, interval, limits, maxNodes, maxNodes, false);
 	}
 
 	/**
-	 * Return settings for a cluster where anybody can announce any name.
-	 * @return these, with a quarter of the table, but at least 64 nodes, for an address
+	 * Return settings for a cluster in which anyone can announce any name.
+	 * @return a copy with a quota per address of a quarter of the table, but at least 64
+	 * nodes
 	 */
 	public MembershipSettings withBudgets() {
 		return new MembershipSettings(this.mode, this.interval, this.limits, this.maxNodes,

@@ -8,9 +8,8 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of nodes for those who only look at it. Thread-safe, and waits for nobody:
- * each node is as it was after one of its inputs, and two nodes may be as they were at
- * two moments.
+ * A read-only view of the node table. Thread-safe and non-blocking. Each node's snapshot
+ * is consistent, but two nodes may be read at different moments.
  */
 public final class MembershipView {
 
@@ -29,8 +28,8 @@ public final class MembershipView {
 	}
 
 	/**
-	 * Return how many nodes are in the table.
-	 * @return from 0 to the most that there may be
+	 * Return the number of nodes in the table.
+	 * @return from 0 to the configured maximum
 	 */
 	public int size() {
 		return this.entries.size();
@@ -59,7 +58,7 @@ public final class MembershipView {
 	/**
 	 * Return one node of the table.
 	 * @param node name of the node
-	 * @return the node, or {@code null} if it is not there
+	 * @return the node, or {@code null} if it is not in the table
 	 */
 	public @Nullable Member member(NodeName node) {
 		MemberEntry entry = this.entries.get(node);

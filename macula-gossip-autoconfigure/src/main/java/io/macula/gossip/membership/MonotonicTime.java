@@ -1,7 +1,7 @@
 package io.macula.gossip.membership;
 
 /**
- * Compares times of a monotonic clock, whose numbers may overflow between them.
+ * Compares times of a monotonic clock, allowing for numeric overflow.
  */
 public final class MonotonicTime {
 

@@ -12,25 +12,25 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes that are known, of which there are only so many, and from one address only so
- * many of them. Who is up keeps its place. Changed by the owner of the {@link Membership}
- * alone.
+ * The known nodes, limited in total and per source address. A node that is up is never
+ * evicted. Only the owner of the {@link Membership} changes the table.
  */
 final class NodeTable implements Iterable<MemberEntry> {
 
 	/**
-	 * From how many names of one address on that are neither up nor being connected to it
-	 * has to wait before it brings another one.
+	 * New names from an address are rate-limited once it has this many nodes that are
+	 * neither up nor being dialled.
 	 */
 	private static final int MANY_IDLE = 256;
 
 	/**
-	 * How long: what a new name leads to costs more than to refuse hundreds.
+	 * The minimum time between new names from a rate-limited address. Adding a name costs
+	 * more than rejecting hundreds.
 	 */
 	private static final long NEXT_NAME_NANOS = 16_000_000;
 
 	/**
-	 * Read by whoever has the view.
+	 * Concurrent, because other threads read it through the view.
 	 */
 	private final Map<NodeName, MemberEntry> entries = new ConcurrentHashMap<>();
 
@@ -58,11 +58,11 @@ final class NodeTable implements Iterable<MemberEntry> {
 	}
 
 	/**
-	 * Make room for a name that was heard.
-	 * @param address where it came from
-	 * @param now the time now
-	 * @return {@code null}, or why there is none: {@link AnnouncementOutcome#FULL} or
-	 * {@link AnnouncementOutcome#CROWDED}
+	 * Make room for an announced name.
+	 * @param address the source address of the announcement
+	 * @param now the current time
+	 * @return {@code null} if there is room, otherwise {@link AnnouncementOutcome#FULL}
+	 * or {@link AnnouncementOutcome#CROWDED}
 	 */
 	@Nullable AnnouncementOutcome makeRoom(InetAddress address, long now) {
 		Source source = this.sources.get(address);
@@ -84,7 +84,7 @@ final class NodeTable implements Iterable<MemberEntry> {
 	}
 
 	/**
-	 * Make room for a node that is linked, by forgetting somebody who is not up.
+	 * Make room for a linked node, if necessary by evicting one that is not up.
 	 * @return whether there is room
 	 */
 	boolean makeRoomForLinked() {
@@ -92,7 +92,8 @@ final class NodeTable implements Iterable<MemberEntry> {
 	}
 
 	/**
-	 * Add a name, for which there is room. Only {@link #update} puts it in order.
+	 * Add a node after making room for it. It enters the eviction order only on {@link
+	 * #update}.
 	 */
 	MemberEntry add(NodeName node, InetAddress address, long now) {
 		Source source = this.sources.computeIfAbsent(address, (key) -> new Source());
@@ -110,14 +111,14 @@ final class NodeTable implements Iterable<MemberEntry> {
 	}
 
 	/**
-	 * The entry was heard or has changed.
+	 * Update the eviction order of an entry that was announced or has changed.
 	 */
 	void update(MemberEntry entry) {
 		this.order.update(entry);
 	}
 
 	/**
-	 * Entries have changed as time passed.
+	 * Update the eviction order of the entries that changed during a tick.
 	 */
 	void updateAll(List<MemberEntry> changed) {
 		changed.sort((first, second) -> Long.signum(first.lastHeardAt() - second.lastHeardAt()));

@@ -5,17 +5,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node told of itself over its link. Immutable.
+ * The metadata that a node sent over its link. Immutable.
  *
- * @param application name of the application that it runs in; {@code null} if it told
- * none
- * @param metadata the rest
+ * @param application the name of its application; {@code null} if it sent none
+ * @param metadata its other metadata entries
  * @param readiness whether its application accepts traffic
  */
 public record PublishedMetadata(@Nullable String application, Map<String, String> metadata, Readiness readiness) {
 
 	/**
-	 * That of a node that told nothing.
+	 * The value for a node that has sent no metadata.
 	 */
 	public static final PublishedMetadata NONE = new PublishedMetadata(null, Map.of());
 

@@ -3,8 +3,9 @@ package io.macula.gossip.membership;
 /**
  * Whether a node's application accepts traffic.
  *
- * @param ready whether it does
- * @param serial how often that has changed, so that an acknowledgement names the change
+ * @param ready whether it accepts traffic
+ * @param serial the number of changes so far, so that an acknowledgement can identify a
+ * change
  */
 public record Readiness(boolean ready, long serial) {
 

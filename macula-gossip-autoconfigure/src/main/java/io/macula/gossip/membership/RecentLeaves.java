@@ -9,22 +9,21 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The farewells that were honoured of late, so that one that is recorded and sent again
- * is not honoured, and what was sent before it and is received after it does not bring
- * the node back.
+ * The recently honoured leave messages. They are remembered to reject replays, and to
+ * keep a delayed announcement from bringing a node back after it has left.
  */
 final class RecentLeaves {
 
 	private static final long WINDOW_MILLIS = 30_000;
 
 	/**
-	 * A farewell may come up to a window early, and stays valid for one after its time.
+	 * Two windows: a leave message may arrive one window before its timestamp, and stays
+	 * valid for one window after it.
 	 */
 	private static final long KEEP_NANOS = Duration.ofMillis(2 * WINDOW_MILLIS).toNanos();
 
 	/**
-	 * In the order in which they came, of which the first ones are forgotten when there
-	 * are too many.
+	 * In arrival order; the oldest are dropped when the capacity is exceeded.
 	 */
 	private final Map<NodeName, Farewell> latest = new LinkedHashMap<>();
 
@@ -33,10 +32,10 @@ final class RecentLeaves {
 	private final long ignoreNanos;
 
 	/**
-	 * Create an empty memory.
-	 * @param capacity for how many nodes there is room
-	 * @param ignoreNanos how long after a farewell an announcement of the node is taken
-	 * for one that was sent before it
+	 * Create an empty history.
+	 * @param capacity the maximum number of nodes to remember
+	 * @param ignoreNanos how long after a leave message the node's announcements are
+	 * treated as sent before it
 	 */
 	RecentLeaves(int capacity, long ignoreNanos) {
 		this.capacity = capacity;
@@ -44,7 +43,7 @@ final class RecentLeaves {
 	}
 
 	/**
-	 * Say whether the node has just left, so that what is heard of it is old.
+	 * Return whether the node left so recently that its announcements are outdated.
 	 */
 	boolean hasJustLeft(NodeName node, long now) {
 		Farewell last = this.latest.get(node);
@@ -52,7 +51,7 @@ final class RecentLeaves {
 	}
 
 	/**
-	 * Say whether to honour a farewell, and remember it if so.
+	 * Decide whether to honour a leave message, and remember it if so.
 	 */
 	Admission admit(NodeName node, long sentMillis, long wallMillis, long now) {
 		if (sentMillis < wallMillis - WINDOW_MILLIS || sentMillis > wallMillis + WINDOW_MILLIS) {
@@ -80,7 +79,7 @@ final class RecentLeaves {
 	}
 
 	/**
-	 * What a farewell is.
+	 * The decision on a leave message.
 	 */
 	enum Admission {
 
@@ -90,8 +89,8 @@ final class RecentLeaves {
 		NEW,
 
 		/**
-		 * The same as one that came before: networks and senders with several interfaces
-		 * make copies.
+		 * A duplicate of an earlier message. Networks and senders with several interfaces
+		 * produce duplicates.
 		 */
 		COPY,
 
@@ -103,22 +102,24 @@ final class RecentLeaves {
 	}
 
 	/**
-	 * What is remembered of a node's farewells.
+	 * The record of one node's leave messages.
 	 */
 	private static final class Farewell {
 
 		private static final int REMEMBERED = 8;
 
 		/**
-		 * Older ones are refused. Never ahead of our own time: where anybody can forge a
-		 * farewell, one from the future must not make the node's own stale.
+		 * Messages up to this timestamp are refused. It is never ahead of the local
+		 * clock, so that a forged message dated in the future cannot make the node's
+		 * genuine one stale.
 		 */
 		private final long newestMillis;
 
 		private final long receivedAt;
 
 		/**
-		 * The times of the last ones, for those that were ahead of ours.
+		 * The timestamps of the latest messages, to recognize duplicates of those that
+		 * were ahead of the local clock.
 		 */
 		private final long[] sent = new long[REMEMBERED];
 

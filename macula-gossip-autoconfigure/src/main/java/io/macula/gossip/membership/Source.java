@@ -6,20 +6,21 @@ import java.util.Map;
 import io.macula.gossip.NodeName;
 
 /**
- * An address from which names were first heard: what is in the table on its account.
+ * The table entries that count against the quota of one address, from which they were
+ * discovered.
  */
 final class Source {
 
 	int names;
 
 	/**
-	 * When the last one of them was added.
+	 * When the latest name was added.
 	 */
 	long lastNameAt;
 
 	/**
-	 * Those of its names that may have to leave the table for another of its own, the one
-	 * that was heard the longest ago first.
+	 * The entries that may be evicted for another name from this address, least recently
+	 * seen first.
 	 */
 	final Map<NodeName, MemberEntry> idle = new LinkedHashMap<>(16, 0.75f, true);
 

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import io.macula.gossip.NodeDownReason;
 
 /**
- * The changes of a node that listeners are told of, so that up and down alternate
- * whatever leads to them.
+ * Applies state changes to entries and emits their effects. It ensures that a node's up
+ * and down events alternate, whatever causes them.
  */
 final class Transitions {
 
@@ -35,7 +35,7 @@ final class Transitions {
 	}
 
 	/**
-	 * Something came by its link: the news that it is up waits no longer.
+	 * Emit the deferred up event, if any, because a message has arrived over the link.
 	 */
 	void tellUp(MemberEntry entry, long now) {
 		if (entry.upUntold) {
@@ -46,16 +46,16 @@ final class Transitions {
 	}
 
 	/**
-	 * Return when a node last linked, or told of itself for the first time.
+	 * Return when any node last came up or had its deferred up event emitted.
 	 */
 	long arrivedAt() {
 		return this.arrivedAt;
 	}
 
 	/**
-	 * Of whom nobody was told that he is up, nobody is told that he is down. Where two
-	 * connections cross, or the last message of a handshake comes too late, one side can
-	 * have a link that the other has given up.
+	 * Mark a node as down, emitting a down event only if its up event was emitted. After
+	 * simultaneous connects, or when the last handshake message arrives too late, one
+	 * side can hold a link that the other has abandoned.
 	 */
 	void down(MemberEntry entry, NodeDownReason reason, String cause) {
 		if (entry.isUp()) {
@@ -68,8 +68,8 @@ final class Transitions {
 	}
 
 	/**
-	 * It told of itself: with the news that it is up if that waits for it, else as news
-	 * of its own.
+	 * Store a node's metadata. It is reported with the deferred up event if there is one,
+	 * otherwise as a separate event if it has changed.
 	 */
 	void introduced(MemberEntry entry, PublishedMetadata introduction, long now) {
 		boolean changed = !entry.introduction().equals(introduction);
@@ -87,8 +87,8 @@ final class Transitions {
 	}
 
 	/**
-	 * Every other attempt after one that failed is made without the port that was
-	 * announced: anybody may have told it.
+	 * After a failure, every second attempt ignores the announced port, because it may be
+	 * forged.
 	 */
 	void connect(MemberEntry entry) {
 		int linkPort = (entry.failedConnects % 2 == 0) ? entry.linkPort : 0;

@@ -1,6 +1,7 @@
 /**
- * Who is discovered, connected, suspected and gone: a state machine without I/O, threads
- * or a clock. Inputs go in one at a time with the current time; effects come out.
+ * Tracks which nodes are discovered, connected, suspected or gone, in a state machine
+ * without I/O, threads or a clock. It takes one input at a time, with the current time,
+ * and emits effects.
  */
 @Internal
 @NullMarked
