@@ -1,16 +1,17 @@
 package io.macula.gossip.announcement;
 
 /**
- * Reads datagrams of one format. Not thread-safe: each receiving thread has its own.
+ * Decodes datagrams of one format. Not thread-safe: each receiving thread has its own
+ * decoder.
  */
 @FunctionalInterface
 public interface AnnouncementDecoder {
 
 	/**
-	 * Read one datagram. Nothing that arrives makes it throw.
-	 * @param buffer holds the datagram from its first byte; not kept and not changed
-	 * @param length how many bytes the datagram has
-	 * @return what it is
+	 * Decode one datagram. Never throws, whatever the datagram contains.
+	 * @param buffer the datagram, starting at offset 0; neither retained nor modified
+	 * @param length the length of the datagram in bytes
+	 * @return the decoded message, or the reason for refusing it
 	 */
 	Decoded decode(byte[] buffer, int length);
 

@@ -9,22 +9,22 @@ import org.jspecify.annotations.Nullable;
 public interface AnnouncementFormat {
 
 	/**
-	 * Most bytes that a datagram of any format may have. A name takes 255 characters of
-	 * up to four bytes, and what stands around it far less than the rest.
+	 * The maximum size of a datagram in any format. A name has at most 255 characters of
+	 * up to four bytes each, and the other fields need far less than the remainder.
 	 */
 	int MAX_BYTES = 1200;
 
 	/**
-	 * Return the datagram with which a node announces itself.
+	 * Encode a node's announcement.
 	 * @param node the node
-	 * @param linkPort the TCP port at which it accepts links, 1 to 65535, or 0 to leave
-	 * it out, as formats do that have no room for it
+	 * @param linkPort the TCP port on which it accepts links, 1 to 65535, or 0 to omit
+	 * it; formats without a port field always omit it
 	 * @return the bytes to send
 	 */
 	byte[] announcement(NodeName node, int linkPort);
 
 	/**
-	 * Return the datagram with which a node announces itself that does not tell its port.
+	 * Encode a node's announcement without a link port.
 	 * @param node the node
 	 * @return the bytes to send
 	 */
@@ -33,15 +33,15 @@ public interface AnnouncementFormat {
 	}
 
 	/**
-	 * Return the datagram with which a node takes its leave.
+	 * Encode a node's leave message.
 	 * @param node the node
-	 * @param epochMillis the time now, in milliseconds since 1970-01-01T00:00Z
-	 * @return the bytes to send, or {@code null} if the format has no farewell
+	 * @param epochMillis the current time, in milliseconds since 1970-01-01T00:00Z
+	 * @return the bytes to send, or {@code null} if the format has no leave message
 	 */
 	byte @Nullable [] farewell(NodeName node, long epochMillis);
 
 	/**
-	 * Make a decoder for one receiving thread.
+	 * Create a decoder for one receiving thread.
 	 * @return a new decoder
 	 */
 	AnnouncementDecoder newDecoder();

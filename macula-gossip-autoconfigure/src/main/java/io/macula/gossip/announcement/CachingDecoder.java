@@ -7,13 +7,13 @@ import java.util.Map;
 import io.macula.gossip.NodeName;
 
 /**
- * Remembers announcements. A node sends the same bytes every time, so one look-up stands
- * for the check of its signature and name.
+ * Caches decoded announcements. A node sends the same bytes every time, so one look-up
+ * replaces the checks of signature and name.
  * <p>
- * Only what the delegate accepted is remembered, so nobody without the secret can fill
- * the memory; with no secret, filling it costs the sender more than it costs us. Of each
- * node only the last one is: who repeats an announcement can vary it, by the case of its
- * digits, without having the secret.
+ * Only accepted announcements are cached, so a sender without the secret cannot fill the
+ * cache. With no secret, filling it costs the sender more than the receiver. Only the
+ * last announcement of each node is kept, because anyone can replay one with the case of
+ * its hexadecimal digits changed, without knowing the secret.
  */
 final class CachingDecoder implements AnnouncementDecoder {
 
@@ -22,8 +22,8 @@ final class CachingDecoder implements AnnouncementDecoder {
 	private final int capacity;
 
 	/**
-	 * By the datagram as Latin-1 text. Strings are comparable, so a look-up stays fast
-	 * even if a sender makes their hashes collide.
+	 * Keyed by the datagram as Latin-1 text. Strings are comparable, so look-ups stay
+	 * fast even if a sender forces hash collisions.
 	 */
 	private final Map<String, Decoded> accepted = new HashMap<>();
 

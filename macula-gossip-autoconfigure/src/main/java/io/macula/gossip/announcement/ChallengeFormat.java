@@ -11,25 +11,25 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The datagrams with which a node is asked to prove that it has the key, and does. They
- * are this product's own, the same beside either {@link AnnouncementFormat}.
+ * The wire format of the challenge and response with which a node proves that it has the
+ * key. It is specific to this library, and the same for every {@link AnnouncementFormat}.
  * <p>
- * A question is {@code MACULA_ASK:}, a nonce as 32 hexadecimal digits, hyphens,
- * {@code +}, the name of the node that is asked in UTF-8, and the HMAC-SHA256 of all that
- * as 64 digits. The answer is {@code MACULA_PROOF:}, the same nonce, the TCP port for
- * links as 4 digits, the incarnation as 8, hyphens, {@code +}, the name, and the HMAC of
- * all that, made with the key that the question was made with. What stands first says in
- * either MAC which of the two it is. There are as many hyphens as make both equally long,
- * and their length a multiple of 16 bytes.
+ * A challenge is {@code MACULA_ASK:}, a nonce as 32 hexadecimal digits, hyphens, {@code
+ * +}, the name of the challenged node in UTF-8, and the HMAC-SHA256 of all that as 64
+ * digits. A response is {@code MACULA_PROOF:}, the same nonce, the TCP link port as 4
+ * digits, the incarnation as 8 digits, hyphens, {@code +}, the name, and the HMAC of all
+ * that under the challenge's key. The MAC covers the prefix, so neither message can pass
+ * for the other. The hyphens pad both to the same length, a multiple of 16 bytes.
  * <p>
- * Neither holds a {@code |}: the original ignores datagrams without one. libcluster with
- * a secret warns of those whose length is no multiple of 16 (3.5, {@code decrypt}).
- * Immutable and thread-safe but for the {@link Decoder}.
+ * Neither message contains a {@code |}, because Erlang's macula ignores datagrams without
+ * one. libcluster with a secret logs a warning for datagrams whose length is not a
+ * multiple of 16 (3.5, {@code decrypt}). Immutable and thread-safe, except for the {@link
+ * Decoder}.
  */
 public final class ChallengeFormat {
 
 	/**
-	 * How many bytes a nonce has.
+	 * The length of a nonce in bytes.
 	 */
 	public static final int NONCE_BYTES = 16;
 
@@ -61,15 +61,14 @@ public final class ChallengeFormat {
 
 	/**
 	 * Create a format.
-	 * @param keys the keys that are accepted, the first of which is this node's own; at
-	 * least one
+	 * @param keys the accepted keys, at least one; the first is this node's own
 	 */
 	public ChallengeFormat(List<Secret> keys) {
 		this.keys = List.copyOf(keys);
 	}
 
 	/**
-	 * Derive a key that gives away neither of what it is made of.
+	 * Derive a key that reveals neither the secret nor the cookie.
 	 * @param secret the secret of the announcements, or empty
 	 * @param cookie the cookie of the links, or empty
 	 * @return the HMAC-SHA256, with the label {@code macula-proof}, of both: the HKDF
@@ -87,7 +86,7 @@ public final class ChallengeFormat {
 	}
 
 	/**
-	 * Return a number for a question.
+	 * Generate a nonce for a challenge.
 	 * @return {@value #NONCE_BYTES} random bytes
 	 */
 	public static byte[] newNonce() {
@@ -97,7 +96,7 @@ public final class ChallengeFormat {
 	}
 
 	/**
-	 * Return how many keys there are.
+	 * Return the number of keys.
 	 * @return one or more
 	 */
 	public int keys() {
@@ -105,10 +104,10 @@ public final class ChallengeFormat {
 	}
 
 	/**
-	 * Return a question.
-	 * @param node the node to ask
-	 * @param nonce {@value #NONCE_BYTES} bytes that nobody can foresee
-	 * @param key which of the keys to ask with, from 0
+	 * Encode a challenge.
+	 * @param node the node to challenge
+	 * @param nonce {@value #NONCE_BYTES} unpredictable bytes
+	 * @param key the zero-based index of the key to sign with
 	 * @return the bytes to send
 	 */
 	public byte[] ask(NodeName node, byte[] nonce, int key) {
@@ -116,11 +115,11 @@ public final class ChallengeFormat {
 	}
 
 	/**
-	 * Return the answer to a question.
-	 * @param ask the question
+	 * Encode the response to a challenge.
+	 * @param ask the challenge
 	 * @param port the TCP port at which this node accepts links, 1 to 65535
 	 * @param incarnation the incarnation of this node, 0 to 4294967295; 0 for none yet
-	 * @return the bytes to send, as many as the question has
+	 * @return the bytes to send, of the same length as the challenge
 	 */
 	public byte[] proof(Decoded.Ask ask, int port, long incarnation) {
 		String numbers = HEX.toHexDigits(port, PORT_DIGITS) + HEX.toHexDigits(incarnation, INCARNATION_DIGITS);
@@ -128,7 +127,7 @@ public final class ChallengeFormat {
 	}
 
 	/**
-	 * Make a decoder for one receiving thread.
+	 * Create a decoder for one receiving thread.
 	 * @return a new decoder
 	 */
 	public Decoder newDecoder() {
@@ -151,7 +150,7 @@ public final class ChallengeFormat {
 	}
 
 	/**
-	 * Made only where somebody asks.
+	 * Holder that creates the random generator only when the first challenge is sent.
 	 */
 	private static final class Randomness {
 
@@ -160,7 +159,7 @@ public final class ChallengeFormat {
 	}
 
 	/**
-	 * Reads questions and answers. Not thread-safe.
+	 * Decodes challenges and responses. Not thread-safe.
 	 */
 	public static final class Decoder {
 
@@ -171,11 +170,11 @@ public final class ChallengeFormat {
 		}
 
 		/**
-		 * Read one datagram. Nothing that arrives makes it throw.
-		 * @param buffer holds the datagram from its first byte; not kept and not changed
-		 * @param length how many bytes the datagram has
-		 * @return a question, an answer, or why it is neither; {@code null} if it does
-		 * not look like either
+		 * Decode one datagram. Never throws, whatever the datagram contains.
+		 * @param buffer the datagram, starting at offset 0; neither retained nor modified
+		 * @param length the length of the datagram in bytes
+		 * @return a challenge, a response, or the reason for refusing it; {@code null} if
+		 * it has neither prefix
 		 */
 		public @Nullable Decoded decode(byte[] buffer, int length) {
 			boolean ask = MaculaDecoder.startsWith(buffer, length, ASK_PREFIX);
@@ -204,7 +203,7 @@ public final class ChallengeFormat {
 		}
 
 		/**
-		 * Return where the name begins, or the end if it does not.
+		 * Return the offset of the name, or the end if the padding is not terminated.
 		 */
 		private static int afterPadding(byte[] buffer, int start, int end) {
 			int position = start;

@@ -3,20 +3,20 @@ package io.macula.gossip.announcement;
 import io.macula.gossip.NodeName;
 
 /**
- * What a datagram turned out to be.
+ * The result of decoding a datagram.
  */
 public sealed interface Decoded {
 
 	/**
-	 * A node says that it is there.
+	 * A node's announcement of its presence.
 	 *
 	 * @param node the node
-	 * @param linkPort the TCP port at which it accepts links, or 0 if it does not tell
+	 * @param linkPort the TCP port on which it accepts links, or 0 if not announced
 	 */
 	record Announcement(NodeName node, int linkPort) implements Decoded {
 
 		/**
-		 * Create the announcement of a node that does not tell its port.
+		 * Create an announcement without a link port.
 		 */
 		Announcement(NodeName node) {
 			this(node, 0);
@@ -25,7 +25,7 @@ public sealed interface Decoded {
 	}
 
 	/**
-	 * A node says that it is leaving.
+	 * A node's leave message.
 	 *
 	 * @param node the node
 	 * @param epochMillis when it was sent by the sender's clock, in milliseconds since
@@ -36,31 +36,33 @@ public sealed interface Decoded {
 	}
 
 	/**
-	 * A node that has the key asks one to prove that it has it too.
+	 * A challenge, in which a node that has the key asks another to prove that it has it
+	 * too.
 	 *
-	 * @param node the node that is asked
-	 * @param nonce what is to be repeated, 32 hexadecimal digits
-	 * @param key which of our keys it asks with
+	 * @param node the challenged node
+	 * @param nonce the value to echo, 32 hexadecimal digits
+	 * @param key the index of the local key that verified the challenge
 	 */
 	record Ask(NodeName node, String nonce, int key) implements Decoded {
 
 	}
 
 	/**
-	 * A node proves that it has the key.
+	 * A response to a challenge, which proves that a node has the key.
 	 *
 	 * @param node the node
-	 * @param nonce what was to be repeated, 32 hexadecimal digits
+	 * @param nonce the echoed value, 32 hexadecimal digits
 	 * @param port the TCP port at which it accepts links
-	 * @param incarnation its incarnation, 0 to 4294967295; 0 if it does not tell
-	 * @param key which of our keys it has proven to have: none of the others
+	 * @param incarnation its incarnation, 0 to 4294967295; 0 if not reported
+	 * @param key the index of the local key that verified the response; it proves nothing
+	 * about the other keys
 	 */
 	record Proof(NodeName node, String nonce, int port, long incarnation, int key) implements Decoded {
 
 	}
 
 	/**
-	 * Nothing to act on, and why.
+	 * The reason why a datagram was refused.
 	 */
 	enum Refusal implements Decoded {
 
@@ -70,12 +72,12 @@ public sealed interface Decoded {
 		FOREIGN,
 
 		/**
-		 * Of this format, but there is no valid node name in it.
+		 * In this format, but without a valid node name.
 		 */
 		MALFORMED,
 
 		/**
-		 * Bears no signature, and one is required.
+		 * Not signed, although a signature is required.
 		 */
 		UNSIGNED,
 

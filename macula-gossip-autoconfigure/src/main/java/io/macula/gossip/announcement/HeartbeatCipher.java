@@ -53,7 +53,8 @@ final class HeartbeatCipher {
 	}
 
 	/**
-	 * Return what was encrypted, or {@code null} if it was not encrypted with this key.
+	 * Return the plaintext, or {@code null} if the datagram was not encrypted with this
+	 * key.
 	 */
 	byte @Nullable [] decrypt(byte[] buffer, int length) {
 		if (length < 2 * BLOCK_BYTES || length % BLOCK_BYTES != 0) {

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  * Format of Elixir's libcluster, strategy {@code Cluster.Strategy.Gossip} (libcluster
  * 3.5).
  * <p>
- * An announcement is {@code heartbeat::} and the Erlang external term
- * <code>#{node => 'name@host'}</code>. With a secret it is encrypted: 16 random bytes,
- * then AES-256-CBC with the SHA-256 of the secret as key and PKCS#7 padding. That keeps
- * strangers out but is no signature: it does not tell who of those with the secret sent
- * it. There is no farewell.
+ * An announcement is {@code heartbeat::} and the Erlang external term <code>#{node =>
+ * 'name@host'}</code>. With a secret it is encrypted: a random 16-byte IV, then
+ * AES-256-CBC with the SHA-256 of the secret as key and PKCS#7 padding. This keeps out
+ * hosts without the secret, but is not a signature: it does not identify which holder of
+ * the secret sent it. The format has no leave message.
  */
 public final class LibclusterFormat implements AnnouncementFormat {
 
@@ -23,9 +23,8 @@ public final class LibclusterFormat implements AnnouncementFormat {
 
 	/**
 	 * Create a format.
-	 * @param secrets the secrets that are accepted, the first of which encrypts; empty
-	 * for none
-	 * @param cacheSize how many announcements a decoder remembers so as not to read them
+	 * @param secrets the accepted secrets, of which the first encrypts; empty for none
+	 * @param cacheSize how many announcements a decoder caches to avoid decoding them
 	 * again, at least 1
 	 */
 	public LibclusterFormat(List<Secret> secrets, int cacheSize) {
@@ -46,8 +45,7 @@ public final class LibclusterFormat implements AnnouncementFormat {
 
 	@Override
 	public AnnouncementDecoder newDecoder() {
-		// Encrypted announcements of one node differ each time, so there is nothing to
-		// remember.
+		// A node's encrypted announcements differ each time, so they cannot be cached
 		LibclusterDecoder decoder = new LibclusterDecoder(this.secrets);
 		return this.secrets.isEmpty() ? new CachingDecoder(decoder, this.cacheSize) : decoder;
 	}

@@ -50,9 +50,9 @@ final class MaculaDecoder implements AnnouncementDecoder {
 	}
 
 	/**
-	 * Read the port that may stand in place of a signature. No signature is as small a
-	 * number.
-	 * @return the port, or 0 if something else stands there
+	 * Read the port hint that may replace the signature. A real signature is never such a
+	 * small number.
+	 * @return the port, or 0 if the field is not a port hint
 	 */
 	private static int linkPort(byte[] buffer, int start, int end) {
 		if (end - start != MaculaFormat.SIGNATURE_DIGITS) {
@@ -73,7 +73,7 @@ final class MaculaDecoder implements AnnouncementDecoder {
 		int start = MaculaFormat.FAREWELL_PREFIX.length;
 		int end = length;
 		int signature = length - MaculaFormat.SIGNATURE_DIGITS;
-		// A time has far fewer digits, so a last part of this many is a signature.
+		// A timestamp has far fewer digits, so a last field of this length is a signature
 		boolean signed = signature - 1 > start && buffer[signature - 1] == MaculaFormat.FAREWELL_SEPARATOR
 				&& SignatureVerifier.isHexadecimal(buffer, signature, length);
 		if (signed) {
@@ -115,7 +115,8 @@ final class MaculaDecoder implements AnnouncementDecoder {
 	}
 
 	/**
-	 * Bytes that are not UTF-8 become U+FFFD, which no announcement is allowed to hold.
+	 * Decode UTF-8. Invalid bytes become U+FFFD, which no announcement may contain, so
+	 * the result is then empty.
 	 */
 	static String text(byte[] buffer, int start, int end) {
 		String text = new String(buffer, start, end - start, StandardCharsets.UTF_8);

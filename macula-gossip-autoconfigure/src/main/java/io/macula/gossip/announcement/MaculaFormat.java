@@ -10,15 +10,16 @@ import io.macula.gossip.NodeName;
 /**
  * Format of Erlang's {@code macula_cluster_gossip} (macula 0.20.5).
  * <p>
- * An announcement is {@code MACULA_GOSSIP:} and the node name in UTF-8; with a secret,
- * {@code |} and the HMAC-SHA256 of every byte before it as 64 upper-case hexadecimal
- * digits follow. Without one a node may tell there, as a number of as many digits, the
- * TCP port at which it accepts links: an original without a secret drops what stands
- * there, and one with a secret takes 64 digits for a wrong signature, but dies of less.
- * The farewell is this product's own: {@code MACULA_FAREWELL:}, the name, {@code #}, the
- * time in milliseconds, and with a secret {@code #} and the HMAC of what stands before
- * it. It holds no {@code |}, since the original ignores a datagram without one but dies
- * of a validly signed one with another prefix.
+ * An announcement is {@code MACULA_GOSSIP:} and the node name in UTF-8. With a secret,
+ * {@code |} and the HMAC-SHA256 of all preceding bytes follow, as 64 upper-case
+ * hexadecimal digits. Without a secret, a node may put its TCP link port there, also as
+ * 64 digits. An Erlang node without a secret ignores that field. One with a secret treats
+ * 64 digits as a wrong signature, but crashes on fewer.
+ * <p>
+ * The leave message is specific to this library: {@code MACULA_FAREWELL:}, the name,
+ * {@code #}, the time in milliseconds and, with a secret, {@code #} and the HMAC of all
+ * preceding bytes. It contains no {@code |}, because an Erlang node ignores a datagram
+ * without one but crashes on a validly signed one with another prefix.
  */
 public final class MaculaFormat implements AnnouncementFormat {
 
@@ -31,7 +32,7 @@ public final class MaculaFormat implements AnnouncementFormat {
 	static final byte FAREWELL_SEPARATOR = '#';
 
 	/**
-	 * How many digits a signature has, and whatever stands in its place.
+	 * The number of digits in a signature, or in the port hint that replaces it.
 	 */
 	static final int SIGNATURE_DIGITS = 2 * SignatureVerifier.MAC_BYTES;
 
@@ -45,10 +46,9 @@ public final class MaculaFormat implements AnnouncementFormat {
 
 	/**
 	 * Create a format.
-	 * @param secrets the secrets that are accepted, the first of which signs; empty for
-	 * none
-	 * @param cacheSize how many announcements a decoder remembers so as not to verify
-	 * them again, at least 1
+	 * @param secrets the accepted secrets, of which the first signs; empty for none
+	 * @param cacheSize how many announcements a decoder caches to avoid verifying them
+	 * again, at least 1
 	 */
 	public MaculaFormat(List<Secret> secrets, int cacheSize) {
 		this.secrets = List.copyOf(secrets);

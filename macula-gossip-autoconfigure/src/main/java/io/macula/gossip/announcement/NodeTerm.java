@@ -35,8 +35,8 @@ final class NodeTerm {
 	}
 
 	/**
-	 * Write the announcement as OTP up to 25 does: Latin-1 where that is enough. Every
-	 * release reads both.
+	 * Encode the announcement as OTP 25 and earlier do, in Latin-1 where possible. Every
+	 * OTP release reads both Latin-1 and UTF-8 atoms.
 	 */
 	static byte[] heartbeat(NodeName node) {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -48,7 +48,7 @@ final class NodeTerm {
 	}
 
 	/**
-	 * Read what follows the prefix: a map of one pair, and nothing after it.
+	 * Decode the bytes after the prefix, which must be exactly one map with one entry.
 	 */
 	static Decoded decode(byte[] buffer, int length) {
 		int position = PREFIX.length;
@@ -81,7 +81,8 @@ final class NodeTerm {
 	}
 
 	/**
-	 * Return where the atom that begins at a position ends, or -1 if none is there whole.
+	 * Return the end offset of the atom at a position, or -1 if there is no complete
+	 * atom.
 	 */
 	private static int atomEnd(byte[] buffer, int position, int length) {
 		if (position + 3 > length) {

@@ -9,8 +9,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Key that the nodes of a cluster share. Never shown: neither text nor bytes can be read
- * back from it.
+ * A key shared by the nodes of a cluster. It exposes neither its text nor its bytes.
  */
 public final class Secret {
 
@@ -26,8 +25,8 @@ public final class Secret {
 	}
 
 	/**
-	 * Return the secret that a text holds.
-	 * @param text the text, taken as UTF-8
+	 * Create a secret from text.
+	 * @param text the text, encoded as UTF-8
 	 * @return the secret
 	 * @throws IllegalArgumentException if the text is empty
 	 */
@@ -36,7 +35,7 @@ public final class Secret {
 	}
 
 	/**
-	 * Return the secret that bytes are.
+	 * Create a secret from bytes.
 	 * @param bytes the bytes, at least one
 	 * @return the secret
 	 */
@@ -45,7 +44,7 @@ public final class Secret {
 	}
 
 	/**
-	 * Return what makes signatures with this secret, for one thread.
+	 * Create a MAC keyed with this secret, for use by one thread.
 	 */
 	Mac newMac() {
 		try {

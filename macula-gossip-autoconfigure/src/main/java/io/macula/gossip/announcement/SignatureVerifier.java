@@ -9,7 +9,7 @@ import javax.crypto.Mac;
 
 /**
  * Verifies hexadecimal HMAC-SHA256 signatures against the accepted secrets, in constant
- * time for a given number of them. Not thread-safe.
+ * time for a given number of secrets. Not thread-safe.
  */
 final class SignatureVerifier {
 
@@ -26,7 +26,7 @@ final class SignatureVerifier {
 	}
 
 	/**
-	 * Say whether the digits are the signature of what the buffer begins with.
+	 * Return whether the digits are a valid signature of the start of the buffer.
 	 * @param buffer holds the datagram
 	 * @param contentEnd where the signed bytes end
 	 * @param digitsStart where the digits begin
@@ -38,12 +38,12 @@ final class SignatureVerifier {
 	}
 
 	/**
-	 * Say whose signature of what the buffer begins with the digits are.
+	 * Find the secret with which the digits sign the start of the buffer.
 	 * @param buffer holds the datagram
 	 * @param contentEnd where the signed bytes end
 	 * @param digitsStart where the digits begin
 	 * @param digitsEnd where the digits end
-	 * @return which of the secrets made the signature, from 0, or -1 if none did
+	 * @return the zero-based index of the secret, or -1 if none matches
 	 */
 	int verifiedBy(byte[] buffer, int contentEnd, int digitsStart, int digitsEnd) {
 		if (digitsEnd - digitsStart != 2 * MAC_BYTES || !isHexadecimal(buffer, digitsStart, digitsEnd)) {

@@ -1,5 +1,6 @@
 /**
- * Announcements: datagram to value and back. Bytes in, values out, no I/O.
+ * Encodes and decodes announcements, leave messages, challenges and responses, without
+ * I/O.
  */
 @Internal
 @NullMarked
