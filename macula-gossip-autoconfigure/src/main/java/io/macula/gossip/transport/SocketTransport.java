@@ -15,7 +15,7 @@ import io.macula.gossip.multicast.GroupChannel;
 import io.macula.gossip.net.NamedHost;
 
 /**
- * The network of this machine.
+ * The production transport, which uses real sockets.
  */
 enum SocketTransport implements Transport {
 

@@ -15,12 +15,13 @@ import io.macula.gossip.multicast.AnnouncementChannel;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * All that a service has to do with the world outside. Thread-safe.
+ * The service's access to the network, the clock and scheduling, which tests can replace.
+ * Thread-safe.
  */
 public interface Transport {
 
 	/**
-	 * Return the transport of applications: sockets, and the system's clock.
+	 * Return the production transport, which uses sockets and the system clock.
 	 * @return the transport
 	 */
 	static Transport sockets() {
@@ -28,28 +29,28 @@ public interface Transport {
 	}
 
 	/**
-	 * Open what carries announcements.
-	 * @param group the group and the port
-	 * @param ttl how many routers datagrams may pass plus one
-	 * @param interfaces the interfaces to use; empty to have one chosen
-	 * @param format what the datagrams are written in
+	 * Open the channel for announcements.
+	 * @param group the multicast group and port
+	 * @param ttl the number of routers that datagrams may cross, plus one
+	 * @param interfaces the interfaces to use; empty to choose one automatically
+	 * @param format the wire format of the datagrams
 	 * @return an open channel
 	 */
 	AnnouncementChannel openChannel(InetSocketAddress group, int ttl, List<String> interfaces,
 			AnnouncementFormat format);
 
 	/**
-	 * Create what carries links; nothing happens yet.
-	 * @param settings how to link
-	 * @param listener hears of the links, on one thread, one call at a time
-	 * @return links that are not started
+	 * Create the link layer without starting it.
+	 * @param settings the link settings
+	 * @param listener receives link events, on one thread, one call at a time
+	 * @return the link layer, not yet started
 	 */
 	LinkLayer createLinks(DistributionSettings settings, DistributionListener listener);
 
 	/**
-	 * Say whether whoever is heard may be anybody, so that a node proves the key before
-	 * it is connected to.
-	 * @return whether it may; not where all is of this process
+	 * Return whether announcements may come from any host, so that a node must answer a
+	 * challenge before it is dialled.
+	 * @return {@code false} if all nodes run in this process
 	 */
 	boolean needsProof();
 
@@ -62,7 +63,7 @@ public interface Transport {
 	InetAddress[] lookUp(String host) throws UnknownHostException;
 
 	/**
-	 * Return the time, by default the system's.
+	 * Return the current time, by default from the system clock.
 	 * @return nanoseconds of a monotonic clock
 	 */
 	default long nanoTime() {
@@ -70,19 +71,20 @@ public interface Transport {
 	}
 
 	/**
-	 * Return what runs the loop that announces and judges, by default what was given.
-	 * @param configured the scheduler that the application gave
-	 * @return a scheduler, by the same clock
+	 * Return the scheduler for announcements and failure detection, by default the
+	 * configured one.
+	 * @param configured the application's scheduler
+	 * @return a scheduler that uses the same clock as this transport
 	 */
 	default TaskScheduler scheduler(TaskScheduler configured) {
 		return configured;
 	}
 
 	/**
-	 * Return what runs the service's own work in the background, for which a test can
-	 * wait; by default what was given.
-	 * @param executor runs it
-	 * @return an executor that has that one run what it is given
+	 * Wrap an executor of the service's background work, so that tests can wait for that
+	 * work. By default the executor is returned unchanged.
+	 * @param executor the executor that runs the work
+	 * @return an executor that delegates to the given one
 	 */
 	default Executor watched(Executor executor) {
 		return executor;
