@@ -17,9 +17,9 @@ import io.macula.gossip.net.IpLiteral;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hosts that the other node's certificate is for: the names and addresses among its
- * subject alternative names (RFC 9525). For the side that is connected to, since what the
- * JDK has for this knows only of servers.
+ * Checks a host against the DNS names and IP addresses in the subject alternative names
+ * of a peer's certificate (RFC 9525). The accepting side needs this class because the JDK
+ * verifies only the host names of servers.
  */
 final class CertificateHosts {
 
@@ -31,10 +31,11 @@ final class CertificateHosts {
 	}
 
 	/**
-	 * Say why a node cannot be on the host that its name tells.
-	 * @param session the session with it, in which it has shown its certificate
+	 * Check that the peer's certificate covers the host in its node name.
+	 * @param session the TLS session in which the peer presented its certificate
 	 * @param host the host
-	 * @return why, in words, or {@code null} if it can
+	 * @return the reason for rejecting the peer, or {@code null} if the certificate
+	 * matches
 	 */
 	static @Nullable String objection(SSLSession session, String host) {
 		try {
@@ -62,10 +63,10 @@ final class CertificateHosts {
 	}
 
 	/**
-	 * Say whether a name of a certificate is that of a host.
-	 * @param name a name, whose first label may be a {@code *}, or an address
+	 * Return whether a name from a certificate matches a host.
+	 * @param name an IP address, or a DNS name whose first label may be {@code *}
 	 * @param host the host
-	 * @return whether it is
+	 * @return whether they match
 	 */
 	static boolean matches(String name, String host) {
 		InetAddress address = IpLiteral.parse(host);

@@ -17,16 +17,16 @@ import io.macula.gossip.net.QuietClose;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pair of blocking streams to another node, over TCP or over TLS. Closing may come from
- * any thread, does not block, and ends whatever blocks in the streams.
+ * A pair of blocking streams to another node, over TCP or TLS. Any thread may close the
+ * connection. Closing does not block, and it unblocks pending reads and writes.
  *
- * @param input what the other node sends
- * @param output what is sent to it
- * @param headerLength how many bytes the length of a handshake message takes
- * @param remote the other node's address
- * @param readTimeout sets the most that one read may take
+ * @param input the stream from the peer
+ * @param output the stream to the peer
+ * @param headerLength the size of a handshake message's length prefix, in bytes
+ * @param remote the peer's address
+ * @param readTimeout sets the timeout of a single read
  * @param closer closes the connection
- * @param hostCheck knows whether the other node can be on a host
+ * @param hostCheck verifies the host in the peer's node name
  */
 public record Connection(InputStream input, OutputStream output, int headerLength, InetAddress remote,
 		ReadTimeout readTimeout, Closeable closer, HostCheck hostCheck) implements Closeable {
@@ -37,24 +37,24 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	}
 
 	/**
-	 * Return the connection that came in over a socket. Blocks for the handshake of TLS.
+	 * Create a connection from an accepted socket. Blocks during the TLS handshake.
 	 * @param socket the connected socket
-	 * @param tls the TLS, or {@code null} for none
+	 * @param tls the TLS settings, or {@code null} for plain TCP
 	 * @return the connection
-	 * @throws IOException if the socket is closed or there is no TLS session
+	 * @throws IOException if the socket is closed or the TLS handshake fails
 	 */
 	public static Connection accepted(Socket socket, @Nullable LinkTls tls) throws IOException {
 		return (tls != null) ? tls(TlsHandshake.run(tls, socket, false, ""), socket, tls.verifyHost()) : tcp(socket);
 	}
 
 	/**
-	 * Return the connection that this side made over a socket. Blocks for the handshake
-	 * of TLS.
+	 * Create a connection from a socket that this node dialled. Blocks during the TLS
+	 * handshake.
 	 * @param socket the connected socket
-	 * @param tls the TLS, or {@code null} for none
-	 * @param host the name of the other side's host
+	 * @param tls the TLS settings, or {@code null} for plain TCP
+	 * @param host the peer's host name
 	 * @return the connection
-	 * @throws IOException if the socket is closed or there is no TLS session
+	 * @throws IOException if the socket is closed or the TLS handshake fails
 	 */
 	public static Connection dialled(Socket socket, @Nullable LinkTls tls, String host) throws IOException {
 		return (tls != null) ? tls(TlsHandshake.run(tls, socket, true, host), socket, tls.verifyHost()) : tcp(socket);
@@ -67,9 +67,9 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	}
 
 	/**
-	 * Distribution over TLS has four-byte lengths from its first byte on, as OTP's
-	 * {@code inet_tls_dist} has. The socket to close is the carrier: closing the other
-	 * could wait for a peer that does not read.
+	 * Distribution over TLS uses four-byte length prefixes from the start, as OTP's
+	 * {@code inet_tls_dist} does. The connection closes the underlying TCP socket,
+	 * because closing the TLS socket could block on a peer that does not read.
 	 */
 	private static Connection tls(SSLSocket socket, Socket carrier, boolean verifyHost) throws IOException {
 		carrier.setTcpNoDelay(true);
@@ -79,8 +79,8 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	}
 
 	/**
-	 * Return what carries the handshake's messages.
-	 * @param deadline when the handshake has to be complete
+	 * Return a channel for the handshake messages.
+	 * @param deadline the deadline for the whole handshake
 	 * @return the channel
 	 */
 	public HandshakeChannel handshakeChannel(Deadline deadline) {
@@ -88,9 +88,10 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	}
 
 	/**
-	 * Say why the other node cannot be on the host that its name tells.
+	 * Verify the host in the peer's node name.
 	 * @param host the host
-	 * @return why, in words, or {@code null} if it can or nobody wants to know
+	 * @return the reason for rejecting the peer, or {@code null} if the host is valid or
+	 * verification is off
 	 */
 	public @Nullable String objection(String host) {
 		return this.hostCheck.objection(host);
@@ -102,9 +103,9 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	}
 
 	/**
-	 * Tell the other node that nothing more comes, behind what it was sent. Read on until
-	 * it closes the connection: to close it while something is unread would reset it, and
-	 * the other node would lose what it has not read.
+	 * Half-close the connection after the data already sent. The caller must keep reading
+	 * until the peer closes: closing with unread input would reset the connection, and
+	 * the peer would lose the data that it has not yet read.
 	 */
 	void endOutput() {
 		try {
@@ -114,14 +115,14 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 			}
 		}
 		catch (IOException ex) {
-			// Closed, then
+			// Fall back to a full close
 		}
 		close();
 	}
 
 	/**
-	 * Say whether this host has lost the address of the connection, so that nothing gets
-	 * through any more. Asks the system.
+	 * Return whether this host has lost the connection's local address, so that no data
+	 * can get through. Queries the operating system.
 	 */
 	boolean isCutOff() {
 		return this.closer instanceof Socket socket && LocalAddresses.lack(socket.getLocalAddress());
@@ -132,8 +133,8 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	}
 
 	/**
-	 * Close without waiting for the other node to acknowledge what it was sent, which it
-	 * may be unable to: it is reset, and sees at once that this is the end.
+	 * Reset the connection without waiting for the peer to acknowledge sent data, which
+	 * it may be unable to do. The peer sees the close immediately.
 	 */
 	public void abort() {
 		if (this.closer instanceof Socket socket) {
@@ -145,7 +146,7 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	}
 
 	/**
-	 * Sets the most that one read may take.
+	 * Sets the timeout of a single read.
 	 */
 	interface ReadTimeout {
 
@@ -154,7 +155,7 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	}
 
 	/**
-	 * Knows whether the other node can be on a host.
+	 * Verifies the host in the peer's node name.
 	 */
 	interface HostCheck {
 

@@ -16,20 +16,20 @@ import io.macula.gossip.net.QuietClose;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attempt to connect to a node, in one {@link Stage} at a time. The {@link LinkTable}
- * moves it from stage to stage, under the lock of the {@link LinkSlots}; whoever has done
- * with it may end it without. Safe for use by several threads.
+ * An outgoing connection attempt, which is in one {@link Stage} at a time. The {@link
+ * LinkTable} advances it under the {@link LinkSlots} lock, but it may be ended without
+ * that lock. Thread-safe.
  */
 public final class Dial {
 
 	/**
-	 * After how long a handshake that is not over is held up by something: by a full
-	 * queue of connections at the other node, most likely.
+	 * The time after which an unfinished handshake counts as stuck. The likely cause is a
+	 * full accept backlog on the peer.
 	 */
 	private static final long STUCK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	/**
-	 * The same for one that only the last answer is missing to.
+	 * The same limit for a handshake that only awaits the final acknowledgement.
 	 */
 	private static final long STUCK_AT_THE_END_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -44,7 +44,7 @@ public final class Dial {
 	private @Nullable Socket socket;
 
 	/**
-	 * Cancelled outside this object's monitor, as that waits for a lock of the timer's.
+	 * Cancelled outside this object's monitor, because cancelling takes the timer's lock.
 	 */
 	private final AtomicReference<@Nullable Future<?>> timeout = new AtomicReference<>();
 
@@ -58,31 +58,31 @@ public final class Dial {
 	}
 
 	/**
-	 * Return when the link was wanted first, as {@link System#nanoTime()} tells.
+	 * Return when the link was first requested, as a {@link System#nanoTime()} value.
 	 */
 	public long since() {
 		return this.since;
 	}
 
 	/**
-	 * Return where to connect, or {@code null} for where the node's name says.
+	 * Return where to connect, or {@code null} to use the host in the node name.
 	 */
 	public @Nullable Destination destination() {
 		return this.destination;
 	}
 
 	/**
-	 * Say whether the node has told its port itself, so that its EPMD is not asked.
+	 * Return whether the node advertised its port, so that no EPMD lookup is needed.
 	 */
 	public boolean isPortTold() {
 		return this.destination != null && this.destination.port() != 0;
 	}
 
 	/**
-	 * Return what the node may be proven.
-	 * @param cookies those of this node
-	 * @return the one that its destination names, or else each that is proven by
-	 * connecting
+	 * Return the cookies to try in the handshake.
+	 * @param cookies this node's cookies
+	 * @return the destination's cookie if it has one, otherwise all cookies used for
+	 * outgoing connections
 	 */
 	public List<Cookie> cookies(Cookies cookies) {
 		Cookie only = (this.destination != null) ? this.destination.cookie() : null;
@@ -90,9 +90,9 @@ public final class Dial {
 	}
 
 	/**
-	 * Check that the node that answers is the one that is meant.
-	 * @param node what it says of itself
-	 * @throws HandshakeException if it is another incarnation
+	 * Check that the responding node is the expected incarnation.
+	 * @param node the peer's handshake details
+	 * @throws HandshakeException if it is a different incarnation
 	 */
 	public void check(HandshakeNode node) throws HandshakeException {
 		if (this.destination != null && this.destination.incarnation() != 0
@@ -103,7 +103,7 @@ public final class Dial {
 	}
 
 	/**
-	 * Set what is closed when the attempt comes to nothing.
+	 * Set the socket to close if the attempt fails.
 	 * @param socket the socket
 	 */
 	public synchronized void use(Socket socket) {
@@ -114,7 +114,8 @@ public final class Dial {
 	}
 
 	/**
-	 * Set what ends the attempt when it takes too long, and is no longer needed after it.
+	 * Set the task that times out this attempt. The task is cancelled when the attempt
+	 * ends.
 	 * @param timeout the task
 	 */
 	public void limit(Future<?> timeout) {
@@ -131,8 +132,9 @@ public final class Dial {
 	}
 
 	/**
-	 * Say whether another attempt may take its place: it has ended, or what limits it has
-	 * run. Whoever should have taken it out may have had no memory for that.
+	 * Return whether another attempt may replace this one, because it has ended or its
+	 * timeout task has run. The thread that should have removed it may have run out of
+	 * memory.
 	 */
 	boolean isOver() {
 		Future<?> timeout = this.timeout.get();
@@ -144,9 +146,10 @@ public final class Dial {
 	}
 
 	/**
-	 * Let the other node know of the attempt.
-	 * @param now the time, in nanoseconds of a monotonic clock
-	 * @return whether the attempt goes on
+	 * Record that this node's name is about to be sent, which makes the attempt known to
+	 * the peer.
+	 * @param now the current time, in monotonic nanoseconds
+	 * @return whether the attempt continues
 	 */
 	synchronized boolean begin(long now) {
 		if (this.stage instanceof Stage.Preparing) {
@@ -156,9 +159,10 @@ public final class Dial {
 	}
 
 	/**
-	 * Let the other node make the connection the link.
-	 * @param now the time, in nanoseconds of a monotonic clock
-	 * @return whether the attempt goes on
+	 * Record that the challenge reply is about to be sent, which allows the peer to make
+	 * this connection the link.
+	 * @param now the current time, in monotonic nanoseconds
+	 * @return whether the attempt continues
 	 */
 	synchronized boolean prove(long now) {
 		if (this.stage instanceof Stage.Named) {
@@ -168,8 +172,8 @@ public final class Dial {
 	}
 
 	/**
-	 * Go back to where the other node knows of nothing.
-	 * @return whether the attempt goes on
+	 * Return to the stage in which the peer does not know of the attempt.
+	 * @return whether the attempt continues
 	 */
 	synchronized boolean pause() {
 		if (isNamed()) {
@@ -179,8 +183,8 @@ public final class Dial {
 	}
 
 	/**
-	 * Give way to a connection of the other node.
-	 * @return whether the attempt waits for the outcome of such a connection
+	 * Yield to an incoming connection from the peer.
+	 * @return whether the attempt now waits for the outcome of that connection
 	 */
 	synchronized boolean giveWay() {
 		if (this.stage instanceof Stage.Preparing || isNamed()) {
@@ -191,8 +195,8 @@ public final class Dial {
 	}
 
 	/**
-	 * Leave the connection to a link.
-	 * @return whether the attempt has gone on until now
+	 * Hand the connection over to a link.
+	 * @return whether the attempt was still active
 	 */
 	synchronized boolean succeed() {
 		if (isProving()) {
@@ -202,7 +206,7 @@ public final class Dial {
 	}
 
 	/**
-	 * End the attempt, whatever has come of it.
+	 * End the attempt, whatever its outcome.
 	 */
 	public void end() {
 		synchronized (this) {
@@ -215,8 +219,8 @@ public final class Dial {
 	}
 
 	/**
-	 * Not so that what was lost of it is sent again: the other node could make it the
-	 * link still, while the two have another.
+	 * Reset the socket so that lost segments are not retransmitted. Otherwise the peer
+	 * could still make this connection the link while the two nodes use another.
 	 */
 	private void closeSocket() {
 		if (this.socket != null) {
@@ -225,22 +229,22 @@ public final class Dial {
 	}
 
 	/**
-	 * Say whether the other node knows of the attempt, and it goes on.
+	 * Return whether the attempt is active and known to the peer.
 	 */
 	synchronized boolean isNamed() {
 		return this.stage instanceof Stage.Named || isProving();
 	}
 
 	/**
-	 * Say whether the other node may make it the link.
+	 * Return whether the peer may make this connection the link.
 	 */
 	synchronized boolean isProving() {
 		return this.stage instanceof Stage.Proving;
 	}
 
 	/**
-	 * Say whether the other node should have answered long ago.
-	 * @param now the time, in nanoseconds of a monotonic clock
+	 * Return whether the peer's reply is long overdue.
+	 * @param now the current time, in monotonic nanoseconds
 	 */
 	synchronized boolean isStuck(long now) {
 		return (this.stage instanceof Stage.Named named && now - named.since() > STUCK_NANOS)
@@ -252,59 +256,60 @@ public final class Dial {
 	}
 
 	/**
-	 * Say whether there is nothing left to do for the attempt.
+	 * Return whether the attempt has yielded or failed, so that no work remains.
 	 */
 	public synchronized boolean isCancelled() {
 		return this.stage instanceof Stage.Yielded || this.stage instanceof Stage.Ended;
 	}
 
 	/**
-	 * How far an attempt has come.
+	 * The progress of an attempt.
 	 */
 	private sealed interface Stage {
 
 		/**
-		 * It awaits its turn, an address, a connection: the other node knows of nothing.
+		 * The attempt is queued, resolving the address or connecting. The peer does not
+		 * know of it yet.
 		 */
 		record Preparing() implements Stage {
 
 		}
 
 		/**
-		 * Our name is on its way to the other node, so that it knows of us.
+		 * This node's name has been sent, so the peer knows of the attempt.
 		 *
-		 * @param since when it left, in nanoseconds of a monotonic clock
+		 * @param since when the name was sent, in monotonic nanoseconds
 		 */
 		record Named(long since) implements Stage {
 
 		}
 
 		/**
-		 * Our answer to the other node's challenge is on its way, with which that can
-		 * make the connection the link.
+		 * The challenge reply has been sent, so the peer can make this connection the
+		 * link.
 		 *
-		 * @param since when it left, in nanoseconds of a monotonic clock
+		 * @param since when the reply was sent, in monotonic nanoseconds
 		 */
 		record Proving(long since) implements Stage {
 
 		}
 
 		/**
-		 * It has given way to a connection of the other node, and waits for its outcome.
+		 * The attempt has yielded to an incoming connection and awaits its outcome.
 		 */
 		record Yielded() implements Stage {
 
 		}
 
 		/**
-		 * It has led to a link.
+		 * The attempt has established a link.
 		 */
 		record Linked() implements Stage {
 
 		}
 
 		/**
-		 * It has come to nothing.
+		 * The attempt has ended without a link.
 		 */
 		record Ended() implements Stage {
 

@@ -4,21 +4,21 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection that came in and is in its handshake. Equal to itself alone.
+ * An incoming connection whose handshake is in progress. Compared by identity.
  */
 public final class IncomingHandshake {
 
 	private final NodeName peer;
 
 	/**
-	 * The link that it may replace, as the other node holds it for dead. The
-	 * {@link LinkSlots} guard it.
+	 * The existing link that this connection may replace, because the peer considers it
+	 * dead. Guarded by the {@link LinkSlots} lock.
 	 */
 	public @Nullable Link replaces;
 
 	/**
-	 * The attempt of ours that has waited for it for long enough, and has told the other
-	 * node our name since. The {@link LinkSlots} guard it.
+	 * The outgoing attempt that timed out waiting for this handshake and has since sent
+	 * this node's name. Guarded by the {@link LinkSlots} lock.
 	 */
 	@Nullable Dial overtakenBy;
 

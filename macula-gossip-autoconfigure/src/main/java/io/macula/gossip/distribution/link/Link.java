@@ -30,12 +30,13 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to another node after the handshake: messages in frames with a length of
- * four bytes, an empty frame being a tick. One thread reads, one writes; the writer sends
- * a tick when it had nothing else to send for a quarter of the tick time, or to answer
- * one; the reader closes the link when nothing came for the whole of it, or when a write
- * has not moved for as long. Safe for use by several threads; nothing blocks but sending
- * with a time to wait.
+ * An established connection to another node. Messages travel in frames with a four-byte
+ * length prefix, and an empty frame is a tick.
+ * <p>
+ * Each link has a reader thread and a writer thread. The writer sends a tick after being
+ * idle for a quarter of the tick time, or in reply to a tick. The reader closes the link
+ * when nothing arrives, or a write makes no progress, for the whole tick time.
+ * Thread-safe; only sending with a timeout blocks.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected
  * Nodes".
@@ -73,12 +74,12 @@ public final class Link {
 	private final AtomicReference<@Nullable String> closeReason = new AtomicReference<>();
 
 	/**
-	 * Create a link on which nothing is read or written yet.
-	 * @param peer the node at its other end
-	 * @param cookie what both have proven
-	 * @param connection the connection, right behind the handshake
-	 * @param settings tell how long a node may be silent, and what it may cost
-	 * @param receiver takes what arrives
+	 * Create a link that is not yet reading or writing.
+	 * @param peer the remote node
+	 * @param cookie the cookie that both nodes authenticated with
+	 * @param connection the connection, positioned just after the handshake
+	 * @param settings the tick time and resource limits
+	 * @param receiver receives incoming messages
 	 */
 	public Link(HandshakeNode peer, Cookie cookie, Connection connection, DistributionSettings settings,
 			LinkReceiver receiver) {
@@ -119,7 +120,9 @@ public final class Link {
 				this.peer.takesReadiness(), this.cookie, this.peer.environment());
 	}
 
-	/** Return what processes of the other node watch here. */
+	/**
+	 * Return the monitors and process links that the peer has set on local processes.
+	 */
 	public RemoteMonitors watches() {
 		return this.watches;
 	}
@@ -129,7 +132,7 @@ public final class Link {
 	}
 
 	/**
-	 * Start to read and to write, or close the link.
+	 * Start the reader and writer threads, or close the link if that fails.
 	 */
 	public void start(LinkThreads threads) {
 		String name = "gossip-link-" + this.peer.name();
@@ -149,10 +152,10 @@ public final class Link {
 	}
 
 	/**
-	 * Have a message written, behind those that wait. Does not wait for room.
-	 * @param frame the message without its length
-	 * @return whether it will be: not if the link has ended or too much waits already
-	 * @throws MessageTooLargeException if it is larger than the link carries
+	 * Queue a message without blocking.
+	 * @param frame the message, without its length prefix
+	 * @return {@code false} if the link is closed or the queue is full
+	 * @throws MessageTooLargeException if the message exceeds the link's size limit
 	 */
 	public boolean send(byte[] frame) {
 		requireFits(frame);
@@ -160,11 +163,11 @@ public final class Link {
 	}
 
 	/**
-	 * Have an answer written, behind the messages that wait, even where they are so many
-	 * that a further one would have to. Does not wait for room.
-	 * @param frame the message without its length
-	 * @return whether it will be: not if the link has ended or too much waits already
-	 * @throws MessageTooLargeException if it is larger than the link carries
+	 * Queue a reply behind the pending messages, without blocking. Replies have reserved
+	 * capacity, so they fit when an ordinary message would have to wait.
+	 * @param frame the message, without its length prefix
+	 * @return {@code false} if the link is closed or the queue is full
+	 * @throws MessageTooLargeException if the message exceeds the link's size limit
 	 */
 	public boolean sendAnswer(byte[] frame) {
 		requireFits(frame);
@@ -176,12 +179,11 @@ public final class Link {
 	}
 
 	/**
-	 * Have a message written, behind those that wait, and wait for room.
-	 * @param frame the message without its length
+	 * Queue a message, waiting for space if necessary.
+	 * @param frame the message, without its length prefix
 	 * @param nanos how long to wait, in nanoseconds
-	 * @return whether it will be; {@code false} if the link has ended or there was no
-	 * room in time
-	 * @throws MessageTooLargeException if it is larger than the link carries
+	 * @return {@code false} if the link is closed or no space became free in time
+	 * @throws MessageTooLargeException if the message exceeds the link's size limit
 	 */
 	public boolean send(byte[] frame, long nanos) throws InterruptedException {
 		requireFits(frame);
@@ -189,10 +191,10 @@ public final class Link {
 	}
 
 	/**
-	 * Have written what keeps the link and its processes going, before messages that
-	 * wait. Closes the link of a node that asks for more than it reads.
-	 * @param frame the message without its length
-	 * @return whether the link was open
+	 * Queue a control message ahead of pending data. Closes the link if the queue is
+	 * full, which means that the peer sends requests faster than it reads the responses.
+	 * @param frame the message, without its length prefix
+	 * @return whether the link is still open
 	 */
 	public boolean sendControl(byte[] frame) {
 		if (isOpen() && !this.outgoing.offerControl(frame)) {
@@ -202,12 +204,12 @@ public final class Link {
 	}
 
 	/**
-	 * Have written what a process is like now, before messages that wait and instead of
-	 * what was said of it before and waits as well.
-	 * @param process the process
-	 * @param frame the message without its length
+	 * Queue a state update ahead of pending data. It replaces any update for the same
+	 * process that is still queued.
+	 * @param process the process name
+	 * @param frame the message, without its length prefix
 	 * @return whether the link was open
-	 * @throws MessageTooLargeException if it is larger than the link carries
+	 * @throws MessageTooLargeException if the message exceeds the link's size limit
 	 */
 	public boolean sendState(String process, byte[] frame) {
 		requireFits(frame);
@@ -215,9 +217,9 @@ public final class Link {
 	}
 
 	/**
-	 * Require that a message is no larger than the link carries.
-	 * @param frame the message without its length
-	 * @throws MessageTooLargeException if it is
+	 * Check that a message is within the link's size limit.
+	 * @param frame the message, without its length prefix
+	 * @throws MessageTooLargeException if the message exceeds the link's size limit
 	 */
 	public void requireFits(byte[] frame) {
 		if (frame.length > this.limits.sentBytes()) {
@@ -226,9 +228,9 @@ public final class Link {
 	}
 
 	/**
-	 * Return a future that completes when the other node next shows that it is alive:
-	 * bytes arrive, or it reads data that had to wait. Completed on a thread of the link,
-	 * which must not be held up.
+	 * Return a future that completes at the peer's next sign of life: bytes arrive, or
+	 * the peer reads data that was blocked. It completes on one of the link's threads, so
+	 * callbacks must not block.
 	 */
 	public CompletableFuture<Void> nextActivity() {
 		return Objects.requireNonNull(
@@ -254,21 +256,23 @@ public final class Link {
 		}
 	}
 
-	/** Say whether nothing waits to be written any more. */
+	/**
+	 * Return whether the link has nothing left to write.
+	 */
 	boolean isWritten() {
 		return !isOpen() || this.writer.isIdle();
 	}
 
 	/**
-	 * Close the link. The first reason counts.
+	 * Close the link. Only the first reason is kept.
 	 */
 	public void close(String reason) {
 		end(reason, this.connection::close);
 	}
 
 	/**
-	 * End the link behind what was written. What the other node still sends is read and
-	 * dropped, until it closes the connection or {@link #release()} does.
+	 * Close the link gracefully, after the data already written. Further input is read
+	 * and discarded until the peer or {@link #release()} closes the connection.
 	 */
 	void finish(String reason) {
 		end(reason, this.connection::endOutput);
@@ -279,19 +283,23 @@ public final class Link {
 	}
 
 	/**
-	 * Say whether nothing gets through to the other node any more, as the system tells.
+	 * Return whether this host has lost the link's local address, so that no data can
+	 * reach the peer.
 	 */
 	boolean isCutOff() {
 		return this.connection.isCutOff();
 	}
 
-	/** Close the connection of a link that has ended. */
+	/**
+	 * Close the connection of a link that has already ended.
+	 */
 	void release() {
 		this.connection.close();
 	}
 
 	/**
-	 * Close the link to a node that does not answer. The first reason counts.
+	 * Close the link to an unresponsive node by resetting the connection. Only the first
+	 * reason is kept.
 	 */
 	public void abort(String reason) {
 		end(reason, this.connection::abort);
@@ -339,7 +347,8 @@ public final class Link {
 	}
 
 	/**
-	 * Whoever closed it may have had no memory to tell so.
+	 * Clean up and notify the receiver again, because the thread that closed the link may
+	 * have run out of memory before doing so.
 	 */
 	private void readerEnded() {
 		close("the link's reader thread ended");
@@ -349,7 +358,7 @@ public final class Link {
 	}
 
 	/**
-	 * Drop messages that come too slowly, and the link if what it is sent does not move.
+	 * Abort the link if its output has stalled, and drop messages that arrive too slowly.
 	 */
 	private void look() {
 		if (this.output.stalls() >= IdleTimeoutInput.QUARTERS) {

@@ -4,17 +4,17 @@ import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.frame.ByteBudget;
 
 /**
- * What the messages of all links may take.
+ * The memory budgets that all links share.
  *
- * @param incoming for those that come in, until they are handled
- * @param outgoing for those that wait to be sent
- * @param control for what keeps the links going and waits to be sent
+ * @param incoming the budget for received messages, until they are handled
+ * @param outgoing the budget for queued outgoing messages
+ * @param control the budget for queued outgoing control frames
  */
 public record LinkMemory(ByteBudget incoming, ByteBudget outgoing, ByteBudget control) {
 
 	/**
-	 * The part of the bytes for messages that wait to be sent, beyond them, that is for
-	 * control.
+	 * The divisor that derives the control budget from the outgoing budget. The control
+	 * budget is additional to it.
 	 */
 	private static final int CONTROL_PART = 4;
 

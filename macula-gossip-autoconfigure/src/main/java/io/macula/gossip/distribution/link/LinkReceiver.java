@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import io.macula.gossip.distribution.frame.ByteBudget;
 
 /**
- * Takes what links bring.
+ * Receives the messages and close notifications of links.
  */
 public interface LinkReceiver {
 
@@ -17,27 +17,28 @@ public interface LinkReceiver {
 	LinkMemory memory();
 
 	/**
-	 * A message arrived. Called on the link's reader thread, which has to be back soon.
+	 * Handle a message. Called on the link's reader thread, so it must return quickly.
 	 * @param link the link
-	 * @param frame the message without its length
-	 * @param share the memory that it holds, given back after this unless it was handed
-	 * over
-	 * @throws IOException if it is no message; the link is closed then
+	 * @param frame the message, without its length prefix
+	 * @param share the message's memory reservation, released after this call unless it
+	 * was handed over
+	 * @throws IOException if the frame is malformed, which closes the link
 	 */
 	void received(Link link, ByteBuffer frame, ByteBudget.Share share) throws IOException;
 
 	/**
-	 * A message is skipped. Called as {@code received} is.
+	 * Handle a dropped message. Called on the link's reader thread, so it must return
+	 * quickly.
 	 * @param link the link
-	 * @param beginning how it begins, as far as it was read
-	 * @param reason why, in words
+	 * @param beginning the part of the message that was read
+	 * @param reason why the message was dropped
 	 */
 	void dropped(Link link, ByteBuffer beginning, String reason);
 
 	/**
-	 * A link was closed. Called on any thread, and again when its reader has ended.
+	 * Handle a closed link. Called on any thread, and again when the reader thread ends.
 	 * @param link the link
-	 * @param reason why, in words
+	 * @param reason why the link was closed
 	 */
 	void closed(Link link, String reason);
 

@@ -11,49 +11,50 @@ import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What there is with one other node. The {@link LinkSlots} guard it.
+ * The connection state for one peer: its link, the outgoing attempt and the incoming
+ * handshakes. Guarded by the {@link LinkSlots} lock.
  */
 final class LinkSlot {
 
 	/**
-	 * Connections from it that are in their handshake.
+	 * The peer's incoming connections whose handshakes are in progress.
 	 */
 	final Set<IncomingHandshake> accepting = new HashSet<>();
 
 	/**
-	 * Our attempt to connect to it.
+	 * The outgoing connection attempt.
 	 */
 	@Nullable Dial dial;
 
 	/**
-	 * The link to it.
+	 * The current link.
 	 */
 	@Nullable Link link;
 
 	/**
-	 * What the node has told of itself over the link, if the listener has yet to hear it.
+	 * The latest metadata received on the link, until it is delivered to the listener.
 	 */
 	private AtomicReference<@Nullable Term> introduction = new AtomicReference<>();
 
 	/**
-	 * Whether the listener has been told of the link.
+	 * Whether the link has been reported to the listener.
 	 */
 	boolean announced;
 
 	/**
-	 * Whether somebody asked for a connection and was not told what came of it, since the
-	 * link that is not announced yet took its place.
+	 * Whether a connect request still awaits its outcome, because a link that has not
+	 * been reported yet superseded it.
 	 */
 	boolean answerOwed;
 
 	/**
-	 * Decide about a connection. Of two at once that goes on which the node with the
-	 * greater name has made, unless it has waited long for an answer: then both do, until
-	 * that node lets the other one make either of them the link. An attempt of ours that
-	 * the other node cannot know of yet waits for the outcome.
-	 * @param acceptance the connection
-	 * @param self our name
-	 * @param now the time, in nanoseconds of a monotonic clock
+	 * Choose the handshake status for an incoming connection. In a simultaneous connect,
+	 * the connection from the node with the greater name wins. If that attempt is stuck,
+	 * both continue until that node lets its peer make one of them the link. An outgoing
+	 * attempt that the peer cannot know of yet waits for the outcome.
+	 * @param acceptance the incoming connection
+	 * @param self this node's name
+	 * @param now the current time, in monotonic nanoseconds
 	 * @return the status to send
 	 */
 	HandshakeStatus arrive(IncomingHandshake acceptance, NodeName self, long now) {
@@ -71,9 +72,9 @@ final class LinkSlot {
 	}
 
 	/**
-	 * Have an attempt of ours tell the other node our name, whatever that has under way
-	 * itself.
-	 * @return whether the attempt goes on
+	 * Let an outgoing attempt send this node's name, regardless of any incoming
+	 * handshakes from the peer.
+	 * @return whether the attempt continues
 	 */
 	boolean begin(Dial attempt, long now) {
 		boolean begun = this.dial == attempt && attempt.begin(now);
@@ -84,8 +85,8 @@ final class LinkSlot {
 	}
 
 	/**
-	 * Say whether an attempt of ours has a connection of the other node beside it that it
-	 * has not waited for in vain.
+	 * Return whether an outgoing attempt must wait for an incoming handshake. Handshakes
+	 * that it has already timed out on do not count.
 	 */
 	boolean isHeldUp(Dial attempt) {
 		return this.dial == attempt
@@ -93,19 +94,19 @@ final class LinkSlot {
 	}
 
 	/**
-	 * Say whether an attempt of ours has to wait for such a connection before it lets the
-	 * other node make it the link: where ours is the greater name. A BEAM node that has
-	 * answered has given up its own.
+	 * Return whether an outgoing attempt must wait for an incoming handshake before it
+	 * sends the challenge reply. This applies only if this node has the greater name, and
+	 * not to a BEAM peer, which has abandoned its own attempt once it responds.
 	 */
 	boolean mayNotProve(Dial attempt, HandshakeNode peer, NodeName self) {
 		return peer.introducesItself() && self.compareTo(peer.name()) > 0 && isHeldUp(attempt);
 	}
 
 	/**
-	 * Say whether a connection may become the link. Not where ours is the greater name
-	 * and our own attempt may become it: the two nodes would choose one each, and be left
-	 * with none. Nor where the other node gives it up as soon as it knows of our attempt,
-	 * as a BEAM node does.
+	 * Return whether an incoming connection may become the link. It may not if this node
+	 * has the greater name and its outgoing attempt can still become the link: the nodes
+	 * would choose different connections and lose both. Nor may it if the peer abandons
+	 * the connection on learning of the outgoing attempt, as a BEAM node does.
 	 */
 	boolean isFreeFor(IncomingHandshake acceptance, HandshakeNode peer, NodeName self, long now) {
 		if (this.dial != null && self.compareTo(peer.name()) > 0) {
@@ -119,8 +120,8 @@ final class LinkSlot {
 	}
 
 	/**
-	 * Tell the listener what the node has told of itself: the newest alone, where it has
-	 * yet to hear the one before.
+	 * Pass the peer's metadata to the listener, replacing any earlier metadata that has
+	 * not been delivered yet.
 	 */
 	void introduce(NodeName node, Term told, ListenerThread listenerThread) {
 		AtomicReference<@Nullable Term> newest = this.introduction;
@@ -145,7 +146,8 @@ final class LinkSlot {
 	}
 
 	/**
-	 * Take the link out, if there is one, and tell the listener what it has to know.
+	 * Remove the link, if any, and notify the listener of the lost link or failed connect
+	 * request.
 	 */
 	void removeLink(String reason, ListenerThread listenerThread) {
 		Link removed = this.link;

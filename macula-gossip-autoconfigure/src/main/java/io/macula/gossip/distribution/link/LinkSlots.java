@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import io.macula.gossip.NodeName;
 
 /**
- * What there is with each other node, for one thread at a time. Safe for use by several
- * threads; what they do with it must not wait.
+ * Holds a {@link LinkSlot} for each peer and guards them all with one lock. Thread-safe;
+ * actions run under the lock and must not block.
  */
 final class LinkSlots {
 
@@ -22,10 +22,10 @@ final class LinkSlots {
 	private final Map<NodeName, LinkSlot> slots = new HashMap<>();
 
 	/**
-	 * Do something with what there is with a node.
+	 * Run an action on a peer's slot.
 	 * @param peer the node
-	 * @param action what to do
-	 * @return what it returns
+	 * @param action the action to run
+	 * @return the action's result
 	 */
 	<T, X extends Exception> T with(NodeName peer, Action<LinkSlot, T, X> action) throws X {
 		this.lock.lock();
@@ -38,12 +38,13 @@ final class LinkSlots {
 	}
 
 	/**
-	 * Do something with what there is with a node, once nothing holds it up any more.
+	 * Wait until a peer's slot is no longer blocked or the timeout expires, then run an
+	 * action on it.
 	 * @param peer the node
-	 * @param heldUp says whether something does
-	 * @param nanos how long to wait for that, in nanoseconds
-	 * @param action what to do
-	 * @return what it returns
+	 * @param heldUp tests whether to keep waiting
+	 * @param nanos the maximum wait, in nanoseconds
+	 * @param action the action to run
+	 * @return the action's result
 	 */
 	<T, X extends Exception> T with(NodeName peer, Predicate<LinkSlot> heldUp, long nanos,
 			Action<LinkSlot, T, X> action) throws X, InterruptedException {
@@ -61,9 +62,9 @@ final class LinkSlots {
 	}
 
 	/**
-	 * Do something with what there is with all nodes.
-	 * @param action what to do
-	 * @return what it returns
+	 * Run an action on all slots.
+	 * @param action the action to run
+	 * @return the action's result
 	 */
 	<T> T withAll(Action<Collection<LinkSlot>, T, RuntimeException> action) {
 		this.lock.lock();
@@ -76,10 +77,11 @@ final class LinkSlots {
 	}
 
 	/**
-	 * Say whether there are so many links of a kind. Called for each attempt and each
-	 * connection, so they are counted only where there may be.
-	 * @param number how many
-	 * @param counted says which links count
+	 * Return whether at least the given number of links match. This runs for every
+	 * outgoing attempt and incoming connection, so it counts only if there are enough
+	 * slots.
+	 * @param number the threshold
+	 * @param counted selects the links to count
 	 */
 	boolean hasLinks(int number, Predicate<Link> counted) {
 		this.lock.lock();
@@ -98,7 +100,7 @@ final class LinkSlots {
 	}
 
 	/**
-	 * Have those who are held up look again.
+	 * Wake waiting threads so that they check their conditions again.
 	 */
 	void changed() {
 		this.lock.lock();
@@ -127,11 +129,11 @@ final class LinkSlots {
 	}
 
 	/**
-	 * Something to do that returns something.
+	 * A function that may throw a checked exception.
 	 *
-	 * @param <S> what to do it with
-	 * @param <T> what it returns
-	 * @param <X> what it throws
+	 * @param <S> the argument type
+	 * @param <T> the result type
+	 * @param <X> the exception type
 	 */
 	interface Action<S, T, X extends Exception> {
 

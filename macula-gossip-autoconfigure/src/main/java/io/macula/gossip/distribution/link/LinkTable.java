@@ -18,31 +18,31 @@ import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is linked, whom we connect to and who connects to us, so that two nodes have one
- * link at most, whichever of them connected. Safe for use by several threads; nothing is
- * called or closed under the lock that could wait.
+ * Tracks links, outgoing attempts and incoming handshakes, so that two nodes have at most
+ * one link, whichever of them connects. Thread-safe; no blocking call or close runs under
+ * the lock.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Distribution Handshake",
- * on simultaneous connects; what it leaves open is done as in {@code net_kernel}.
+ * on simultaneous connects. Unspecified cases follow {@code net_kernel}.
  */
 public final class LinkTable {
 
 	/**
-	 * How long an attempt of ours waits for one of the other node, each time that it
-	 * does. Without a limit anyone who uses its name could hold us up.
+	 * The limit on each wait of an outgoing attempt for an incoming handshake. Without
+	 * it, anyone who claims the peer's name could block the attempt.
 	 */
 	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/**
-	 * How long all other nodes together have to read their last responses.
+	 * The total time that peers have to read their last responses on shutdown.
 	 */
 	private static final long CLOSE_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	private static final long CLOSE_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
 	/**
-	 * The most that one step counts for, so that a pause of this process is not held
-	 * against other nodes.
+	 * The maximum time that one polling step counts towards the close timeout, so that a
+	 * pause of this process does not use up the peers' time.
 	 */
 	private static final long MAX_CLOSE_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -64,12 +64,12 @@ public final class LinkTable {
 
 	/**
 	 * Create a table.
-	 * @param self name of this node
-	 * @param maxLinks how many links there may be
-	 * @param maxPerHost how many of them one address may have by the cookie that
-	 * everybody knows
-	 * @param listener hears of the links
-	 * @param clock tells the time, in nanoseconds of a monotonic clock
+	 * @param self this node's name
+	 * @param maxLinks the maximum number of links
+	 * @param maxPerHost the maximum number of links per address that use a publicly known
+	 * cookie
+	 * @param listener receives link events
+	 * @param clock supplies the time, in monotonic nanoseconds
 	 */
 	public LinkTable(NodeName self, int maxLinks, int maxPerHost, ListenerThread listener, LongSupplier clock) {
 		this.self = self;
@@ -80,13 +80,13 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Note an attempt to connect, if it is wanted: there is no link yet and no other
+	 * Register an outgoing attempt, unless the peer already has a link or an active
 	 * attempt.
 	 */
 	public boolean offer(Dial dial) {
 		return this.slots.with(dial.peer(), (slot) -> {
 			if (this.closed || slot.link != null || (slot.dial != null && !slot.dial.isOver())) {
-				// One that is about to be taken out answers as well
+				// A link that is about to be removed must also report an outcome
 				slot.answerOwed |= slot.link != null && (!slot.announced || !slot.link.isOpen());
 				return false;
 			}
@@ -97,9 +97,10 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Ask whether to tell the other node our name now. Waits while it does so itself.
+	 * Return whether an attempt may send this node's name. First waits for any incoming
+	 * handshake from the peer.
 	 * @param dial the attempt
-	 * @return whether the attempt goes on
+	 * @return whether the attempt continues
 	 */
 	public boolean begin(Dial dial) throws InterruptedException {
 		return this.slots.with(dial.peer(), (slot) -> slot.isHeldUp(dial), PATIENCE_NANOS,
@@ -107,10 +108,11 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Ask whether to let the other node make our connection the link now. Waits while a
-	 * connection of its own may become it.
+	 * Check that an attempt may send the challenge reply, which lets the peer make the
+	 * connection the link. First waits while an incoming connection could become the
+	 * link.
 	 * @param dial the attempt
-	 * @param peer what the other node says of itself
+	 * @param peer the peer's handshake details
 	 * @throws HandshakeException if the attempt was ended
 	 */
 	public void prove(Dial dial, HandshakeNode peer) throws HandshakeException, InterruptedException {
@@ -127,7 +129,7 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Take note that an attempt has ended its connection and will make another.
+	 * Record that an attempt has closed its connection and will reconnect.
 	 * @param dial the attempt
 	 */
 	public void pause(Dial dial) {
@@ -135,7 +137,7 @@ public final class LinkTable {
 	}
 
 	/**
-	 * End the connection of an attempt in the hope of the other node's own.
+	 * Close an attempt's connection in favour of an incoming connection from the peer.
 	 * @param dial the attempt
 	 */
 	public void yield(Dial dial) {
@@ -143,9 +145,9 @@ public final class LinkTable {
 	}
 
 	/**
-	 * End an attempt, unless it has led to a link or has given way.
+	 * Fail an attempt, unless it has established a link or yielded.
 	 * @param dial the attempt
-	 * @param reason why, in words
+	 * @param reason the failure reason to report
 	 */
 	public void fail(Dial dial, String reason) {
 		this.slots.with(dial.peer(), (slot) -> !dial.hasYielded() && drop(slot, dial, reason));
@@ -153,9 +155,9 @@ public final class LinkTable {
 	}
 
 	/**
-	 * End an attempt whose time is over, unless it has led to a link.
+	 * Fail an attempt that has timed out, unless it has established a link.
 	 * @param dial the attempt
-	 * @param reason what to say, in words
+	 * @param reason the failure reason to report
 	 */
 	public void expire(Dial dial, String reason) {
 		this.slots.with(dial.peer(), (slot) -> drop(slot, dial, reason));
@@ -172,8 +174,9 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Decide about a node that connects to us and has proven nothing yet.
-	 * @param acceptance its connection
+	 * Register an incoming connection that is not yet authenticated, and choose its
+	 * handshake status.
+	 * @param acceptance the incoming connection
 	 * @return {@code OK}, {@code OK_SIMULTANEOUS}, {@code NOK} or {@code ALIVE}
 	 */
 	public HandshakeStatus arrive(IncomingHandshake acceptance) {
@@ -181,14 +184,14 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Say whether a node connects to us and has not ended its handshake.
+	 * Return whether an incoming handshake from a node is in progress.
 	 */
 	public boolean isAccepting(NodeName peer) {
 		return this.slots.with(peer, (slot) -> !slot.accepting.isEmpty());
 	}
 
 	/**
-	 * Take note that the handshake of a connection is over.
+	 * Record that an incoming handshake has ended.
 	 * @param acceptance the connection
 	 */
 	public void leave(IncomingHandshake acceptance) {
@@ -197,20 +200,23 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Make a link the one to its node, before anyone is told so.
+	 * Make a dialled link the current link to its node. Call this before reporting the
+	 * link.
 	 * @param link the link
-	 * @param dial the attempt of ours that led to it
-	 * @throws HandshakeException if there is another link or no room, or it was ended
+	 * @param dial the attempt that established it
+	 * @throws HandshakeException if another link exists, a link limit is reached or the
+	 * attempt was ended
 	 */
 	public void claim(Link link, Dial dial) throws HandshakeException {
 		claim(link, (slot) -> slot.link == null && slot.dial == dial && dial.succeed());
 	}
 
 	/**
-	 * Make a link the one to its node, before the other side is told so or anyone else.
+	 * Make an accepted link the current link to its node. Call this before acknowledging
+	 * it to the peer or reporting it.
 	 * @param link the link
-	 * @param acceptance the connection that led to it
-	 * @throws HandshakeException if there is another link than the one it may replace
+	 * @param acceptance the incoming connection that established it
+	 * @throws HandshakeException if a link exists other than the one that it may replace
 	 */
 	public void claim(Link link, IncomingHandshake acceptance) throws HandshakeException {
 		claim(link, (slot) -> slot.isFreeFor(acceptance, link.peer(), this.self, this.clock.getAsLong()));
@@ -240,7 +246,7 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Tell the listener of a link, now that both sides know it.
+	 * Report a link to the listener, once both nodes consider it established.
 	 */
 	public void announce(Link link) {
 		this.slots.with(link.name(), (slot) -> {
@@ -255,10 +261,10 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Tell the listener what a node has told of itself. It takes one place at most among
-	 * what the listener has yet to hear, however often it does so.
-	 * @param link the link that it came by
-	 * @param introduction what it has told
+	 * Pass a peer's metadata to the listener. Updates are coalesced, so a link has at
+	 * most one in the listener's queue.
+	 * @param link the link that received the metadata
+	 * @param introduction the metadata
 	 */
 	public void introduce(Link link, Term introduction) {
 		this.slots.with(link.name(), (slot) -> {
@@ -271,8 +277,8 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Tell the listener that a node has answered a probe, unless it has another link by
-	 * now.
+	 * Notify the listener that a node has answered a probe, unless the link has since
+	 * been replaced.
 	 * @param link the link that was probed
 	 */
 	public void answered(Link link) {
@@ -286,9 +292,9 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Take a link out.
+	 * Remove a link.
 	 * @param link the link
-	 * @param reason why, in words
+	 * @param reason the reason to report
 	 */
 	public void remove(Link link, String reason) {
 		this.slots.with(link.name(), (slot) -> {
@@ -308,7 +314,7 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Say why there can be no link to another node, or {@code null} if there can be one.
+	 * Return why a link to a node must be refused, or {@code null} if it is allowed.
 	 */
 	public @Nullable String objection(NodeName node) {
 		if (this.slots.hasLinks(this.maxLinks, (link) -> true) && link(node) == null) {
@@ -321,7 +327,7 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Return the links that the listener has been told of.
+	 * Return the links that have been reported to the listener.
 	 */
 	public List<Link> links() {
 		return this.slots.withAll((slots) -> slots.stream()
@@ -333,7 +339,7 @@ public final class LinkTable {
 	/**
 	 * Accept no more links, and close each once the other node has received its last
 	 * responses. An interrupt does not cut that short, and is restored afterwards.
-	 * @param reason why, in words
+	 * @param reason the reason to report
 	 */
 	public void close(String reason) {
 		List<Link> links = this.slots.withAll((slots) -> {
@@ -343,7 +349,7 @@ public final class LinkTable {
 		});
 		this.slots.changed();
 		finish(links, reason);
-		// It may be for another address that this node ends
+		// This node may be stopping because its address has changed
 		release(links.stream().filter(Link::isCutOff).toList(), reason);
 		boolean interrupted = false;
 		long left = CLOSE_TIMEOUT_NANOS;
@@ -372,8 +378,8 @@ public final class LinkTable {
 	}
 
 	/**
-	 * Say why there can be no link to another node at a host by the cookie that everybody
-	 * knows, or {@code null} if there can be one.
+	 * Return why a link that uses a publicly known cookie must be refused under the
+	 * per-host limit, or {@code null} if it is allowed.
 	 */
 	public @Nullable String objection(NodeName node, InetAddress host) {
 		boolean full = this.slots.hasLinks(this.maxPerHost,

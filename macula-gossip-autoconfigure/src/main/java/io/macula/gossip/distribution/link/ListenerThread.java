@@ -15,7 +15,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings news to the listener, on one thread, in the order in which they were told.
+ * Delivers events to the {@link DistributionListener} on a single thread, in submission
+ * order.
  */
 public final class ListenerThread implements EpmdListener {
 
@@ -42,16 +43,16 @@ public final class ListenerThread implements EpmdListener {
 	}
 
 	/**
-	 * Tell the listener. Returns at once.
-	 * @param event what to tell it
+	 * Queue an event for the listener without blocking.
+	 * @param event the callback to invoke on the listener
 	 */
 	public void tell(Consumer<DistributionListener> event) {
 		this.news.add(event);
 	}
 
 	/**
-	 * Tell the listener of a link, which is closed if it cannot take note of it: else it
-	 * would stand for ever, and its node never be up. Returns at once.
+	 * Queue a link-up event without blocking. The link is closed if the listener throws;
+	 * otherwise it would stay open forever while its node is never reported as up.
 	 * @param link the link
 	 */
 	void tellUp(Link link) {
@@ -88,8 +89,8 @@ public final class ListenerThread implements EpmdListener {
 	}
 
 	/**
-	 * Wait until the listener has heard all that was told, 2 s at most, and end the
-	 * thread. Does not wait where the listener itself calls it.
+	 * Stop the thread, waiting up to 2 s for queued events to be delivered. Does not wait
+	 * when called by the listener itself.
 	 */
 	public void close() {
 		this.news.add(END);
@@ -114,7 +115,7 @@ public final class ListenerThread implements EpmdListener {
 				event.accept(this.listener);
 			}
 			catch (InterruptedException ex) {
-				// Nobody has reason to: it ends by END alone
+				// Ignore interrupts: only END stops this thread
 			}
 			catch (RuntimeException | Error ex) {
 				log(ex);
@@ -128,7 +129,7 @@ public final class ListenerThread implements EpmdListener {
 			logger.warn("A link listener failed", failure);
 		}
 		catch (RuntimeException | Error ex) {
-			// What failed may fail the log too, and this thread must go on
+			// The same fault may also break logging, and this thread must continue
 		}
 	}
 

@@ -14,8 +14,8 @@ import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The monitors and links that processes of one other node have set on those of this one.
- * Safe for use by several threads.
+ * The monitors and process links that one peer's processes have set on local processes.
+ * Thread-safe.
  */
 public final class RemoteMonitors {
 
@@ -26,12 +26,12 @@ public final class RemoteMonitors {
 	private final Set<Tie> ties = new HashSet<>();
 
 	/**
-	 * Note a monitor.
-	 * @param reference what it is known by
-	 * @param watched the pid or name of the process here
-	 * @param watcher the process there
-	 * @param process the number of the process here
-	 * @return {@code false} if there are too many
+	 * Register a monitor.
+	 * @param reference the monitor reference
+	 * @param watched the pid or name of the local process
+	 * @param watcher the remote process
+	 * @param process the number of the local process
+	 * @return {@code false} if the limit is reached
 	 */
 	public synchronized boolean monitor(ReferenceTerm reference, Term watched, PidTerm watcher, long process) {
 		if (this.monitors.size() >= LIMIT) {
@@ -55,10 +55,10 @@ public final class RemoteMonitors {
 	}
 
 	/**
-	 * Take out what watches a process that has ended.
-	 * @param process the number of the process
-	 * @param reason why it ended
-	 * @return the frames that tell so
+	 * Remove the monitors and links on a local process that has exited.
+	 * @param process the process number
+	 * @param reason the exit reason
+	 * @return the exit signals to send to the peer
 	 */
 	public synchronized List<byte[]> end(long process, Term reason) {
 		List<byte[]> frames = new ArrayList<>();
@@ -73,11 +73,11 @@ public final class RemoteMonitors {
 	}
 
 	/**
-	 * A monitor.
+	 * A monitor on a local process.
 	 *
-	 * @param watched the pid or name of the process here
-	 * @param watcher the process there
-	 * @param process the number of the process here
+	 * @param watched the pid or name of the local process
+	 * @param watcher the remote process
+	 * @param process the number of the local process
 	 */
 	public record Watch(Term watched, PidTerm watcher, long process) {
 
@@ -86,8 +86,8 @@ public final class RemoteMonitors {
 	/**
 	 * A link between two processes.
 	 *
-	 * @param ours the one here
-	 * @param theirs the one there
+	 * @param ours the local process
+	 * @param theirs the remote process
 	 */
 	private record Tie(PidTerm ours, PidTerm theirs) {
 

@@ -9,7 +9,7 @@ import javax.net.ssl.SSLSocket;
 import io.macula.gossip.LinkTls;
 
 /**
- * The handshake of TLS, before that of the distribution.
+ * Performs the TLS handshake that precedes the distribution handshake.
  */
 final class TlsHandshake {
 
@@ -17,13 +17,13 @@ final class TlsHandshake {
 	}
 
 	/**
-	 * Do the handshake. Blocks until the carrier is closed at most.
-	 * @param tls what to demand
-	 * @param carrier the TCP connection
-	 * @param client whether this side connected
-	 * @param host the name of the other side's host
-	 * @return the session
-	 * @throws IOException if there is none
+	 * Perform the handshake. Blocks until it completes or the TCP socket is closed.
+	 * @param tls the TLS settings
+	 * @param carrier the underlying TCP socket
+	 * @param client whether this node initiated the connection
+	 * @param host the peer's host name
+	 * @return the TLS socket
+	 * @throws IOException if the handshake fails
 	 */
 	static SSLSocket run(LinkTls tls, Socket carrier, boolean client, String host) throws IOException {
 		SSLSocket socket = (SSLSocket) tls.context()
