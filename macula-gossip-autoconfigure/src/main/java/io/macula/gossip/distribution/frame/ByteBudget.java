@@ -6,9 +6,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * How many bytes may be held at once, by all who share in it. Where somebody could wait,
- * what he holds already counts twice when he wants more: so whoever takes all that he can
- * leaves as much to the others. Safe for use by several threads.
+ * A limit on the bytes that several links hold at once. For requests that can wait, the
+ * bytes that an account already holds count twice, so an account that takes all it can
+ * still leaves as much for the others. Thread-safe.
  */
 public final class ByteBudget {
 
@@ -27,7 +27,7 @@ public final class ByteBudget {
 	}
 
 	/**
-	 * Return an account that holds nothing yet.
+	 * Create an empty account.
 	 * @return the account
 	 */
 	public Account account() {
@@ -35,8 +35,8 @@ public final class ByteBudget {
 	}
 
 	/**
-	 * Return how many bytes are held.
-	 * @return the number
+	 * Return the memory currently reserved.
+	 * @return the number of bytes
 	 */
 	public long held() {
 		this.lock.lock();
@@ -49,8 +49,8 @@ public final class ByteBudget {
 	}
 
 	/**
-	 * Return how often there was no room for somebody in time.
-	 * @return a number that never falls
+	 * Return how many reservations have been refused.
+	 * @return a count that never decreases
 	 */
 	long refusals() {
 		return this.refusals.get();
@@ -62,7 +62,7 @@ public final class ByteBudget {
 	}
 
 	/**
-	 * What one link holds.
+	 * The bytes reserved by one link.
 	 */
 	final class Account {
 
@@ -72,17 +72,17 @@ public final class ByteBudget {
 		}
 
 		/**
-		 * Return a share that holds nothing yet.
-		 * @return the share
+		 * Create an empty reservation.
+		 * @return the reservation
 		 */
 		Share share() {
 			return new Share(this);
 		}
 
 		/**
-		 * Say whether there would be no room for so many bytes more.
-		 * @param more how many
-		 * @return whether there would not
+		 * Return whether a request for more bytes would be refused.
+		 * @param more the number of bytes
+		 * @return {@code true} if they do not fit
 		 */
 		boolean isFullFor(long more) {
 			ByteBudget.this.lock.lock();
@@ -95,12 +95,11 @@ public final class ByteBudget {
 		}
 
 		/**
-		 * Hold so many bytes more, and wait for room.
-		 * @param more how many
-		 * @param nanos how long to wait at most, in nanoseconds
-		 * @param open whether it is worth while to wait on; asked again after
-		 * {@link #wakeUp()}
-		 * @return whether there was room in time
+		 * Reserve more bytes, waiting for space if necessary.
+		 * @param more the number of bytes
+		 * @param nanos the maximum wait, in nanoseconds
+		 * @param open whether to keep waiting; checked again after {@link #wakeUp()}
+		 * @return whether the bytes were reserved in time
 		 */
 		boolean take(long more, long nanos, BooleanSupplier open) throws InterruptedException {
 			ByteBudget budget = ByteBudget.this;
@@ -118,9 +117,9 @@ public final class ByteBudget {
 		}
 
 		/**
-		 * Hold so many bytes more. Does not wait.
-		 * @param more how many
-		 * @return whether there was room
+		 * Reserve more bytes without waiting.
+		 * @param more the number of bytes
+		 * @return whether the bytes were reserved
 		 */
 		boolean take(long more) {
 			ByteBudget.this.lock.lock();
@@ -133,8 +132,8 @@ public final class ByteBudget {
 		}
 
 		/**
-		 * Give bytes back.
-		 * @param fewer how many
+		 * Release bytes.
+		 * @param fewer the number of bytes
 		 */
 		void give(long fewer) {
 			ByteBudget.this.lock.lock();
@@ -147,7 +146,7 @@ public final class ByteBudget {
 		}
 
 		/**
-		 * Have those who wait ask again whether that is worth while.
+		 * Wake waiting threads so that they check whether to keep waiting.
 		 */
 		void wakeUp() {
 			ByteBudget.this.lock.lock();
@@ -175,7 +174,7 @@ public final class ByteBudget {
 	}
 
 	/**
-	 * What one message holds. Closed by whoever has it last.
+	 * The bytes reserved for one message. The last owner closes the reservation.
 	 */
 	public final class Share implements AutoCloseable {
 
@@ -192,11 +191,11 @@ public final class ByteBudget {
 		}
 
 		/**
-		 * Hold another number of bytes than before, and wait for room, of which what the
-		 * account holds otherwise takes twice as much.
-		 * @param bytes how many
-		 * @param nanos how long to wait at most, in nanoseconds
-		 * @return whether there was room in time; if not, it holds what it held
+		 * Resize the reservation, waiting for space if necessary. The account's other
+		 * reservations count twice against the limit.
+		 * @param bytes the new size
+		 * @param nanos the maximum wait, in nanoseconds
+		 * @return whether there was space in time; if not, the reservation is unchanged
 		 */
 		boolean resize(long bytes, long nanos) throws InterruptedException {
 			ByteBudget budget = ByteBudget.this;
@@ -214,9 +213,9 @@ public final class ByteBudget {
 		}
 
 		/**
-		 * Hold so many bytes at least. Does not wait.
-		 * @param bytes how many
-		 * @return whether there was room
+		 * Grow the reservation to at least the given size, without waiting.
+		 * @param bytes the minimum size
+		 * @return whether there was space
 		 */
 		public boolean raise(long bytes) {
 			ByteBudget.this.lock.lock();
@@ -230,8 +229,8 @@ public final class ByteBudget {
 		}
 
 		/**
-		 * Hold so many bytes at most.
-		 * @param bytes how many
+		 * Shrink the reservation to at most the given size.
+		 * @param bytes the maximum size
 		 */
 		public void lower(long bytes) {
 			ByteBudget.this.lock.lock();
@@ -244,8 +243,9 @@ public final class ByteBudget {
 		}
 
 		/**
-		 * Hand over what this holds, so that closing this gives nothing back.
-		 * @return a share that holds it instead
+		 * Transfer the bytes to a new reservation, so that closing this one releases
+		 * nothing.
+		 * @return the new reservation
 		 */
 		public Share handOver() {
 			ByteBudget.this.lock.lock();
@@ -261,17 +261,17 @@ public final class ByteBudget {
 		}
 
 		/**
-		 * Say whether somebody was refused what he wanted while this held some, and has
-		 * done so for long.
-		 * @param nanos how long that is, in nanoseconds
-		 * @return whether both is so
+		 * Return whether this reservation has held bytes for too long while another
+		 * request was refused.
+		 * @param nanos how long it may hold them, in nanoseconds
+		 * @return whether the time has passed and a request was refused meanwhile
 		 */
 		boolean isMissed(long nanos) {
 			return this.bytes > 0 && this.refusalsBefore != refusals() && System.nanoTime() - this.since > nanos;
 		}
 
 		/**
-		 * Give all back. Has no effect the second time.
+		 * Release all reserved bytes. Idempotent.
 		 */
 		@Override
 		public void close() {

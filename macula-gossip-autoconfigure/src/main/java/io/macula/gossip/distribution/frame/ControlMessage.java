@@ -18,24 +18,24 @@ import io.macula.gossip.etf.TupleTerm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one frame of a link holds: a control tuple and, with some, a message.
+ * The content of one frame: a control tuple and, for some operations, a payload.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected
  * Nodes".
  *
- * @param operation the number that the tuple begins with, one of {@link Operation}
- * @param control the tuple
- * @param payload the message as it came, not read yet, or {@code null}
+ * @param operation the tuple's first element, an {@link Operation} code
+ * @param control the control tuple
+ * @param payload the undecoded payload, or {@code null}
  */
 public record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuffer payload) {
 
 	/**
-	 * The type of every message as long as no distribution header was agreed on.
+	 * The type byte of every message when no distribution header was negotiated.
 	 */
 	private static final int PASS_THROUGH = 112;
 
 	/**
-	 * The tag of a compressed term, which follows its version and precedes its size.
+	 * The tag of a compressed term. It follows the version byte and precedes the size.
 	 */
 	private static final byte COMPRESSED = 80;
 
@@ -44,14 +44,14 @@ public record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuf
 	private static final byte VERSION = (byte) 131;
 
 	/**
-	 * The version of the format and the tag of a tuple, whose size follows.
+	 * The version byte and the small tuple tag, which the arity follows.
 	 */
 	private static final short SMALL_TUPLE = (short) (131 << 8 | 104);
 
 	private static final int TUPLE_HEADER = 3;
 
 	/**
-	 * Enough for who sent a message, whatever the names.
+	 * Enough bytes to decode a message's sender, even with the longest names.
 	 */
 	private static final int BEGINNING_BYTES = 4096;
 
@@ -73,11 +73,11 @@ public record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuf
 	}
 
 	/**
-	 * Return whom the message is for. No process here has an alias, and none can be made
-	 * to exit.
-	 * @return the identifier or the name of a process, or {@code null} where the message
-	 * is none for a process that can be here
-	 * @throws ProtocolException if the tuple does not tell
+	 * Return the recipient of the message. Local processes have no aliases and cannot be
+	 * made to exit, so such signals have no recipient.
+	 * @return the pid or registered name, or {@code null} if the message cannot be for a
+	 * local process
+	 * @throws ProtocolException if the control tuple is malformed
 	 */
 	public @Nullable Term target() throws ProtocolException {
 		return switch (this.operation) {
@@ -124,19 +124,19 @@ public record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuf
 	}
 
 	/**
-	 * Read the message.
-	 * @param decoder reads it
-	 * @return the message
-	 * @throws IOException if there is none, or what is there is no term
+	 * Decode the payload.
+	 * @param decoder the decoder to use
+	 * @return the payload
+	 * @throws IOException if the payload is missing or is not a valid term
 	 */
 	public Term message(TermDecoder decoder) throws IOException {
 		return decoder.decode(bytes().duplicate());
 	}
 
 	/**
-	 * Return how many bytes the message takes when it is read.
-	 * @return the number, of what it is inflated to where it is compressed
-	 * @throws ProtocolException if there is none
+	 * Return the payload's size for memory accounting.
+	 * @return the size in bytes, plus the inflated size if the payload is compressed
+	 * @throws ProtocolException if there is no payload
 	 */
 	public long messageBytes() throws ProtocolException {
 		ByteBuffer bytes = bytes();
@@ -145,12 +145,12 @@ public record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuf
 	}
 
 	/**
-	 * Read how a message begins that cannot be read as a whole.
-	 * @param size how many elements it has as a tuple
-	 * @param count how many of them to read
-	 * @param decoder reads them
-	 * @return the first elements, or none if it is no such tuple
-	 * @throws ProtocolException if there is no message
+	 * Decode the first elements of a tuple payload that cannot be decoded in full.
+	 * @param size the expected arity
+	 * @param count the number of elements to decode
+	 * @param decoder the decoder to use
+	 * @return the elements, or an empty list if the payload is not such a tuple
+	 * @throws ProtocolException if there is no payload
 	 */
 	public List<Term> beginning(int size, int count, TermDecoder decoder) throws ProtocolException {
 		ByteBuffer bytes = ByteBuffer.allocate(Math.min(bytes().remaining(), BEGINNING_BYTES));
@@ -161,7 +161,7 @@ public record ControlMessage(int operation, TupleTerm control, @Nullable ByteBuf
 		List<Term> elements = new ArrayList<>();
 		try {
 			while (elements.size() < count) {
-				// One that stands alone has the version of the format before it
+				// A standalone term must begin with the version byte
 				int start = bytes.position() - 1;
 				elements.add(decoder.decode(bytes.put(start, VERSION).position(start)));
 			}

@@ -6,22 +6,21 @@ import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 
 /**
- * What fragments of a frame begin with: a header of Erlang's External Term Format,
- * "Distribution Header for fragmented messages", without a reference to its atom cache.
- * Behind it is a piece of the frame as it would be in one. JVM nodes alone send them, to
- * each other: who agrees to OTP's flag for them agrees to such a header before every
- * message.
+ * Reads and writes fragment headers. The format is the "Distribution Header for
+ * fragmented messages" of Erlang's External Term Format, with no atom cache references. A
+ * slice of the unfragmented frame follows each header. Only JVM nodes exchange fragments,
+ * because negotiating OTP's fragment flag would require such a header on every message.
  */
 public final class Fragments {
 
 	/**
-	 * How much of a frame one fragment has: with its header no more than a link may read
-	 * without asking for memory, and than fits into one packet of a loopback interface.
+	 * The frame bytes per fragment. With its header, a fragment fits both in the memory
+	 * that a link may use without a reservation and in one loopback packet.
 	 */
 	public static final int BYTES = 64 * 1024 - 128;
 
 	/**
-	 * What no frame begins with that is not in fragments.
+	 * The first byte of a fragment. An unfragmented frame never begins with it.
 	 */
 	static final byte VERSION = (byte) 131;
 
@@ -37,7 +36,7 @@ public final class Fragments {
 	}
 
 	/**
-	 * Return how many fragments a frame has.
+	 * Return the number of fragments for a frame of the given length.
 	 */
 	static int count(int length) {
 		return (length + BYTES - 1) / BYTES;
@@ -49,11 +48,11 @@ public final class Fragments {
 	}
 
 	/**
-	 * Read what a fragment begins with.
-	 * @param input where to read
-	 * @param length how many bytes the fragment has, with its header
+	 * Read a fragment header.
+	 * @param input the stream to read
+	 * @param length the fragment's length in bytes, including the header
 	 * @return the header
-	 * @throws IOException if there is none that can be
+	 * @throws IOException if the header is missing or invalid
 	 */
 	static Header read(DataInputStream input, long length) throws IOException {
 		if (length <= NEXT_HEADER) {
@@ -78,12 +77,12 @@ public final class Fragments {
 	}
 
 	/**
-	 * What a fragment says of itself.
+	 * A decoded fragment header.
 	 *
-	 * @param first whether it is the first of its frame
-	 * @param sequence which frame it is of
-	 * @param id how many are to come, itself among them
-	 * @param size how many bytes of the frame it has, 1 or more
+	 * @param first whether this is the frame's first fragment
+	 * @param sequence identifies the frame
+	 * @param id the number of remaining fragments, including this one
+	 * @param size the number of frame bytes in this fragment, at least 1
 	 */
 	record Header(boolean first, long sequence, long id, long size) {
 

@@ -6,9 +6,9 @@ import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 
 /**
- * Writes frames with as few packets as it can. It holds no monitor while the network
- * makes it wait, as streams of the JDK do: on JDK 21 to 23 a virtual thread that waits
- * with one keeps its carrier, which all others may need. For one thread.
+ * Writes frames in as few packets as possible. Unlike the JDK's streams, it holds no
+ * monitor while blocked on the network: on JDK 21 to 23, that would pin a virtual thread
+ * to a carrier that all others may need. Not thread-safe.
  */
 final class FrameOutput {
 
@@ -17,13 +17,13 @@ final class FrameOutput {
 	private final OutputStream output;
 
 	/**
-	 * Small frames that were not written yet.
+	 * Small frames that have not been flushed yet.
 	 */
 	private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
 
 	/**
-	 * Where a larger frame is put behind its length: one after the other finds it in the
-	 * processor's cache, and a link that has none does not keep it.
+	 * A buffer for joining a larger frame to its length prefix. Reuse keeps it in the CPU
+	 * cache, and the weak reference frees it on links that send no large frames.
 	 */
 	private WeakReference<byte[]> scratch = new WeakReference<>(null);
 
@@ -33,10 +33,10 @@ final class FrameOutput {
 
 	/**
 	 * Write a frame.
-	 * @param header what it begins with
-	 * @param bytes hold the rest of it
-	 * @param offset where that begins; what is before it is written over
-	 * @param size how many bytes it has
+	 * @param header the frame's header
+	 * @param bytes the array that contains the body
+	 * @param offset the start of the body; the bytes before it may be overwritten
+	 * @param size the length of the body, in bytes
 	 */
 	void write(byte[] header, byte[] bytes, int offset, int size) throws IOException {
 		int length = header.length + size;
@@ -54,7 +54,7 @@ final class FrameOutput {
 			this.output.write(bytes, start, all);
 			return;
 		}
-		// A length that went by itself would wake the other node for nothing
+		// Writing the length prefix alone would wake the peer needlessly
 		ByteBuffer piece = roomFor(Math.min(all, ProgressTrackingOutput.PIECE)).putInt(length).put(header);
 		int first = Math.min(size, piece.remaining());
 		this.output.write(piece.put(bytes, offset, first).array(), 0, piece.limit());
@@ -73,7 +73,7 @@ final class FrameOutput {
 	}
 
 	/**
-	 * Write what was not written yet.
+	 * Write any buffered frames.
 	 */
 	void flush() throws IOException {
 		if (this.buffer.position() > 0) {

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Writes what waits for one link, and ticks when nothing does. Where both ends agree on
- * fragments, what goes before data goes between those of a large message. One thread runs
- * it.
+ * Writes one link's queued frames, and sends ticks while the link is idle. If fragments
+ * were negotiated, priority frames are written between the fragments of a large message.
+ * Runs on a single thread.
  */
 public final class FrameWriter {
 
@@ -29,8 +29,7 @@ public final class FrameWriter {
 	private long sequence;
 
 	/**
-	 * Whether no frame has been taken since the last time that all were sent on their
-	 * way.
+	 * Whether every frame taken from the queue has been flushed.
 	 */
 	private volatile boolean written = true;
 
@@ -38,10 +37,10 @@ public final class FrameWriter {
 
 	/**
 	 * Create a writer.
-	 * @param frames what waits
-	 * @param output where to write
-	 * @param tickAfter after how long a tick is written, in nanoseconds
-	 * @param fragments whether the other end takes large frames in fragments
+	 * @param frames the send queue
+	 * @param output the stream to write to
+	 * @param tickAfter the idle time before a tick is sent, in nanoseconds
+	 * @param fragments whether the peer accepts large frames in fragments
 	 */
 	public FrameWriter(OutgoingFrames frames, OutputStream output, long tickAfter, boolean fragments) {
 		this.fragments = fragments;
@@ -51,8 +50,8 @@ public final class FrameWriter {
 	}
 
 	/**
-	 * Write until the link has ended.
-	 * @param open whether it has not
+	 * Write frames until the link closes.
+	 * @param open whether the link is still open
 	 * @throws IOException if the connection breaks
 	 * @throws InterruptedException if the thread is interrupted
 	 */
@@ -74,10 +73,10 @@ public final class FrameWriter {
 	}
 
 	/**
-	 * Say whether all that there was to write is on its way.
+	 * Return whether all queued frames have been written and flushed.
 	 */
 	public boolean isIdle() {
-		// In this order: a frame that was taken is there until it is written
+		// The order matters: a polled frame counts as queued until it is written
 		return this.frames.isEmpty() && this.written;
 	}
 
@@ -123,9 +122,10 @@ public final class FrameWriter {
 	}
 
 	/**
-	 * Answer a tick: the other node's tick time may be shorter than ours. Only when
-	 * nothing was written for a while, so that two nodes that both answer do not do so
-	 * for ever. Where anything waits, that is sign of life enough.
+	 * Reply to a tick, because the peer's tick time may be shorter than this node's. The
+	 * reply is sent only after a quiet period, so that two nodes do not echo ticks
+	 * forever. It is skipped if other frames are queued, since they also show that this
+	 * node is alive.
 	 */
 	public void answerTick() {
 		if (System.nanoTime() - this.lastWritten >= QUIET_NANOS) {

@@ -8,7 +8,7 @@ import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 
 /**
- * Makes the frames that this node sends.
+ * Encodes the frames that this node sends.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected
  * Nodes".
@@ -16,7 +16,7 @@ import io.macula.gossip.etf.TupleTerm;
 public final class Frames {
 
 	/**
-	 * Where once a cookie was.
+	 * The placeholder for the protocol's obsolete cookie field.
 	 */
 	private static final Term UNUSED = AtomTerm.of("");
 

@@ -10,16 +10,16 @@ import io.macula.gossip.etf.TupleTerm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call as {@code gen_server} and its kin make it:
- * <code>{'$gen_call', {From, Tag}, Request}</code>, answered by
- * <code>{Tag, Reply}</code>.
+ * A call in the format of {@code gen_server} and related behaviours. The request is
+ * <code>{'$gen_call', {From, Tag}, Request}</code>, and the reply is <code>{Tag,
+ * Reply}</code>.
  * <p>
- * Source: module {@code gen} of Erlang/OTP. The tag is a reference, or since OTP 24
- * {@code [alias|Reference]}, where the answer goes to the reference; the same reference
- * monitors the process called.
+ * Source: module {@code gen} of Erlang/OTP. The tag is a reference or, since OTP 24,
+ * {@code [alias|Reference]}, in which case the reply is sent to the reference. The same
+ * reference monitors the called process.
  *
- * @param from who calls
- * @param tag what the answer begins with
+ * @param from the caller
+ * @param tag the first element of the reply
  * @param request the request
  */
 public record GenCall(PidTerm from, Term tag, Term request) {
@@ -33,9 +33,9 @@ public record GenCall(PidTerm from, Term tag, Term request) {
 	}
 
 	/**
-	 * Read a call.
+	 * Parse a call.
 	 * @param message the message
-	 * @return the call, or {@code null} if it is none
+	 * @return the call, or {@code null} if the message is not a call
 	 */
 	public static @Nullable GenCall read(Term message) {
 		if (message instanceof TupleTerm tuple && tuple.size() == 3 && tuple.get(0).equals(CALL)
@@ -47,10 +47,10 @@ public record GenCall(PidTerm from, Term tag, Term request) {
 	}
 
 	/**
-	 * Make the frame that answers.
-	 * @param self who answers
-	 * @param reply the answer
-	 * @param caller the node of who calls, which takes it to an alias or does not
+	 * Encode the reply frame.
+	 * @param self the replying process
+	 * @param reply the reply
+	 * @param caller the caller's node, whose flags determine whether to reply to an alias
 	 * @return the frame
 	 */
 	public byte[] answer(PidTerm self, Term reply, HandshakeNode caller) {
@@ -64,8 +64,8 @@ public record GenCall(PidTerm from, Term tag, Term request) {
 	}
 
 	/**
-	 * Return what the caller monitors the callee by.
-	 * @return the reference, or {@code null} where there is none
+	 * Return the reference with which the caller monitors the called process.
+	 * @return the reference, or {@code null} if there is none
 	 */
 	public @Nullable ReferenceTerm monitor() {
 		return (this.tag instanceof ReferenceTerm reference) ? reference : alias(this.tag);

@@ -6,17 +6,18 @@ import io.macula.gossip.etf.TupleTerm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the server of Erlang's global names wants of a visible node. It invites every such
- * node to exchange names, and {@code global:sync} waits, without limit, for all that have
- * not done so. This node has no names and keeps none: it says at once that it is in sync,
- * which ends the exchange and makes it none of those who must agree to a new name.
+ * Implements the part of Erlang's global name protocol that a visible node must support.
+ * The name server invites every visible node to exchange names, and {@code global:sync}
+ * waits indefinitely for those that have not. This node has no global names and stores
+ * none, so it immediately replies that it is in sync. That ends the exchange and excludes
+ * this node from those that must agree to a new name.
  * <p>
  * Source: module {@code global} of Erlang/OTP, "Messages in the protocol".
  */
 public final class GlobalNames {
 
 	/**
-	 * The name of the server.
+	 * The registered name of the global name server.
 	 */
 	public static final String SERVER = "global_name_server";
 
@@ -30,10 +31,10 @@ public final class GlobalNames {
 	}
 
 	/**
-	 * Return the answer to a message for the server.
+	 * Return the reply to a message for the global name server.
 	 * @param message the message
 	 * @param self the name of this node
-	 * @return the message for the other node's server, or {@code null} for none
+	 * @return the reply for the peer's name server, or {@code null} if none is needed
 	 */
 	public static @Nullable Term answer(Term message, AtomTerm self) {
 		boolean invitation = message instanceof TupleTerm cast && cast.size() == 2 && cast.get(0).equals(CAST)

@@ -10,12 +10,12 @@ import io.macula.gossip.etf.PidTerm;
 import io.macula.gossip.etf.ReferenceTerm;
 
 /**
- * Makes the pids and references of this node. Safe for use by several threads.
+ * Creates this node's pids and references. Thread-safe.
  */
 public final class Identifiers {
 
 	/**
-	 * OTP takes no more in the first number of a reference.
+	 * The number of bits that OTP accepts in the first word of a reference.
 	 */
 	private static final int FIRST_BITS = 18;
 
@@ -33,7 +33,7 @@ public final class Identifiers {
 	}
 
 	/**
-	 * Return a number for a process that is to be.
+	 * Allocate a number for a new process.
 	 * @return the number, 1 or more
 	 */
 	public long nextProcess() {
@@ -49,8 +49,8 @@ public final class Identifiers {
 	}
 
 	/**
-	 * Return a reference that none guesses: who knows it was told, and may answer a call
-	 * in the place of who was called.
+	 * Create an unguessable reference. Anyone who knows a call's reference can reply in
+	 * place of the called process.
 	 */
 	public ReferenceTerm reference() {
 		return new ReferenceTerm(this.node, this.incarnation, List.of((long) RANDOM.nextInt() & ((1 << FIRST_BITS) - 1),

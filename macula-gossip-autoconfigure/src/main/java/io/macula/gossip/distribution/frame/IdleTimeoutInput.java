@@ -6,14 +6,15 @@ import java.io.InputStream;
 import java.net.SocketTimeoutException;
 
 /**
- * Reads on through timeouts until {@value #QUARTERS} came in a row. The quarters are
- * counted, not the time, so that a pause of this process counts for one of them at most
- * and nobody is judged for it. For one thread.
+ * An input stream that retries reads until {@value #QUARTERS} consecutive timeouts occur.
+ * It counts timeouts instead of elapsed time, so a pause of this process counts as at
+ * most one and is not blamed on the peer. Not thread-safe.
  */
 public final class IdleTimeoutInput extends FilterInputStream {
 
 	/**
-	 * How many timeouts make a silence, as in Erlang's {@code net_kernel}.
+	 * The number of consecutive timeouts after which the peer counts as silent, as in
+	 * Erlang's {@code net_kernel}.
 	 */
 	public static final int QUARTERS = 4;
 
@@ -24,9 +25,9 @@ public final class IdleTimeoutInput extends FilterInputStream {
 	private final byte[] skipped = new byte[8192];
 
 	/**
-	 * Create an input.
-	 * @param input where to read
-	 * @param came called when bytes came
+	 * Create an input stream.
+	 * @param input the stream to read
+	 * @param came called when bytes arrive
 	 * @param passed called after each read and each timeout
 	 */
 	public IdleTimeoutInput(InputStream input, Runnable came, Runnable passed) {
@@ -36,7 +37,7 @@ public final class IdleTimeoutInput extends FilterInputStream {
 	}
 
 	/**
-	 * To ask the system would cost as much as to read.
+	 * Always return 0, because the system call would cost as much as a read.
 	 */
 	@Override
 	public int available() {
@@ -50,7 +51,8 @@ public final class IdleTimeoutInput extends FilterInputStream {
 	}
 
 	/**
-	 * A skip is a read as well: with the same patience, and as much a sign of life.
+	 * Skip by reading, so that the same timeout applies and skipped bytes count as a sign
+	 * of life.
 	 */
 	@Override
 	public long skip(long length) throws IOException {

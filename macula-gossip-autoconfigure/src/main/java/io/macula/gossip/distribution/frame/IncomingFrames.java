@@ -19,44 +19,48 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the messages of one link, whole or in fragments, into memory that all links
- * share. One for which there is none is dropped, as is one over the limit, and one that
- * takes long while others lack what it holds; the link goes on behind it. For one thread.
+ * Reads one link's messages, whole or fragmented, within a memory budget that all links
+ * share. A message is dropped if no memory is available, if it exceeds the size limit, or
+ * if it arrives slowly while others need its memory. The link continues with the next
+ * message. Not thread-safe.
  */
 public final class IncomingFrames implements AutoCloseable {
 
 	/**
-	 * What each link may take besides the common memory, so that ticks, probes and
-	 * control messages are read whoever else uses that up: a message of 64 KB, with what
-	 * goes around it, is read and written in one piece.
+	 * The memory that each link may use outside the shared budget, so that ticks, probes
+	 * and control messages are read even when that budget is exhausted. It is large
+	 * enough to read and write a 64 KB message and its envelope in one piece.
 	 */
 	public static final int OWN_BYTES = 68 * 1024;
 
 	/**
-	 * How many frames in fragments may be unfinished at once. Nodes send one after the
-	 * other; another implementation may send one for each of its senders.
+	 * The maximum number of incomplete fragmented frames. This library sends one at a
+	 * time, but another implementation may send one per sending process.
 	 */
 	private static final int MOST = 16;
 
 	/**
-	 * How long a frame waits for memory. Longer would hold up the answer to a probe that
-	 * comes behind it; shorter would drop more of what comes faster than handlers take
-	 * it.
+	 * How long a frame waits for memory. A longer wait would delay the response to a
+	 * probe behind the frame. A shorter one would drop more messages when they arrive
+	 * faster than handlers consume them.
 	 */
 	private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	/**
-	 * Of a frame over the limit, enough for whom it is for and who awaits an answer.
+	 * The bytes kept from an oversized frame: enough to identify the recipient and any
+	 * caller that awaits a reply.
 	 */
 	private static final int BEGINNING_BYTES = 8 * 1024;
 
-	/** How many times what has come a frame may hold. */
+	/**
+	 * The maximum ratio of a frame's buffer size to the bytes received so far.
+	 */
 	private static final long GROWTH = 5;
 
 	private static final byte[] NONE = {};
 
 	/**
-	 * The sequence of a frame that is not in fragments.
+	 * The sequence number used for an unfragmented frame.
 	 */
 	private static final long WHOLE = 0;
 
@@ -75,25 +79,25 @@ public final class IncomingFrames implements AutoCloseable {
 	private final boolean takesFragments;
 
 	/**
-	 * Those that have begun and are not complete, by their sequence.
+	 * The incomplete frames, by sequence number.
 	 */
 	private final Map<Long, Frame> frames = new HashMap<>();
 
 	private @Nullable Frame current;
 
 	/**
-	 * None for a frame behind one that waited in vain: together they would take longer
-	 * than a probe.
+	 * The current memory timeout, in nanoseconds. It is zero after a frame has timed out,
+	 * because consecutive waits would outlast a probe.
 	 */
 	private long patience = PATIENCE_NANOS;
 
 	/**
 	 * Create a reader.
-	 * @param input where to read
-	 * @param maxBytes the most that a message may have
-	 * @param slow how long one may take while others lack memory
-	 * @param memory what all links share
-	 * @param dropped told of each message that is skipped: how it begins, and the reason
+	 * @param input the stream to read
+	 * @param maxBytes the maximum message size, in bytes
+	 * @param slow how long an incomplete message may hold memory that others need
+	 * @param memory the budget that all links share
+	 * @param dropped called with the first bytes of each dropped message and the reason
 	 * @param takesFragments whether messages may come in fragments
 	 */
 	public IncomingFrames(InputStream input, int maxBytes, Duration slow, ByteBudget memory,
@@ -108,10 +112,10 @@ public final class IncomingFrames implements AutoCloseable {
 	}
 
 	/**
-	 * Read the next frame, or the next fragment of one.
-	 * @param tick called for one that is empty
-	 * @param message takes a message that is complete, and the memory that it holds
-	 * @throws IOException if the connection ends or breaks, or what the taker threw
+	 * Read the next frame or fragment.
+	 * @param tick called for an empty frame
+	 * @param message receives a complete message and its memory reservation
+	 * @throws IOException if the connection closes or fails, or the callback throws it
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public void next(Runnable tick, Taker message) throws IOException, InterruptedException {
@@ -176,9 +180,9 @@ public final class IncomingFrames implements AutoCloseable {
 	}
 
 	/**
-	 * Drop the frames that have taken long while others lacked what they hold, but for
-	 * the one that is being read. To be called whenever bytes came or time passed, as who
-	 * is slow may send next to nothing.
+	 * Drop slow frames that hold memory needed by others, except the frame being read.
+	 * Call this after every read and every read timeout, because a slow peer may send
+	 * almost nothing.
 	 */
 	public void letSlowOnesGo() {
 		for (Frame frame : this.frames.values()) {
@@ -189,7 +193,7 @@ public final class IncomingFrames implements AutoCloseable {
 	}
 
 	/**
-	 * Drop all that comes until the other node closes the connection.
+	 * Discard all input until the peer closes the connection.
 	 * @throws IOException if the connection breaks
 	 */
 	public void skipRest() throws IOException {
@@ -197,7 +201,7 @@ public final class IncomingFrames implements AutoCloseable {
 	}
 
 	/**
-	 * Give back what unfinished messages hold.
+	 * Release the memory of incomplete messages.
 	 */
 	@Override
 	public void close() {
@@ -207,7 +211,7 @@ public final class IncomingFrames implements AutoCloseable {
 	}
 
 	/**
-	 * Takes a message that is complete.
+	 * Receives a complete message.
 	 */
 	public interface Taker {
 
@@ -216,7 +220,7 @@ public final class IncomingFrames implements AutoCloseable {
 	}
 
 	/**
-	 * One that has begun.
+	 * A partially received frame.
 	 */
 	private final class Frame {
 
@@ -225,12 +229,12 @@ public final class IncomingFrames implements AutoCloseable {
 		private byte[] bytes = NONE;
 
 		/**
-		 * How many bytes have come, kept or not.
+		 * The number of bytes received, including discarded ones.
 		 */
 		private long length;
 
 		/**
-		 * How many pieces are to come, the one that is being read among them.
+		 * The number of remaining fragments, including the one being read.
 		 */
 		private long left;
 
@@ -241,7 +245,7 @@ public final class IncomingFrames implements AutoCloseable {
 		}
 
 		/**
-		 * Read the next piece, or skip it if the frame is dropped or has to be.
+		 * Read the next fragment, or skip it if the frame has been or must be dropped.
 		 */
 		private void read(long size) throws IOException, InterruptedException {
 			long end = this.length + size;
@@ -275,8 +279,8 @@ public final class IncomingFrames implements AutoCloseable {
 		}
 
 		/**
-		 * Make room for more. As long as the other node may send nothing, it gets no
-		 * memory on its word alone.
+		 * Grow the buffer in proportion to the bytes received. The declared length alone
+		 * reserves no memory, because the peer may never send the data.
 		 */
 		private void grow(long end, long size) throws InterruptedException {
 			if (this.length == 0) {
@@ -291,7 +295,8 @@ public final class IncomingFrames implements AutoCloseable {
 		}
 
 		/**
-		 * Hold so much of the common memory, or drop the frame if there is none.
+		 * Reserve the given amount of shared memory, or drop the frame if it is
+		 * unavailable.
 		 */
 		private boolean hold(long size) throws InterruptedException {
 			if (!this.share.resize(size, IncomingFrames.this.patience)) {
@@ -303,8 +308,8 @@ public final class IncomingFrames implements AutoCloseable {
 		}
 
 		/**
-		 * Return how many bytes there will be if no piece to come is larger than this
-		 * one.
+		 * Return the frame's maximum size, assuming that no later fragment is larger than
+		 * this one.
 		 */
 		private long most(long end, long size) {
 			long pieces = Math.min(this.left - 1, IncomingFrames.this.maxBytes);
@@ -312,8 +317,8 @@ public final class IncomingFrames implements AutoCloseable {
 		}
 
 		/**
-		 * Return how many bytes there will be at least. Nodes of ours make all pieces but
-		 * the last equally large.
+		 * Return the frame's minimum size. This library makes all fragments except the
+		 * last the same size.
 		 */
 		private long least(long end, long size) {
 			long others = Math.min(this.left - 2, IncomingFrames.this.maxBytes);

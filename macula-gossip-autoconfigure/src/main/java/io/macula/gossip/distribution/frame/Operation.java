@@ -1,7 +1,7 @@
 package io.macula.gossip.distribution.frame;
 
 /**
- * The numbers of the control messages.
+ * The operation codes of control messages.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected
  * Nodes".
@@ -53,8 +53,8 @@ public final class Operation {
 	static final int UNLINK_ID_ACK = 36;
 
 	/**
-	 * A message whose target and urgency are told by flags: since OTP 28, and in place of
-	 * {@link #ALIAS_SEND}, which OTP 30 gives up.
+	 * A signal whose target type and priority are given by flags. Available since OTP 28,
+	 * it replaces {@link #ALIAS_SEND}, which OTP 30 removes.
 	 */
 	static final int ALTACT_SIG_SEND = 37;
 

@@ -12,29 +12,35 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits to be written to one link, in two lanes: what keeps the link and its
- * processes going, which is written first, and data. Both are bounded in bytes together,
- * data in number as well, of which answers may be a few more. Over all links the bytes of
- * data are bounded, and apart from them those of control beyond the little that each link
- * has for itself. A frame counts until it is written, with what it takes beside its
- * bytes; whoever writes it may write over it. Safe for use by several threads.
+ * One link's send queue, in which control frames take priority over data frames.
+ * <p>
+ * Per link, control and data share a byte limit. Data frames are also limited in number,
+ * with some extra capacity for replies. Across all links, one budget limits data, and
+ * another limits the control bytes beyond each link's small allowance. A frame counts
+ * against the limits, including its overhead, until it is written. The writer may
+ * overwrite a frame's array. Thread-safe.
  */
 public final class OutgoingFrames {
 
 	/**
-	 * What a frame takes beside its bytes: its array and its place in a lane, in bytes.
+	 * The overhead per frame, in bytes: the array header and the queue entry.
 	 */
 	public static final int FRAME_BYTES = 32;
 
 	/**
-	 * How many bytes of control may wait that no other link needs to have room for.
+	 * The control bytes that a link may queue without using the shared budget.
 	 */
 	static final int OWN_CONTROL_BYTES = 16 * 1024;
 
-	/** The part of the bytes, beyond those for data, that is kept for control. */
+	/**
+	 * The divisor that gives the extra bytes reserved for control, beyond the data limit.
+	 */
 	private static final int CONTROL_PART = 8;
 
-	/** The part of the frames, and half the part of the bytes, that is for answers. */
+	/**
+	 * The divisor that gives the extra frames reserved for replies. Their extra bytes are
+	 * half that fraction.
+	 */
 	private static final int ANSWERS_PART = 8;
 
 	private final ReentrantLock lock = new ReentrantLock();
@@ -62,24 +68,24 @@ public final class OutgoingFrames {
 	private long controlBytes;
 
 	/**
-	 * The frame of data that is being written.
+	 * The data frame being written.
 	 */
 	private byte @Nullable [] current;
 
 	/**
-	 * The frame of control that is, perhaps amid one of data.
+	 * The control frame being written, possibly between the fragments of a data frame.
 	 */
 	private byte @Nullable [] currentControl;
 
 	private volatile boolean closed;
 
 	/**
-	 * Create empty lanes.
-	 * @param maxFrames how many frames of data may wait
-	 * @param maxBytes how many bytes may wait before data is refused; one frame of as
-	 * many may
-	 * @param memory holds the data of this link, of what all links share
-	 * @param controlMemory holds its control, of what all links share for that
+	 * Create an empty queue.
+	 * @param maxFrames the maximum number of queued data frames
+	 * @param maxBytes the queued bytes above which data is refused; a single frame of
+	 * this size fits
+	 * @param memory this link's account in the shared data budget
+	 * @param controlMemory this link's account in the shared control budget
 	 */
 	public OutgoingFrames(int maxFrames, long maxBytes, ByteBudget.Account memory, ByteBudget.Account controlMemory) {
 		this.memory = memory;
@@ -89,19 +95,19 @@ public final class OutgoingFrames {
 	}
 
 	/**
-	 * Add a frame of data. Does not wait.
+	 * Queue a data frame without blocking.
 	 * @param frame the frame
-	 * @return whether there was room for it before the end
+	 * @return {@code false} if the queue is closed or full
 	 */
 	public boolean offer(byte[] frame) {
 		return locked(() -> !this.closed && hasRoom(frame) && this.memory.take(cost(frame)) && add(this.data, frame));
 	}
 
 	/**
-	 * Add a frame of data that somebody waits for, for which there is room where other
-	 * data waits for it: behind all of that. Does not wait.
+	 * Queue a reply behind all other data, without blocking. Replies have reserved
+	 * capacity, so they fit when other data would have to wait.
 	 * @param frame the frame
-	 * @return whether there was room for it before the end
+	 * @return {@code false} if the queue is closed or full
 	 */
 	public boolean offerAnswer(byte[] frame) {
 		return locked(() -> !this.closed && this.data.size() < this.maxFrames + this.maxFrames / ANSWERS_PART
@@ -110,24 +116,24 @@ public final class OutgoingFrames {
 	}
 
 	/**
-	 * Say whether a frame of data would find no room now.
+	 * Return whether a data frame would currently be refused for lack of space.
 	 * @param frame the frame
-	 * @return whether it would not, before the end
+	 * @return {@code true} if the queue is open and the frame does not fit
 	 */
 	public boolean isFullFor(byte[] frame) {
 		return locked(() -> !this.closed && (!hasRoom(frame) || this.memory.isFullFor(cost(frame))));
 	}
 
 	/**
-	 * Add a frame of data, waiting for room.
+	 * Queue a data frame, waiting for space if necessary.
 	 * @param frame the frame
 	 * @param nanos how long to wait, in nanoseconds
-	 * @return whether there was room for it in time and before the end
+	 * @return {@code false} if the queue is closed or no space became free in time
 	 */
 	public boolean offer(byte[] frame, long nanos) throws InterruptedException {
 		long begin = System.nanoTime();
 		while (awaitRoom(frame, nanos - (System.nanoTime() - begin))) {
-			// Not while it waits for its own lane: others may send meanwhile
+			// Reserve shared memory only once this queue has space, so that other links can send meanwhile
 			if (!this.memory.take(cost(frame), nanos - (System.nanoTime() - begin), () -> !this.closed)) {
 				return false;
 			}
@@ -161,9 +167,9 @@ public final class OutgoingFrames {
 	}
 
 	/**
-	 * Add a frame that goes before data. Does not wait.
+	 * Queue a control frame ahead of data, without blocking.
 	 * @param frame the frame
-	 * @return whether there was room for it before the end
+	 * @return {@code false} if the queue is closed or full
 	 */
 	public boolean offerControl(byte[] frame) {
 		return locked(() -> !this.closed && this.bytes + cost(frame) <= this.maxBytes + this.maxBytes / CONTROL_PART
@@ -171,7 +177,7 @@ public final class OutgoingFrames {
 	}
 
 	/**
-	 * Add a frame that goes before data, unless there are others. Does not wait.
+	 * Queue a control frame only if no other frame is queued. Does not block.
 	 * @param frame the frame
 	 */
 	void offerIfNoneWaits(byte[] frame) {
@@ -179,7 +185,7 @@ public final class OutgoingFrames {
 	}
 
 	/**
-	 * Say whether nothing waits, nor is being written.
+	 * Return whether no frame is queued or being written.
 	 */
 	boolean isEmpty() {
 		return locked(() -> this.bytes == 0);
@@ -203,11 +209,11 @@ public final class OutgoingFrames {
 	}
 
 	/**
-	 * Add a frame that goes before data and that replaces the earlier one of its name, if
-	 * that still waits. There is room for one of each name. Does not wait.
+	 * Queue a state frame ahead of data, replacing any queued frame with the same name.
+	 * There is always space for one frame per name. Does not block.
 	 * @param name the name
 	 * @param frame the frame
-	 * @return whether the end is not there yet
+	 * @return {@code false} if the queue is closed
 	 */
 	public boolean offerState(String name, byte[] frame) {
 		return locked(() -> {
@@ -243,9 +249,10 @@ public final class OutgoingFrames {
 	}
 
 	/**
-	 * Take the next frame, waiting for it. It counts until it is {@link #written}.
+	 * Take the next frame, waiting if necessary. It counts against the limits until it is
+	 * {@link #written}.
 	 * @param nanos how long to wait, in nanoseconds
-	 * @return the frame, or {@code null} if none came in time or the end is there
+	 * @return the frame, or {@code null} if the wait timed out or the queue is closed
 	 */
 	byte @Nullable [] poll(long nanos) throws InterruptedException {
 		this.lock.lockInterruptibly();
@@ -264,8 +271,8 @@ public final class OutgoingFrames {
 	}
 
 	/**
-	 * Take the next frame that goes before data, if there is one. It counts until it is
-	 * {@link #written}.
+	 * Take the next control or state frame, if any. It counts against the limits until it
+	 * is {@link #written}.
 	 * @return the frame, or {@code null}
 	 */
 	byte @Nullable [] pollBeforeData() {
@@ -299,7 +306,7 @@ public final class OutgoingFrames {
 	}
 
 	/**
-	 * Take note that a frame taken before needs no memory any more.
+	 * Release the memory of a polled frame.
 	 * @param frame the frame
 	 */
 	void written(byte[] frame) {
@@ -322,7 +329,7 @@ public final class OutgoingFrames {
 	}
 
 	/**
-	 * End the queue and drop what is in it.
+	 * Close the queue and discard its frames.
 	 */
 	public void close() {
 		this.lock.lock();

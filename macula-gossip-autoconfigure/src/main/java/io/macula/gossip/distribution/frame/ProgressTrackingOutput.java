@@ -6,27 +6,28 @@ import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Writes in pieces and knows whether they move. One thread writes, another looks.
+ * An output stream that writes in chunks and tracks whether they make progress. One
+ * thread writes, and another polls for stalls.
  */
 public final class ProgressTrackingOutput extends FilterOutputStream {
 
 	static final int PIECE = 72 * 1024;
 
 	/**
-	 * Pieces that waited for so long again and again went as the other node made room for
-	 * them. One that did not wait went into a buffer of this host, and tells nothing, nor
-	 * does a small one, or a single one: it may have waited for a processor.
+	 * The blocking time that, if repeated, shows that the peer is reading. A write that
+	 * did not block only reached a local buffer and proves nothing. Neither does a small
+	 * or isolated write, which may have waited for a CPU.
 	 */
 	private static final long WAITED_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
 	/**
-	 * Within which time that is again: the system lets a piece go on once there is room
-	 * for many.
+	 * The window within which two blocked writes count as repeated. The operating system
+	 * unblocks a write only once there is space for many chunks.
 	 */
 	private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/**
-	 * One that waited for so long did not wait for a processor.
+	 * A write that blocked this long was not merely waiting for a CPU.
 	 */
 	private static final long WAITED_LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -49,11 +50,11 @@ public final class ProgressTrackingOutput extends FilterOutputStream {
 	private int stalls;
 
 	/**
-	 * Create an output.
-	 * @param output where to write
-	 * @param lookNanos how long there is between two looks at least, in nanoseconds
-	 * @param moved called on the writer's thread when the other node took in data that
-	 * had to wait for it
+	 * Create an output stream.
+	 * @param output the stream to write to
+	 * @param lookNanos the minimum interval between stall checks, in nanoseconds
+	 * @param moved called on the writer thread when the peer has read data that was
+	 * blocked
 	 */
 	public ProgressTrackingOutput(OutputStream output, long lookNanos, Runnable moved) {
 		super(output);
@@ -92,10 +93,10 @@ public final class ProgressTrackingOutput extends FilterOutputStream {
 	}
 
 	/**
-	 * Look whether a write moves, if it is time to. Looks are counted, not the time, so
-	 * that a pause of this process counts for one of them at most.
-	 * @return for how many looks, this one included, the same piece has been under way,
-	 * and was before the first of them
+	 * Check for a stalled write, if a check is due. Checks are counted instead of elapsed
+	 * time, so a pause of this process counts as at most one.
+	 * @return the number of consecutive checks, including this one, that found the same
+	 * chunk in progress as the check before
 	 */
 	public int stalls() {
 		long time = System.nanoTime();

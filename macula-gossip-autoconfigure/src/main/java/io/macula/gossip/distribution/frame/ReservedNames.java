@@ -13,7 +13,7 @@ public final class ReservedNames {
 	public static final String NET_KERNEL = "net_kernel";
 
 	/**
-	 * A name that no process has, which probes monitor.
+	 * An unregistered name that probes monitor.
 	 */
 	public static final String NOBODY = "macula_gossip_nobody";
 

@@ -1,8 +1,8 @@
 package io.macula.gossip.distribution.frame;
 
 /**
- * What the flags of {@link Operation#ALTACT_SIG_SEND} say of a signal. The others change
- * nothing here: that it is urgent, and that a trace token follows.
+ * The flags of an {@link Operation#ALTACT_SIG_SEND} signal. The priority and trace token
+ * flags are omitted because they have no effect on this node.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected
  * Nodes".
@@ -10,17 +10,17 @@ package io.macula.gossip.distribution.frame;
 final class SignalFlags {
 
 	/**
-	 * Its target is an alias of a process.
+	 * The target is a process alias.
 	 */
 	static final int ALIAS = 4;
 
 	/**
-	 * Its target is the name of a process.
+	 * The target is a registered name.
 	 */
 	static final int NAME = 8;
 
 	/**
-	 * It is no message, but has a process exit.
+	 * The signal is an exit signal, not a message.
 	 */
 	static final int EXIT = 16;
 
