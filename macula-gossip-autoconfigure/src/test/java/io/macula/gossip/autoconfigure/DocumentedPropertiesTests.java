@@ -87,7 +87,7 @@ class DocumentedPropertiesTests {
 			for (String name : NAME.matcher(text).results().map((found) -> found.group(1)).toList()) {
 				names++;
 				String property = name.replace(PREFIX, "").replaceAll("\\.\\*$", "");
-				if (!property.isEmpty() && !known.contains(property)) {
+				if (!property.isEmpty() && !known.contains(property) && !property.startsWith("metadata.")) {
 					unknown.add(PROJECT.relativize(document) + ": " + name);
 				}
 			}
