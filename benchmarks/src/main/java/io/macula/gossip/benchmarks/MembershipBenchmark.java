@@ -80,7 +80,7 @@ public class MembershipBenchmark {
 					}
 				}, 0);
 		for (NodeName name : this.names) {
-			this.membership.heard(name, this.source, 0, 0);
+			this.membership.announcementReceived(name, this.source, 0, 0);
 			if (this.mode == ConnectionMode.DISTRIBUTION) {
 				this.membership.linkUp(name, this.source.getAddress(), false, 0);
 			}
@@ -125,7 +125,7 @@ public class MembershipBenchmark {
 	private AnnouncementOutcome hear() {
 		this.next = (this.next + 1) % this.nodes;
 		this.now += INTERVAL.toNanos() / this.nodes;
-		return this.membership.heard(this.names.get(this.next), this.source, 0, this.now);
+		return this.membership.announcementReceived(this.names.get(this.next), this.source, 0, this.now);
 	}
 
 }

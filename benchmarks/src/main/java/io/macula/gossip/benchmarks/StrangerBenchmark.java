@@ -69,8 +69,8 @@ public class StrangerBenchmark {
 		this.full = membership(ConnectionMode.HEARTBEAT);
 		this.unlinked = membership(ConnectionMode.DISTRIBUTION);
 		for (NodeName name : names("node", this.nodes)) {
-			this.full.heard(name, this.source, 0, 0);
-			this.unlinked.heard(name, this.source, 0, 0);
+			this.full.announcementReceived(name, this.source, 0, 0);
+			this.unlinked.announcementReceived(name, this.source, 0, 0);
 			this.unlinked.connectFailed(name, "refused", 0);
 		}
 	}
@@ -81,7 +81,7 @@ public class StrangerBenchmark {
 	 */
 	@Benchmark
 	public AnnouncementOutcome refused() {
-		return this.full.heard(stranger(), this.source, 0, ++this.now);
+		return this.full.announcementReceived(stranger(), this.source, 0, ++this.now);
 	}
 
 	/**
@@ -92,7 +92,7 @@ public class StrangerBenchmark {
 	@Benchmark
 	public AnnouncementOutcome displacing() {
 		NodeName stranger = stranger();
-		AnnouncementOutcome hearing = this.unlinked.heard(stranger, this.source, 0, ++this.now);
+		AnnouncementOutcome hearing = this.unlinked.announcementReceived(stranger, this.source, 0, ++this.now);
 		this.unlinked.connectFailed(stranger, "refused", this.now);
 		return hearing;
 	}

@@ -38,7 +38,7 @@ public interface AnnouncementFormat {
 	 * @param epochMillis the current time, in milliseconds since 1970-01-01T00:00Z
 	 * @return the bytes to send, or {@code null} if the format has no leave message
 	 */
-	byte @Nullable [] farewell(NodeName node, long epochMillis);
+	byte @Nullable [] leave(NodeName node, long epochMillis);
 
 	/**
 	 * Create a decoder for one receiving thread.

@@ -33,9 +33,9 @@ public final class ChallengeFormat {
 	 */
 	public static final int NONCE_BYTES = 16;
 
-	private static final byte[] ASK_PREFIX = "MACULA_ASK:".getBytes(StandardCharsets.US_ASCII);
+	private static final byte[] CHALLENGE_PREFIX = "MACULA_ASK:".getBytes(StandardCharsets.US_ASCII);
 
-	private static final byte[] PROOF_PREFIX = "MACULA_PROOF:".getBytes(StandardCharsets.US_ASCII);
+	private static final byte[] RESPONSE_PREFIX = "MACULA_PROOF:".getBytes(StandardCharsets.US_ASCII);
 
 	private static final byte PADDING = '-';
 
@@ -110,20 +110,20 @@ public final class ChallengeFormat {
 	 * @param key the zero-based index of the key to sign with
 	 * @return the bytes to send
 	 */
-	public byte[] ask(NodeName node, byte[] nonce, int key) {
-		return signed(key, ASK_PREFIX, HEX.formatHex(nonce), "", node);
+	public byte[] challenge(NodeName node, byte[] nonce, int key) {
+		return signed(key, CHALLENGE_PREFIX, HEX.formatHex(nonce), "", node);
 	}
 
 	/**
 	 * Encode the response to a challenge.
-	 * @param ask the challenge
+	 * @param challenge the challenge
 	 * @param port the TCP port at which this node accepts links, 1 to 65535
 	 * @param incarnation the incarnation of this node, 0 to 4294967295; 0 for none yet
 	 * @return the bytes to send, of the same length as the challenge
 	 */
-	public byte[] proof(Decoded.Ask ask, int port, long incarnation) {
+	public byte[] response(Decoded.Challenge challenge, int port, long incarnation) {
 		String numbers = HEX.toHexDigits(port, PORT_DIGITS) + HEX.toHexDigits(incarnation, INCARNATION_DIGITS);
-		return signed(ask.key(), PROOF_PREFIX, ask.nonce(), numbers, ask.node());
+		return signed(challenge.key(), RESPONSE_PREFIX, challenge.nonce(), numbers, challenge.node());
 	}
 
 	/**
@@ -136,7 +136,7 @@ public final class ChallengeFormat {
 
 	private byte[] signed(int key, byte[] prefix, String nonce, String numbers, NodeName node) {
 		byte[] name = node.value().getBytes(StandardCharsets.UTF_8);
-		int least = PROOF_PREFIX.length + NONCE_DIGITS + PORT_DIGITS + INCARNATION_DIGITS + 1 + name.length
+		int least = RESPONSE_PREFIX.length + NONCE_DIGITS + PORT_DIGITS + INCARNATION_DIGITS + 1 + name.length
 				+ MAC_DIGITS;
 		ByteBuffer whole = ByteBuffer.allocate((least + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES)
 			.put(prefix)
@@ -177,13 +177,13 @@ public final class ChallengeFormat {
 		 * it has neither prefix
 		 */
 		public @Nullable Decoded decode(byte[] buffer, int length) {
-			boolean ask = MaculaDecoder.startsWith(buffer, length, ASK_PREFIX);
-			if (!ask && !MaculaDecoder.startsWith(buffer, length, PROOF_PREFIX)) {
+			boolean challenge = MaculaDecoder.startsWith(buffer, length, CHALLENGE_PREFIX);
+			if (!challenge && !MaculaDecoder.startsWith(buffer, length, RESPONSE_PREFIX)) {
 				return null;
 			}
-			int nonce = ask ? ASK_PREFIX.length : PROOF_PREFIX.length;
+			int nonce = challenge ? CHALLENGE_PREFIX.length : RESPONSE_PREFIX.length;
 			int numbers = nonce + NONCE_DIGITS;
-			int numbersEnd = numbers + (ask ? 0 : PORT_DIGITS + INCARNATION_DIGITS);
+			int numbersEnd = numbers + (challenge ? 0 : PORT_DIGITS + INCARNATION_DIGITS);
 			int mac = length - MAC_DIGITS;
 			int name = afterPadding(buffer, numbersEnd, mac);
 			if (mac <= name) {
@@ -198,8 +198,8 @@ public final class ChallengeFormat {
 				return Decoded.Refusal.MALFORMED;
 			}
 			String digits = MaculaDecoder.text(buffer, nonce, numbers);
-			return ask ? new Decoded.Ask(new NodeName(text), digits, key)
-					: proof(new NodeName(text), digits, buffer, numbers, numbersEnd, key);
+			return challenge ? new Decoded.Challenge(new NodeName(text), digits, key)
+					: response(new NodeName(text), digits, buffer, numbers, numbersEnd, key);
 		}
 
 		/**
@@ -213,11 +213,11 @@ public final class ChallengeFormat {
 			return (position < end && buffer[position] == PADDING_END) ? position + 1 : Math.max(start, end);
 		}
 
-		private static Decoded proof(NodeName node, String nonce, byte[] buffer, int start, int end, int key) {
+		private static Decoded response(NodeName node, String nonce, byte[] buffer, int start, int end, int key) {
 			String numbers = MaculaDecoder.text(buffer, start, end);
 			int port = HexFormat.fromHexDigits(numbers, 0, PORT_DIGITS);
 			long incarnation = HexFormat.fromHexDigitsToLong(numbers, PORT_DIGITS, PORT_DIGITS + INCARNATION_DIGITS);
-			return (port >= 1 && port <= MAX_PORT) ? new Decoded.Proof(node, nonce, port, incarnation, key)
+			return (port >= 1 && port <= MAX_PORT) ? new Decoded.Response(node, nonce, port, incarnation, key)
 					: Decoded.Refusal.MALFORMED;
 		}
 

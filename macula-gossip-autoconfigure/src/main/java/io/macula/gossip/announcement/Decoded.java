@@ -31,7 +31,7 @@ public sealed interface Decoded {
 	 * @param epochMillis when it was sent by the sender's clock, in milliseconds since
 	 * 1970-01-01T00:00Z
 	 */
-	record Farewell(NodeName node, long epochMillis) implements Decoded {
+	record Leave(NodeName node, long epochMillis) implements Decoded {
 
 	}
 
@@ -43,7 +43,7 @@ public sealed interface Decoded {
 	 * @param nonce the value to echo, 32 hexadecimal digits
 	 * @param key the index of the local key that verified the challenge
 	 */
-	record Ask(NodeName node, String nonce, int key) implements Decoded {
+	record Challenge(NodeName node, String nonce, int key) implements Decoded {
 
 	}
 
@@ -57,7 +57,7 @@ public sealed interface Decoded {
 	 * @param key the index of the local key that verified the response; it proves nothing
 	 * about the other keys
 	 */
-	record Proof(NodeName node, String nonce, int port, long incarnation, int key) implements Decoded {
+	record Response(NodeName node, String nonce, int port, long incarnation, int key) implements Decoded {
 
 	}
 

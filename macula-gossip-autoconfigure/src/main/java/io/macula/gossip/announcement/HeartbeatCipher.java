@@ -35,15 +35,15 @@ final class HeartbeatCipher {
 	}
 
 	byte[] encrypt(byte[] plain) {
-		byte[] start = new byte[BLOCK_BYTES];
-		RANDOM.nextBytes(start);
-		return encrypt(plain, start);
+		byte[] iv = new byte[BLOCK_BYTES];
+		RANDOM.nextBytes(iv);
+		return encrypt(plain, iv);
 	}
 
-	byte[] encrypt(byte[] plain, byte[] start) {
+	byte[] encrypt(byte[] plain, byte[] iv) {
 		try {
-			this.cipher.init(Cipher.ENCRYPT_MODE, this.key, new IvParameterSpec(start));
-			byte[] encrypted = Arrays.copyOf(start, BLOCK_BYTES + this.cipher.getOutputSize(plain.length));
+			this.cipher.init(Cipher.ENCRYPT_MODE, this.key, new IvParameterSpec(iv));
+			byte[] encrypted = Arrays.copyOf(iv, BLOCK_BYTES + this.cipher.getOutputSize(plain.length));
 			this.cipher.doFinal(plain, 0, plain.length, encrypted, BLOCK_BYTES);
 			return encrypted;
 		}

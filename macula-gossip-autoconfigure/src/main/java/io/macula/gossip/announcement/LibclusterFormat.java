@@ -39,7 +39,7 @@ public final class LibclusterFormat implements AnnouncementFormat {
 	}
 
 	@Override
-	public byte @Nullable [] farewell(NodeName node, long epochMillis) {
+	public byte @Nullable [] leave(NodeName node, long epochMillis) {
 		return null;
 	}
 

@@ -26,8 +26,8 @@ final class MaculaDecoder implements AnnouncementDecoder {
 		if (startsWith(buffer, length, MaculaFormat.ANNOUNCEMENT_PREFIX)) {
 			return decodeAnnouncement(buffer, length);
 		}
-		if (startsWith(buffer, length, MaculaFormat.FAREWELL_PREFIX)) {
-			return decodeFarewell(buffer, length);
+		if (startsWith(buffer, length, MaculaFormat.LEAVE_PREFIX)) {
+			return decodeLeave(buffer, length);
 		}
 		return Decoded.Refusal.FOREIGN;
 	}
@@ -69,12 +69,12 @@ final class MaculaDecoder implements AnnouncementDecoder {
 		return port;
 	}
 
-	private Decoded decodeFarewell(byte[] buffer, int length) {
-		int start = MaculaFormat.FAREWELL_PREFIX.length;
+	private Decoded decodeLeave(byte[] buffer, int length) {
+		int start = MaculaFormat.LEAVE_PREFIX.length;
 		int end = length;
 		int signature = length - MaculaFormat.SIGNATURE_DIGITS;
 		// A timestamp has far fewer digits, so a last field of this length is a signature
-		boolean signed = signature - 1 > start && buffer[signature - 1] == MaculaFormat.FAREWELL_SEPARATOR
+		boolean signed = signature - 1 > start && buffer[signature - 1] == MaculaFormat.LEAVE_SEPARATOR
 				&& SignatureVerifier.isHexadecimal(buffer, signature, length);
 		if (signed) {
 			end = signature - 1;
@@ -87,18 +87,18 @@ final class MaculaDecoder implements AnnouncementDecoder {
 				return Decoded.Refusal.FORGED;
 			}
 		}
-		return farewell(text(buffer, start, end));
+		return parseLeave(text(buffer, start, end));
 	}
 
-	private Decoded farewell(String text) {
-		int separator = text.lastIndexOf(MaculaFormat.FAREWELL_SEPARATOR);
+	private Decoded parseLeave(String text) {
+		int separator = text.lastIndexOf(MaculaFormat.LEAVE_SEPARATOR);
 		String time = text.substring(separator + 1);
 		boolean hasTime = separator != -1 && !time.isEmpty() && time.length() <= MAX_TIME_DIGITS
 				&& time.chars().allMatch((character) -> character >= '0' && character <= '9');
 		if (!hasTime || !NodeName.isValid(text.substring(0, separator))) {
 			return Decoded.Refusal.MALFORMED;
 		}
-		return new Decoded.Farewell(new NodeName(text.substring(0, separator)), Long.parseLong(time));
+		return new Decoded.Leave(new NodeName(text.substring(0, separator)), Long.parseLong(time));
 	}
 
 	static boolean startsWith(byte[] buffer, int length, byte[] prefix) {

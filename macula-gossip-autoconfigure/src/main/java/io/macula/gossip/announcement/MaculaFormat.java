@@ -25,11 +25,11 @@ public final class MaculaFormat implements AnnouncementFormat {
 
 	static final byte[] ANNOUNCEMENT_PREFIX = "MACULA_GOSSIP:".getBytes(StandardCharsets.US_ASCII);
 
-	static final byte[] FAREWELL_PREFIX = "MACULA_FAREWELL:".getBytes(StandardCharsets.US_ASCII);
+	static final byte[] LEAVE_PREFIX = "MACULA_FAREWELL:".getBytes(StandardCharsets.US_ASCII);
 
 	static final byte ANNOUNCEMENT_SEPARATOR = '|';
 
-	static final byte FAREWELL_SEPARATOR = '#';
+	static final byte LEAVE_SEPARATOR = '#';
 
 	/**
 	 * The number of digits in a signature, or in the port hint that replaces it.
@@ -67,9 +67,9 @@ public final class MaculaFormat implements AnnouncementFormat {
 	}
 
 	@Override
-	public byte[] farewell(NodeName node, long epochMillis) {
-		byte[] text = (node.value() + (char) FAREWELL_SEPARATOR + epochMillis).getBytes(StandardCharsets.UTF_8);
-		return signed(concatenate(FAREWELL_PREFIX, text), FAREWELL_SEPARATOR);
+	public byte[] leave(NodeName node, long epochMillis) {
+		byte[] text = (node.value() + (char) LEAVE_SEPARATOR + epochMillis).getBytes(StandardCharsets.UTF_8);
+		return signed(concatenate(LEAVE_PREFIX, text), LEAVE_SEPARATOR);
 	}
 
 	@Override

@@ -32,7 +32,7 @@ public final class AnnouncementSchedule {
 	/**
 	 * Extra delay of the reply to a newcomer that is being dialled.
 	 */
-	private static final long CONTACT_NANOS = Duration.ofMillis(375).toNanos();
+	private static final long DIALLED_REPLY_DELAY_NANOS = Duration.ofMillis(375).toNanos();
 
 	private final long interval;
 
@@ -60,8 +60,8 @@ public final class AnnouncementSchedule {
 	 * @param nodes the number of known nodes
 	 * @param now the current time
 	 */
-	public void newcomer(int nodes, long now) {
-		answer(nodes, now);
+	public void replyToNewcomer(int nodes, long now) {
+		scheduleReply(nodes, now);
 	}
 
 	/**
@@ -69,11 +69,11 @@ public final class AnnouncementSchedule {
 	 * @param nodes the number of known nodes
 	 * @param now the current time
 	 */
-	public void contacted(int nodes, long now) {
-		answer(nodes, now + CONTACT_NANOS);
+	public void replyToDialledNewcomer(int nodes, long now) {
+		scheduleReply(nodes, now + DIALLED_REPLY_DELAY_NANOS);
 	}
 
-	private void answer(int nodes, long from) {
+	private void scheduleReply(int nodes, long from) {
 		long spread = Math.min(Math.max(MIN_SPREAD_NANOS, nodes * SPREAD_NANOS_PER_NODE), this.interval);
 		long earliest = MonotonicTime.later(from, this.lastAt + GAP_SPREADS * spread);
 		this.nextAt = MonotonicTime.earlier(this.nextAt, earliest + this.random.nextLong(spread));

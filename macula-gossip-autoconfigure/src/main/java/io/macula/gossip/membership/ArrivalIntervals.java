@@ -10,31 +10,31 @@ final class ArrivalIntervals {
 
 	private static final int REMEMBERED = 4;
 
-	private static final int MANY = 6;
+	private static final int MIN_LONG_GAPS = 6;
 
 	private final long[] last = new long[REMEMBERED];
 
 	private int count;
 
-	private int longOnes;
+	private int longGaps;
 
-	private long shortestLongOne;
+	private long shortestLongGap;
 
 	/**
 	 * Record an announcement.
 	 * @param gap the time since the previous announcement
-	 * @param longFrom the threshold from which a gap is too long for a node with the
+	 * @param longThreshold the threshold from which a gap is too long for a node with the
 	 * local interval
 	 */
-	void add(long gap, long longFrom) {
+	void add(long gap, long longThreshold) {
 		this.last[this.count % REMEMBERED] = gap;
 		this.count++;
-		if (gap < longFrom) {
-			this.longOnes = 0;
+		if (gap < longThreshold) {
+			this.longGaps = 0;
 			return;
 		}
-		this.shortestLongOne = (this.longOnes > 0) ? Math.min(this.shortestLongOne, gap) : gap;
-		this.longOnes++;
+		this.shortestLongGap = (this.longGaps > 0) ? Math.min(this.shortestLongGap, gap) : gap;
+		this.longGaps++;
 	}
 
 	boolean isEmpty() {
@@ -46,7 +46,7 @@ final class ArrivalIntervals {
 	 * recent gap, because the longest may be due to a lost announcement; the only gap if
 	 * there is just one; or 0 if there is none.
 	 */
-	long usual() {
+	long expectedGap() {
 		if (this.count <= 1) {
 			return this.last[0];
 		}
@@ -60,7 +60,7 @@ final class ArrivalIntervals {
 	 * otherwise 0.
 	 */
 	long interval() {
-		return (this.longOnes >= MANY) ? this.shortestLongOne : 0;
+		return (this.longGaps >= MIN_LONG_GAPS) ? this.shortestLongGap : 0;
 	}
 
 }

@@ -14,20 +14,20 @@ interface ConnectionRule {
 	 * @param source the sender's socket address
 	 * @return whether this is the first announcement to show that a lost node is back
 	 */
-	boolean heard(MemberEntry entry, InetSocketAddress source, long now);
+	boolean announcementReceived(MemberEntry entry, InetSocketAddress source, long now);
 
 	/**
 	 * Handle an accepted leave message.
 	 * @return whether to remove the node
 	 */
-	boolean saidFarewell(MemberEntry entry);
+	boolean leaveReceived(MemberEntry entry);
 
 	/**
 	 * Handle an established link.
 	 * @param address the remote address of the link
-	 * @param introducesItself whether the node will send its metadata over the link
+	 * @param sendsMetadata whether the node will send its metadata over the link
 	 */
-	void linkUp(MemberEntry entry, InetAddress address, boolean introducesItself, long now);
+	void linkUp(MemberEntry entry, InetAddress address, boolean sendsMetadata, long now);
 
 	/**
 	 * Handle a closed link.
@@ -63,18 +63,18 @@ interface ConnectionRule {
 	 * @param mayTakeDown whether this process has been receiving for long enough to
 	 * declare a node down
 	 */
-	void judge(MemberEntry entry, long now, boolean mayTakeDown);
+	void checkLiveness(MemberEntry entry, long now, boolean mayTakeDown);
 
 	/**
 	 * Return when a node that is up must next be checked.
-	 * @param judgeFrom the earliest time at which this process may declare a node down
+	 * @param detectFrom the earliest time at which this process may declare a node down
 	 */
-	long deadline(MemberEntry entry, long judgeFrom);
+	long deadline(MemberEntry entry, long detectFrom);
 
 	/**
 	 * Check a node that is not up, and reconnect to it if that is due.
 	 * @return when to check it next
 	 */
-	long seek(MemberEntry entry, long now);
+	long reconnectIfDue(MemberEntry entry, long now);
 
 }

@@ -20,7 +20,7 @@ public sealed interface Effect {
 	 * Execute this effect.
 	 * @param executor the executor that handles each kind of effect
 	 */
-	void carryOut(Executor executor);
+	void execute(Executor executor);
 
 	/**
 	 * Notify the listeners that a new node was discovered.
@@ -30,7 +30,7 @@ public sealed interface Effect {
 	record Discovered(Member member) implements Effect {
 
 		@Override
-		public void carryOut(Executor executor) {
+		public void execute(Executor executor) {
 			executor.discovered(this.member);
 		}
 
@@ -44,7 +44,7 @@ public sealed interface Effect {
 	record Up(Member member) implements Effect {
 
 		@Override
-		public void carryOut(Executor executor) {
+		public void execute(Executor executor) {
 			executor.up(this.member);
 		}
 
@@ -59,7 +59,7 @@ public sealed interface Effect {
 	record Down(Member member, NodeDownReason reason) implements Effect {
 
 		@Override
-		public void carryOut(Executor executor) {
+		public void execute(Executor executor) {
 			executor.down(this.member, this.reason);
 		}
 
@@ -73,7 +73,7 @@ public sealed interface Effect {
 	record MetadataChanged(Member member) implements Effect {
 
 		@Override
-		public void carryOut(Executor executor) {
+		public void execute(Executor executor) {
 			executor.metadataChanged(this.member);
 		}
 
@@ -83,13 +83,13 @@ public sealed interface Effect {
 	 * Report to the operator that a node announces itself less often than this one.
 	 *
 	 * @param member the node
-	 * @param every the node's announcement interval
+	 * @param interval the node's announcement interval
 	 */
-	record Slower(Member member, Duration every) implements Effect {
+	record Slower(Member member, Duration interval) implements Effect {
 
 		@Override
-		public void carryOut(Executor executor) {
-			executor.slower(this.member, this.every);
+		public void execute(Executor executor) {
+			executor.slower(this.member, this.interval);
 		}
 
 	}
@@ -103,7 +103,7 @@ public sealed interface Effect {
 	record Connect(Member member, int linkPort) implements Effect {
 
 		@Override
-		public void carryOut(Executor executor) {
+		public void execute(Executor executor) {
 			executor.connect(this.member, this.linkPort);
 		}
 
@@ -118,7 +118,7 @@ public sealed interface Effect {
 	record Probe(Member member, boolean byDatagram) implements Effect {
 
 		@Override
-		public void carryOut(Executor executor) {
+		public void execute(Executor executor) {
 			executor.probe(this.member, this.byDatagram);
 		}
 
@@ -133,7 +133,7 @@ public sealed interface Effect {
 	record Close(Member member, String cause) implements Effect {
 
 		@Override
-		public void carryOut(Executor executor) {
+		public void execute(Executor executor) {
 			executor.close(this.member, this.cause);
 		}
 
@@ -173,9 +173,9 @@ public sealed interface Effect {
 		/**
 		 * Execute {@link Slower}.
 		 * @param member the node
-		 * @param every the node's announcement interval
+		 * @param interval the node's announcement interval
 		 */
-		void slower(Member member, Duration every);
+		void slower(Member member, Duration interval);
 
 		/**
 		 * Execute {@link Connect}.

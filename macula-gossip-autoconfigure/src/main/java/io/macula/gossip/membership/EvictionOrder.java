@@ -27,32 +27,32 @@ final class EvictionOrder {
 	/**
 	 * Nodes that were never up and are being dialled.
 	 */
-	private final Map<NodeName, MemberEntry> tried = newOrder();
+	private final Map<NodeName, MemberEntry> dialling = newOrder();
 
 	/**
 	 * Nodes that were up and are being dialled.
 	 */
-	private final Map<NodeName, MemberEntry> returning = newOrder();
+	private final Map<NodeName, MemberEntry> redialling = newOrder();
 
 	/**
 	 * Reposition an entry that is new, was announced or has changed.
 	 */
 	void update(MemberEntry entry) {
-		Map<NodeName, MemberEntry> wanted = wanted(entry);
-		if (entry.order == wanted) {
-			if (wanted != null) {
+		Map<NodeName, MemberEntry> queue = queue(entry);
+		if (entry.order == queue) {
+			if (queue != null) {
 				// The maps are in access order, so a get moves the entry to the end
-				wanted.get(entry.name);
+				queue.get(entry.name);
 				entry.source.idle.get(entry.name);
 			}
 			return;
 		}
 		remove(entry);
-		entry.order = wanted;
-		if (wanted != null) {
-			wanted.put(entry.name, entry);
+		entry.order = queue;
+		if (queue != null) {
+			queue.put(entry.name, entry);
 		}
-		if (wanted == this.idle || wanted == this.lost) {
+		if (queue == this.idle || queue == this.lost) {
 			entry.source.idle.put(entry.name, entry);
 		}
 	}
@@ -61,7 +61,7 @@ final class EvictionOrder {
 	 * Return whether the entry has changed category since its last update.
 	 */
 	boolean isOutdated(MemberEntry entry) {
-		return entry.order != wanted(entry);
+		return entry.order != queue(entry);
 	}
 
 	void remove(MemberEntry entry) {
@@ -81,8 +81,8 @@ final class EvictionOrder {
 		MemberEntry first = first(this.idle);
 		if (first == null && forLinked) {
 			first = first(this.lost);
-			first = (first != null) ? first : first(this.tried);
-			first = (first != null) ? first : first(this.returning);
+			first = (first != null) ? first : first(this.dialling);
+			first = (first != null) ? first : first(this.redialling);
 		}
 		return first;
 	}
@@ -91,20 +91,20 @@ final class EvictionOrder {
 	 * Return whether a node that was never up holds a slot pending its connection
 	 * attempt.
 	 */
-	boolean hasTried() {
-		return !this.tried.isEmpty();
+	boolean hasDialling() {
+		return !this.dialling.isEmpty();
 	}
 
 	private static @Nullable MemberEntry first(Map<NodeName, MemberEntry> order) {
 		return order.isEmpty() ? null : order.values().iterator().next();
 	}
 
-	private @Nullable Map<NodeName, MemberEntry> wanted(MemberEntry entry) {
+	private @Nullable Map<NodeName, MemberEntry> queue(MemberEntry entry) {
 		if (entry.isUp()) {
 			return null;
 		}
 		if (entry.connecting) {
-			return entry.lost ? this.returning : this.tried;
+			return entry.lost ? this.redialling : this.dialling;
 		}
 		return entry.lost ? this.lost : this.idle;
 	}

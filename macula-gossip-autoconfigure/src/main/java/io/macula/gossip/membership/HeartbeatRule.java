@@ -26,7 +26,7 @@ final class HeartbeatRule implements ConnectionRule {
 	 * be forged. This keeps a forger from moving the node to another address and sending
 	 * a leave message in its name from there.
 	 */
-	private static final int STAYS_INTERVALS = 2;
+	private static final int ADDRESS_PIN_INTERVALS = 2;
 
 	/**
 	 * The maximum number of intervals by which an overload of this node can delay
@@ -38,7 +38,7 @@ final class HeartbeatRule implements ConnectionRule {
 	 * Once an address has this many names, those announced only once count as part of the
 	 * flood. They get no grace period, which would let them hold their slots for longer.
 	 */
-	private static final int MANY_NAMES = 64;
+	private static final int FLOOD_NAMES = 64;
 
 	private static final double LONG_GAP = 1.5;
 
@@ -46,11 +46,11 @@ final class HeartbeatRule implements ConnectionRule {
 
 	private final Transitions transitions;
 
-	private final LocalHealth attention;
+	private final LocalHealth localHealth;
 
 	private final long interval;
 
-	private final long stays;
+	private final long addressPinNanos;
 
 	/**
 	 * The announcement interval that the configured timeouts assume.
@@ -63,12 +63,12 @@ final class HeartbeatRule implements ConnectionRule {
 
 	private final long forgetAfter;
 
-	HeartbeatRule(Transitions transitions, LocalHealth attention, MembershipSettings settings) {
+	HeartbeatRule(Transitions transitions, LocalHealth localHealth, MembershipSettings settings) {
 		FailureDetection limits = settings.limits();
 		this.transitions = transitions;
-		this.attention = attention;
+		this.localHealth = localHealth;
 		this.interval = settings.interval().toNanos();
-		this.stays = settings.forgeable() ? STAYS_INTERVALS * this.interval : 0;
+		this.addressPinNanos = settings.forgeable() ? ADDRESS_PIN_INTERVALS * this.interval : 0;
 		this.expectedGap = Math.max(this.interval, FailureDetection.intervalFor(limits.downAfter()));
 		this.suspectAfter = limits.suspectAfter().toNanos();
 		this.downAfter = limits.downAfter().toNanos();
@@ -76,19 +76,19 @@ final class HeartbeatRule implements ConnectionRule {
 	}
 
 	@Override
-	public boolean heard(MemberEntry entry, InetSocketAddress source, long now) {
+	public boolean announcementReceived(MemberEntry entry, InetSocketAddress source, long now) {
 		long gap = now - entry.lastAliveAt;
 		if (gap > this.interval / 2) {
-			learn(entry, gap);
+			recordGap(entry, gap);
 		}
 		entry.lastAliveAt = now;
-		entry.heardFrom(source.getAddress(), now, this.stays);
+		entry.recordSource(source.getAddress(), now, this.addressPinNanos);
 		this.transitions.up(entry, now);
 		return false;
 	}
 
 	@Override
-	public boolean saidFarewell(MemberEntry entry) {
+	public boolean leaveReceived(MemberEntry entry) {
 		return true;
 	}
 
@@ -96,7 +96,7 @@ final class HeartbeatRule implements ConnectionRule {
 	 * Links are ignored in heartbeat mode.
 	 */
 	@Override
-	public void linkUp(MemberEntry entry, InetAddress address, boolean introducesItself, long now) {
+	public void linkUp(MemberEntry entry, InetAddress address, boolean sendsMetadata, long now) {
 	}
 
 	@Override
@@ -120,7 +120,7 @@ final class HeartbeatRule implements ConnectionRule {
 	}
 
 	@Override
-	public void judge(MemberEntry entry, long now, boolean mayTakeDown) {
+	public void checkLiveness(MemberEntry entry, long now, boolean mayTakeDown) {
 		long silence = now - entry.lastAliveAt;
 		long grace = grace(entry);
 		if (silence >= downAfter(entry) + grace && mayTakeDown) {
@@ -135,22 +135,22 @@ final class HeartbeatRule implements ConnectionRule {
 	}
 
 	@Override
-	public long deadline(MemberEntry entry, long judgeFrom) {
+	public long deadline(MemberEntry entry, long detectFrom) {
 		return (entry.state() == NodeState.CONNECTED) ? entry.lastAliveAt + suspectAfter(entry)
-				: MonotonicTime.later(entry.lastAliveAt + downAfter(entry) + grace(entry), judgeFrom);
+				: MonotonicTime.later(entry.lastAliveAt + downAfter(entry) + grace(entry), detectFrom);
 	}
 
-	private void learn(MemberEntry entry, long gap) {
+	private void recordGap(MemberEntry entry, long gap) {
 		ArrivalIntervals gaps = entry.gaps();
 		gaps.add(gap, (long) (LONG_GAP * this.expectedGap));
-		long usual = Math.min(gaps.usual(), MAX_GAP_INTERVALS * this.interval);
+		long usual = Math.min(gaps.expectedGap(), MAX_GAP_INTERVALS * this.interval);
 		entry.usualGap = (usual > DELAYED_GAP * this.interval) ? usual : 0;
-		long differs = gaps.interval();
-		if (differs == 0) {
+		long observedInterval = gaps.interval();
+		if (observedInterval == 0) {
 			entry.announcesEvery(null);
 		}
 		else if (entry.announcesEvery() == null) {
-			Duration every = Duration.ofNanos(differs);
+			Duration every = Duration.ofNanos(observedInterval);
 			entry.announcesEvery(every);
 			this.transitions.slower(entry, every);
 		}
@@ -168,22 +168,22 @@ final class HeartbeatRule implements ConnectionRule {
 	 * Return how much of the node's silence to discount because this node was overloaded.
 	 */
 	private long grace(MemberEntry entry) {
-		long unheard = this.attention.overloadedAt() - entry.lastAliveAt;
-		if (unheard <= 0 || isPartOfFlood(entry)) {
+		long overloadedSilence = this.localHealth.overloadedAt() - entry.lastAliveAt;
+		if (overloadedSilence <= 0 || isPartOfFlood(entry)) {
 			return 0;
 		}
-		return Math.min(unheard, MAX_GRACE_INTERVALS * this.interval);
+		return Math.min(overloadedSilence, MAX_GRACE_INTERVALS * this.interval);
 	}
 
 	private static boolean isPartOfFlood(MemberEntry entry) {
-		return entry.source.names >= MANY_NAMES && entry.gaps().isEmpty();
+		return entry.source.names >= FLOOD_NAMES && entry.gaps().isEmpty();
 	}
 
 	/**
 	 * Only an announcement brings a node back, so there is nothing to do.
 	 */
 	@Override
-	public long seek(MemberEntry entry, long now) {
+	public long reconnectIfDue(MemberEntry entry, long now) {
 		return now + this.forgetAfter;
 	}
 

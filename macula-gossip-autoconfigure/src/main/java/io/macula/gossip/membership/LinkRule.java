@@ -34,38 +34,38 @@ final class LinkRule implements ConnectionRule {
 	 * The minimum silence before a probe, in intervals, however short the timeouts are.
 	 * Until then the next announcement is not late.
 	 */
-	private static final double ANNOUNCED_INTERVALS = 1.2;
+	private static final double MIN_PROBE_AFTER_INTERVALS = 1.2;
 
 	/**
 	 * The number of UDP probes sent to a suspected node per interval.
 	 */
-	private static final int ASKED_PER_INTERVAL = 8;
+	private static final int UDP_PROBES_PER_INTERVAL = 8;
 
 	/**
 	 * Reconnect times are rounded up to this step, so that one tick handles many nodes.
 	 * There may be thousands, each with its own time.
 	 */
-	private static final long STEP = Duration.ofMillis(10).toNanos();
+	private static final long RECONNECT_STEP = Duration.ofMillis(10).toNanos();
 
 	/**
 	 * How long a newly linked node has to send its metadata before the link is probed.
 	 * That takes only one message, but the node's application may fail to supply the
 	 * metadata.
 	 */
-	private static final long INTRODUCTION_TIMEOUT = Duration.ofMillis(500).toNanos();
+	private static final long METADATA_TIMEOUT = Duration.ofMillis(500).toNanos();
 
 	/**
 	 * The maximum extension of the metadata timeout while other nodes are linking or
 	 * sending their metadata. When many nodes join at once, everything takes longer and
 	 * probes would add to the delay.
 	 */
-	private static final long INTRODUCTION_GRACE = Duration.ofMillis(4500).toNanos();
+	private static final long METADATA_GRACE = Duration.ofMillis(4500).toNanos();
 
 	/**
 	 * The minimum timeout of a connection attempt. With the default limits, an attempt
 	 * takes longer only if it waits in a queue.
 	 */
-	private static final long SHORTEST_PATIENCE = Duration.ofSeconds(10).toNanos();
+	private static final long MIN_CONNECT_TIMEOUT = Duration.ofSeconds(10).toNanos();
 
 	private final Transitions transitions;
 
@@ -81,18 +81,18 @@ final class LinkRule implements ConnectionRule {
 
 	private final long forgetAfter;
 
-	private final long patience;
+	private final long connectTimeout;
 
 	LinkRule(Transitions transitions, RandomGenerator random, Duration interval, FailureDetection limits) {
 		this.transitions = transitions;
 		this.random = random;
 		this.interval = interval.toNanos();
 		this.suspectAfter = limits.suspectAfter().toNanos();
-		this.probeAfter = Math.min(this.suspectAfter, Math.max((long) (this.interval * ANNOUNCED_INTERVALS),
+		this.probeAfter = Math.min(this.suspectAfter, Math.max((long) (this.interval * MIN_PROBE_AFTER_INTERVALS),
 				this.suspectAfter - (long) (this.interval * PROBE_LEAD_INTERVALS)));
 		this.probeTimeout = limits.probeTimeout().toNanos();
 		this.forgetAfter = limits.forgetAfter().toNanos();
-		this.patience = Math.max(this.interval << MAX_DOUBLINGS, SHORTEST_PATIENCE);
+		this.connectTimeout = Math.max(this.interval << MAX_DOUBLINGS, MIN_CONNECT_TIMEOUT);
 	}
 
 	/**
@@ -102,11 +102,11 @@ final class LinkRule implements ConnectionRule {
 	 * back-off ends, because the next one could be up to an interval later.
 	 */
 	@Override
-	public boolean heard(MemberEntry entry, InetSocketAddress source, long now) {
+	public boolean announcementReceived(MemberEntry entry, InetSocketAddress source, long now) {
 		InetAddress address = source.getAddress();
 		if (entry.isUp()) {
 			if (entry.isAt(address) || isBehindProxy(entry, address)) {
-				entry.heardFrom(source);
+				entry.recordSource(source);
 				entry.lastAliveAt = now;
 				entry.announces = true;
 				this.transitions.up(entry, now);
@@ -114,11 +114,11 @@ final class LinkRule implements ConnectionRule {
 			return false;
 		}
 		if (entry.excluded) {
-			entry.heardFrom(source);
+			entry.recordSource(source);
 			return false;
 		}
 		boolean back = entry.isBack(source, now, this.interval / 2);
-		entry.heardFrom(source);
+		entry.recordSource(source);
 		entry.announces = true;
 		if (back) {
 			// The earlier attempts failed while the node was away, so reset the back-off
@@ -127,7 +127,7 @@ final class LinkRule implements ConnectionRule {
 			entry.refusedAddress = null;
 		}
 		if (entry.connecting) {
-			entry.wanted |= back;
+			entry.reconnectRequested |= back;
 			return back;
 		}
 		long from = address.equals(entry.refusedAddress) ? MonotonicTime.later(entry.connectFrom, entry.refusedUntil)
@@ -136,8 +136,8 @@ final class LinkRule implements ConnectionRule {
 			connect(entry, now);
 		}
 		else {
-			entry.wanted = true;
-			entry.reconnectAt = from + Math.floorMod(-from, STEP);
+			entry.reconnectRequested = true;
+			entry.reconnectAt = from + Math.floorMod(-from, RECONNECT_STEP);
 		}
 		return back;
 	}
@@ -146,26 +146,26 @@ final class LinkRule implements ConnectionRule {
 	 * A leave message does not remove a node that is linked or being dialled.
 	 */
 	@Override
-	public boolean saidFarewell(MemberEntry entry) {
+	public boolean leaveReceived(MemberEntry entry) {
 		return !entry.isUp() && !entry.connecting;
 	}
 
 	@Override
-	public void linkUp(MemberEntry entry, InetAddress address, boolean introducesItself, long now) {
+	public void linkUp(MemberEntry entry, InetAddress address, boolean sendsMetadata, long now) {
 		entry.connecting = false;
-		entry.wanted = false;
+		entry.reconnectRequested = false;
 		entry.lost = false;
 		entry.excluded = false;
 		entry.failedConnects = 0;
 		entry.lastAliveAt = now;
-		boolean stays = entry.isAt(address) || isBehindProxy(entry, entry.snapshot().address());
-		entry.announces = introducesItself || (entry.announces && stays);
-		if (!stays) {
+		boolean sameAddress = entry.isAt(address) || isBehindProxy(entry, entry.snapshot().address());
+		entry.announces = sendsMetadata || (entry.announces && sameAddress);
+		if (!sameAddress) {
 			entry.movedTo(address);
 		}
-		if (introducesItself && !entry.isUp()) {
-			entry.upUntold = true;
-			entry.introductionDue = now + INTRODUCTION_TIMEOUT;
+		if (sendsMetadata && !entry.isUp()) {
+			entry.upEventPending = true;
+			entry.metadataDeadline = now + METADATA_TIMEOUT;
 		}
 		this.transitions.up(entry, now);
 	}
@@ -225,7 +225,7 @@ final class LinkRule implements ConnectionRule {
 	 * @return whether another attempt was started
 	 */
 	private boolean endAttempt(MemberEntry entry, String cause, long now) {
-		boolean cameBack = entry.connecting && entry.wanted;
+		boolean cameBack = entry.connecting && entry.reconnectRequested;
 		entry.connecting = false;
 		linkRefused(entry, cause);
 		if (cameBack) {
@@ -246,28 +246,28 @@ final class LinkRule implements ConnectionRule {
 		entry.lastAliveAt = now;
 		if (entry.isUp()) {
 			this.transitions.up(entry, now);
-			this.transitions.tellUp(entry, now);
+			this.transitions.emitPendingUp(entry, now);
 		}
 	}
 
 	@Override
-	public void judge(MemberEntry entry, long now, boolean mayTakeDown) {
+	public void checkLiveness(MemberEntry entry, long now, boolean mayTakeDown) {
 		if (!entry.announces) {
 			entry.lastAliveAt = now;
 			return;
 		}
 		long silence = now - entry.lastAliveAt;
-		boolean owesIntroduction = entry.upUntold && now - introductionDue(entry) >= 0;
-		if (owesIntroduction || (silence >= this.probeAfter && !entry.isProbed())) {
+		boolean metadataOverdue = entry.upEventPending && now - metadataDeadline(entry) >= 0;
+		if (metadataOverdue || (silence >= this.probeAfter && !entry.isProbed())) {
 			entry.probedAt = now;
-			entry.introductionDue = now + INTRODUCTION_TIMEOUT;
+			entry.metadataDeadline = now + METADATA_TIMEOUT;
 			this.transitions.probe(entry, false);
 		}
 		if (entry.state() == NodeState.CONNECTED) {
 			if (silence >= this.suspectAfter) {
 				entry.suspected();
 				entry.downAt = now + this.probeTimeout;
-				ask(entry, now);
+				probeByDatagram(entry, now);
 			}
 		}
 		else if (now - entry.downAt >= 0 && mayTakeDown) {
@@ -276,29 +276,29 @@ final class LinkRule implements ConnectionRule {
 			this.transitions.down(entry, NodeDownReason.UNRESPONSIVE, cause);
 			this.transitions.close(entry, cause);
 		}
-		else if (now - entry.probedAt >= this.interval / ASKED_PER_INTERVAL) {
-			ask(entry, now);
+		else if (now - entry.probedAt >= this.interval / UDP_PROBES_PER_INTERVAL) {
+			probeByDatagram(entry, now);
 		}
 	}
 
-	private long introductionDue(MemberEntry entry) {
-		return MonotonicTime.later(entry.introductionDue, MonotonicTime
-			.earlier(this.transitions.arrivedAt() + INTRODUCTION_TIMEOUT, entry.introductionDue + INTRODUCTION_GRACE));
+	private long metadataDeadline(MemberEntry entry) {
+		return MonotonicTime.later(entry.metadataDeadline, MonotonicTime
+			.earlier(this.transitions.arrivedAt() + METADATA_TIMEOUT, entry.metadataDeadline + METADATA_GRACE));
 	}
 
-	private void ask(MemberEntry entry, long now) {
+	private void probeByDatagram(MemberEntry entry, long now) {
 		entry.probedAt = now;
 		this.transitions.probe(entry, true);
 	}
 
 	@Override
-	public long deadline(MemberEntry entry, long judgeFrom) {
+	public long deadline(MemberEntry entry, long detectFrom) {
 		if (entry.state() == NodeState.CONNECTED) {
 			long silent = entry.lastAliveAt + (entry.isProbed() ? this.suspectAfter : this.probeAfter);
-			return (entry.upUntold) ? MonotonicTime.earlier(silent, introductionDue(entry)) : silent;
+			return (entry.upEventPending) ? MonotonicTime.earlier(silent, metadataDeadline(entry)) : silent;
 		}
-		return MonotonicTime.earlier(entry.probedAt + this.interval / ASKED_PER_INTERVAL,
-				MonotonicTime.later(entry.downAt, judgeFrom));
+		return MonotonicTime.earlier(entry.probedAt + this.interval / UDP_PROBES_PER_INTERVAL,
+				MonotonicTime.later(entry.downAt, detectFrom));
 	}
 
 	/**
@@ -306,11 +306,11 @@ final class LinkRule implements ConnectionRule {
 	 * failed together with the link.
 	 */
 	@Override
-	public long seek(MemberEntry entry, long now) {
+	public long reconnectIfDue(MemberEntry entry, long now) {
 		if (entry.connecting && now - entry.connectingUntil >= 0) {
-			attemptLost(entry, now);
+			attemptTimedOut(entry, now);
 		}
-		if (!entry.isSought(now)) {
+		if (!entry.shouldReconnect(now)) {
 			return now + this.forgetAfter;
 		}
 		if (now - entry.reconnectAt >= 0) {
@@ -325,8 +325,8 @@ final class LinkRule implements ConnectionRule {
 	 * process runs out of memory. A link may then be established but unreported, so close
 	 * it too.
 	 */
-	private void attemptLost(MemberEntry entry, long now) {
-		String cause = "no link was made within %d ms".formatted(Duration.ofNanos(this.patience).toMillis());
+	private void attemptTimedOut(MemberEntry entry, long now) {
+		String cause = "no link was made within %d ms".formatted(Duration.ofNanos(this.connectTimeout).toMillis());
 		this.transitions.close(entry, cause);
 		connectFailed(entry, cause, now);
 	}
@@ -337,8 +337,8 @@ final class LinkRule implements ConnectionRule {
 	 */
 	private void connect(MemberEntry entry, long now) {
 		entry.connecting = true;
-		entry.connectingUntil = now + this.patience;
-		entry.wanted = false;
+		entry.connectingUntil = now + this.connectTimeout;
+		entry.reconnectRequested = false;
 		entry.triedAddress = entry.snapshot().address();
 		this.transitions.connect(entry);
 	}

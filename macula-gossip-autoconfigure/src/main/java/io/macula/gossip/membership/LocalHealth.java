@@ -13,7 +13,7 @@ final class LocalHealth {
 
 	private final long interval;
 
-	private final boolean needsListening;
+	private final boolean announcementsOnly;
 
 	private long lastTick;
 
@@ -22,47 +22,47 @@ final class LocalHealth {
 	 * since. Further late ticks are ignored until it does; otherwise a scheduler that is
 	 * always late would disable failure detection for good.
 	 */
-	private boolean excused;
+	private boolean lateTickExcused;
 
 	/**
 	 * When the receiver last read its pending datagrams.
 	 */
-	private long listenedAt;
+	private long polledAt;
 
-	private long judgeFrom;
+	private long detectFrom;
 
 	private long overloadedAt;
 
 	/**
 	 * Create a tracker.
 	 * @param interval time between two announcements
-	 * @param needsListening whether announcements are the only sign of life; otherwise
+	 * @param announcementsOnly whether announcements are the only sign of life; otherwise
 	 * probes are answered over links
 	 * @param now the current time
 	 */
-	LocalHealth(long interval, boolean needsListening, long now) {
+	LocalHealth(long interval, boolean announcementsOnly, long now) {
 		this.interval = interval;
-		this.needsListening = needsListening;
+		this.announcementsOnly = announcementsOnly;
 		this.lastTick = now;
-		this.listenedAt = now;
-		this.judgeFrom = now;
+		this.polledAt = now;
+		this.detectFrom = now;
 		this.overloadedAt = now;
 	}
 
 	/**
 	 * Record that the receiver read its pending datagrams, or found none.
 	 */
-	void listening(long now) {
-		wakeUpIfPaused(now);
-		wakeUpIfDeaf(now);
-		this.listenedAt = now;
+	void receiverPolled(long now) {
+		suspendIfPaused(now);
+		suspendIfReceiverStalled(now);
+		this.polledAt = now;
 	}
 
 	/**
 	 * Record that the receiver read datagrams, but more slowly than they arrived.
 	 */
 	void overloaded(long now) {
-		listening(now);
+		receiverPolled(now);
 		this.overloadedAt = now;
 	}
 
@@ -78,31 +78,31 @@ final class LocalHealth {
 	 * @param due when the tick was scheduled
 	 */
 	void ticked(long now, long due) {
-		wakeUpIfPaused(now);
+		suspendIfPaused(now);
 		boolean late = now - due > this.interval / LATE_FRACTION;
-		if (late && !this.excused) {
+		if (late && !this.lateTickExcused) {
 			// Datagrams that arrived meanwhile are buffered, so only allow time to read
 			// them
-			this.judgeFrom = MonotonicTime.later(this.judgeFrom, now + this.interval / 2);
+			this.detectFrom = MonotonicTime.later(this.detectFrom, now + this.interval / 2);
 		}
-		this.excused = late && (!this.excused || now - this.judgeFrom < 0);
+		this.lateTickExcused = late && (!this.lateTickExcused || now - this.detectFrom < 0);
 		this.lastTick = now;
-		wakeUpIfDeaf(now);
+		suspendIfReceiverStalled(now);
 	}
 
 	/**
 	 * Record that this node has started receiving on an interface. Earlier announcements
 	 * there are lost, and every node sends another within an interval.
 	 */
-	void hearsAnew(long now) {
-		this.judgeFrom = MonotonicTime.later(this.judgeFrom, now + PAUSE_INTERVALS * this.interval);
+	void interfaceJoined(long now) {
+		this.detectFrom = MonotonicTime.later(this.detectFrom, now + PAUSE_INTERVALS * this.interval);
 	}
 
 	/**
 	 * Return the earliest time at which a node may be declared down, as currently known.
 	 */
-	long judgeFrom() {
-		return this.judgeFrom;
+	long detectFrom() {
+		return this.detectFrom;
 	}
 
 	/**
@@ -110,18 +110,18 @@ final class LocalHealth {
 	 * means that this process was paused. If only the ticks are late, announcements were
 	 * still received.
 	 */
-	private void wakeUpIfPaused(long now) {
-		if (now - MonotonicTime.later(this.lastTick, this.listenedAt) > PAUSE_INTERVALS * this.interval) {
-			this.judgeFrom = now + PAUSE_INTERVALS * this.interval;
+	private void suspendIfPaused(long now) {
+		if (now - MonotonicTime.later(this.lastTick, this.polledAt) > PAUSE_INTERVALS * this.interval) {
+			this.detectFrom = now + PAUSE_INTERVALS * this.interval;
 		}
 	}
 
 	/**
 	 * Allow time to read the buffered datagrams after the receiver has stalled.
 	 */
-	private void wakeUpIfDeaf(long now) {
-		if (this.needsListening && now - this.listenedAt > PAUSE_INTERVALS * this.interval) {
-			this.judgeFrom = MonotonicTime.later(this.judgeFrom, now + this.interval / 2);
+	private void suspendIfReceiverStalled(long now) {
+		if (this.announcementsOnly && now - this.polledAt > PAUSE_INTERVALS * this.interval) {
+			this.detectFrom = MonotonicTime.later(this.detectFrom, now + this.interval / 2);
 		}
 	}
 

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param connectedAt when it last came up; {@code null} if it is not up
  * @param lastHeardAt when its last announcement arrived
  * @param downCause why it is not up; {@code null} if it is up or never was
- * @param introduction the metadata that it sent over its link
+ * @param published the metadata that it sent over its link
  */
 public record Member(NodeName name, NodeState state, InetAddress address, int port, long discoveredAt,
-		@Nullable Long connectedAt, long lastHeardAt, @Nullable String downCause, PublishedMetadata introduction) {
+		@Nullable Long connectedAt, long lastHeardAt, @Nullable String downCause, PublishedMetadata published) {
 
-	Member heardAt(long heardAt) {
-		return (heardAt == this.lastHeardAt) ? this : new Member(this.name, this.state, this.address, this.port,
-				this.discoveredAt, this.connectedAt, heardAt, this.downCause, this.introduction);
+	Member withLastHeardAt(long withLastHeardAt) {
+		return (withLastHeardAt == this.lastHeardAt) ? this : new Member(this.name, this.state, this.address, this.port,
+				this.discoveredAt, this.connectedAt, withLastHeardAt, this.downCause, this.published);
 	}
 
 	/**
@@ -35,7 +35,7 @@ public record Member(NodeName name, NodeState state, InetAddress address, int po
 	 */
 	Member notUpYet() {
 		return new Member(this.name, NodeState.DISCOVERED, this.address, this.port, this.discoveredAt, null,
-				this.lastHeardAt, null, this.introduction);
+				this.lastHeardAt, null, this.published);
 	}
 
 	/**

@@ -35,7 +35,7 @@ final class MemberEntry {
 	 * The state visible to other threads, except for the time of the last announcement,
 	 * which changes too often to copy the record each time.
 	 */
-	private volatile Member shown;
+	private volatile Member current;
 
 	/**
 	 * The eviction queue that holds this entry, if any.
@@ -51,14 +51,14 @@ final class MemberEntry {
 	 * The node's previous address; {@code previousAddressUntil} is when it was last seen before it
 	 * moved.
 	 */
-	private @Nullable InetAddress formerAddress;
+	private @Nullable InetAddress previousAddress;
 
-	private long formerUntil;
+	private long previousAddressUntil;
 
 	/**
 	 * When an announcement last arrived from the current address.
 	 */
-	private long heardHereAt;
+	private long addressConfirmedAt;
 
 	/**
 	 * The expected gap between announcements if it exceeds the local interval, otherwise
@@ -103,12 +103,12 @@ final class MemberEntry {
 	 * Whether the up event is deferred until the first message arrives over the link.
 	 * Until then, snapshots do not show the node as up either.
 	 */
-	volatile boolean upUntold;
+	volatile boolean upEventPending;
 
 	/**
 	 * When to probe the node next if its metadata has not arrived by then.
 	 */
-	long introductionDue;
+	long metadataDeadline;
 
 	/**
 	 * Whether its link was lost and has not been re-established.
@@ -128,12 +128,12 @@ final class MemberEntry {
 	/**
 	 * Whether an announcement since the loss has shown that the node is back.
 	 */
-	private boolean heardSinceLost;
+	private boolean backSinceLost;
 
 	/**
 	 * Whether to reconnect as soon as allowed, without waiting for another announcement.
 	 */
-	boolean wanted;
+	boolean reconnectRequested;
 
 	/**
 	 * The target address of the last connection attempt.
@@ -177,9 +177,9 @@ final class MemberEntry {
 		this.name = name;
 		this.discoveredFrom = address;
 		this.source = source;
-		heardAt(now);
-		this.heardHereAt = now;
-		this.shown = new Member(name, NodeState.DISCOVERED, address, 0, now, null, now, null, PublishedMetadata.NONE);
+		recordAnnouncement(now);
+		this.addressConfirmedAt = now;
+		this.current = new Member(name, NodeState.DISCOVERED, address, 0, now, null, now, null, PublishedMetadata.NONE);
 		this.lastAliveAt = now;
 		this.probedAt = now;
 		this.connectFrom = now;
@@ -187,11 +187,11 @@ final class MemberEntry {
 	}
 
 	NodeState state() {
-		return this.shown.state();
+		return this.current.state();
 	}
 
 	boolean isUp() {
-		return this.shown.state() != NodeState.DISCOVERED;
+		return this.current.state() != NodeState.DISCOVERED;
 	}
 
 	/**
@@ -225,11 +225,11 @@ final class MemberEntry {
 		}
 	}
 
-	PublishedMetadata introduction() {
-		return this.shown.introduction();
+	PublishedMetadata published() {
+		return this.current.published();
 	}
 
-	void heardAt(long now) {
+	void recordAnnouncement(long now) {
 		LAST_HEARD_AT.lazySet(this, now);
 	}
 
@@ -239,12 +239,12 @@ final class MemberEntry {
 	 * @param since the previous address counts only if it was in use at or after this
 	 * time
 	 */
-	boolean isHeardAt(InetAddress address, long since) {
-		return isAt(address) || (address.equals(this.formerAddress) && this.formerUntil - since >= 0);
+	boolean announcesFrom(InetAddress address, long since) {
+		return isAt(address) || (address.equals(this.previousAddress) && this.previousAddressUntil - since >= 0);
 	}
 
 	boolean isAt(InetAddress address) {
-		return this.shown.address().equals(address);
+		return this.current.address().equals(address);
 	}
 
 	void movedTo(InetAddress address) {
@@ -256,47 +256,47 @@ final class MemberEntry {
 	/**
 	 * Record the source address of an announcement. It becomes the node's address unless
 	 * an announcement arrived from the current address recently.
-	 * @param stays how long the current address stays pinned after an announcement from
+	 * @param addressPinNanos how long the current address stays pinned after an announcement from
 	 * it, in nanoseconds
 	 */
-	void heardFrom(InetAddress address, long now, long stays) {
-		if (isAt(address) || now - this.heardHereAt >= stays) {
+	void recordSource(InetAddress address, long now, long addressPinNanos) {
+		if (isAt(address) || now - this.addressConfirmedAt >= addressPinNanos) {
 			movedTo(address);
-			this.heardHereAt = now;
+			this.addressConfirmedAt = now;
 		}
 	}
 
 	/**
 	 * Record the source address and port of an announcement.
 	 */
-	void heardFrom(InetSocketAddress source) {
-		if (!isAt(source.getAddress()) || this.shown.port() != source.getPort()) {
+	void recordSource(InetSocketAddress source) {
+		if (!isAt(source.getAddress()) || this.current.port() != source.getPort()) {
 			movedTo(source.getAddress(), source.getPort());
 		}
 	}
 
 	private void movedTo(InetAddress address, int port) {
 		if (!isAt(address)) {
-			this.formerAddress = this.shown.address();
-			this.formerUntil = lastHeardAt();
+			this.previousAddress = this.current.address();
+			this.previousAddressUntil = lastHeardAt();
 		}
-		this.shown = new Member(this.name, this.shown.state(), address, port, this.shown.discoveredAt(),
-				this.shown.connectedAt(), lastHeardAt(), this.shown.downCause(), this.shown.introduction());
+		this.current = new Member(this.name, this.current.state(), address, port, this.current.discoveredAt(),
+				this.current.connectedAt(), lastHeardAt(), this.current.downCause(), this.current.published());
 	}
 
 	/**
 	 * Return whether to dial the node at {@link #reconnectAt}, with or without an
 	 * announcement.
 	 */
-	boolean isSought(long now) {
-		return !isUp() && !this.connecting && !this.excluded && (this.wanted || now - this.keepUntil < 0);
+	boolean shouldReconnect(long now) {
+		return !isUp() && !this.connecting && !this.excluded && (this.reconnectRequested || now - this.keepUntil < 0);
 	}
 
 	/**
 	 * Return whether the entry has expired and may be removed.
 	 * @param forgetAfter how long an entry is kept after the last announcement
 	 */
-	boolean isForgotten(long now, long forgetAfter) {
+	boolean isExpired(long now, long forgetAfter) {
 		return !isUp() && !this.connecting && now - lastHeardAt() >= forgetAfter && now - this.keepUntil >= 0;
 	}
 
@@ -306,20 +306,20 @@ final class MemberEntry {
 	void lost(long now) {
 		this.lost = true;
 		this.lostAt = now;
-		this.lostPort = this.shown.port();
-		this.heardSinceLost = false;
+		this.lostPort = this.current.port();
+		this.backSinceLost = false;
 	}
 
 	/**
 	 * Return whether an announcement is the first to show that a node whose link was lost
 	 * is back at the same address. The last datagram of its previous process may still be
 	 * in flight, so the announcement must come from another port or arrive late enough.
-	 * @param late how long a datagram may be in flight
+	 * @param maxInFlight how long a datagram may be in flight
 	 */
-	boolean isBack(InetSocketAddress from, long now, long late) {
-		boolean back = this.lost && !this.heardSinceLost && isAt(from.getAddress())
-				&& (from.getPort() != this.lostPort || now - this.lostAt >= late);
-		this.heardSinceLost |= back;
+	boolean isBack(InetSocketAddress from, long now, long maxInFlight) {
+		boolean back = this.lost && !this.backSinceLost && isAt(from.getAddress())
+				&& (from.getPort() != this.lostPort || now - this.lostAt >= maxInFlight);
+		this.backSinceLost |= back;
 		return back;
 	}
 
@@ -335,10 +335,10 @@ final class MemberEntry {
 	 */
 	void up(long now) {
 		if (!isUp()) {
-			show(NodeState.CONNECTED, now, null, this.shown.introduction());
+			updateState(NodeState.CONNECTED, now, null, this.current.published());
 		}
-		else if (this.shown.state() != NodeState.CONNECTED) {
-			show(NodeState.CONNECTED, this.shown.connectedAt(), null, this.shown.introduction());
+		else if (this.current.state() != NodeState.CONNECTED) {
+			updateState(NodeState.CONNECTED, this.current.connectedAt(), null, this.current.published());
 		}
 	}
 
@@ -346,8 +346,8 @@ final class MemberEntry {
 	 * Mark the node as suspected: still up, but silent for too long.
 	 */
 	void suspected() {
-		if (this.shown.state() != NodeState.SUSPECTED) {
-			show(NodeState.SUSPECTED, this.shown.connectedAt(), null, this.shown.introduction());
+		if (this.current.state() != NodeState.SUSPECTED) {
+			updateState(NodeState.SUSPECTED, this.current.connectedAt(), null, this.current.published());
 		}
 	}
 
@@ -355,11 +355,11 @@ final class MemberEntry {
 	 * Mark the node as not up, with a human-readable cause.
 	 */
 	void down(String cause) {
-		show(NodeState.DISCOVERED, null, cause, this.shown.introduction());
+		updateState(NodeState.DISCOVERED, null, cause, this.current.published());
 	}
 
-	void told(PublishedMetadata introduction) {
-		show(this.shown.state(), this.shown.connectedAt(), this.shown.downCause(), introduction);
+	void setPublished(PublishedMetadata published) {
+		updateState(this.current.state(), this.current.connectedAt(), this.current.downCause(), published);
 	}
 
 	/**
@@ -367,20 +367,20 @@ final class MemberEntry {
 	 */
 	Member snapshot() {
 		Member member;
-		boolean untold;
+		boolean pending;
 		// Retry until the two fields are read consistently
 		do {
-			member = this.shown;
-			untold = this.upUntold;
+			member = this.current;
+			pending = this.upEventPending;
 		}
-		while (member != this.shown);
-		return ((untold) ? member.notUpYet() : member).heardAt(this.lastHeardAt);
+		while (member != this.current);
+		return ((pending) ? member.notUpYet() : member).withLastHeardAt(this.lastHeardAt);
 	}
 
-	private void show(NodeState state, @Nullable Long connectedAt, @Nullable String downCause,
-			PublishedMetadata introduction) {
-		this.shown = new Member(this.name, state, this.shown.address(), this.shown.port(), this.shown.discoveredAt(),
-				connectedAt, lastHeardAt(), downCause, introduction);
+	private void updateState(NodeState state, @Nullable Long connectedAt, @Nullable String downCause,
+			PublishedMetadata published) {
+		this.current = new Member(this.name, state, this.current.address(), this.current.port(), this.current.discoveredAt(),
+				connectedAt, lastHeardAt(), downCause, published);
 	}
 
 }

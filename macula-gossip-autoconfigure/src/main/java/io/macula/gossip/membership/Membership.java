@@ -24,23 +24,23 @@ public final class Membership {
 	/**
 	 * How many intervals a node's previous address remains valid.
 	 */
-	private static final int FORMER_INTERVALS = 2;
+	private static final int PREVIOUS_ADDRESS_INTERVALS = 2;
 
 	/**
 	 * The minimum delay between two scans of the table, per hundred nodes.
 	 */
-	private static final long REST_NANOS_PER_HUNDRED = 1_000_000;
+	private static final long SCAN_DELAY_NANOS_PER_HUNDRED = 1_000_000;
 
 	/**
 	 * The delay between scans is capped at the interval divided by this value.
 	 */
-	private static final int MOST_REST_FRACTION = 100;
+	private static final int MAX_SCAN_DELAY_FRACTION = 100;
 
 	private final NodeTable table;
 
 	private final MembershipSettings settings;
 
-	private final RecentLeaves farewells;
+	private final RecentLeaves recentLeaves;
 
 	private final Transitions transitions;
 
@@ -52,7 +52,7 @@ public final class Membership {
 
 	private final long forgetAfter;
 
-	private final LocalHealth attention;
+	private final LocalHealth localHealth;
 
 	private long nextDeadline;
 
@@ -67,12 +67,12 @@ public final class Membership {
 		this.settings = settings;
 		this.table = new NodeTable(settings.maxNodes(), settings.maxPerSource());
 		this.interval = settings.interval().toNanos();
-		this.farewells = new RecentLeaves(settings.maxNodes(), this.interval / 2);
+		this.recentLeaves = new RecentLeaves(settings.maxNodes(), this.interval / 2);
 		this.transitions = new Transitions(effects);
-		this.attention = new LocalHealth(this.interval, settings.mode() == ConnectionMode.HEARTBEAT, now);
+		this.localHealth = new LocalHealth(this.interval, settings.mode() == ConnectionMode.HEARTBEAT, now);
 		this.rule = switch (settings.mode()) {
 			case DISTRIBUTION -> new LinkRule(this.transitions, random, settings.interval(), settings.limits());
-			case HEARTBEAT -> new HeartbeatRule(this.transitions, this.attention, settings);
+			case HEARTBEAT -> new HeartbeatRule(this.transitions, this.localHealth, settings);
 		};
 		this.suspectAfter = settings.limits().suspectAfter().toNanos();
 		this.forgetAfter = settings.limits().forgetAfter().toNanos();
@@ -87,11 +87,11 @@ public final class Membership {
 	 * @param now the current time
 	 * @return the outcome
 	 */
-	public AnnouncementOutcome heard(NodeName node, InetSocketAddress source, int linkPort, long now) {
+	public AnnouncementOutcome announcementReceived(NodeName node, InetSocketAddress source, int linkPort, long now) {
 		MemberEntry entry = this.table.get(node);
 		boolean newcomer = false;
 		if (entry == null) {
-			AnnouncementOutcome refusal = this.farewells.hasJustLeft(node, now) ? AnnouncementOutcome.LEFT
+			AnnouncementOutcome refusal = this.recentLeaves.hasJustLeft(node, now) ? AnnouncementOutcome.LEFT
 					: this.table.makeRoom(source.getAddress(), now);
 			if (refusal != null) {
 				return refusal;
@@ -102,16 +102,16 @@ public final class Membership {
 		else if (!entry.isUp()) {
 			newcomer = now - entry.lastHeardAt() >= this.suspectAfter;
 		}
-		entry.heardAt(now);
+		entry.recordAnnouncement(now);
 		if (!entry.isUp() || (linkPort != 0 && entry.isAt(source.getAddress()))) {
 			entry.linkPort = linkPort;
 		}
-		newcomer |= this.rule.heard(entry, source, now);
-		settle(entry, now);
+		newcomer |= this.rule.announcementReceived(entry, source, now);
+		entryChanged(entry, now);
 		if (newcomer) {
 			// With a key, a node that cannot answer a challenge must dial this one, so it
 			// needs an early reply
-			boolean contacted = entry.connecting && !entry.wanted && this.settings.forgeable();
+			boolean contacted = entry.connecting && !entry.reconnectRequested && this.settings.forgeable();
 			return contacted ? AnnouncementOutcome.CONTACTED : AnnouncementOutcome.NEWCOMER;
 		}
 		return AnnouncementOutcome.KNOWN;
@@ -132,19 +132,19 @@ public final class Membership {
 	 * AnnouncementOutcome#KNOWN} if it was honoured, duplicates one that was, or names an
 	 * unknown node
 	 */
-	public AnnouncementOutcome farewell(NodeName node, InetAddress address, long sentMillis, long wallMillis, long now) {
+	public AnnouncementOutcome leaveReceived(NodeName node, InetAddress address, long sentMillis, long wallMillis, long now) {
 		MemberEntry entry = this.table.get(node);
 		if (entry == null) {
 			return AnnouncementOutcome.KNOWN;
 		}
-		if (!entry.isHeardAt(address, now - FORMER_INTERVALS * this.interval)) {
+		if (!entry.announcesFrom(address, now - PREVIOUS_ADDRESS_INTERVALS * this.interval)) {
 			return AnnouncementOutcome.STALE;
 		}
-		return switch (this.farewells.admit(node, sentMillis, wallMillis, now)) {
+		return switch (this.recentLeaves.admit(node, sentMillis, wallMillis, now)) {
 			case STALE -> AnnouncementOutcome.STALE;
-			case COPY -> AnnouncementOutcome.KNOWN;
+			case DUPLICATE -> AnnouncementOutcome.KNOWN;
 			case NEW -> {
-				if (this.rule.saidFarewell(entry)) {
+				if (this.rule.leaveReceived(entry)) {
 					this.table.remove(entry);
 					this.transitions.down(entry, NodeDownReason.LEFT, "the node sent a leave message");
 				}
@@ -158,24 +158,24 @@ public final class Membership {
 	 * metadata, the up event is deferred until the metadata or a probe response arrives.
 	 * @param node the node
 	 * @param address the remote address of the link
-	 * @param introducesItself whether the node will send its metadata over the link, as
+	 * @param sendsMetadata whether the node will send its metadata over the link, as
 	 * JVM nodes do. Other nodes are suspected for silence only once they have announced
 	 * themselves
 	 * @param now the current time
 	 */
-	public void linkUp(NodeName node, InetAddress address, boolean introducesItself, long now) {
-		linkUp(node, address, introducesItself, false, now);
+	public void linkUp(NodeName node, InetAddress address, boolean sendsMetadata, long now) {
+		linkUp(node, address, sendsMetadata, false, now);
 	}
 
 	/**
 	 * Handle an established link.
 	 * @param node the node
 	 * @param address the remote address of the link
-	 * @param introducesItself whether the node will send its metadata
+	 * @param sendsMetadata whether the node will send its metadata
 	 * @param local whether the link is authenticated and its address is this machine's
 	 * @param now the current time
 	 */
-	public void linkUp(NodeName node, InetAddress address, boolean introducesItself, boolean local, long now) {
+	public void linkUp(NodeName node, InetAddress address, boolean sendsMetadata, boolean local, long now) {
 		MemberEntry entry = this.table.get(node);
 		if (entry == null && this.table.makeRoomForLinked()) {
 			entry = add(node, address, now);
@@ -185,10 +185,10 @@ public final class Membership {
 					"the table of " + this.settings.maxNodes() + " nodes is full");
 			return;
 		}
-		entry.told(PublishedMetadata.NONE);
+		entry.setPublished(PublishedMetadata.NONE);
 		entry.localLink = local;
-		this.rule.linkUp(entry, address, introducesItself, now);
-		settle(entry, now);
+		this.rule.linkUp(entry, address, sendsMetadata, now);
+		entryChanged(entry, now);
 	}
 
 	/**
@@ -207,9 +207,9 @@ public final class Membership {
 		if (entry != null && !entry.isUp()) {
 			entry.excluded = true;
 			entry.connecting = false;
-			entry.wanted = false;
+			entry.reconnectRequested = false;
 			entry.down(cause);
-			settle(entry, now);
+			entryChanged(entry, now);
 		}
 	}
 
@@ -227,13 +227,13 @@ public final class Membership {
 	 * Handle metadata received over a link. Call this only between {@link #linkUp} and
 	 * {@link #linkDown} for the node.
 	 * @param node the node
-	 * @param introduction the metadata
+	 * @param published the metadata
 	 * @param now the current time
 	 */
-	public void introduced(NodeName node, PublishedMetadata introduction, long now) {
+	public void metadataReceived(NodeName node, PublishedMetadata published, long now) {
 		ifKnown(node, (entry) -> {
 			if (entry.isUp()) {
-				this.transitions.introduced(entry, introduction, now);
+				this.transitions.metadataReceived(entry, published, now);
 			}
 		});
 	}
@@ -283,18 +283,18 @@ public final class Membership {
 	 * for silence, because its announcements may still be buffered.
 	 * @param now the current time
 	 */
-	public void listening(long now) {
-		this.attention.listening(now);
+	public void receiverPolled(long now) {
+		this.localHealth.receiverPolled(now);
 	}
 
 	/**
-	 * Like {@link #listening}, but datagrams arrived faster than they were read. In
+	 * Like {@link #receiverPolled}, but datagrams arrived faster than they were read. In
 	 * heartbeat mode, silence is counted again from now, which delays declaring a node
 	 * down by at most ten intervals.
 	 * @param now the current time
 	 */
 	public void overloaded(long now) {
-		this.attention.overloaded(now);
+		this.localHealth.overloaded(now);
 	}
 
 	/**
@@ -303,8 +303,8 @@ public final class Membership {
 	 * while the interface was unavailable.
 	 * @param now the current time
 	 */
-	public void hearsAnew(long now) {
-		this.attention.hearsAnew(now);
+	public void interfaceJoined(long now) {
+		this.localHealth.interfaceJoined(now);
 	}
 
 	/**
@@ -314,29 +314,29 @@ public final class Membership {
 	 * @param now the current time
 	 */
 	public void tick(long now) {
-		this.attention.ticked(now, this.nextDeadline);
-		long judgeFrom = this.attention.judgeFrom();
+		this.localHealth.ticked(now, this.nextDeadline);
+		long detectFrom = this.localHealth.detectFrom();
 		List<MemberEntry> changed = new ArrayList<>(0);
 		long next = now + this.suspectAfter;
 		for (Iterator<MemberEntry> iterator = this.table.iterator(); iterator.hasNext();) {
 			MemberEntry entry = iterator.next();
-			if (entry.isForgotten(now, this.forgetAfter)) {
+			if (entry.isExpired(now, this.forgetAfter)) {
 				iterator.remove();
 				continue;
 			}
 			if (entry.isUp()) {
-				this.rule.judge(entry, now, now - judgeFrom >= 0);
+				this.rule.checkLiveness(entry, now, now - detectFrom >= 0);
 			}
 			next = MonotonicTime.earlier(next,
-					entry.isUp() ? this.rule.deadline(entry, judgeFrom) : this.rule.seek(entry, now));
+					entry.isUp() ? this.rule.deadline(entry, detectFrom) : this.rule.reconnectIfDue(entry, now));
 			if (this.table.isOutdated(entry)) {
 				changed.add(entry);
 			}
 		}
 		this.table.updateAll(changed);
-		this.farewells.prune(now);
-		long rest = Math.min(view().size() / 100 * REST_NANOS_PER_HUNDRED, this.interval / MOST_REST_FRACTION);
-		this.nextDeadline = MonotonicTime.later(next, now + rest);
+		this.recentLeaves.prune(now);
+		long scanDelay = Math.min(view().size() / 100 * SCAN_DELAY_NANOS_PER_HUNDRED, this.interval / MAX_SCAN_DELAY_FRACTION);
+		this.nextDeadline = MonotonicTime.later(next, now + scanDelay);
 	}
 
 	/**
@@ -367,21 +367,21 @@ public final class Membership {
 	 * Update the entry's eviction order, and bring the next tick forward if the entry
 	 * needs it.
 	 */
-	private void settle(MemberEntry entry, long now) {
+	private void entryChanged(MemberEntry entry, long now) {
 		this.table.update(entry);
-		if (entry.isSought(now)) {
+		if (entry.shouldReconnect(now)) {
 			this.nextDeadline = MonotonicTime.earlier(this.nextDeadline, entry.reconnectAt);
 		}
-		if (entry.upUntold) {
+		if (entry.upEventPending) {
 			this.nextDeadline = MonotonicTime.earlier(this.nextDeadline,
-					this.rule.deadline(entry, this.attention.judgeFrom()));
+					this.rule.deadline(entry, this.localHealth.detectFrom()));
 		}
 	}
 
 	private void ifKnown(NodeName node, long now, Consumer<MemberEntry> change) {
 		ifKnown(node, (entry) -> {
 			change.accept(entry);
-			settle(entry, now);
+			entryChanged(entry, now);
 		});
 	}
 

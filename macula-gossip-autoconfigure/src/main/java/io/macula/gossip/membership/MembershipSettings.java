@@ -39,7 +39,7 @@ public record MembershipSettings(ConnectionMode mode, Duration interval, Failure
 	 * @return a copy with a quota per address of a quarter of the table, but at least 64
 	 * nodes
 	 */
-	public MembershipSettings withBudgets() {
+	public MembershipSettings withSourceQuota() {
 		return new MembershipSettings(this.mode, this.interval, this.limits, this.maxNodes,
 				Math.min(this.maxNodes, Math.max(this.maxNodes / SOURCE_FRACTION, MIN_PER_SOURCE)), true);
 	}

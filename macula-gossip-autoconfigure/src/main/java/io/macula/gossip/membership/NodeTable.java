@@ -21,13 +21,13 @@ final class NodeTable implements Iterable<MemberEntry> {
 	 * New names from an address are rate-limited once it has this many nodes that are
 	 * neither up nor being dialled.
 	 */
-	private static final int MANY_IDLE = 256;
+	private static final int RATE_LIMIT_IDLE_NODES = 256;
 
 	/**
 	 * The minimum time between new names from a rate-limited address. Adding a name costs
 	 * more than rejecting hundreds.
 	 */
-	private static final long NEXT_NAME_NANOS = 16_000_000;
+	private static final long RATE_LIMIT_NANOS = 16_000_000;
 
 	/**
 	 * Concurrent, because other threads read it through the view.
@@ -66,8 +66,8 @@ final class NodeTable implements Iterable<MemberEntry> {
 	 */
 	@Nullable AnnouncementOutcome makeRoom(InetAddress address, long now) {
 		Source source = this.sources.get(address);
-		if (source != null && source.idle.size() >= Math.min(MANY_IDLE, this.maxPerSource)
-				&& now - source.lastNameAt < NEXT_NAME_NANOS) {
+		if (source != null && source.idle.size() >= Math.min(RATE_LIMIT_IDLE_NODES, this.maxPerSource)
+				&& now - source.lastNameAt < RATE_LIMIT_NANOS) {
 			return AnnouncementOutcome.CROWDED;
 		}
 		if (source != null && source.names >= this.maxPerSource && this.maxPerSource < this.maxNodes) {
@@ -80,7 +80,7 @@ final class NodeTable implements Iterable<MemberEntry> {
 		if (this.entries.size() < this.maxNodes || evict(false)) {
 			return null;
 		}
-		return this.order.hasTried() ? AnnouncementOutcome.CROWDED : AnnouncementOutcome.FULL;
+		return this.order.hasDialling() ? AnnouncementOutcome.CROWDED : AnnouncementOutcome.FULL;
 	}
 
 	/**
@@ -106,7 +106,7 @@ final class NodeTable implements Iterable<MemberEntry> {
 
 	void remove(MemberEntry entry) {
 		if (this.entries.remove(entry.name, entry)) {
-			leave(entry);
+			release(entry);
 		}
 	}
 
@@ -158,7 +158,7 @@ final class NodeTable implements Iterable<MemberEntry> {
 			public void remove() {
 				iterator.remove();
 				if (this.last != null) {
-					leave(this.last);
+					release(this.last);
 				}
 			}
 
@@ -173,7 +173,7 @@ final class NodeTable implements Iterable<MemberEntry> {
 		return first != null;
 	}
 
-	private void leave(MemberEntry entry) {
+	private void release(MemberEntry entry) {
 		this.order.remove(entry);
 		entry.source.names--;
 		if (entry.source.names == 0) {

@@ -25,7 +25,7 @@ final class RecentLeaves {
 	/**
 	 * In arrival order; the oldest are dropped when the capacity is exceeded.
 	 */
-	private final Map<NodeName, Farewell> latest = new LinkedHashMap<>();
+	private final Map<NodeName, LeaveHistory> latest = new LinkedHashMap<>();
 
 	private final int capacity;
 
@@ -46,7 +46,7 @@ final class RecentLeaves {
 	 * Return whether the node left so recently that its announcements are outdated.
 	 */
 	boolean hasJustLeft(NodeName node, long now) {
-		Farewell last = this.latest.get(node);
+		LeaveHistory last = this.latest.get(node);
 		return last != null && now - last.receivedAt < this.ignoreNanos;
 	}
 
@@ -57,15 +57,15 @@ final class RecentLeaves {
 		if (sentMillis < wallMillis - WINDOW_MILLIS || sentMillis > wallMillis + WINDOW_MILLIS) {
 			return Admission.STALE;
 		}
-		Farewell last = this.latest.get(node);
-		if (last != null && last.isCopy(sentMillis)) {
-			return Admission.COPY;
+		LeaveHistory last = this.latest.get(node);
+		if (last != null && last.isDuplicate(sentMillis)) {
+			return Admission.DUPLICATE;
 		}
 		if (last != null && sentMillis <= last.newestMillis) {
 			return Admission.STALE;
 		}
 		this.latest.remove(node);
-		this.latest.put(node, new Farewell(last, sentMillis, wallMillis, now));
+		this.latest.put(node, new LeaveHistory(last, sentMillis, wallMillis, now));
 		if (this.latest.size() > this.capacity) {
 			Iterator<NodeName> oldest = this.latest.keySet().iterator();
 			oldest.next();
@@ -75,7 +75,7 @@ final class RecentLeaves {
 	}
 
 	void prune(long now) {
-		this.latest.values().removeIf((farewell) -> now - farewell.receivedAt > KEEP_NANOS);
+		this.latest.values().removeIf((history) -> now - history.receivedAt > KEEP_NANOS);
 	}
 
 	/**
@@ -92,7 +92,7 @@ final class RecentLeaves {
 		 * A duplicate of an earlier message. Networks and senders with several interfaces
 		 * produce duplicates.
 		 */
-		COPY,
+		DUPLICATE,
 
 		/**
 		 * Not to be honoured.
@@ -104,7 +104,7 @@ final class RecentLeaves {
 	/**
 	 * The record of one node's leave messages.
 	 */
-	private static final class Farewell {
+	private static final class LeaveHistory {
 
 		private static final int REMEMBERED = 8;
 
@@ -123,7 +123,7 @@ final class RecentLeaves {
 		 */
 		private final long[] sent = new long[REMEMBERED];
 
-		Farewell(@Nullable Farewell before, long sentMillis, long wallMillis, long now) {
+		LeaveHistory(@Nullable LeaveHistory before, long sentMillis, long wallMillis, long now) {
 			this.newestMillis = Math.min(sentMillis, wallMillis);
 			this.receivedAt = now;
 			this.sent[0] = sentMillis;
@@ -132,7 +132,7 @@ final class RecentLeaves {
 			}
 		}
 
-		boolean isCopy(long sentMillis) {
+		boolean isDuplicate(long sentMillis) {
 			for (long one : this.sent) {
 				if (one == sentMillis) {
 					return true;

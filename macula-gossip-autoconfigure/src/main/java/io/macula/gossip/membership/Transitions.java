@@ -28,7 +28,7 @@ final class Transitions {
 		entry.up(now);
 		if (!wasUp) {
 			this.arrivedAt = now;
-			if (!entry.upUntold) {
+			if (!entry.upEventPending) {
 				this.effects.accept(new Effect.Up(entry.snapshot()));
 			}
 		}
@@ -37,10 +37,10 @@ final class Transitions {
 	/**
 	 * Emit the deferred up event, if any, because a message has arrived over the link.
 	 */
-	void tellUp(MemberEntry entry, long now) {
-		if (entry.upUntold) {
+	void emitPendingUp(MemberEntry entry, long now) {
+		if (entry.upEventPending) {
 			this.arrivedAt = now;
-			entry.upUntold = false;
+			entry.upEventPending = false;
 			this.effects.accept(new Effect.Up(entry.snapshot()));
 		}
 	}
@@ -60,10 +60,10 @@ final class Transitions {
 	void down(MemberEntry entry, NodeDownReason reason, String cause) {
 		if (entry.isUp()) {
 			entry.down(cause);
-			if (!entry.upUntold) {
+			if (!entry.upEventPending) {
 				this.effects.accept(new Effect.Down(entry.snapshot(), reason));
 			}
-			entry.upUntold = false;
+			entry.upEventPending = false;
 		}
 	}
 
@@ -71,19 +71,19 @@ final class Transitions {
 	 * Store a node's metadata. It is reported with the deferred up event if there is one,
 	 * otherwise as a separate event if it has changed.
 	 */
-	void introduced(MemberEntry entry, PublishedMetadata introduction, long now) {
-		boolean changed = !entry.introduction().equals(introduction);
-		entry.told(introduction);
-		if (entry.upUntold) {
-			tellUp(entry, now);
+	void metadataReceived(MemberEntry entry, PublishedMetadata published, long now) {
+		boolean changed = !entry.published().equals(published);
+		entry.setPublished(published);
+		if (entry.upEventPending) {
+			emitPendingUp(entry, now);
 		}
 		else if (changed) {
 			this.effects.accept(new Effect.MetadataChanged(entry.snapshot()));
 		}
 	}
 
-	void slower(MemberEntry entry, Duration every) {
-		this.effects.accept(new Effect.Slower(entry.snapshot(), every));
+	void slower(MemberEntry entry, Duration interval) {
+		this.effects.accept(new Effect.Slower(entry.snapshot(), interval));
 	}
 
 	/**

@@ -33,7 +33,7 @@ enum SocketTransport implements Transport {
 	}
 
 	@Override
-	public boolean needsProof() {
+	public boolean requiresChallenge() {
 		return true;
 	}
 

@@ -52,7 +52,7 @@ public interface Transport {
 	 * challenge before it is dialled.
 	 * @return {@code false} if all nodes run in this process
 	 */
-	boolean needsProof();
+	boolean requiresChallenge();
 
 	/**
 	 * Look up a host.
@@ -86,7 +86,7 @@ public interface Transport {
 	 * @param executor the executor that runs the work
 	 * @return an executor that delegates to the given one
 	 */
-	default Executor watched(Executor executor) {
+	default Executor tracked(Executor executor) {
 		return executor;
 	}
 

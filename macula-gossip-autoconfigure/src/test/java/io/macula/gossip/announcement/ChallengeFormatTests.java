@@ -33,12 +33,12 @@ class ChallengeFormatTests {
 
 	@Test
 	void aQuestionAndItsProofAreReadAsTheyWereMade() {
-		Decoded.Ask ask = (Decoded.Ask) decode(this.format, this.format.ask(NODE, NONCE, 0));
-		assertThat(ask).isEqualTo(new Decoded.Ask(NODE, NONCE_DIGITS, 0));
-		assertThat(decode(this.format, this.format.proof(ask, 65535, 4294967295L)))
-			.isEqualTo(new Decoded.Proof(NODE, NONCE_DIGITS, 65535, 4294967295L, 0));
-		assertThat(decode(this.format, this.format.proof(ask, 1, 0)))
-			.isEqualTo(new Decoded.Proof(NODE, NONCE_DIGITS, 1, 0, 0));
+		Decoded.Challenge ask = (Decoded.Challenge) decode(this.format, this.format.challenge(NODE, NONCE, 0));
+		assertThat(ask).isEqualTo(new Decoded.Challenge(NODE, NONCE_DIGITS, 0));
+		assertThat(decode(this.format, this.format.response(ask, 65535, 4294967295L)))
+			.isEqualTo(new Decoded.Response(NODE, NONCE_DIGITS, 65535, 4294967295L, 0));
+		assertThat(decode(this.format, this.format.response(ask, 1, 0)))
+			.isEqualTo(new Decoded.Response(NODE, NONCE_DIGITS, 1, 0, 0));
 	}
 
 	/**
@@ -46,7 +46,7 @@ class ChallengeFormatTests {
 	 */
 	@Test
 	void aQuestionHasTheseBytes() {
-		String text = text(this.format.ask(NODE, NONCE, 0));
+		String text = text(this.format.challenge(NODE, NONCE, 0));
 		assertThat(text).startsWith("MACULA_ASK:" + NONCE_DIGITS + "-".repeat(21) + "+orders@10.0.0.7");
 		assertThat(text).endsWith("@10.0.0.7AA94BDD269B581D3A9B1825DCDCDE96743B5C3E6DD66DE7FF7D4246C63F04538");
 	}
@@ -55,13 +55,13 @@ class ChallengeFormatTests {
 	void aProofIsNoLongerThanItsQuestionAndNeitherDisturbsTheOriginals() {
 		for (NodeName name : List.of(NODE, NodeName.of("-+@h"), NodeName.of("\u00e9@h"),
 				NodeName.of("\ud83d\ude00".repeat(253) + "@h"))) {
-			byte[] ask = this.format.ask(name, NONCE, 0);
-			byte[] proof = this.format.proof((Decoded.Ask) decode(this.format, ask), 4711, 17);
+			byte[] ask = this.format.challenge(name, NONCE, 0);
+			byte[] proof = this.format.response((Decoded.Challenge) decode(this.format, ask), 4711, 17);
 			assertThat(proof).hasSameSizeAs(ask).doesNotContain('|');
 			assertThat(ask.length).isLessThanOrEqualTo(AnnouncementFormat.MAX_BYTES);
 			assertThat(ask).doesNotContain('|');
 			assertThat(ask.length % 16).as("a length that libcluster decrypts without a warning").isZero();
-			assertThat(decode(this.format, proof)).isInstanceOf(Decoded.Proof.class);
+			assertThat(decode(this.format, proof)).isInstanceOf(Decoded.Response.class);
 		}
 	}
 
@@ -69,12 +69,12 @@ class ChallengeFormatTests {
 	void howeverLongANameIsBothHaveTheLeastLengthThatDisturbsNobody() {
 		for (int length = 1; length <= 20; length++) {
 			NodeName name = NodeName.of("n".repeat(length) + "@h");
-			byte[] ask = this.format.ask(name, NONCE, 0);
-			byte[] proof = this.format.proof((Decoded.Ask) decode(this.format, ask), 4711, 17);
+			byte[] ask = this.format.challenge(name, NONCE, 0);
+			byte[] proof = this.format.response((Decoded.Challenge) decode(this.format, ask), 4711, 17);
 			assertThat(proof).hasSameSizeAs(ask);
 			assertThat(proof.length % 16).isZero();
 			assertThat(text(proof).chars().filter((character) -> character == '-')).hasSizeLessThan(16);
-			assertThat(decode(this.format, proof)).isEqualTo(new Decoded.Proof(name, NONCE_DIGITS, 4711, 17, 0));
+			assertThat(decode(this.format, proof)).isEqualTo(new Decoded.Response(name, NONCE_DIGITS, 4711, 17, 0));
 		}
 	}
 
@@ -83,12 +83,12 @@ class ChallengeFormatTests {
 		Secret old = ChallengeFormat.key("", "old");
 		ChallengeFormat rotating = new ChallengeFormat(List.of(this.key, old));
 		ChallengeFormat before = new ChallengeFormat(List.of(old));
-		Decoded.Ask ask = (Decoded.Ask) decode(rotating, before.ask(NODE, NONCE, 0));
+		Decoded.Challenge ask = (Decoded.Challenge) decode(rotating, before.challenge(NODE, NONCE, 0));
 		assertThat(ask.key()).isEqualTo(1);
 		assertThat(rotating.keys()).isEqualTo(2);
-		assertThat(decode(before, rotating.proof(ask, 1, 1))).isInstanceOf(Decoded.Proof.class);
-		assertThat(decode(before, rotating.ask(NODE, NONCE, 0))).isEqualTo(Decoded.Refusal.FORGED);
-		assertThat(decode(before, rotating.ask(NODE, NONCE, 1))).isInstanceOf(Decoded.Ask.class);
+		assertThat(decode(before, rotating.response(ask, 1, 1))).isInstanceOf(Decoded.Response.class);
+		assertThat(decode(before, rotating.challenge(NODE, NONCE, 0))).isEqualTo(Decoded.Refusal.FORGED);
+		assertThat(decode(before, rotating.challenge(NODE, NONCE, 1))).isInstanceOf(Decoded.Challenge.class);
 	}
 
 	@Test
@@ -96,21 +96,21 @@ class ChallengeFormatTests {
 		for (Secret other : List.of(ChallengeFormat.key("secret", "another"), ChallengeFormat.key("another", "cookie"),
 				ChallengeFormat.key("secretcookie", ""), ChallengeFormat.key("", "secretcookie"), Secret.of("secret"))) {
 			ChallengeFormat strangers = new ChallengeFormat(List.of(other));
-			assertThat(decode(this.format, strangers.ask(NODE, NONCE, 0))).isEqualTo(Decoded.Refusal.FORGED);
+			assertThat(decode(this.format, strangers.challenge(NODE, NONCE, 0))).isEqualTo(Decoded.Refusal.FORGED);
 		}
 	}
 
 	@Test
 	void aQuestionIsNoProofWhateverItIsCalled() {
-		String ask = text(this.format.ask(NODE, NONCE, 0));
+		String ask = text(this.format.challenge(NODE, NONCE, 0));
 		assertThat(decode(this.format, bytes(ask.replace("MACULA_ASK:", "MACULA_PROOF:"))))
 			.isEqualTo(Decoded.Refusal.FORGED);
 	}
 
 	@Test
 	void whateverIsChangedTheProofIsRefused() {
-		Decoded.Ask ask = new Decoded.Ask(NODE, NONCE_DIGITS, 0);
-		byte[] proof = this.format.proof(ask, 4711, 17);
+		Decoded.Challenge ask = new Decoded.Challenge(NODE, NONCE_DIGITS, 0);
+		byte[] proof = this.format.response(ask, 4711, 17);
 		for (int i = "MACULA_PROOF:".length(); i < proof.length; i++) {
 			byte[] changed = proof.clone();
 			changed[i] = (byte) ((changed[i] == 'A') ? 'B' : 'A');
@@ -125,9 +125,9 @@ class ChallengeFormatTests {
 			.isEqualTo(Decoded.Refusal.MALFORMED);
 		assertThat(decode(this.format, signed("MACULA_PROOF:" + NONCE_DIGITS + "00010000000x+a@h"))).as("no number")
 			.isEqualTo(Decoded.Refusal.MALFORMED);
-		assertThat(decode(this.format, this.format.proof(new Decoded.Ask(NODE, "x".repeat(32), 0), 1, 1)))
+		assertThat(decode(this.format, this.format.response(new Decoded.Challenge(NODE, "x".repeat(32), 0), 1, 1)))
 			.isEqualTo(Decoded.Refusal.MALFORMED);
-		assertThat(decode(this.format, this.format.proof(new Decoded.Ask(NODE, NONCE_DIGITS, 0), 0, 1))).as("port 0")
+		assertThat(decode(this.format, this.format.response(new Decoded.Challenge(NODE, NONCE_DIGITS, 0), 0, 1))).as("port 0")
 			.isEqualTo(Decoded.Refusal.MALFORMED);
 	}
 

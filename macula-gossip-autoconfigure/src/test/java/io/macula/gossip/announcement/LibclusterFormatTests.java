@@ -114,7 +114,7 @@ class LibclusterFormatTests {
 
 	@Test
 	void thereIsNoFarewell() {
-		assertThat(this.open.farewell(NODE, 1)).isNull();
+		assertThat(this.open.leave(NODE, 1)).isNull();
 	}
 
 	@Test

@@ -44,7 +44,7 @@ class MaculaAnnouncementFuzzTests {
 	void everyDatagramIsAValue(byte[] bytes) {
 		byte[] datagram = Arrays.copyOf(bytes, Math.min(bytes.length, AnnouncementFormat.MAX_BYTES));
 		byte[] announcement = signed(datagram, MaculaFormat.ANNOUNCEMENT_SEPARATOR);
-		byte[] farewell = signed(datagram, MaculaFormat.FAREWELL_SEPARATOR);
+		byte[] farewell = signed(datagram, MaculaFormat.LEAVE_SEPARATOR);
 		COST.of(datagram, 0, () -> this.openAnew.decode(datagram, datagram.length),
 				() -> this.keyedAnew.decode(datagram, datagram.length),
 				() -> this.keyedAnew.decode(announcement, announcement.length),
@@ -62,8 +62,8 @@ class MaculaAnnouncementFuzzTests {
 		if (decoded instanceof Decoded.Announcement announcement) {
 			again = format.announcement(announcement.node(), announcement.linkPort());
 		}
-		else if (decoded instanceof Decoded.Farewell farewell) {
-			again = format.farewell(farewell.node(), farewell.epochMillis());
+		else if (decoded instanceof Decoded.Leave farewell) {
+			again = format.leave(farewell.node(), farewell.epochMillis());
 		}
 		if (again != null) {
 			assertThat(decoder.decode(again, again.length)).isEqualTo(decoded);

@@ -133,9 +133,9 @@ class MaculaFormatTests {
 
 	@Test
 	void farewellsAreReadByNodesWithAndWithoutTheSecret() {
-		Decoded farewell = new Decoded.Farewell(NODE, 1_790_000_000_123L);
-		byte[] unsigned = this.open.farewell(NODE, 1_790_000_000_123L);
-		byte[] withSecret = this.signed.farewell(NODE, 1_790_000_000_123L);
+		Decoded farewell = new Decoded.Leave(NODE, 1_790_000_000_123L);
+		byte[] unsigned = this.open.leave(NODE, 1_790_000_000_123L);
+		byte[] withSecret = this.signed.leave(NODE, 1_790_000_000_123L);
 		assertThat(new String(unsigned, StandardCharsets.US_ASCII))
 			.isEqualTo("MACULA_FAREWELL:orders-1@192.168.1.17#1790000000123");
 		assertThat(decode(this.open, unsigned)).isEqualTo(farewell);
@@ -148,7 +148,7 @@ class MaculaFormatTests {
 	@Test
 	void aFarewellMayHaveATimeOfEighteenDigits() {
 		assertThat(decode(this.open, bytes("MACULA_FAREWELL:a@b#123456789012345678")))
-			.isEqualTo(new Decoded.Farewell(NodeName.of("a@b"), 123_456_789_012_345_678L));
+			.isEqualTo(new Decoded.Leave(NodeName.of("a@b"), 123_456_789_012_345_678L));
 	}
 
 	@Test
@@ -167,22 +167,22 @@ class MaculaFormatTests {
 	@Test
 	void aFarewellOfANameWithASeparatorInItIsRead() {
 		NodeName name = NodeName.of("a#1@host#2");
-		assertThat(decode(this.signed, this.signed.farewell(name, 7))).isEqualTo(new Decoded.Farewell(name, 7));
-		assertThat(decode(this.open, this.open.farewell(name, 7))).isEqualTo(new Decoded.Farewell(name, 7));
+		assertThat(decode(this.signed, this.signed.leave(name, 7))).isEqualTo(new Decoded.Leave(name, 7));
+		assertThat(decode(this.open, this.open.leave(name, 7))).isEqualTo(new Decoded.Leave(name, 7));
 	}
 
 	@Test
 	void aNameThatLooksLikeASeparatorAndASignatureIsRead() {
 		NodeName name = NodeName.of("a#" + "b".repeat(47) + "@hh");
-		byte[] farewell = this.open.farewell(name, 1_790_000_000_123L);
+		byte[] farewell = this.open.leave(name, 1_790_000_000_123L);
 		assertThat(farewell[farewell.length - 65]).isEqualTo((byte) '#');
-		assertThat(decode(this.open, farewell)).isEqualTo(new Decoded.Farewell(name, 1_790_000_000_123L));
+		assertThat(decode(this.open, farewell)).isEqualTo(new Decoded.Leave(name, 1_790_000_000_123L));
 	}
 
 	@Test
 	void farewellsHoldNoSeparatorThatWouldKillTheOriginal() {
-		assertThat(this.signed.farewell(NODE, System.currentTimeMillis())).doesNotContain((byte) '|');
-		assertThat(this.open.farewell(NODE, System.currentTimeMillis())).doesNotContain((byte) '|');
+		assertThat(this.signed.leave(NODE, System.currentTimeMillis())).doesNotContain((byte) '|');
+		assertThat(this.open.leave(NODE, System.currentTimeMillis())).doesNotContain((byte) '|');
 	}
 
 	@Test
@@ -202,7 +202,7 @@ class MaculaFormatTests {
 		Random random = new Random(Seed.of(getClass()));
 		List<AnnouncementDecoder> decoders = List.of(this.open.newDecoder(), this.signed.newDecoder());
 		List<byte[]> valid = List.of(this.open.announcement(NODE), this.signed.announcement(NODE),
-				this.open.farewell(NODE, 1), this.signed.farewell(NODE, 1));
+				this.open.leave(NODE, 1), this.signed.leave(NODE, 1));
 		int refused = 0;
 		for (int i = 0; i < 200_000; i++) {
 			byte[] buffer = new byte[AnnouncementFormat.MAX_BYTES];

@@ -48,15 +48,15 @@ class ProofFuzzTests {
 	}
 
 	private static byte @Nullable [] again(@Nullable Decoded decoded) {
-		if (decoded instanceof Decoded.Ask ask) {
-			byte[] question = FORMAT.ask(ask.node(), HexFormat.of().parseHex(ask.nonce()), ask.key());
-			assertThat(FORMAT.proof(ask, 1, 0)).hasSameSizeAs(question);
+		if (decoded instanceof Decoded.Challenge ask) {
+			byte[] question = FORMAT.challenge(ask.node(), HexFormat.of().parseHex(ask.nonce()), ask.key());
+			assertThat(FORMAT.response(ask, 1, 0)).hasSameSizeAs(question);
 			return question;
 		}
-		if (decoded instanceof Decoded.Proof proof) {
+		if (decoded instanceof Decoded.Response proof) {
 			assertThat(proof.port()).isBetween(1, 65535);
 			assertThat(proof.incarnation()).isBetween(0L, 0xFFFFFFFFL);
-			return FORMAT.proof(new Decoded.Ask(proof.node(), proof.nonce(), 0), proof.port(), proof.incarnation());
+			return FORMAT.response(new Decoded.Challenge(proof.node(), proof.nonce(), 0), proof.port(), proof.incarnation());
 		}
 		return null;
 	}

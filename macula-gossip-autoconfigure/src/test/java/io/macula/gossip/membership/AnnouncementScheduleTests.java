@@ -28,23 +28,23 @@ class AnnouncementScheduleTests {
 	@Test
 	void aNewcomerIsAnsweredWithinTenMilliseconds() {
 		this.schedule.announced(0);
-		this.schedule.newcomer(1, millis(700));
+		this.schedule.replyToNewcomer(1, millis(700));
 		assertThat(this.schedule.nextAt()).isBetween(millis(700), millis(710));
 	}
 
 	@Test
 	void whoIsConnectedToIsAnsweredThreeEighthsOfASecondLater() {
 		this.schedule.announced(0);
-		this.schedule.contacted(1, millis(700));
+		this.schedule.replyToDialledNewcomer(1, millis(700));
 		assertThat(this.schedule.nextAt()).isBetween(millis(1075), millis(1085));
-		this.schedule.newcomer(1, millis(710));
+		this.schedule.replyToNewcomer(1, millis(710));
 		assertThat(this.schedule.nextAt()).as("another one is not").isBetween(millis(710), millis(720));
 	}
 
 	@Test
 	void aNewcomerDoesNotDelayWhatIsDue() {
 		this.schedule.announced(0);
-		this.schedule.newcomer(1, millis(1499));
+		this.schedule.replyToNewcomer(1, millis(1499));
 		assertThat(this.schedule.nextAt()).isLessThanOrEqualTo(millis(1500));
 	}
 
@@ -63,7 +63,7 @@ class AnnouncementScheduleTests {
 		int announcements = 0;
 		for (int i = 0; i < 1000; i++) {
 			if (i % 10 == 0) {
-				this.schedule.newcomer(2 + i / 10, millis(i));
+				this.schedule.replyToNewcomer(2 + i / 10, millis(i));
 			}
 			if (this.schedule.nextAt() <= millis(i)) {
 				this.schedule.announced(millis(i));
@@ -90,7 +90,7 @@ class AnnouncementScheduleTests {
 	private static long delay(int nodes, int seed) {
 		AnnouncementSchedule other = new AnnouncementSchedule(Duration.ofSeconds(10), new SplittableRandom(seed), 0);
 		other.announced(0);
-		other.newcomer(nodes, millis(5000));
+		other.replyToNewcomer(nodes, millis(5000));
 		return other.nextAt() - millis(5000);
 	}
 

@@ -25,9 +25,9 @@ class AttentionEdgeTests {
 	void standingStillForTwoIntervalsIsNoPause(boolean needsListening) {
 		LocalHealth attention = new LocalHealth(INTERVAL, needsListening, START);
 		long now = START + 2 * INTERVAL;
-		attention.listening(now);
+		attention.receiverPolled(now);
 		attention.ticked(now, now);
-		assertThat(attention.judgeFrom()).isEqualTo(START);
+		assertThat(attention.detectFrom()).isEqualTo(START);
 	}
 
 	@ParameterizedTest
@@ -36,12 +36,12 @@ class AttentionEdgeTests {
 		long now = START + 2 * INTERVAL + 1;
 		LocalHealth ticked = new LocalHealth(INTERVAL, needsListening, START);
 		ticked.ticked(now, now);
-		ticked.listening(now);
-		assertThat(ticked.judgeFrom()).isEqualTo(now + 2 * INTERVAL);
+		ticked.receiverPolled(now);
+		assertThat(ticked.detectFrom()).isEqualTo(now + 2 * INTERVAL);
 		LocalHealth listening = new LocalHealth(INTERVAL, needsListening, START);
-		listening.listening(now);
+		listening.receiverPolled(now);
 		listening.ticked(now, now);
-		assertThat(listening.judgeFrom()).isEqualTo(now + 2 * INTERVAL);
+		assertThat(listening.detectFrom()).isEqualTo(now + 2 * INTERVAL);
 	}
 
 	@ParameterizedTest
@@ -49,9 +49,9 @@ class AttentionEdgeTests {
 	void aTickIsLateWhenAFifthOfAnIntervalHasPassed(boolean needsListening) {
 		LocalHealth attention = new LocalHealth(INTERVAL, needsListening, START);
 		attention.ticked(START + LATE, START);
-		assertThat(attention.judgeFrom()).isEqualTo(START);
+		assertThat(attention.detectFrom()).isEqualTo(START);
 		attention.ticked(START + 2 * LATE + 1, START + LATE);
-		assertThat(attention.judgeFrom()).isEqualTo(START + 2 * LATE + 1 + INTERVAL / 2);
+		assertThat(attention.detectFrom()).isEqualTo(START + 2 * LATE + 1 + INTERVAL / 2);
 	}
 
 	@Test
@@ -61,47 +61,47 @@ class AttentionEdgeTests {
 		attention.ticked(first, START);
 		long second = first + LATE + 1;
 		attention.ticked(second, first);
-		assertThat(attention.judgeFrom()).isEqualTo(first + INTERVAL / 2);
+		assertThat(attention.detectFrom()).isEqualTo(first + INTERVAL / 2);
 		long judging = first + INTERVAL / 2;
 		attention.ticked(judging, second);
-		assertThat(attention.judgeFrom()).isEqualTo(judging);
+		assertThat(attention.detectFrom()).isEqualTo(judging);
 		long next = judging + LATE + 1;
 		attention.ticked(next, judging);
-		assertThat(attention.judgeFrom()).as("others could be judged since").isEqualTo(next + INTERVAL / 2);
+		assertThat(attention.detectFrom()).as("others could be judged since").isEqualTo(next + INTERVAL / 2);
 		attention.ticked(next + 1, next);
 		attention.ticked(next + LATE + 2, next + 1);
-		assertThat(attention.judgeFrom()).as("one was in time since").isEqualTo(next + LATE + 2 + INTERVAL / 2);
+		assertThat(attention.detectFrom()).as("one was in time since").isEqualTo(next + LATE + 2 + INTERVAL / 2);
 	}
 
 	@Test
 	void whoNeedsToListenIsDeafAfterTwoIntervalsThoughTicksCome() {
 		LocalHealth attention = new LocalHealth(INTERVAL, true, START);
 		tickInTime(attention, 2 * INTERVAL);
-		assertThat(attention.judgeFrom()).isEqualTo(START);
+		assertThat(attention.detectFrom()).isEqualTo(START);
 		long deaf = START + 2 * INTERVAL + 1;
 		attention.ticked(deaf, deaf);
-		assertThat(attention.judgeFrom()).isEqualTo(deaf + INTERVAL / 2);
-		attention.listening(deaf + INTERVAL);
-		assertThat(attention.judgeFrom()).as("time to read what waits").isEqualTo(deaf + INTERVAL + INTERVAL / 2);
-		attention.listening(deaf + INTERVAL + 1);
+		assertThat(attention.detectFrom()).isEqualTo(deaf + INTERVAL / 2);
+		attention.receiverPolled(deaf + INTERVAL);
+		assertThat(attention.detectFrom()).as("time to read what waits").isEqualTo(deaf + INTERVAL + INTERVAL / 2);
+		attention.receiverPolled(deaf + INTERVAL + 1);
 		attention.ticked(deaf + INTERVAL + 1, deaf + INTERVAL + 1);
-		assertThat(attention.judgeFrom()).as("it hears").isEqualTo(deaf + INTERVAL + INTERVAL / 2);
+		assertThat(attention.detectFrom()).as("it hears").isEqualTo(deaf + INTERVAL + INTERVAL / 2);
 	}
 
 	@Test
 	void whoProbesLinksIsNeverDeaf() {
 		LocalHealth attention = new LocalHealth(INTERVAL, false, START);
 		tickInTime(attention, 10 * INTERVAL);
-		assertThat(attention.judgeFrom()).isEqualTo(START);
+		assertThat(attention.detectFrom()).isEqualTo(START);
 	}
 
 	@Test
 	void hearingAnewGivesTwoIntervalsAndNeverShortensWhatWasGiven() {
 		LocalHealth attention = new LocalHealth(INTERVAL, true, START);
-		attention.hearsAnew(START + 5);
-		assertThat(attention.judgeFrom()).isEqualTo(START + 5 + 2 * INTERVAL);
+		attention.interfaceJoined(START + 5);
+		assertThat(attention.detectFrom()).isEqualTo(START + 5 + 2 * INTERVAL);
 		attention.ticked(START + LATE + 10, START + 5);
-		assertThat(attention.judgeFrom()).isEqualTo(START + 5 + 2 * INTERVAL);
+		assertThat(attention.detectFrom()).isEqualTo(START + 5 + 2 * INTERVAL);
 	}
 
 	private static void tickInTime(LocalHealth attention, long duration) {

@@ -37,7 +37,7 @@ class CrowdedSourceTests {
 		int taken = 0;
 		for (int i = 0; i < 10_000; i++) {
 			NodeName name = NodeName.of("signed" + i + "@host");
-			AnnouncementOutcome hearing = this.membership.heard(name, new InetSocketAddress(ADDRESS, PORT), 0, nanos(i / 10));
+			AnnouncementOutcome hearing = this.membership.announcementReceived(name, new InetSocketAddress(ADDRESS, PORT), 0, nanos(i / 10));
 			if (hearing == AnnouncementOutcome.NEWCOMER) {
 				taken++;
 				this.membership.connectRefused(name, "no proof", nanos(i / 10));
@@ -47,10 +47,10 @@ class CrowdedSourceTests {
 			}
 		}
 		assertThat(taken).as("of 10,000 in a second").isBetween(256, 256 + 63);
-		assertThat(this.membership.heard(A, new InetSocketAddress(OTHER_ADDRESS, PORT), 0, nanos(1000)))
+		assertThat(this.membership.announcementReceived(A, new InetSocketAddress(OTHER_ADDRESS, PORT), 0, nanos(1000)))
 			.as("of another address")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
-		assertThat(this.membership.heard(NodeName.of("signed0@host"), new InetSocketAddress(ADDRESS, PORT), 0,
+		assertThat(this.membership.announcementReceived(NodeName.of("signed0@host"), new InetSocketAddress(ADDRESS, PORT), 0,
 				nanos(1000)))
 			.as("one that is known")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
@@ -59,7 +59,7 @@ class CrowdedSourceTests {
 	@Test
 	void anAddressBringsAnyNumberOfNamesThatAreBeingConnectedTo() {
 		for (int i = 0; i < 1000; i++) {
-			assertThat(this.membership.heard(NodeName.of("node" + i + "@host"), new InetSocketAddress(ADDRESS, PORT), 0,
+			assertThat(this.membership.announcementReceived(NodeName.of("node" + i + "@host"), new InetSocketAddress(ADDRESS, PORT), 0,
 					0))
 				.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		}
@@ -69,12 +69,12 @@ class CrowdedSourceTests {
 	void whereAnAddressMayHaveFewerNamesThanThatItHasToWaitAsSoon() {
 		Membership small = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL,
 				FailureDetection.forInterval(INTERVAL), 400)
-			.withBudgets(), new Random(1), (effect) -> {
+			.withSourceQuota(), new Random(1), (effect) -> {
 			}, 0);
 		int taken = 0;
 		for (int i = 0; i < 10_000; i++) {
 			NodeName name = NodeName.of("forged" + i + "@host");
-			if (small.heard(name, new InetSocketAddress(ADDRESS, PORT), 0, nanos(i / 10)) == AnnouncementOutcome.CONTACTED) {
+			if (small.announcementReceived(name, new InetSocketAddress(ADDRESS, PORT), 0, nanos(i / 10)) == AnnouncementOutcome.CONTACTED) {
 				taken++;
 				small.connectFailed(name, "nothing listens there", nanos(i / 10));
 			}

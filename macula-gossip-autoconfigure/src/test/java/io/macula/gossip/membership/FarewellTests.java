@@ -49,17 +49,17 @@ class FarewellTests {
 
 	@Test
 	void whereAnybodyCanAnnounceItWhoDoesSoFromElsewhereCannotSayFarewellForANode() {
-		Membership open = new Membership(SETTINGS.withBudgets(), new Random(1),
+		Membership open = new Membership(SETTINGS.withSourceQuota(), new Random(1),
 				(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 		InetSocketAddress elsewhere = new InetSocketAddress(ELSEWHERE, PORT);
 		for (long now = 0; now <= 15_000; now += 1500) {
-			open.heard(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(now));
-			open.heard(A, elsewhere, 0, nanos(now + 100));
-			assertThat(open.farewell(A, ELSEWHERE, WALL + now, WALL + now, nanos(now + 100))).isEqualTo(AnnouncementOutcome.STALE);
+			open.announcementReceived(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(now));
+			open.announcementReceived(A, elsewhere, 0, nanos(now + 100));
+			assertThat(open.leaveReceived(A, ELSEWHERE, WALL + now, WALL + now, nanos(now + 100))).isEqualTo(AnnouncementOutcome.STALE);
 		}
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
-		open.heard(A, elsewhere, 0, nanos(18_000));
-		assertThat(open.farewell(A, ELSEWHERE, WALL + 20_000, WALL + 20_000, nanos(18_100)))
+		open.announcementReceived(A, elsewhere, 0, nanos(18_000));
+		assertThat(open.leaveReceived(A, ELSEWHERE, WALL + 20_000, WALL + 20_000, nanos(18_100)))
 			.as("it was no longer heard where it was: it has moved")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
 	}
@@ -160,7 +160,7 @@ class FarewellTests {
 	@Test
 	void aFarewellFromElsewhereIsRefusedAndDoesNotMakeTheTrueOneStale() {
 		heard(A, 0);
-		assertThat(this.membership.farewell(A, ELSEWHERE, WALL + 29_000, WALL, nanos(1))).isEqualTo(AnnouncementOutcome.STALE);
+		assertThat(this.membership.leaveReceived(A, ELSEWHERE, WALL + 29_000, WALL, nanos(1))).isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
 		assertThat(farewell(A, WALL + 2, WALL + 2, 2)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).endsWith("down a@host LEFT");
@@ -182,7 +182,7 @@ class FarewellTests {
 	@Test
 	void aNodeWithTwoInterfacesMaySayFarewellOnEither() {
 		heard(A, 0);
-		this.membership.heard(A, new InetSocketAddress(ELSEWHERE, PORT), 0, nanos(1));
+		this.membership.announcementReceived(A, new InetSocketAddress(ELSEWHERE, PORT), 0, nanos(1));
 		assertThat(this.membership.view().member(A).address()).isEqualTo(ELSEWHERE);
 		farewell(A, WALL, WALL, 100);
 		assertThat(this.effects).endsWith("down a@host LEFT");
@@ -192,11 +192,11 @@ class FarewellTests {
 	void whereANodeWasBeforeItMayItSayFarewellForTwoIntervals() {
 		InetSocketAddress elsewhere = new InetSocketAddress(ELSEWHERE, PORT);
 		heard(A, 0);
-		this.membership.heard(A, elsewhere, 0, nanos(1000));
+		this.membership.announcementReceived(A, elsewhere, 0, nanos(1000));
 		assertThat(farewell(A, WALL, WALL, 4000)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).endsWith("down a@host LEFT");
 		heard(A, 10_000);
-		this.membership.heard(A, elsewhere, 0, nanos(11_000));
+		this.membership.announcementReceived(A, elsewhere, 0, nanos(11_000));
 		assertThat(farewell(A, WALL + 1, WALL + 1, 14_001)).isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
 	}
@@ -213,11 +213,11 @@ class FarewellTests {
 	}
 
 	private AnnouncementOutcome heard(NodeName node, long millis) {
-		return this.membership.heard(node, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
+		return this.membership.announcementReceived(node, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
 	}
 
 	private AnnouncementOutcome farewell(NodeName node, long sentMillis, long wallMillis, long millis) {
-		return this.membership.farewell(node, ADDRESS, sentMillis, wallMillis, nanos(millis));
+		return this.membership.leaveReceived(node, ADDRESS, sentMillis, wallMillis, nanos(millis));
 	}
 
 	private NodeState state(NodeName node) {

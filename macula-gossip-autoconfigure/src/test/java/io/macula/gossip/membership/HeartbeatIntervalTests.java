@@ -107,7 +107,7 @@ class HeartbeatIntervalTests {
 						FailureDetection.forInterval(Duration.ofSeconds(6)), 2),
 				new Random(1), (effect) -> told.add(MembershipTests.describe(effect)), 0);
 		for (int i = 0; i < 20; i++) {
-			patient.heard(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(6000L * i));
+			patient.announcementReceived(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(6000L * i));
 		}
 		assertThat(patient.view().announcesEvery(A)).isNull();
 		assertThat(told).containsExactly("discovered a@host", "up a@host");
@@ -147,12 +147,12 @@ class HeartbeatIntervalTests {
 				(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 		long now = 0;
 		for (int i = 0; i < 10; i++) {
-			other.heard(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(now + i * gap));
+			other.announcementReceived(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(now + i * gap));
 		}
 		long last = now + 9 * gap;
 		this.effects.clear();
 		for (now = last; this.effects.isEmpty() && now < last + 60_000; now += 100) {
-			other.listening(nanos(now));
+			other.receiverPolled(nanos(now));
 			other.tick(nanos(now));
 		}
 		assertThat(this.effects).containsExactly("down a@host SILENT");
@@ -160,11 +160,11 @@ class HeartbeatIntervalTests {
 	}
 
 	private void heard(NodeName node, long millis) {
-		this.membership.heard(node, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
+		this.membership.announcementReceived(node, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
 	}
 
 	private void tick(long millis) {
-		this.membership.listening(nanos(millis));
+		this.membership.receiverPolled(nanos(millis));
 		this.membership.tick(nanos(millis));
 	}
 

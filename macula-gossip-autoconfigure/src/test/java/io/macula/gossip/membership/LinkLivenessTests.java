@@ -120,7 +120,7 @@ class LinkLivenessTests {
 		Membership patient = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL, limits, 2),
 				new Random(1), (effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 		patient.linkUp(A, ADDRESS, true, 0);
-		patient.introduced(A, PublishedMetadata.NONE, 0);
+		patient.metadataReceived(A, PublishedMetadata.NONE, 0);
 		patient.tick(nanos(probed - 1));
 		assertThat(this.effects).doesNotContain("probe a@host");
 		patient.tick(nanos(probed));
@@ -131,7 +131,7 @@ class LinkLivenessTests {
 	@ValueSource(booleans = { true, false })
 	void onlyOneOfOursIsSuspectedForItsSilenceIfItNeverAnnouncedItself(boolean introducesItself) {
 		this.membership.linkUp(A, ADDRESS, introducesItself, 0);
-		this.membership.introduced(A, PublishedMetadata.NONE, 0);
+		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		tickThrough(0, 600_000);
 		if (introducesItself) {
 			assertThat(withoutQuestions()).startsWith("discovered a@host", "up a@host", "probe a@host",
@@ -154,9 +154,9 @@ class LinkLivenessTests {
 	@Test
 	void whatSomebodyElsewhereAnnouncesHasNobodySuspected() throws Exception {
 		InetSocketAddress elsewhere = new InetSocketAddress(InetAddress.getByName("10.0.0.66"), 45892);
-		this.membership.heard(A, elsewhere, 0, 0);
+		this.membership.announcementReceived(A, elsewhere, 0, 0);
 		this.membership.linkUp(A, ADDRESS, false, nanos(10));
-		this.membership.heard(A, elsewhere, 0, nanos(20));
+		this.membership.announcementReceived(A, elsewhere, 0, nanos(20));
 		tickThrough(20, 60_000);
 		assertThat(this.effects).containsExactly("discovered a@host", "connect a@host", "up a@host");
 		heard(A, 60_100);
@@ -256,7 +256,7 @@ class LinkLivenessTests {
 	}
 
 	private AnnouncementOutcome heard(NodeName node, long millis) {
-		return this.membership.heard(node, new InetSocketAddress(ADDRESS, 45892), 0, nanos(millis));
+		return this.membership.announcementReceived(node, new InetSocketAddress(ADDRESS, 45892), 0, nanos(millis));
 	}
 
 	private NodeState state(NodeName node) {

@@ -52,12 +52,12 @@ class LinkMembershipTests {
 
 	@Test
 	void whereNobodyHasToProveAKeyANewcomerHearsOfUsByOurConnection() {
-		Membership open = new Membership(SETTINGS.withBudgets(), new Random(1), (effect) -> {
+		Membership open = new Membership(SETTINGS.withSourceQuota(), new Random(1), (effect) -> {
 		}, 0);
 		InetSocketAddress source = new InetSocketAddress(ADDRESS, PORT);
-		assertThat(open.heard(A, source, 0, 0)).isEqualTo(AnnouncementOutcome.CONTACTED);
+		assertThat(open.announcementReceived(A, source, 0, 0)).isEqualTo(AnnouncementOutcome.CONTACTED);
 		open.connectFailed(A, "nothing listens there", nanos(10));
-		assertThat(open.heard(A, source, 0, nanos(10_000))).isEqualTo(AnnouncementOutcome.CONTACTED);
+		assertThat(open.announcementReceived(A, source, 0, nanos(10_000))).isEqualTo(AnnouncementOutcome.CONTACTED);
 	}
 
 	@Test
@@ -177,8 +177,8 @@ class LinkMembershipTests {
 
 	@Test
 	void namesThatAreBeingConnectedToDoNotKeepALinkedNodeOut() {
-		this.membership.heard(NodeName.of("b@host"), new InetSocketAddress(ADDRESS, PORT), 0, 0);
-		this.membership.heard(NodeName.of("c@host"), new InetSocketAddress(ADDRESS, PORT), 0, 1);
+		this.membership.announcementReceived(NodeName.of("b@host"), new InetSocketAddress(ADDRESS, PORT), 0, 0);
+		this.membership.announcementReceived(NodeName.of("c@host"), new InetSocketAddress(ADDRESS, PORT), 0, 1);
 		linkUp(2);
 		assertThat(this.effects).endsWith("discovered a@host", "up a@host");
 		assertThat(this.membership.view().size()).isEqualTo(2);
@@ -187,13 +187,13 @@ class LinkMembershipTests {
 	@Test
 	void anAnnouncementDoesNotMoveALinkedNode() throws Exception {
 		linkUp(0);
-		this.membership.heard(A, new InetSocketAddress(InetAddress.getByName("10.0.0.66"), PORT), 0, nanos(1));
+		this.membership.announcementReceived(A, new InetSocketAddress(InetAddress.getByName("10.0.0.66"), PORT), 0, nanos(1));
 		assertThat(this.membership.view().member(A).address()).isEqualTo(ADDRESS);
 	}
 
 	@Test
 	void anAnnouncementThatMayBeForgedDelaysNoAttemptForOneFromAnotherAddress() throws Exception {
-		this.membership.heard(A, new InetSocketAddress(InetAddress.getByName("10.0.0.66"), PORT), 0, 0);
+		this.membership.announcementReceived(A, new InetSocketAddress(InetAddress.getByName("10.0.0.66"), PORT), 0, 0);
 		this.membership.connectRefused(A, "it came from elsewhere", 0);
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("it came from elsewhere");
 		heard(1);
@@ -215,18 +215,18 @@ class LinkMembershipTests {
 	@Test
 	void aFarewellDoesNotTakeDownWhoIsLinked() {
 		linkUp(0);
-		this.membership.farewell(A, ADDRESS, 1, 1, 1);
+		this.membership.leaveReceived(A, ADDRESS, 1, 1, 1);
 		assertThat(state()).isEqualTo(NodeState.CONNECTED);
 	}
 
 	@Test
 	void aFarewellEndsNoAttemptToConnectButTheStayOfWhoIsNotLinked() {
 		heard(0);
-		this.membership.farewell(A, ADDRESS, 1, 1, nanos(1));
+		this.membership.leaveReceived(A, ADDRESS, 1, 1, nanos(1));
 		assertThat(state()).as("it is being connected to").isEqualTo(NodeState.DISCOVERED);
 		linkUp(2);
 		this.membership.linkDown(A, "it closed", nanos(3));
-		this.membership.farewell(A, ADDRESS, 2, 2, nanos(4));
+		this.membership.leaveReceived(A, ADDRESS, 2, 2, nanos(4));
 		assertThat(this.membership.view().member(A)).isNull();
 		assertThat(this.effects).endsWith("up a@host", "down a@host LINK_CLOSED");
 	}
@@ -290,7 +290,7 @@ class LinkMembershipTests {
 		this.membership.linkDown(A, "it closed", nanos(100));
 		for (int i = 0; i < 10; i++) {
 			NodeName stranger = NodeName.of("stranger" + i + "@host");
-			this.membership.heard(stranger, new InetSocketAddress(OTHER_ADDRESS, PORT), 0, nanos(200 + i));
+			this.membership.announcementReceived(stranger, new InetSocketAddress(OTHER_ADDRESS, PORT), 0, nanos(200 + i));
 			this.membership.connectFailed(stranger, "refused", nanos(200 + i));
 		}
 		assertThat(this.membership.view().member(A)).isNotNull();
@@ -314,7 +314,7 @@ class LinkMembershipTests {
 		heard(0);
 		InetAddress elsewhere = InetAddress.getByName("10.0.0.66");
 		for (long now = 0; now <= 3200; now += 100) {
-			this.membership.heard(A, new InetSocketAddress(elsewhere, PORT), 0, nanos(now));
+			this.membership.announcementReceived(A, new InetSocketAddress(elsewhere, PORT), 0, nanos(now));
 			this.membership.tick(nanos(now));
 		}
 		assertThat(this.effects).endsWith("probe a@host", "ask a@host");
@@ -332,7 +332,7 @@ class LinkMembershipTests {
 	}
 
 	private AnnouncementOutcome heard(long millis) {
-		return this.membership.heard(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
+		return this.membership.announcementReceived(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
 	}
 
 	private void linkUp(long millis) {

@@ -227,7 +227,7 @@ class LivenessPropertyTests {
 				case CONNECT_FAILED -> end(node, true);
 				case CONNECT_REFUSED -> end(node, false);
 				case METADATA ->
-					this.membership.introduced(node, new PublishedMetadata("app", Map.of("key", "value")), now());
+					this.membership.metadataReceived(node, new PublishedMetadata("app", Map.of("key", "value")), now());
 			}
 			this.heard.removeIf((known) -> this.membership.view().member(known) == null);
 		}
@@ -248,7 +248,7 @@ class LivenessPropertyTests {
 			if (this.links) {
 				this.dials.remove(node);
 				this.membership.linkUp(node, ADDRESS, introducesItself(node), now());
-				this.membership.introduced(node, PublishedMetadata.NONE, now());
+				this.membership.metadataReceived(node, PublishedMetadata.NONE, now());
 			}
 		}
 
@@ -280,7 +280,7 @@ class LivenessPropertyTests {
 		}
 
 		AnnouncementOutcome heard(NodeName node) {
-			AnnouncementOutcome hearing = this.membership.heard(node, new InetSocketAddress(ADDRESS, 45892), 0, now());
+			AnnouncementOutcome hearing = this.membership.announcementReceived(node, new InetSocketAddress(ADDRESS, 45892), 0, now());
 			if (hearing == AnnouncementOutcome.NEWCOMER || hearing == AnnouncementOutcome.KNOWN) {
 				this.heard.add(node);
 			}
@@ -308,7 +308,7 @@ class LivenessPropertyTests {
 		}
 
 		void tick() {
-			this.membership.listening(now());
+			this.membership.receiverPolled(now());
 			this.membership.tick(now());
 		}
 

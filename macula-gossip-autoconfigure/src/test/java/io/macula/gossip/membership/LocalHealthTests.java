@@ -44,7 +44,7 @@ class LocalHealthTests {
 			long due = Math.max(last, membership.nextDeadline() / 1_000_000);
 			long tick = due + lateMillis;
 			for (; listenedAt < tick; listenedAt += 300) {
-				membership.listening(nanos(listenedAt));
+				membership.receiverPolled(nanos(listenedAt));
 			}
 			membership.tick(nanos(tick));
 			last = tick;
@@ -60,7 +60,7 @@ class LocalHealthTests {
 		run(membership, 0, 2900);
 		long awake = 2900 + 3100;
 		// Whichever thread is first
-		membership.listening(nanos(awake));
+		membership.receiverPolled(nanos(awake));
 		run(membership, awake, awake + 2900);
 		assertThat(this.effects).noneMatch((effect) -> effect.startsWith("down"));
 		run(membership, awake + 2900, awake + 10_000);
@@ -73,7 +73,7 @@ class LocalHealthTests {
 		Membership membership = membership(mode);
 		up(membership, mode);
 		run(membership, 0, 4500);
-		membership.hearsAnew(nanos(4500));
+		membership.interfaceJoined(nanos(4500));
 		run(membership, 4500, 7400);
 		assertThat(this.effects).noneMatch((effect) -> effect.startsWith("down"));
 		run(membership, 7400, 7700);
@@ -91,7 +91,7 @@ class LocalHealthTests {
 		membership.tick(nanos(late));
 		membership.tick(nanos(late + 700));
 		assertThat(this.effects).noneMatch((effect) -> effect.startsWith("down"));
-		membership.listening(nanos(late + 760));
+		membership.receiverPolled(nanos(late + 760));
 		membership.tick(nanos(late + 760));
 		assertThat(this.effects).contains("down a@host " + reason(mode));
 	}
@@ -102,7 +102,7 @@ class LocalHealthTests {
 	}
 
 	private void up(Membership membership, ConnectionMode mode) {
-		membership.heard(A, new InetSocketAddress(ADDRESS, 45892), 0, 0);
+		membership.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, 0);
 		if (mode == ConnectionMode.DISTRIBUTION) {
 			membership.linkUp(A, ADDRESS, false, 0);
 		}
@@ -111,7 +111,7 @@ class LocalHealthTests {
 
 	private void run(Membership membership, long fromMillis, long toMillis) {
 		for (long now = fromMillis; now < toMillis; now += 100) {
-			membership.listening(nanos(now));
+			membership.receiverPolled(nanos(now));
 			membership.tick(nanos(now));
 		}
 	}

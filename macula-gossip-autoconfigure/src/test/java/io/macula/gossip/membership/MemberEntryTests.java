@@ -21,7 +21,7 @@ class MemberEntryTests {
 			Transitions transitions = new Transitions((effect) -> {
 			});
 			for (long now = 0; now < 1_000_000; now++) {
-				entry.upUntold = true;
+				entry.upEventPending = true;
 				transitions.up(entry, now);
 				transitions.down(entry, NodeDownReason.LINK_CLOSED, "");
 			}

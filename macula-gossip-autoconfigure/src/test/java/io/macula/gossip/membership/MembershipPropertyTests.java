@@ -299,18 +299,18 @@ class MembershipPropertyTests {
 		private void play(Step step, long millis) {
 			long now = this.now;
 			switch (step.kind()) {
-				case HEARD -> this.membership.heard(step.node(), new InetSocketAddress(ADDRESS, PORT), 0, now);
+				case HEARD -> this.membership.announcementReceived(step.node(), new InetSocketAddress(ADDRESS, PORT), 0, now);
 				case FAREWELL ->
-					this.membership.farewell(step.node(), ADDRESS, millis + step.skewMillis(), millis, now);
+					this.membership.leaveReceived(step.node(), ADDRESS, millis + step.skewMillis(), millis, now);
 				case TIME -> {
-					this.membership.listening(now);
+					this.membership.receiverPolled(now);
 					this.membership.tick(now);
 				}
 				case LINK_UP -> this.membership.linkUp(step.node(), ADDRESS, introducesItself(step.node()), now);
 				case LINK_DOWN -> this.membership.linkDown(step.node(), "it closed", now);
 				case CONNECT_FAILED -> this.membership.connectFailed(step.node(), "refused", now);
 				case PROBE_ANSWERED -> this.membership.probeAnswered(step.node(), now);
-				case INTRODUCED -> this.membership.introduced(step.node(),
+				case INTRODUCED -> this.membership.metadataReceived(step.node(),
 						new PublishedMetadata("app", Map.of("millis", String.valueOf(millis))), now);
 			}
 		}

@@ -117,7 +117,7 @@ class MembershipTests {
 			this.membership.tick(nanos(now));
 			assertThat(this.membership.nextDeadline()).as("no haste").isGreaterThan(nanos(now));
 		}
-		this.membership.listening(nanos(20_100));
+		this.membership.receiverPolled(nanos(20_100));
 		heard(A, 20_200);
 		this.membership.tick(nanos(20_800));
 		assertThat(this.effects).as("there is time to read what waits").doesNotContain("down b@host SILENT");
@@ -129,23 +129,23 @@ class MembershipTests {
 	void namesFromOneAddressDoNotKeepThoseOfAnotherOut() {
 		Membership open = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 100)
-					.withBudgets(),
+					.withSourceQuota(),
 				new Random(1), (effect) -> {
 				}, 0);
-		open.heard(A, new InetSocketAddress(ELSEWHERE, PORT), 0, 0);
+		open.announcementReceived(A, new InetSocketAddress(ELSEWHERE, PORT), 0, 0);
 		for (int i = 0; i < 1000; i++) {
-			AnnouncementOutcome hearing = open.heard(NodeName.of("forged" + i + "@host"), new InetSocketAddress(ELSEWHERE, PORT), 0,
+			AnnouncementOutcome hearing = open.announcementReceived(NodeName.of("forged" + i + "@host"), new InetSocketAddress(ELSEWHERE, PORT), 0,
 					1);
 			assertThat(hearing).isEqualTo((i < 63) ? AnnouncementOutcome.NEWCOMER : AnnouncementOutcome.CROWDED);
 		}
-		assertThat(open.heard(B, new InetSocketAddress(ADDRESS, PORT), 0, 2)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(open.announcementReceived(B, new InetSocketAddress(ADDRESS, PORT), 0, 2)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(open.view().member(A)).as("who is up keeps its place").isNotNull();
 		for (int i = 1; i <= 12; i++) {
-			open.heard(B, new InetSocketAddress(ADDRESS, PORT), 0, nanos(500 * i));
-			open.listening(nanos(500 * i));
+			open.announcementReceived(B, new InetSocketAddress(ADDRESS, PORT), 0, nanos(500 * i));
+			open.receiverPolled(nanos(500 * i));
 			open.tick(nanos(500 * i));
 		}
-		assertThat(open.heard(NodeName.of("c@host"), new InetSocketAddress(ELSEWHERE, PORT), 0, nanos(6000)))
+		assertThat(open.announcementReceived(NodeName.of("c@host"), new InetSocketAddress(ELSEWHERE, PORT), 0, nanos(6000)))
 			.as("one of its own that is down leaves")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(open.view().size()).isEqualTo(65);
@@ -155,21 +155,21 @@ class MembershipTests {
 	void whoIsUpAgainKeepsItsPlaceAmongThoseOfItsAddress() {
 		Membership open = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 100)
-					.withBudgets(),
+					.withSourceQuota(),
 				new Random(1), (effect) -> {
 				}, 0);
 		InetSocketAddress source = new InetSocketAddress(ADDRESS, PORT);
-		open.heard(A, source, 0, 0);
+		open.announcementReceived(A, source, 0, 0);
 		for (int millis = 500; millis <= 5000; millis += 500) {
-			open.listening(nanos(millis));
+			open.receiverPolled(nanos(millis));
 			open.tick(nanos(millis));
 		}
 		assertThat(open.view().member(A).state()).isEqualTo(NodeState.DISCOVERED);
-		open.heard(A, source, 0, nanos(6000));
+		open.announcementReceived(A, source, 0, nanos(6000));
 		for (int i = 0; i < 63; i++) {
-			open.heard(NodeName.of("n" + i + "@host"), source, 0, nanos(6000));
+			open.announcementReceived(NodeName.of("n" + i + "@host"), source, 0, nanos(6000));
 		}
-		assertThat(open.heard(B, source, 0, nanos(6000))).isEqualTo(AnnouncementOutcome.CROWDED);
+		assertThat(open.announcementReceived(B, source, 0, nanos(6000))).isEqualTo(AnnouncementOutcome.CROWDED);
 		assertThat(open.view().member(A)).isNotNull();
 	}
 
@@ -177,26 +177,26 @@ class MembershipTests {
 	void namesThatWereForgottenMakeRoomForJustAsManyOfTheirAddress() {
 		Membership open = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 100)
-					.withBudgets(),
+					.withSourceQuota(),
 				new Random(1), (effect) -> {
 				}, 0);
 		InetSocketAddress source = new InetSocketAddress(ADDRESS, PORT);
 		for (int i = 0; i < 3; i++) {
-			open.heard(NodeName.of("gone" + i + "@host"), source, 0, 0);
+			open.announcementReceived(NodeName.of("gone" + i + "@host"), source, 0, 0);
 		}
 		for (int second = 1; second <= 40; second++) {
 			for (int i = 0; i < 61; i++) {
-				open.heard(NodeName.of("stays" + i + "@host"), source, 0, nanos(1000 * second));
+				open.announcementReceived(NodeName.of("stays" + i + "@host"), source, 0, nanos(1000 * second));
 			}
-			open.listening(nanos(1000 * second));
+			open.receiverPolled(nanos(1000 * second));
 			open.tick(nanos(1000 * second));
 		}
 		assertThat(open.view().size()).isEqualTo(61);
 		for (int i = 0; i < 3; i++) {
-			assertThat(open.heard(NodeName.of("new" + i + "@host"), source, 0, nanos(40_000)))
+			assertThat(open.announcementReceived(NodeName.of("new" + i + "@host"), source, 0, nanos(40_000)))
 				.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		}
-		assertThat(open.heard(NodeName.of("one-too-many@host"), source, 0, nanos(40_000))).isEqualTo(AnnouncementOutcome.CROWDED);
+		assertThat(open.announcementReceived(NodeName.of("one-too-many@host"), source, 0, nanos(40_000))).isEqualTo(AnnouncementOutcome.CROWDED);
 	}
 
 	@Test
@@ -237,7 +237,7 @@ class MembershipTests {
 		List<Long> downAt = new ArrayList<>();
 		while (downAt.isEmpty()) {
 			now = Math.min(this.membership.nextDeadline(), now + INTERVAL.toNanos());
-			this.membership.listening(now);
+			this.membership.receiverPolled(now);
 			this.membership.tick(now);
 			if (this.effects.contains("down a@host SILENT")) {
 				downAt.add(now);
@@ -251,20 +251,20 @@ class MembershipTests {
 		long start = Long.MAX_VALUE - Duration.ofMillis(2000).toNanos();
 		List<String> wrapped = new ArrayList<>();
 		Membership late = new Membership(SETTINGS, new Random(1), (effect) -> wrapped.add(describe(effect)), start);
-		late.heard(A, new InetSocketAddress(ADDRESS, PORT), 0, start);
+		late.announcementReceived(A, new InetSocketAddress(ADDRESS, PORT), 0, start);
 		for (int step = 1; step <= 12; step++) {
-			late.listening(start + step * Duration.ofMillis(500).toNanos());
+			late.receiverPolled(start + step * Duration.ofMillis(500).toNanos());
 			late.tick(start + step * Duration.ofMillis(500).toNanos());
 		}
 		assertThat(wrapped).containsExactly("discovered a@host", "up a@host", "down a@host SILENT");
 	}
 
 	private AnnouncementOutcome heard(NodeName node, long millis) {
-		return this.membership.heard(node, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
+		return this.membership.announcementReceived(node, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
 	}
 
 	private void tick(long millis) {
-		this.membership.listening(nanos(millis));
+		this.membership.receiverPolled(nanos(millis));
 		this.membership.tick(nanos(millis));
 	}
 
@@ -288,7 +288,7 @@ class MembershipTests {
 
 	static String describe(Effect effect) {
 		Description description = new Description();
-		effect.carryOut(description);
+		effect.execute(description);
 		return description.text;
 	}
 

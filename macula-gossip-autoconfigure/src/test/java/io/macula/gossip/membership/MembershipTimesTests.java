@@ -62,7 +62,7 @@ class MembershipTimesTests {
 		Membership many = new Membership(new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, LIMITS, size),
 				new Random(1), this.effects::add, 0);
 		for (int i = 0; i < size; i++) {
-			many.heard(NodeName.of("node" + i + "@host"), SOURCE, 0, i * 1_000_000L);
+			many.announcementReceived(NodeName.of("node" + i + "@host"), SOURCE, 0, i * 1_000_000L);
 		}
 		long lastTick = size * 1_000_000L;
 		long end = lastTick + 2 * LIMITS.downAfter().toNanos();
@@ -70,7 +70,7 @@ class MembershipTimesTests {
 		while (many.nextDeadline() < end) {
 			long now = many.nextDeadline();
 			rest = Math.min(rest, now - lastTick);
-			many.listening(now);
+			many.receiverPolled(now);
 			many.tick(now);
 			lastTick = now;
 		}
@@ -105,7 +105,7 @@ class MembershipTimesTests {
 	@Test
 	void whoDidNotAnswerAProbeIsConnectedToAgainUnheard() {
 		this.membership.linkUp(A, SOURCE.getAddress(), true, 0);
-		this.membership.introduced(A, PublishedMetadata.NONE, 0);
+		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		long now = 0;
 		while (this.effects.stream().noneMatch(Effect.Close.class::isInstance)) {
 			now = this.membership.nextDeadline();
@@ -136,13 +136,13 @@ class MembershipTimesTests {
 		Membership other = new Membership(new MembershipSettings(mode, INTERVAL, LIMITS, 10), new Random(1),
 				this.effects::add, 0);
 		NodeName failed = NodeName.of("failed@host");
-		other.heard(failed, SOURCE, 0, 0);
+		other.announcementReceived(failed, SOURCE, 0, 0);
 		other.connectFailed(failed, "refused", 0);
 		NodeName lost = NodeName.of("lost@host");
 		other.linkUp(lost, SOURCE.getAddress(), false, 0);
 		other.linkDown(lost, "it closed", 0);
 		for (long now = 1; now < LIMITS.forgetAfter().toNanos(); now += NANOS / 3) {
-			other.listening(now);
+			other.receiverPolled(now);
 			other.tick(now);
 			assertThat(other.nextDeadline()).isGreaterThan(now);
 		}
@@ -160,7 +160,7 @@ class MembershipTimesTests {
 			NodeName name = NodeName.of("n" + i + "@host");
 			// A hundred from each address: one alone has no more than a share
 			InetSocketAddress source = new InetSocketAddress("10.1." + i / 25_600 + "." + i / 100 % 256, 4711);
-			assertThat(full.heard(name, source, 0, i)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+			assertThat(full.announcementReceived(name, source, 0, i)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 			full.connectFailed(name, "refused", i);
 		}
 		assertThat(full.view().size()).isEqualTo(50_000);
@@ -233,10 +233,10 @@ class MembershipTimesTests {
 		heard(0);
 		assertThat(source()).isEqualTo(SOURCE);
 		InetSocketAddress otherPort = new InetSocketAddress(SOURCE.getAddress(), 4712);
-		this.membership.heard(A, otherPort, 0, 1);
+		this.membership.announcementReceived(A, otherPort, 0, 1);
 		assertThat(source()).isEqualTo(otherPort);
 		InetSocketAddress other = new InetSocketAddress(IpLiteral.parse("10.0.0.2"), 4712);
-		this.membership.heard(A, other, 0, 2);
+		this.membership.announcementReceived(A, other, 0, 2);
 		assertThat(source()).isEqualTo(other);
 		this.membership.linkUp(A, SOURCE.getAddress(), false, 3);
 		assertThat(source()).as("none came from there").isNull();
@@ -258,7 +258,7 @@ class MembershipTimesTests {
 	}
 
 	private AnnouncementOutcome heard(long now) {
-		return this.membership.heard(A, SOURCE, 0, now);
+		return this.membership.announcementReceived(A, SOURCE, 0, now);
 	}
 
 	private InetSocketAddress source() {

@@ -107,7 +107,7 @@ class OverloadTests {
 	}
 
 	private void heard(NodeName node) {
-		this.membership.heard(node, new InetSocketAddress(InetAddress.getLoopbackAddress(), 45892), 0, nanos(this.now));
+		this.membership.announcementReceived(node, new InetSocketAddress(InetAddress.getLoopbackAddress(), 45892), 0, nanos(this.now));
 	}
 
 	private void overloadedUntil(long end) {
@@ -115,7 +115,7 @@ class OverloadTests {
 	}
 
 	private void calmUntil(long end) {
-		tickUntil(end, this.membership::listening);
+		tickUntil(end, this.membership::receiverPolled);
 	}
 
 	private void tickUntil(long end, LongConsumer reception) {

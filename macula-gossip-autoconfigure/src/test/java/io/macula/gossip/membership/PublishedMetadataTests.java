@@ -47,7 +47,7 @@ class PublishedMetadataTests {
 		linkUp(0);
 		assertThat(this.effects).containsExactly("discovered a@host {}");
 		assertThat(this.membership.view().member(A).state()).isEqualTo(NodeState.DISCOVERED);
-		this.membership.introduced(A, ORDERS, 0);
+		this.membership.metadataReceived(A, ORDERS, 0);
 		assertThat(this.membership.view().member(A).state()).isEqualTo(NodeState.CONNECTED);
 		assertThat(this.effects).containsExactly("discovered a@host {}", "up a@host orders {zone=a}");
 		tickThrough(0, 1000);
@@ -57,7 +57,7 @@ class PublishedMetadataTests {
 	@Test
 	void aNodeThatTellsNothingIsUpAllTheSame() {
 		linkUp(0);
-		this.membership.introduced(A, PublishedMetadata.NONE, 0);
+		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		assertThat(this.effects).containsExactly("discovered a@host {}", "up a@host {}");
 	}
 
@@ -73,8 +73,8 @@ class PublishedMetadataTests {
 		this.membership.probeAnswered(A, nanos(501));
 		assertThat(this.effects).containsExactly("discovered a@host {}", "probe a@host {}", "up a@host {}");
 		this.effects.clear();
-		this.membership.introduced(A, ORDERS, 0);
-		this.membership.introduced(A, ORDERS, 0);
+		this.membership.metadataReceived(A, ORDERS, 0);
+		this.membership.metadataReceived(A, ORDERS, 0);
 		assertThat(this.effects).containsExactly("metadata a@host orders {zone=a}");
 	}
 
@@ -86,7 +86,7 @@ class PublishedMetadataTests {
 			if (now < 7000) {
 				many.linkUp(NodeName.of("n" + now + "@host"), ADDRESS, true, nanos(now));
 			}
-			many.heard(A, new InetSocketAddress(ADDRESS, 45892), 0, nanos(now));
+			many.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, nanos(now));
 			many.tick(nanos(now));
 			assertThat(this.effects.contains("probe a@host {}")).as("after %d ms", now).isEqualTo(now >= 5000);
 		}
@@ -102,7 +102,7 @@ class PublishedMetadataTests {
 		NodeName other = NodeName.of("b@host");
 		three.linkUp(A, ADDRESS, true, 0);
 		three.linkUp(other, ADDRESS, true, nanos(5));
-		three.introduced(other, PublishedMetadata.NONE, nanos(10));
+		three.metadataReceived(other, PublishedMetadata.NONE, nanos(10));
 		three.tick(nanos(505));
 		assertThat(this.effects).doesNotContain("probe a@host {}");
 		assertThat(three.nextDeadline()).isEqualTo(nanos(510));
@@ -114,7 +114,7 @@ class PublishedMetadataTests {
 	void whoAnnouncesItselfMeanwhileIsAskedAllTheSame() {
 		linkUp(0);
 		for (long now = 100; now <= 500; now += 100) {
-			this.membership.heard(A, new InetSocketAddress(ADDRESS, 45892), 0, nanos(now));
+			this.membership.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, nanos(now));
 			this.membership.tick(nanos(now));
 		}
 		assertThat(this.effects).containsExactly("discovered a@host {}", "probe a@host {}");
@@ -132,7 +132,7 @@ class PublishedMetadataTests {
 	void aNodeThatDoesNotTellOfItselfIsUpAtOnce() {
 		this.membership.linkUp(A, ADDRESS, false, 0);
 		assertThat(this.effects).containsExactly("discovered a@host {}", "up a@host {}");
-		this.membership.introduced(A, ORDERS, 0);
+		this.membership.metadataReceived(A, ORDERS, 0);
 		assertThat(this.effects).endsWith("metadata a@host orders {zone=a}");
 	}
 
@@ -140,11 +140,11 @@ class PublishedMetadataTests {
 	void ofALinkThatEndsMeanwhileNothingIsTold() {
 		linkUp(0);
 		this.membership.linkDown(A, "it closed", nanos(10));
-		this.membership.introduced(A, ORDERS, 0);
+		this.membership.metadataReceived(A, ORDERS, 0);
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("it closed");
 		assertThat(this.effects).containsExactly("discovered a@host {}");
 		linkUp(20);
-		this.membership.introduced(A, ORDERS, 0);
+		this.membership.metadataReceived(A, ORDERS, 0);
 		this.membership.linkDown(A, "it closed", nanos(30));
 		assertThat(this.effects).containsExactly("discovered a@host {}", "up a@host orders {zone=a}",
 				"down a@host LINK_CLOSED orders {zone=a}");
@@ -153,9 +153,9 @@ class PublishedMetadataTests {
 	@Test
 	void whatWasToldOverOneLinkIsNotTakenForTheNextOnes() {
 		linkUp(0);
-		this.membership.introduced(A, ORDERS, 0);
+		this.membership.metadataReceived(A, ORDERS, 0);
 		this.membership.linkDown(A, "it closed", nanos(10));
-		this.membership.introduced(A, new PublishedMetadata("orders", Map.of("zone", "b")), 0);
+		this.membership.metadataReceived(A, new PublishedMetadata("orders", Map.of("zone", "b")), 0);
 		this.effects.clear();
 		linkUp(20);
 		assertThat(this.effects).isEmpty();
@@ -187,7 +187,7 @@ class PublishedMetadataTests {
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 2),
 				new Random(1), this::remember, 0);
 		heartbeat.linkUp(A, ADDRESS, true, 0);
-		heartbeat.heard(A, new InetSocketAddress(ADDRESS, 45892), 0, 1);
+		heartbeat.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, 1);
 		assertThat(this.effects).containsExactly("discovered a@host {}", "up a@host {}");
 	}
 
@@ -201,7 +201,7 @@ class PublishedMetadataTests {
 	}
 
 	private void remember(Effect effect) {
-		PublishedMetadata introduction = effect.member().introduction();
+		PublishedMetadata introduction = effect.member().published();
 		String kind = MembershipTests.describe(effect);
 		String application = (introduction.application() != null) ? introduction.application() + " " : "";
 		this.effects.add(kind + " " + application + introduction.metadata());

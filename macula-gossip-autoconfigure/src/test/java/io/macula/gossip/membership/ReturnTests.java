@@ -191,11 +191,11 @@ class ReturnTests {
 
 	@Test
 	void isConnectedToAtThePortThatItToldLast() {
-		this.membership.heard(A, ANEW, 4711, nanos(LOST + 1));
+		this.membership.announcementReceived(A, ANEW, 4711, nanos(LOST + 1));
 		this.membership.linkUp(A, ANEW.getAddress(), false, nanos(LOST + 2));
-		this.membership.heard(A, ANEW, 4712, nanos(LOST + 3));
-		this.membership.heard(A, ELSEWHERE, 666, nanos(LOST + 4));
-		this.membership.heard(A, ANEW, 0, nanos(LOST + 5));
+		this.membership.announcementReceived(A, ANEW, 4712, nanos(LOST + 3));
+		this.membership.announcementReceived(A, ELSEWHERE, 666, nanos(LOST + 4));
+		this.membership.announcementReceived(A, ANEW, 0, nanos(LOST + 5));
 		this.membership.linkDown(A, "it closed", nanos(LOST + 6));
 		this.membership.tick(nanos(LOST + 2000));
 		assertThat(this.linkPorts).endsWith(4711, 4712);
@@ -204,9 +204,9 @@ class ReturnTests {
 	@Test
 	void aPortIsForgottenThatItTellsNoMore() {
 		this.linkPorts.clear();
-		this.membership.heard(A, ELSEWHERE, 666, nanos(LOST + 1));
+		this.membership.announcementReceived(A, ELSEWHERE, 666, nanos(LOST + 1));
 		this.membership.connectRefused(A, "its host is another one", nanos(LOST + 2));
-		this.membership.heard(A, ANEW, 0, nanos(LOST + 3));
+		this.membership.announcementReceived(A, ANEW, 0, nanos(LOST + 3));
 		assertThat(this.linkPorts).containsExactly(666, 0);
 	}
 
@@ -217,7 +217,7 @@ class ReturnTests {
 	void everyOtherAttemptAfterOneThatFailedLooksForThePortElsewhere() {
 		this.linkPorts.clear();
 		for (int i = 1; i <= 4; i++) {
-			this.membership.heard(A, ANEW, 4711, nanos(LOST + 30_000L * i));
+			this.membership.announcementReceived(A, ANEW, 4711, nanos(LOST + 30_000L * i));
 			this.membership.connectFailed(A, "nothing listens there", nanos(LOST + 30_000L * i + 1));
 		}
 		assertThat(this.linkPorts).containsExactly(4711, 0, 4711, 0);
@@ -246,7 +246,7 @@ class ReturnTests {
 	}
 
 	private AnnouncementOutcome heard(InetSocketAddress source, long millis) {
-		return this.membership.heard(A, source, 0, nanos(millis));
+		return this.membership.announcementReceived(A, source, 0, nanos(millis));
 	}
 
 	private static long nanos(long millis) {

@@ -226,8 +226,8 @@ class AdmissionAttackTests {
 				SocketAddress source = evil.receive(buffer);
 				for (; source != null; source = evil.receive(buffer.clear())) {
 					Decoded decoded = format.newDecoder().decode(buffer.array(), buffer.position());
-					if (decoded instanceof Decoded.Ask ask) {
-						evil.send(ByteBuffer.wrap(format.proof(ask, port, 77)), source);
+					if (decoded instanceof Decoded.Challenge ask) {
+						evil.send(ByteBuffer.wrap(format.response(ask, port, 77)), source);
 					}
 				}
 				LockSupport.parkNanos(Duration.ofMillis(20).toNanos());

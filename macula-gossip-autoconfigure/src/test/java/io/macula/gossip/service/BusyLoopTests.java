@@ -123,13 +123,13 @@ class BusyLoopTests {
 
 	private void listenAt(int millis) {
 		this.millis = millis;
-		this.loop.input(Membership::listening);
+		this.loop.input(Membership::receiverPolled);
 	}
 
 	private void hear(int nodes) {
 		this.loop.input((membership, now) -> {
 			for (int i = 1; i <= nodes; i++) {
-				membership.heard(NodeName.of("n@10.0.0." + i), new InetSocketAddress("10.0.0." + i, 4711), 0, now);
+				membership.announcementReceived(NodeName.of("n@10.0.0." + i), new InetSocketAddress("10.0.0." + i, 4711), 0, now);
 			}
 		});
 	}

@@ -80,8 +80,8 @@ final class FaultyReception implements Transport {
 	}
 
 	@Override
-	public boolean needsProof() {
-		return this.network.needsProof();
+	public boolean requiresChallenge() {
+		return this.network.requiresChallenge();
 	}
 
 	@Override

@@ -88,7 +88,7 @@ class HostileDatagramTests {
 			Awaitility.await().until(() -> target.getConnected().contains(friend.getNodeName()));
 			for (int i = 0; i < FAREWELLS; i++) {
 				Loopback.send(attacker, cluster.port(),
-						format.farewell(friend.getNodeName(), System.currentTimeMillis()));
+						format.leave(friend.getNodeName(), System.currentTimeMillis()));
 				keepPace(i, target);
 			}
 			assertThat(received(target)).as("datagrams that reached the node").isGreaterThan(FAREWELLS / 3);
@@ -105,7 +105,7 @@ class HostileDatagramTests {
 		MaculaFormat open = new MaculaFormat(List.of(), 1);
 		MaculaFormat other = new MaculaFormat(List.of(Secret.of("another-secret")), 1);
 		List<byte[]> valid = List.of(open.announcement(name), other.announcement(name),
-				open.farewell(name, System.currentTimeMillis()), other.farewell(name, System.currentTimeMillis()));
+				open.leave(name, System.currentTimeMillis()), other.leave(name, System.currentTimeMillis()));
 		for (int i = 0; i < DATAGRAMS; i++) {
 			byte[] datagram;
 			if (i % 4 == 0) {

@@ -39,8 +39,8 @@ final class LinkCutter implements Transport {
 	}
 
 	@Override
-	public boolean needsProof() {
-		return this.network.needsProof();
+	public boolean requiresChallenge() {
+		return this.network.requiresChallenge();
 	}
 
 	@Override

@@ -235,8 +235,8 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	void hear(NodeName sender, InetSocketAddress source) {
-		if (this.membership.heard(sender, source, 0, now()) == AnnouncementOutcome.NEWCOMER) {
-			this.schedule.newcomer(this.membership.view().size(), now());
+		if (this.membership.announcementReceived(sender, source, 0, now()) == AnnouncementOutcome.NEWCOMER) {
+			this.schedule.replyToNewcomer(this.membership.view().size(), now());
 		}
 	}
 
@@ -255,7 +255,7 @@ public final class SimulatedNode implements Effect.Executor {
 
 	private void hear(SimulatedNode sender, boolean farewell, int millis) {
 		if (farewell) {
-			this.membership.farewell(sender.name, sender.address.getAddress(), millis, millis, now());
+			this.membership.leaveReceived(sender.name, sender.address.getAddress(), millis, millis, now());
 		}
 		else {
 			hear(sender.name, sender.address);
@@ -267,7 +267,7 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	void introduced(SimulatedNode other) {
-		this.membership.introduced(other.name, new PublishedMetadata("app", Map.of("at", String.valueOf(now()))), now());
+		this.membership.metadataReceived(other.name, new PublishedMetadata("app", Map.of("at", String.valueOf(now()))), now());
 	}
 
 	void linkDown(SimulatedNode other, String cause) {
@@ -328,14 +328,14 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	private void tick() {
-		this.membership.listening(now());
+		this.membership.receiverPolled(now());
 		this.membership.tick(now());
 		carryOut();
 	}
 
 	private void carryOut() {
 		while (!this.effects.isEmpty()) {
-			this.effects.remove().carryOut(this);
+			this.effects.remove().execute(this);
 		}
 	}
 

@@ -101,7 +101,7 @@ final class MemoryChannel implements AnnouncementChannel {
 	 * Have the farewell of a node that a test made heard here.
 	 */
 	void farewell(NodeName node, InetAddress address) {
-		byte[] farewell = this.format.farewell(node, System.currentTimeMillis());
+		byte[] farewell = this.format.leave(node, System.currentTimeMillis());
 		if (farewell != null) {
 			take(new Datagram(farewell, new InetSocketAddress(address, this.source.getPort()), Arrival.GROUP,
 					Origin.OTHER));

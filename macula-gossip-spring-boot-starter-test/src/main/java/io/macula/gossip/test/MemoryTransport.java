@@ -44,7 +44,7 @@ final class MemoryTransport implements Transport {
 	}
 
 	@Override
-	public boolean needsProof() {
+	public boolean requiresChallenge() {
 		return false;
 	}
 
@@ -68,7 +68,7 @@ final class MemoryTransport implements Transport {
 	}
 
 	@Override
-	public Executor watched(Executor executor) {
+	public Executor tracked(Executor executor) {
 		return this.activity.counting(executor);
 	}
 

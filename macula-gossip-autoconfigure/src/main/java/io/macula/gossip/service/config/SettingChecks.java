@@ -186,7 +186,7 @@ public final class SettingChecks {
 		MembershipSettings checked = new MembershipSettings(mode, interval,
 				failureDetection(interval, protocol, settings), maxNodes);
 		// libcluster's ciphertext can be modified without knowing the key
-		return (authenticated && protocol == Protocol.MACULA) ? checked : checked.withBudgets();
+		return (authenticated && protocol == Protocol.MACULA) ? checked : checked.withSourceQuota();
 	}
 
 	private static FailureDetection failureDetection(Duration interval, Protocol protocol,

@@ -55,7 +55,7 @@ public final class WallClock {
 
 	public GossipNode dated(Member member, @Nullable String lastError) {
 		Long connectedAt = member.connectedAt();
-		PublishedMetadata introduction = member.introduction();
+		PublishedMetadata introduction = member.published();
 		return new GossipNode(member.name(), member.state(), member.address(), toInstant(member.discoveredAt()),
 				(connectedAt != null) ? toInstant(connectedAt) : null, toInstant(member.lastHeardAt()), lastError,
 				introduction.metadata(), introduction.application(), introduction.readiness().ready());

@@ -97,10 +97,10 @@ public final class ChallengeResponder {
 	public @Nullable AnnouncementResult received(byte[] buffer, int length, InetSocketAddress source,
 			BiConsumer<NodeName, InetSocketAddress> alive) {
 		Decoded decoded = this.decoder.decode(buffer, length);
-		if (decoded instanceof Decoded.Ask ask) {
+		if (decoded instanceof Decoded.Challenge ask) {
 			return asked(ask, source);
 		}
-		if (decoded instanceof Decoded.Proof proof) {
+		if (decoded instanceof Decoded.Response proof) {
 			if (this.asks != null) {
 				this.asks.answered(proof, source.getAddress());
 			}
@@ -119,7 +119,7 @@ public final class ChallengeResponder {
 		}
 	}
 
-	private AnnouncementResult asked(Decoded.Ask ask, InetSocketAddress source) {
+	private AnnouncementResult asked(Decoded.Challenge ask, InetSocketAddress source) {
 		int port = this.linkPort.getAsInt();
 		if (!ask.node().equals(this.self) || port == 0) {
 			return AnnouncementResult.PROOF;
@@ -130,7 +130,7 @@ public final class ChallengeResponder {
 		}
 		remember(ask.nonce());
 		try {
-			this.channel.answer(source, this.format.proof(ask, port, this.node.incarnation()));
+			this.channel.answer(source, this.format.response(ask, port, this.node.incarnation()));
 		}
 		catch (IOException ex) {
 			// The sender retries

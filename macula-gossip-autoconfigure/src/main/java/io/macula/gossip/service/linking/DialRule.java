@@ -169,7 +169,7 @@ final class DialRule {
 		}
 
 		@Override
-		public void proven(Decoded.Proof proof, InetAddress source) {
+		public void proven(Decoded.Response proof, InetAddress source) {
 			NodeName name = this.member.name();
 			DialRule.this.former.canProve(name);
 			if (source.equals(this.host)) {
@@ -192,7 +192,7 @@ final class DialRule {
 			});
 		}
 
-		private void connect(Decoded.Proof proof, InetAddress address) {
+		private void connect(Decoded.Response proof, InetAddress address) {
 			if (this.asks.settle(proof)) {
 				Cookie cookie = DialRule.this.keys.get(proof.key()).cookie();
 				DialRule.this.connect(proof.node(),

@@ -42,8 +42,8 @@ final class HostCheck {
 		this.transport = transport;
 		this.resolvers = threads.pool("gossip-resolve", THREADS, Integer.MAX_VALUE);
 		this.comparers = threads.pool("gossip-compare", 1, Integer.MAX_VALUE);
-		this.lookUps = new FairHostExecutor(transport.watched(this.resolvers), THREADS, MAX_WAITING, System::nanoTime);
-		this.comparisons = new FairHostExecutor(transport.watched(this.comparers), 1, MAX_WAITING, System::nanoTime);
+		this.lookUps = new FairHostExecutor(transport.tracked(this.resolvers), THREADS, MAX_WAITING, System::nanoTime);
+		this.comparisons = new FairHostExecutor(transport.tracked(this.comparers), 1, MAX_WAITING, System::nanoTime);
 	}
 
 	/**

@@ -119,7 +119,7 @@ public final class Links {
 		this.node = settings.transport()
 			.createLinks(new DistributionSettings(self, cookies.cookies(), settings.links(), limits(settings),
 					this.handlers, cookies.open(), scope(settings, channel), settings.environment()), listener);
-		ChallengeFormat format = settings.transport().needsProof() ? new ChallengeFormat(cookies.secrets()) : null;
+		ChallengeFormat format = settings.transport().requiresChallenge() ? new ChallengeFormat(cookies.secrets()) : null;
 		this.questions = format;
 		this.asks = (format != null && !cookies.keys().isEmpty()) ? new PendingChallenges(format, channel, this.groupPort,
 				settings.threads().timer("gossip-" + settings.cluster() + "-ask"), reporting.warnings()) : null;
@@ -134,7 +134,7 @@ public final class Links {
 				settings.applicationName(), local::metadata, this::introduce,
 				(failure) -> reporting.warnings()
 					.note("Failed to read local metadata; sending the previous values", failure),
-				settings.transport()::watched);
+				settings.transport()::tracked);
 		this.node.register(ReservedNames.METADATA, (message) -> Metadata.isRequest(message.body())
 				? Metadata.message(self, this.introductions.ask()) : null);
 		this.node.register(ReservedNames.DRAINED, (message) -> {
@@ -277,7 +277,7 @@ public final class Links {
 	 * Notify a node that is not ready that this one no longer routes to it.
 	 */
 	public void acknowledge(Member member) {
-		Readiness readiness = member.introduction().readiness();
+		Readiness readiness = member.published().readiness();
 		if (!readiness.ready() && this.acknowledgements.takesReadiness(member.name())) {
 			this.node.tell(member.name(), ReservedNames.DRAINED, IntegerTerm.of(readiness.serial()));
 		}
@@ -310,7 +310,7 @@ public final class Links {
 		ChallengeFormat questions = this.questions;
 		if (questions != null) {
 			int key = ThreadLocalRandom.current().nextInt(questions.keys());
-			byte[] question = questions.ask(member.name(), ChallengeFormat.newNonce(), key);
+			byte[] question = questions.challenge(member.name(), ChallengeFormat.newNonce(), key);
 			send(member.source(), question);
 			send(new InetSocketAddress(member.address(), this.groupPort), question);
 		}

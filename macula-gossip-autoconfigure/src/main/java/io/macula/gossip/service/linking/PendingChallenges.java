@@ -158,7 +158,7 @@ final class PendingChallenges {
 	 * @param proof the response, already verified against the key
 	 * @param source the source address
 	 */
-	void answered(Decoded.Proof proof, InetAddress source) {
+	void answered(Decoded.Response proof, InetAddress source) {
 		Ask ask;
 		synchronized (this.outstanding) {
 			ask = find(proof);
@@ -174,7 +174,7 @@ final class PendingChallenges {
 	 * @param proof the response
 	 * @return whether the challenge was still open
 	 */
-	boolean settle(Decoded.Proof proof) {
+	boolean settle(Decoded.Response proof) {
 		synchronized (this.outstanding) {
 			Ask ask = find(proof);
 			if (ask != null && this.late.remove(ask.key()) == null) {
@@ -184,7 +184,7 @@ final class PendingChallenges {
 		}
 	}
 
-	private @Nullable Ask find(Decoded.Proof proof) {
+	private @Nullable Ask find(Decoded.Response proof) {
 		Ask ask = this.outstanding.get(proof.nonce());
 		if (ask == null) {
 			pruneLate();
@@ -235,7 +235,7 @@ final class PendingChallenges {
 			ask.answer.silent();
 			return;
 		}
-		byte[] question = this.format.ask(ask.node, ask.nonce, number % this.format.keys());
+		byte[] question = this.format.challenge(ask.node, ask.nonce, number % this.format.keys());
 		// The last attempt with each key uses every route
 		this.sender.send(question, ask.address, ask.socket, number > 0, number >= this.tries - this.format.keys());
 		Runnable overdue = () -> overdue(ask, number + 1);
@@ -298,7 +298,7 @@ final class PendingChallenges {
 		 * @param proof the response
 		 * @param source the source address of the response
 		 */
-		void proven(Decoded.Proof proof, InetAddress source);
+		void proven(Decoded.Response proof, InetAddress source);
 
 		/**
 		 * Called when no response has completed the challenge in time. A late one may still arrive.

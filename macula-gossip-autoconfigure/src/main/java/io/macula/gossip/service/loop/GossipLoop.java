@@ -117,12 +117,12 @@ public final class GossipLoop {
 			}
 			long now = this.transport.nanoTime();
 			long due = this.membership.nextDeadline();
-			hearing = this.membership.heard(announcement.node(), source, announcement.linkPort(), now);
+			hearing = this.membership.announcementReceived(announcement.node(), source, announcement.linkPort(), now);
 			if (hearing == AnnouncementOutcome.NEWCOMER) {
-				this.schedule.newcomer(this.membership.view().size(), now);
+				this.schedule.replyToNewcomer(this.membership.view().size(), now);
 			}
 			else if (hearing == AnnouncementOutcome.CONTACTED) {
-				this.schedule.contacted(this.membership.view().size(), now);
+				this.schedule.replyToDialledNewcomer(this.membership.view().size(), now);
 			}
 			if (hearing != AnnouncementOutcome.KNOWN || this.membership.nextDeadline() != due) {
 				wantTick(now);
@@ -176,7 +176,7 @@ public final class GossipLoop {
 	 * Request an early announcement. Repeated requests are coalesced.
 	 */
 	public void announceSoon() {
-		input((membership, now) -> this.schedule.newcomer(membership.view().size(), now));
+		input((membership, now) -> this.schedule.replyToNewcomer(membership.view().size(), now));
 	}
 
 	/**
@@ -283,7 +283,7 @@ public final class GossipLoop {
 			this.membershipLog.add(down.member().name() + " is down (" + down.member().downCause() + ")");
 		}
 		this.effectQueue.add(() -> {
-			effect.carryOut(this.owner);
+			effect.execute(this.owner);
 			announceIfOverdue();
 		});
 	}

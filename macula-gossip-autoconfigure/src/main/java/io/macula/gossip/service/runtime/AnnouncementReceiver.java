@@ -99,7 +99,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		long now = this.settings.transport().nanoTime();
 		if (now - this.reportedAt >= this.reportNanos) {
 			this.reportedAt = now;
-			this.loop.input(this.overloaded ? Membership::overloaded : Membership::listening);
+			this.loop.input(this.overloaded ? Membership::overloaded : Membership::receiverPolled);
 			this.overloaded = false;
 		}
 	}
@@ -116,7 +116,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		if (decoded instanceof Decoded.Announcement announcement) {
 			return isOwn(announcement.node(), origin) ? own(origin) : heard(announcement, source, arrival);
 		}
-		if (decoded instanceof Decoded.Farewell farewell) {
+		if (decoded instanceof Decoded.Leave farewell) {
 			return isOwn(farewell.node(), origin) ? own(origin) : farewell(farewell, source);
 		}
 		return AnnouncementResult.FOREIGN;
@@ -137,7 +137,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		this.loop.input((membership, now) -> {
 			Member member = membership.view().member(node);
 			if (member != null && member.state() == NodeState.SUSPECTED) {
-				membership.heard(node, new InetSocketAddress(source.getAddress(), member.port()), 0, now);
+				membership.announcementReceived(node, new InetSocketAddress(source.getAddress(), member.port()), 0, now);
 			}
 		});
 	}
@@ -175,11 +175,11 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		return AnnouncementResult.ACCEPTED;
 	}
 
-	private AnnouncementResult farewell(Decoded.Farewell farewell, InetSocketAddress source) {
+	private AnnouncementResult farewell(Decoded.Leave farewell, InetSocketAddress source) {
 		long wallMillis = this.settings.clock().millis();
 		AtomicReference<AnnouncementOutcome> hearing = new AtomicReference<>(AnnouncementOutcome.KNOWN);
 		this.loop.input((membership, now) -> hearing
-			.set(membership.farewell(farewell.node(), source.getAddress(), farewell.epochMillis(), wallMillis, now)));
+			.set(membership.leaveReceived(farewell.node(), source.getAddress(), farewell.epochMillis(), wallMillis, now)));
 		return (hearing.get() != AnnouncementOutcome.STALE) ? AnnouncementResult.ACCEPTED : AnnouncementResult.STALE;
 	}
 

@@ -90,7 +90,7 @@ final class Announcer {
 	 */
 	void leave(long epochMillis) {
 		end();
-		byte[] farewell = this.format.farewell(this.self, epochMillis);
+		byte[] farewell = this.format.leave(this.self, epochMillis);
 		if (farewell != null) {
 			send(farewell, true);
 		}

@@ -193,7 +193,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	 * Called when this node starts to receive on an additional interface.
 	 */
 	void hearsAnew() {
-		this.loop.input(Membership::hearsAnew);
+		this.loop.input(Membership::interfaceJoined);
 	}
 
 	/**
@@ -332,7 +332,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		}
 		PublishedMetadata told = Metadata.read(node, introduction);
 		if (told != null) {
-			this.loop.input((membership, now) -> membership.introduced(node, told, now));
+			this.loop.input((membership, now) -> membership.metadataReceived(node, told, now));
 		}
 	}
 

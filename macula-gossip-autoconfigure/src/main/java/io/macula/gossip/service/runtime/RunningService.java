@@ -105,7 +105,7 @@ public final class RunningService {
 		this.follower = new NetworkMonitor(settings.interval(), this::followWatched, reporting.logger(),
 				"gossip-" + settings.cluster() + "-network");
 		this.peers = new Peers(settings.peerSources(), settings.group().getPort(),
-				new PeerLookUps(settings.transport()::lookUp, settings.transport().watched(this.lookUps),
+				new PeerLookUps(settings.transport()::lookUp, settings.transport().tracked(this.lookUps),
 						this::peersFound),
 				settings.membership().maxNodes(), settings.membership().limits().downAfter(),
 				new LearnedPeers(settings.membership().maxNodes(), settings.membership().limits().forgetAfter()));
@@ -258,7 +258,7 @@ public final class RunningService {
 
 	private boolean followWatched() {
 		AtomicBoolean settled = new AtomicBoolean();
-		this.settings.transport().watched(Runnable::run).execute(() -> settled.set(follow()));
+		this.settings.transport().tracked(Runnable::run).execute(() -> settled.set(follow()));
 		return settled.get();
 	}
 

@@ -116,7 +116,7 @@ abstract class AsksFixture {
 		return new PendingChallenges.Answer() {
 
 			@Override
-			public void proven(Decoded.Proof proof, InetAddress source) {
+			public void proven(Decoded.Response proof, InetAddress source) {
 				asks.settle(proof);
 				AsksFixture.this.outcome.add(proof.node() + " at " + source.getHostAddress() + " port " + proof.port());
 			}
@@ -160,7 +160,7 @@ abstract class AsksFixture {
 	private void received(GroupChannel channel, byte[] datagram, InetSocketAddress source, Arrival arrival) {
 		Decoded decoded = this.format.newDecoder().decode(datagram, datagram.length);
 		Received received = new Received(decoded, source, arrival);
-		if (channel == this.asking && decoded instanceof Decoded.Proof proof) {
+		if (channel == this.asking && decoded instanceof Decoded.Response proof) {
 			this.proofs.add(received);
 			this.asks.answered(proof, source.getAddress());
 		}
@@ -169,7 +169,7 @@ abstract class AsksFixture {
 		}
 		// Both sockets have the port, and the system chooses which gets what is for one
 		// of them
-		else if ((channel == this.asked || arrival == Arrival.UNICAST) && decoded instanceof Decoded.Ask ask) {
+		else if ((channel == this.asked || arrival == Arrival.UNICAST) && decoded instanceof Decoded.Challenge ask) {
 			this.questions.add(received);
 			if (ask.node().equals(NODE) && this.answered.contains(arrival)) {
 				answer(channel, ask, source);
@@ -177,9 +177,9 @@ abstract class AsksFixture {
 		}
 	}
 
-	private void answer(GroupChannel channel, Decoded.Ask ask, InetSocketAddress source) {
+	private void answer(GroupChannel channel, Decoded.Challenge ask, InetSocketAddress source) {
 		try {
-			channel.answer(source, this.format.proof(ask, 4711, 17));
+			channel.answer(source, this.format.response(ask, 4711, 17));
 		}
 		catch (IOException ex) {
 			throw new IllegalStateException(ex);

@@ -90,8 +90,8 @@ class ChallengeResponderTests {
 
 	@Test
 	void whoGivesAProofIsAlive() {
-		Decoded.Ask asked = (Decoded.Ask) this.format.newDecoder().decode(question(), question().length);
-		assertThat(ask(this.format.proof(asked, 4711, 1), "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
+		Decoded.Challenge asked = (Decoded.Challenge) this.format.newDecoder().decode(question(), question().length);
+		assertThat(ask(this.format.response(asked, 4711, 1), "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
 		assertThat(this.alive).containsExactly(SELF);
 	}
 
@@ -102,7 +102,7 @@ class ChallengeResponderTests {
 	void inAnOpenClusterQuestionsAreAnsweredAndThoseWithAKeyAreSomebodyElses() {
 		ChallengeFormat open = new ChallengeFormat(new CookieChoice(null, "", true, List.of()).secrets());
 		ChallengeResponder answers = new ChallengeResponder(open, SELF, () -> 4711, this.node, mock(), null, () -> 0);
-		byte[] question = open.ask(SELF, ChallengeFormat.newNonce(), 0);
+		byte[] question = open.challenge(SELF, ChallengeFormat.newNonce(), 0);
 		assertThat(ask(answers, question, "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
 		assertThat(ask(answers, question(), "10.0.0.2")).isNull();
 	}
@@ -126,7 +126,7 @@ class ChallengeResponderTests {
 	}
 
 	private byte[] question() {
-		return this.format.ask(SELF, ByteBuffer.allocate(ChallengeFormat.NONCE_BYTES).putInt(0, this.questions++).array(),
+		return this.format.challenge(SELF, ByteBuffer.allocate(ChallengeFormat.NONCE_BYTES).putInt(0, this.questions++).array(),
 				0);
 	}
 

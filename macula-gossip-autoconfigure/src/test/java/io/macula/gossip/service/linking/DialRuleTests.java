@@ -61,7 +61,7 @@ class DialRuleTests {
 	private final DialRule rule = new DialRule(TestSettings.of("230.1.1.251", null), NodeName.of("self@127.0.0.1"),
 			this.links, this.asks, List.of(new CookieChoice.Key(ChallengeFormat.key("", "cookie"), Cookie.of("cookie"))));
 
-	private final BlockingQueue<Decoded.Ask> questions = new LinkedBlockingQueue<>();
+	private final BlockingQueue<Decoded.Challenge> questions = new LinkedBlockingQueue<>();
 
 	private final BlockingQueue<Destination> dialled = new LinkedBlockingQueue<>();
 
@@ -72,7 +72,7 @@ class DialRuleTests {
 		this.timer.setRejectedExecutionHandler(new ScheduledThreadPoolExecutor.DiscardPolicy());
 		willAnswer((invocation) -> {
 			byte[] datagram = invocation.getArgument(1);
-			return this.questions.add((Decoded.Ask) this.format.newDecoder().decode(datagram, datagram.length));
+			return this.questions.add((Decoded.Challenge) this.format.newDecoder().decode(datagram, datagram.length));
 		}).given(this.channel).send(any(), any());
 		willAnswer((invocation) -> invocation.getArgument(1) != null && this.dialled.add(invocation.getArgument(1)))
 			.given(this.links)
@@ -88,7 +88,7 @@ class DialRuleTests {
 
 	@Test
 	void whoHasProvenTheKeyAtTheHostOfHisNameIsConnectedToAtTheProvenPortOnce() throws Exception {
-		Decoded.Proof proof = askAndProve();
+		Decoded.Response proof = askAndProve();
 		this.asks.answered(proof, ANNOUNCING.getAddress());
 		this.asks.answered(proof, ANNOUNCING.getAddress());
 		assertThat(this.dialled.take())
@@ -101,7 +101,7 @@ class DialRuleTests {
 	 */
 	@Test
 	void aProofThatComesFromAnotherHostUsesUpNoQuestion() throws Exception {
-		Decoded.Proof proof = askAndProve();
+		Decoded.Response proof = askAndProve();
 		for (int i = 1; i < 100; i++) {
 			this.asks.answered(proof, InetAddress.getByName("10.0.1." + i));
 		}
@@ -135,7 +135,7 @@ class DialRuleTests {
 	@Test
 	void whoHasLinkedMeanwhileIsNotWaitedFor() throws Exception {
 		willDoNothing().given(this.channel).wakeUp();
-		Decoded.Proof proof = askAndProve();
+		Decoded.Response proof = askAndProve();
 		this.rule.linked(link("10.0.0.2", true));
 		assertThat(this.asks.settle(proof)).as("the question was open").isFalse();
 	}
@@ -204,11 +204,11 @@ class DialRuleTests {
 	 * Have the rule ask the node.
 	 * @return the proof that would answer
 	 */
-	private Decoded.Proof askAndProve() throws Exception {
+	private Decoded.Response askAndProve() throws Exception {
 		connect();
-		Decoded.Ask ask = this.questions.take();
-		byte[] proof = this.format.proof(ask, 4711, 17);
-		return (Decoded.Proof) this.format.newDecoder().decode(proof, proof.length);
+		Decoded.Challenge ask = this.questions.take();
+		byte[] proof = this.format.response(ask, 4711, 17);
+		return (Decoded.Response) this.format.newDecoder().decode(proof, proof.length);
 	}
 
 	private void connect() {

@@ -40,7 +40,7 @@ class HostCheckTests {
 
 	@BeforeEach
 	void create() throws Exception {
-		given(this.transport.watched(any())).willAnswer((invocation) -> invocation.getArgument(0));
+		given(this.transport.tracked(any())).willAnswer((invocation) -> invocation.getArgument(0));
 		given(this.transport.lookUp(any())).willAnswer((invocation) -> lookUp(invocation.getArgument(0)));
 		this.check = new HostCheck(this.transport, new DaemonThreads(Thread::new));
 	}

@@ -35,7 +35,7 @@ class PendingChallengesTests extends AsksFixture {
 		assertThat(this.questions.remove().arrival()).isEqualTo(Arrival.DIRECT);
 		Received proof = this.proofs.remove();
 		assertThat(proof.source()).isEqualTo(announcing);
-		this.asks.answered((Decoded.Proof) proof.decoded(), LOOPBACK);
+		this.asks.answered((Decoded.Response) proof.decoded(), LOOPBACK);
 		assertThat(this.outcome).as("a proof that is repeated says nothing").isEmpty();
 	}
 
@@ -45,7 +45,7 @@ class PendingChallengesTests extends AsksFixture {
 		assertThat(askUntilProven(deaf())).isEqualTo(NODE + " at 127.0.0.1 port 4711");
 		Received question = this.questions.remove();
 		assertThat(question.arrival()).isEqualTo(Arrival.UNICAST);
-		assertThat(((Decoded.Ask) question.decoded()).key()).as("the next key").isEqualTo(1);
+		assertThat(((Decoded.Challenge) question.decoded()).key()).as("the next key").isEqualTo(1);
 	}
 
 	@Test
@@ -65,7 +65,7 @@ class PendingChallengesTests extends AsksFixture {
 		int direct = 0;
 		for (Received question = this.questions.poll(); question != null; question = this.questions.poll()) {
 			if (question.arrival() == Arrival.GROUP) {
-				atTheGroup.add(((Decoded.Ask) question.decoded()).key());
+				atTheGroup.add(((Decoded.Challenge) question.decoded()).key());
 			}
 			direct += (question.arrival() == Arrival.DIRECT) ? 1 : 0;
 		}
@@ -85,7 +85,7 @@ class PendingChallengesTests extends AsksFixture {
 			Awaitility.await("each key was used in the way " + way)
 				.until(() -> this.questions.stream()
 					.filter((question) -> question.arrival() == way)
-					.map((question) -> ((Decoded.Ask) question.decoded()).key())
+					.map((question) -> ((Decoded.Challenge) question.decoded()).key())
 					.collect(Collectors.toSet())
 					.equals(each));
 		}

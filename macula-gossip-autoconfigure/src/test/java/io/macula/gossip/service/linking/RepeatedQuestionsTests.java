@@ -50,7 +50,7 @@ class RepeatedQuestionsTests {
 
 	private final List<Runnable> scheduled = new ArrayList<>();
 
-	private final List<Decoded.Ask> questions = new ArrayList<>();
+	private final List<Decoded.Challenge> questions = new ArrayList<>();
 
 	private long now;
 
@@ -63,7 +63,7 @@ class RepeatedQuestionsTests {
 	void listen() throws Exception {
 		willAnswer((invocation) -> {
 			byte[] datagram = invocation.getArgument(1);
-			return this.questions.add((Decoded.Ask) this.format.newDecoder().decode(datagram, datagram.length));
+			return this.questions.add((Decoded.Challenge) this.format.newDecoder().decode(datagram, datagram.length));
 		}).given(this.channel).send(argThat((to) -> to.getPort() == SOCKET.getPort()), any());
 		willAnswer((invocation) -> this.woken = true).given(this.channel).wakeUp();
 		willAnswer((invocation) -> {
@@ -84,7 +84,7 @@ class RepeatedQuestionsTests {
 
 	@Test
 	void oneIsAskedAgainAfterEachRoundAndNoRoundWaitsUntilAllAre() {
-		List<Decoded.Ask> first = ask(39);
+		List<Decoded.Challenge> first = ask(39);
 		pass(EACH_TRY);
 		assertThat(roundsWhileWoken()).isEqualTo(39);
 		assertThat(this.questions.subList(39, this.questions.size())).isEqualTo(first);
@@ -92,7 +92,7 @@ class RepeatedQuestionsTests {
 
 	@Test
 	void whoseAnswerWaitedToBeReadIsNotAskedAgainAndTakesNoTurn() {
-		List<Decoded.Ask> first = ask(2);
+		List<Decoded.Challenge> first = ask(2);
 		pass(EACH_TRY);
 		assertThat(this.asks.settle(proof(first.get(0)))).isTrue();
 		this.asks.repeatSome();
@@ -113,7 +113,7 @@ class RepeatedQuestionsTests {
 		pass(Duration.ofSeconds(1));
 		this.asks.cancel(linked);
 		roundsWhileWoken();
-		assertThat(this.questions).isNotEmpty().extracting(Decoded.Ask::node).doesNotContain(linked);
+		assertThat(this.questions).isNotEmpty().extracting(Decoded.Challenge::node).doesNotContain(linked);
 		assertThat(this.asks.ask(linked, HOST, SOCKET, mock(PendingChallenges.Answer.class))).isTrue();
 		pass(LIFETIME);
 		roundsWhileWoken();
@@ -129,7 +129,7 @@ class RepeatedQuestionsTests {
 		this.questions.clear();
 		pass(EACH_TRY);
 		this.asks.repeatSome();
-		assertThat(this.questions).extracting(Decoded.Ask::node).contains(other);
+		assertThat(this.questions).extracting(Decoded.Challenge::node).contains(other);
 		assertThat(roundsWhileWoken()).isLessThan(3 * ChallengeRetries.ONE_IN);
 	}
 
@@ -146,7 +146,7 @@ class RepeatedQuestionsTests {
 	@ParameterizedTest
 	@CsvSource({ "-1, 1", "0, 0" })
 	void whoHoldsUpTheReceiverHasNoProofCountForLonger(int nanosBeyond, int told) {
-		Decoded.Proof proof = proof(ask(1).get(0));
+		Decoded.Response proof = proof(ask(1).get(0));
 		pass(LIFETIME.plusNanos(nanosBeyond));
 		this.asks.answered(proof, HOST);
 		verify(this.answer, times(told)).proven(proof, HOST);
@@ -161,7 +161,7 @@ class RepeatedQuestionsTests {
 		verify(this.answer).silent();
 	}
 
-	private List<Decoded.Ask> ask(int nodes) {
+	private List<Decoded.Challenge> ask(int nodes) {
 		for (int i = 0; i < nodes; i++) {
 			this.asks.ask(NodeName.of("n" + i + "@10.0.0.2"), HOST, SOCKET, this.answer);
 		}
@@ -185,8 +185,8 @@ class RepeatedQuestionsTests {
 		return rounds;
 	}
 
-	private static Decoded.Proof proof(Decoded.Ask ask) {
-		return new Decoded.Proof(ask.node(), ask.nonce(), 4711, 17, 0);
+	private static Decoded.Response proof(Decoded.Challenge ask) {
+		return new Decoded.Response(ask.node(), ask.nonce(), 4711, 17, 0);
 	}
 
 }

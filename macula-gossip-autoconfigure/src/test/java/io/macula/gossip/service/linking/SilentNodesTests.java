@@ -38,9 +38,9 @@ class SilentNodesTests extends AsksFixture {
 	@Test
 	void aProofThatComesLateCountsOnce() throws Exception {
 		PendingChallenges asks = asksWithAClock();
-		Decoded.Proof proof = silentUntilNow(asks);
+		Decoded.Response proof = silentUntilNow(asks);
 		this.now.addAndGet(ALL_TRIES.plus(PendingChallenges.LATE).toNanos() - 1);
-		asks.answered(new Decoded.Proof(NODE, proof.nonce(), 4711, 1, 0), LOOPBACK);
+		asks.answered(new Decoded.Response(NODE, proof.nonce(), 4711, 1, 0), LOOPBACK);
 		asks.answered(proof, LOOPBACK);
 		asks.answered(proof, LOOPBACK);
 		assertThat(this.outcome).containsExactly("slow@127.0.0.1 at 127.0.0.1 port 4711");
@@ -51,7 +51,7 @@ class SilentNodesTests extends AsksFixture {
 	@Test
 	void aProofThatComesTooLateSaysNothing() throws Exception {
 		PendingChallenges asks = asksWithAClock();
-		Decoded.Proof proof = silentUntilNow(asks);
+		Decoded.Response proof = silentUntilNow(asks);
 		this.now.addAndGet(ALL_TRIES.plus(PendingChallenges.LATE).toNanos());
 		asks.answered(proof, LOOPBACK);
 		assertThat(this.outcome).isEmpty();
@@ -63,7 +63,7 @@ class SilentNodesTests extends AsksFixture {
 	@CsvSource({ "-1, 1", "0, 0" })
 	void ofThoseThatMayBeLateTheOldestIsForgottenFirst(int moreThanMayBe, int told) throws Exception {
 		PendingChallenges asks = asksWithAClock(Duration.ofMillis(20));
-		Decoded.Proof proof = silentUntilNow(asks);
+		Decoded.Response proof = silentUntilNow(asks);
 		int others = PendingChallenges.MAX + moreThanMayBe;
 		for (int i = 0; i < others; i++) {
 			assertThat(asks.ask(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, settling(asks))).isTrue();
@@ -82,9 +82,9 @@ class SilentNodesTests extends AsksFixture {
 	void aProofOfWhatNobodyAskedOrOfAnotherNodeSaysNothing() throws Exception {
 		NodeName absent = NodeName.of("absent@127.0.0.1");
 		this.asks.ask(absent, LOOPBACK, null, this.answer);
-		Decoded.Ask ask = (Decoded.Ask) this.questions.take().decoded();
-		this.asks.answered(new Decoded.Proof(absent, "0".repeat(32), 1, 1, 0), LOOPBACK);
-		this.asks.answered(new Decoded.Proof(NODE, ask.nonce(), 1, 1, 0), LOOPBACK);
+		Decoded.Challenge ask = (Decoded.Challenge) this.questions.take().decoded();
+		this.asks.answered(new Decoded.Response(absent, "0".repeat(32), 1, 1, 0), LOOPBACK);
+		this.asks.answered(new Decoded.Response(NODE, ask.nonce(), 1, 1, 0), LOOPBACK);
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 	}
 
@@ -104,12 +104,12 @@ class SilentNodesTests extends AsksFixture {
 	/**
 	 * Ask a node until it counts as silent, and return the proof that it has not given.
 	 */
-	private Decoded.Proof silentUntilNow(PendingChallenges asks) throws Exception {
+	private Decoded.Response silentUntilNow(PendingChallenges asks) throws Exception {
 		NodeName slow = NodeName.of("slow@127.0.0.1");
 		asks.ask(slow, LOOPBACK, null, settling(asks));
-		Decoded.Ask ask = (Decoded.Ask) this.questions.take().decoded();
+		Decoded.Challenge ask = (Decoded.Challenge) this.questions.take().decoded();
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
-		return new Decoded.Proof(slow, ask.nonce(), 4711, 1, 0);
+		return new Decoded.Response(slow, ask.nonce(), 4711, 1, 0);
 	}
 
 }

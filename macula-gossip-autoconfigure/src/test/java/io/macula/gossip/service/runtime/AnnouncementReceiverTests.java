@@ -111,7 +111,7 @@ class AnnouncementReceiverTests {
 
 	@Test
 	void ourFarewellToAnEarlierNameIsNoRefusal() {
-		receive(this.format.farewell(FORMER_SELF, 0), Origin.OWN);
+		receive(this.format.leave(FORMER_SELF, 0), Origin.OWN);
 		assertThat(count(AnnouncementResult.OWN)).isOne();
 		assertThat(this.refusals.list()).isEmpty();
 	}
@@ -119,7 +119,7 @@ class AnnouncementReceiverTests {
 	@Test
 	void anotherNodeThatHasOurNameIsAConflictAndNoProblemSinceAnybodyCanSendThat() {
 		receive(this.format.announcement(SELF), Origin.OTHER);
-		receive(this.format.farewell(SELF, System.currentTimeMillis()), Origin.OTHER);
+		receive(this.format.leave(SELF, System.currentTimeMillis()), Origin.OTHER);
 		assertThat(count(AnnouncementResult.CONFLICT)).isEqualTo(2);
 		assertThat(this.diagnosis.problems(System.nanoTime())).isEmpty();
 		assertThat(this.refusals.list()).singleElement()

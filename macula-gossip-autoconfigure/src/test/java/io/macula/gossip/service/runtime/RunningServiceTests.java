@@ -111,11 +111,11 @@ class RunningServiceTests {
 		}
 
 		@Override
-		public byte @Nullable [] farewell(NodeName node, long epochMillis) {
+		public byte @Nullable [] leave(NodeName node, long epochMillis) {
 			if (RunningServiceTests.this.broken.get()) {
 				throw new NoClassDefFoundError("gone");
 			}
-			return this.format.farewell(node, epochMillis);
+			return this.format.leave(node, epochMillis);
 		}
 
 		@Override
