@@ -99,7 +99,7 @@ public record GossipServiceInstance(String instanceId, String serviceId, URI uri
 		InetAddress literal = IpLiteral.parse(published.replaceAll("[\\[\\]]", ""));
 		boolean loopback = published.equalsIgnoreCase("localhost")
 				|| (literal != null && (literal.isLoopbackAddress() || literal.isAnyLocalAddress()));
-		if (loopback && !LocalAddresses.contain(node.address())) {
+		if (loopback && !LocalAddresses.isLocal(node.address())) {
 			throw new IllegalArgumentException(
 					"its web server listens only on the loopback interface of another machine; change server.address there, or set macula.gossip.discovery.host");
 		}

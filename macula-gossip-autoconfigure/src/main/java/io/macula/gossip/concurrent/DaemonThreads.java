@@ -59,7 +59,7 @@ public final class DaemonThreads {
 	}
 
 	private Thread thread(String name, Runnable task) {
-		Thread thread = this.factory.newThread(ThreadFaults.noting(task));
+		Thread thread = this.factory.newThread(ThreadFaults.recordingErrors(task));
 		thread.setName(name);
 		// Virtual threads are always daemons
 		if (!thread.isDaemon()) {

@@ -26,7 +26,7 @@ public final class LinkThreads {
 	}
 
 	public Thread create(String name, Runnable task) {
-		Thread thread = this.factory.newThread(ThreadFaults.noting(task));
+		Thread thread = this.factory.newThread(ThreadFaults.recordingErrors(task));
 		thread.setName(name);
 		if (!thread.isDaemon()) {
 			thread.setDaemon(true);
@@ -42,16 +42,16 @@ public final class LinkThreads {
 	 * Start a thread with a clean-up action that always runs.
 	 * @param name the thread name
 	 * @param task the task
-	 * @param end the clean-up, which runs however the task ends and is retried if memory
+	 * @param cleanup the clean-up, which runs however the task ends and is retried if memory
 	 * runs out
 	 */
-	public void start(String name, Runnable task, Runnable end) {
+	public void start(String name, Runnable task, Runnable cleanup) {
 		start(name, () -> {
 			try {
 				task.run();
 			}
 			finally {
-				ThreadFaults.insist(end);
+				ThreadFaults.runUntilDone(cleanup);
 			}
 		});
 	}
@@ -59,10 +59,10 @@ public final class LinkThreads {
 	/**
 	 * Create a pool without a queue, whose idle threads exit.
 	 * @param name the name of each thread
-	 * @param most the maximum number of threads; further tasks are rejected
+	 * @param maxThreads the maximum number of threads; further tasks are rejected
 	 */
-	public ThreadPoolExecutor pool(String name, int most) {
-		return new ThreadPoolExecutor(0, most, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
+	public ThreadPoolExecutor pool(String name, int maxThreads) {
+		return new ThreadPoolExecutor(0, maxThreads, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
 				(task) -> create(name, task));
 	}
 
@@ -76,7 +76,7 @@ public final class LinkThreads {
 
 			@Override
 			public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-				return super.schedule(() -> runAndTell(name, task), delay, unit);
+				return super.schedule(() -> runLoggingFailure(name, task), delay, unit);
 			}
 
 		};
@@ -84,12 +84,12 @@ public final class LinkThreads {
 		return timer;
 	}
 
-	private static void runAndTell(String name, Runnable task) {
+	private static void runLoggingFailure(String name, Runnable task) {
 		try {
 			task.run();
 		}
 		catch (RuntimeException | Error ex) {
-			ThreadFaults.survived(ex);
+			ThreadFaults.recordIfError(ex);
 			log(name, ex);
 		}
 	}

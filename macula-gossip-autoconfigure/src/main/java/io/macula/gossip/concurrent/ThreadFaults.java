@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ThreadFaults {
 
-	private static final long LATELY_NANOS = Duration.ofSeconds(2).toNanos();
+	private static final long RECENT_NANOS = Duration.ofSeconds(2).toNanos();
 
 	private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 
-	private static final int ROOM = 1 << 16;
+	private static final int PROBE_BYTES = 1 << 16;
 
-	private static volatile byte @Nullable [] room;
+	private static volatile byte @Nullable [] memoryProbe;
 
 	private static String thread = "";
 
@@ -35,9 +35,9 @@ public final class ThreadFaults {
 	 * Exceptions are ignored, because input from an unauthenticated host can cause them.
 	 * @param failure what was thrown
 	 */
-	public static void survived(Throwable failure) {
+	public static void recordIfError(Throwable failure) {
 		if (failure instanceof Error) {
-			failed(failure);
+			recordFailure(failure);
 		}
 	}
 
@@ -46,7 +46,7 @@ public final class ThreadFaults {
 	 * caused.
 	 * @param failure what was thrown
 	 */
-	public static synchronized void failed(Throwable failure) {
+	public static synchronized void recordFailure(Throwable failure) {
 		ThreadFaults.thread = Thread.currentThread().getName();
 		ThreadFaults.failure = failure;
 		ThreadFaults.failedAt = System.nanoTime();
@@ -57,13 +57,13 @@ public final class ThreadFaults {
 	 * @param task the task to wrap
 	 * @return the wrapped task
 	 */
-	public static Runnable noting(Runnable task) {
+	public static Runnable recordingErrors(Runnable task) {
 		return () -> {
 			try {
 				task.run();
 			}
 			catch (Error ex) {
-				failed(ex);
+				recordFailure(ex);
 				throw ex;
 			}
 		};
@@ -74,7 +74,7 @@ public final class ThreadFaults {
 	 * completes.
 	 * @param task the task, which must be safe to repeat after a partial run
 	 */
-	public static void insist(Runnable task) {
+	public static void runUntilDone(Runnable task) {
 		boolean interrupted = false;
 		boolean done = false;
 		while (!done) {
@@ -85,7 +85,7 @@ public final class ThreadFaults {
 			catch (VirtualMachineError ex) {
 				// Memory exhaustion can also surface as an error other than
 				// OutOfMemoryError
-				survived(ex);
+				recordIfError(ex);
 				// Clear the interrupt flag, which would skip the pause
 				interrupted |= Thread.interrupted();
 				pause();
@@ -115,8 +115,8 @@ public final class ThreadFaults {
 	 * close does nothing.
 	 */
 	public static void requireMemory() {
-		room = new byte[ROOM];
-		room = null;
+		memoryProbe = new byte[PROBE_BYTES];
+		memoryProbe = null;
 	}
 
 	/**
@@ -125,11 +125,11 @@ public final class ThreadFaults {
 	 * @return a description of the thread and the failure, or {@code null} if there is
 	 * none
 	 */
-	public static @Nullable String lately(long since) {
+	public static @Nullable String recentFailure(long since) {
 		String where;
 		Throwable what;
 		synchronized (ThreadFaults.class) {
-			if (System.nanoTime() - failedAt > LATELY_NANOS) {
+			if (System.nanoTime() - failedAt > RECENT_NANOS) {
 				// The throwable may keep other objects from being garbage collected
 				failure = null;
 			}

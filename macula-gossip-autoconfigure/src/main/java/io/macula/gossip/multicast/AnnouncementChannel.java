@@ -22,7 +22,7 @@ public interface AnnouncementChannel extends Closeable {
 	 * Poll the network interfaces.
 	 * @return the current state of the network
 	 */
-	NetworkState look();
+	NetworkState poll();
 
 	/**
 	 * Prefer the interface that reaches the given hosts, starting with the next poll.
@@ -34,7 +34,7 @@ public interface AnnouncementChannel extends Closeable {
 	/**
 	 * Start using the interfaces that the last poll found.
 	 */
-	void use();
+	void activate();
 
 	/**
 	 * Return a group sender for each interface in use.
@@ -47,9 +47,9 @@ public interface AnnouncementChannel extends Closeable {
 	 * @param datagram the bytes to send
 	 */
 	default void sendToGroup(byte[] datagram) {
-		for (Sender on : interfaces()) {
+		for (Sender sender : interfaces()) {
 			try {
-				on.send(datagram);
+				sender.send(datagram);
 			}
 			catch (IOException ex) {
 				// The other interfaces may still work
@@ -73,7 +73,7 @@ public interface AnnouncementChannel extends Closeable {
 	 * @param datagram the bytes to send
 	 * @throws IOException if the datagram cannot be sent
 	 */
-	void answer(InetSocketAddress source, byte[] datagram) throws IOException;
+	void reply(InetSocketAddress source, byte[] datagram) throws IOException;
 
 	/**
 	 * Make later {@link #send} calls to the source of the datagram being handled use the
@@ -89,13 +89,13 @@ public interface AnnouncementChannel extends Closeable {
 	 * after {@link #wakeUp()} or on timeout.
 	 * @param buffer the buffer that is reused for each datagram; a longer datagram is
 	 * truncated
-	 * @param patience how long to wait for the first datagram, at least one millisecond
+	 * @param timeout how long to wait for the first datagram, at least one millisecond
 	 * @param handler called on the current thread for each datagram
 	 * @return the failure of an individual socket, or {@code null}
 	 * @throws ClosedChannelException if the channel is closed
 	 * @throws IOException if the system reports an error
 	 */
-	@Nullable IOException receive(ByteBuffer buffer, Duration patience, GroupChannel.Handler handler) throws IOException;
+	@Nullable IOException receive(ByteBuffer buffer, Duration timeout, GroupChannel.Handler handler) throws IOException;
 
 	/**
 	 * Make a blocked {@link #receive} return.
@@ -108,7 +108,7 @@ public interface AnnouncementChannel extends Closeable {
 	 * @param address the local address
 	 * @return whether its interface is selected
 	 */
-	boolean isChosen(InetAddress address);
+	boolean isSelected(InetAddress address);
 
 	/**
 	 * Return why this channel receives no unicast datagrams at the cluster's port.

@@ -36,10 +36,10 @@ record Group(InetAddress address, int port, int ttl) {
 	 * Return whether this is an IPv6 group with a scope wider than link-local.
 	 */
 	boolean isWiderThanLink() {
-		return this.address instanceof Inet6Address && !isOfOneLink();
+		return this.address instanceof Inet6Address && !isLinkScoped();
 	}
 
-	private boolean isOfOneLink() {
+	private boolean isLinkScoped() {
 		return this.address.isMCLinkLocal() || this.address.isMCNodeLocal();
 	}
 
@@ -53,7 +53,7 @@ record Group(InetAddress address, int port, int ttl) {
 	 */
 	InetSocketAddress on(NetworkInterface networkInterface) throws IOException {
 		InetAddress scoped = this.address;
-		if (scoped instanceof Inet6Address && isOfOneLink()) {
+		if (scoped instanceof Inet6Address && isLinkScoped()) {
 			scoped = Inet6Address.getByAddress(null, scoped.getAddress(), networkInterface.getIndex());
 		}
 		return new InetSocketAddress(scoped, this.port);

@@ -25,13 +25,13 @@ public final class GroupChannel implements AnnouncementChannel {
 
 	private final UnicastChannel unicast;
 
-	private final RecentLocalAddresses former = new RecentLocalAddresses(System::nanoTime);
+	private final RecentLocalAddresses recentAddresses = new RecentLocalAddresses(System::nanoTime);
 
-	private final InterfaceChannels interfaces = new InterfaceChannels(this::openInterface, this.former);
+	private final InterfaceChannels interfaces = new InterfaceChannels(this::openInterface, this.recentAddresses);
 
-	private final InterfaceMonitor watcher;
+	private final InterfaceMonitor monitor;
 
-	private final ReceiveSockets inboxes;
+	private final ReceiveSockets receiveSockets;
 
 	private final ReplyPaths replyPaths = new ReplyPaths();
 
@@ -50,17 +50,17 @@ public final class GroupChannel implements AnnouncementChannel {
 	/**
 	 * The addresses of the interfaces selected at the last poll.
 	 */
-	private volatile SelectedAddresses chosen = new SelectedAddresses(List.of());
+	private volatile SelectedAddresses selected = new SelectedAddresses(List.of());
 
 	private GroupChannel(Group group, List<String> wanted, UnicastChannel unicast) throws IOException {
 		this.group = group;
-		this.watcher = new InterfaceMonitor(group, List.copyOf(wanted));
+		this.monitor = new InterfaceMonitor(group, List.copyOf(wanted));
 		this.unicast = unicast;
-		this.inboxes = new ReceiveSockets(this::origin);
+		this.receiveSockets = new ReceiveSockets(this::origin);
 	}
 
 	/**
-	 * Open a channel. It uses no interface until {@link #look()} and {@link #use()} have
+	 * Open a channel. It uses no interface until {@link #poll()} and {@link #activate()} have
 	 * been called.
 	 * @param group the group, or 255.255.255.255 to broadcast, and the port
 	 * @param ttl the number of routers that a datagram may cross, plus one; from 0 to 255
@@ -106,18 +106,18 @@ public final class GroupChannel implements AnnouncementChannel {
 	/**
 	 * Poll the network interfaces. Closes the sockets of interfaces that are gone or no
 	 * longer selected, opens those of new interfaces, and retries those that failed to
-	 * open. A new interface carries no group traffic until {@link #use()} is called.
+	 * open. A new interface carries no group traffic until {@link #activate()} is called.
 	 * @return the current state of the network
 	 */
 	@Override
-	public synchronized NetworkState look() {
+	public synchronized NetworkState poll() {
 		List<InterfaceBinding> open = this.interfaces.bindings();
 		List<InetAddress> before = this.addresses;
 		InterfaceBindings wanted;
 		try {
-			wanted = this.watcher.look(open, this.peers);
-			followAddresses();
-			this.chosen = this.watcher.addressesOf(wanted.interfaces());
+			wanted = this.monitor.poll(open, this.peers);
+			updateAddresses();
+			this.selected = this.monitor.addressesOf(wanted.interfaces());
 		}
 		catch (IOException ex) {
 			wanted = new InterfaceBindings(open,
@@ -126,9 +126,9 @@ public final class GroupChannel implements AnnouncementChannel {
 		InterfaceBindings found = this.interfaces.prepare(wanted, System.nanoTime());
 		if (!found.interfaces().equals(open) || !this.addresses.equals(before)) {
 			// The selector releases a closed socket only at its next select
-			this.inboxes.wakeUp();
+			this.receiveSockets.wakeUp();
 		}
-		boolean settled = found.problems().isEmpty() && (!this.watcher.isAutomatic()
+		boolean settled = found.problems().isEmpty() && (!this.monitor.isAutomatic()
 				|| found.interfaces().stream().noneMatch((binding) -> binding.address().isLoopbackAddress()));
 		return new NetworkState(found.interfaces(), this.addresses, found.problems(), settled);
 	}
@@ -139,15 +139,15 @@ public final class GroupChannel implements AnnouncementChannel {
 	}
 
 	@Override
-	public synchronized void use() {
-		boolean waited = false;
-		for (InterfaceChannel channel : this.interfaces.use()) {
+	public synchronized void activate() {
+		boolean resumed = false;
+		for (InterfaceChannel channel : this.interfaces.activate()) {
 			for (DatagramChannel socket : channel.sockets()) {
-				waited |= this.inboxes.read(socket);
+				resumed |= this.receiveSockets.read(socket);
 			}
 		}
-		if (waited) {
-			this.inboxes.wakeUp();
+		if (resumed) {
+			this.receiveSockets.wakeUp();
 		}
 	}
 
@@ -170,8 +170,8 @@ public final class GroupChannel implements AnnouncementChannel {
 	}
 
 	@Override
-	public void answer(InetSocketAddress source, byte[] datagram) throws IOException {
-		this.inboxes.answer(source, datagram);
+	public void reply(InetSocketAddress source, byte[] datagram) throws IOException {
+		this.receiveSockets.reply(source, datagram);
 	}
 
 	@Override
@@ -179,7 +179,7 @@ public final class GroupChannel implements AnnouncementChannel {
 		// A reply to the cluster's port would be treated as an announcement and replied
 		// to in turn
 		if (source.getPort() != this.group.port()) {
-			this.replyPaths.put(source, this.inboxes.replyPath());
+			this.replyPaths.put(source, this.receiveSockets.replyPath());
 		}
 	}
 
@@ -189,25 +189,25 @@ public final class GroupChannel implements AnnouncementChannel {
 	 * while the others are still read.
 	 * @param buffer the buffer that is reused for each datagram; a longer datagram is
 	 * truncated
-	 * @param patience how long to wait for the first datagram, at least one millisecond
+	 * @param timeout how long to wait for the first datagram, at least one millisecond
 	 * @param handler called on the current thread for each datagram
 	 * @return the failure of an individual socket, or {@code null}
 	 * @throws java.nio.channels.ClosedChannelException if the channel is closed
 	 * @throws IOException if the system reports an error
 	 */
 	@Override
-	public @Nullable IOException receive(ByteBuffer buffer, Duration patience, Handler handler) throws IOException {
-		return this.inboxes.receive(buffer, patience, handler);
+	public @Nullable IOException receive(ByteBuffer buffer, Duration timeout, Handler handler) throws IOException {
+		return this.receiveSockets.receive(buffer, timeout, handler);
 	}
 
 	@Override
 	public void wakeUp() {
-		this.inboxes.wakeUp();
+		this.receiveSockets.wakeUp();
 	}
 
 	@Override
-	public boolean isChosen(InetAddress address) {
-		return this.chosen.contain(address);
+	public boolean isSelected(InetAddress address) {
+		return this.selected.contains(address);
 	}
 
 	@Override
@@ -217,7 +217,7 @@ public final class GroupChannel implements AnnouncementChannel {
 
 	@Override
 	public synchronized void close() throws IOException {
-		this.inboxes.close();
+		this.receiveSockets.close();
 		this.interfaces.close();
 		this.unicast.close();
 	}
@@ -226,23 +226,23 @@ public final class GroupChannel implements AnnouncementChannel {
 	 * Listen on the current local addresses. Removed addresses are remembered, because
 	 * datagrams sent from them may still be in flight.
 	 */
-	private void followAddresses() throws IOException {
-		List<InetAddress> here = this.watcher.addresses();
+	private void updateAddresses() throws IOException {
+		List<InetAddress> current = this.monitor.addresses();
 		for (InetAddress address : this.addresses) {
-			if (!here.contains(address)) {
-				this.former.add(new InetSocketAddress(address, this.unicast.senderPort()));
+			if (!current.contains(address)) {
+				this.recentAddresses.add(new InetSocketAddress(address, this.unicast.senderPort()));
 			}
 		}
-		this.addresses = here;
-		this.networks = this.watcher.networks();
-		for (DatagramChannel listener : this.unicast.follow(here)) {
+		this.addresses = current;
+		this.networks = this.monitor.networks();
+		for (DatagramChannel listener : this.unicast.updateListeners(current)) {
 			register(listener, Arrival.UNICAST);
 		}
 	}
 
 	private Origin origin(InetSocketAddress source) {
 		Origin origin = this.interfaces.origin(source);
-		if (origin == Origin.OTHER && (this.unicast.isOwn(source, this.addresses) || this.former.contain(source))) {
+		if (origin == Origin.OTHER && (this.unicast.isOwn(source, this.addresses) || this.recentAddresses.contains(source))) {
 			origin = Origin.OWN;
 		}
 		return origin;
@@ -255,7 +255,7 @@ public final class GroupChannel implements AnnouncementChannel {
 	private void register(DatagramChannel channel, Arrival arrival) throws IOException {
 		boolean ipv6Only = this.group.isBroadcast() && arrival != Arrival.ANSWER
 				&& ((InetSocketAddress) channel.getLocalAddress()).getAddress() instanceof Inet6Address;
-		this.inboxes.add(channel, arrival, (source) -> !ipv6Only || source instanceof Inet6Address);
+		this.receiveSockets.add(channel, arrival, (source) -> !ipv6Only || source instanceof Inet6Address);
 	}
 
 	private InterfaceChannel openInterface(InterfaceBinding binding) throws IOException {
@@ -264,11 +264,11 @@ public final class GroupChannel implements AnnouncementChannel {
 			DatagramChannel receiver = channel.receiver();
 			if (receiver != null) {
 				int index = binding.index();
-				this.inboxes.addWaiting(receiver, Arrival.GROUP,
+				this.receiveSockets.addPaused(receiver, Arrival.GROUP,
 						(source) -> !this.group.isWiderThanLink() || this.networks.mayComeFrom(index, source),
 						(destination, datagram) -> channel.send(datagram));
 			}
-			this.inboxes.addWaiting(channel.sender(), Arrival.DIRECT, (source) -> true,
+			this.receiveSockets.addPaused(channel.sender(), Arrival.DIRECT, (source) -> true,
 					(destination, datagram) -> channel.send(destination, datagram));
 			return channel;
 		}

@@ -18,7 +18,7 @@ public record InterfaceBinding(String name, int index, InetAddress address, Stri
 	 * Return the key that identifies this binding's sockets. They are reopened if any
 	 * component other than the reason changes.
 	 */
-	List<Object> place() {
+	List<Object> socketKey() {
 		return List.of(this.name, this.index, this.address);
 	}
 

@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class InterfaceChannels implements Closeable {
 
-	private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
+	private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
 
-	private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+	private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
 	private final Opener opener;
 
 	private final Map<List<Object>, Failure> failures = new HashMap<>();
 
-	private final RecentLocalAddresses former;
+	private final RecentLocalAddresses recentAddresses;
 
 	private List<InterfaceChannel> open = List.of();
 
@@ -38,11 +38,11 @@ final class InterfaceChannels implements Closeable {
 	/**
 	 * Create an empty set.
 	 * @param opener opens the sockets of an interface
-	 * @param former records the source addresses of closed sockets
+	 * @param recentAddresses records the source addresses of closed sockets
 	 */
-	InterfaceChannels(Opener opener, RecentLocalAddresses former) {
+	InterfaceChannels(Opener opener, RecentLocalAddresses recentAddresses) {
 		this.opener = opener;
-		this.former = former;
+		this.recentAddresses = recentAddresses;
 	}
 
 	List<InterfaceChannel> inUse() {
@@ -72,7 +72,7 @@ final class InterfaceChannels implements Closeable {
 
 	/**
 	 * Open the sockets of the given interfaces and close all others. New sockets are not
-	 * used until {@link #use()} is called.
+	 * used until {@link #activate()} is called.
 	 * @return the interfaces whose sockets are open, and why the others are not
 	 */
 	synchronized InterfaceBindings prepare(InterfaceBindings wanted, long now) {
@@ -82,7 +82,7 @@ final class InterfaceChannels implements Closeable {
 		List<InterfaceChannel> before = this.open;
 		List<InterfaceChannel> after = new ArrayList<>();
 		List<String> problems = new ArrayList<>(wanted.problems());
-		this.failures.keySet().retainAll(wanted.interfaces().stream().map(InterfaceBinding::place).toList());
+		this.failures.keySet().retainAll(wanted.interfaces().stream().map(InterfaceBinding::socketKey).toList());
 		for (InterfaceBinding binding : wanted.interfaces()) {
 			InterfaceChannel channel = find(before, binding);
 			if (channel == null) {
@@ -104,7 +104,7 @@ final class InterfaceChannels implements Closeable {
 	 * Start using all interfaces whose sockets are open.
 	 * @return their sockets
 	 */
-	synchronized List<InterfaceChannel> use() {
+	synchronized List<InterfaceChannel> activate() {
 		this.inUse = this.open;
 		return this.inUse;
 	}
@@ -119,23 +119,23 @@ final class InterfaceChannels implements Closeable {
 
 	private @Nullable InterfaceChannel find(List<InterfaceChannel> channels, InterfaceBinding binding) {
 		return channels.stream()
-			.filter((channel) -> channel.binding().place().equals(binding.place()))
+			.filter((channel) -> channel.binding().socketKey().equals(binding.socketKey()))
 			.findFirst()
 			.orElse(null);
 	}
 
 	private @Nullable InterfaceChannel tryToOpen(InterfaceBinding binding, long now, List<String> problems) {
-		Failure failure = this.failures.get(binding.place());
+		Failure failure = this.failures.get(binding.socketKey());
 		if (failure == null || now - failure.retryAt() >= 0) {
 			try {
 				InterfaceChannel channel = this.opener.open(binding);
-				this.failures.remove(binding.place());
+				this.failures.remove(binding.socketKey());
 				return channel;
 			}
 			catch (IOException | RuntimeException ex) {
-				Backoff backoff = (failure != null) ? failure.backoff() : new Backoff(FIRST_PAUSE, LONGEST_PAUSE, null);
+				Backoff backoff = (failure != null) ? failure.backoff() : new Backoff(INITIAL_BACKOFF, MAX_BACKOFF, null);
 				failure = new Failure(String.valueOf(ex.getMessage()), backoff, now + backoff.nextNanos());
-				this.failures.put(binding.place(), failure);
+				this.failures.put(binding.socketKey(), failure);
 			}
 		}
 		problems.add("Interface '%s' with %s cannot be used: %s. Retrying.".formatted(binding.name(),
@@ -144,7 +144,7 @@ final class InterfaceChannels implements Closeable {
 	}
 
 	private void retire(InterfaceChannel channel) {
-		this.former.add(channel.localAddress());
+		this.recentAddresses.add(channel.localAddress());
 		QuietClose.close(channel);
 	}
 

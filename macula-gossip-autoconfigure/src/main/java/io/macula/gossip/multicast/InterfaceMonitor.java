@@ -32,7 +32,7 @@ final class InterfaceMonitor {
 
 	private @Nullable InterfaceBindings wanted;
 
-	private @Nullable InterfaceBinding home;
+	private @Nullable InterfaceBinding firstLan;
 
 	private Set<InetAddress> peers = Set.of();
 
@@ -58,14 +58,14 @@ final class InterfaceMonitor {
 	 * @param peers the addresses of the configured peers
 	 * @return the selection; the same instance as before if nothing changed
 	 */
-	InterfaceBindings look(List<InterfaceBinding> open, Set<InetAddress> peers) throws SocketException {
-		List<LocalInterface> there = this.localInterfaces.list();
+	InterfaceBindings poll(List<InterfaceBinding> open, Set<InetAddress> peers) throws SocketException {
+		List<LocalInterface> local = this.localInterfaces.list();
 		InterfaceBindings bindings = this.wanted;
-		if (bindings == null || there != this.available || !peers.equals(this.peers)) {
+		if (bindings == null || local != this.available || !peers.equals(this.peers)) {
 			this.peers = peers;
-			this.available = there;
-			this.networks = LocalNetworks.of(there);
-			bindings = apply(new InterfaceRules(this.group.address(), there, open, this.home, towardsPeers()));
+			this.available = local;
+			this.networks = LocalNetworks.of(local);
+			bindings = apply(new InterfaceRules(this.group.address(), local, open, this.firstLan, peerRouteSources()));
 			this.wanted = bindings;
 		}
 		return bindings;
@@ -75,7 +75,7 @@ final class InterfaceMonitor {
 	 * Return the addresses of the interfaces that were up at the last poll.
 	 */
 	List<InetAddress> addresses() {
-		return this.available.stream().flatMap((there) -> there.addresses().stream()).toList();
+		return this.available.stream().flatMap((local) -> local.addresses().stream()).toList();
 	}
 
 	/**
@@ -103,8 +103,8 @@ final class InterfaceMonitor {
 		InterfaceBindings bindings = rules.automatic(Routes.sourceFor(this.group.address()), !this.hadNetwork);
 		for (InterfaceBinding binding : bindings.interfaces()) {
 			this.hadNetwork = this.hadNetwork || !binding.address().isLoopbackAddress();
-			if (this.home == null && rules.isLan(binding)) {
-				this.home = binding;
+			if (this.firstLan == null && rules.isLan(binding)) {
+				this.firstLan = binding;
 			}
 		}
 		return bindings;
@@ -115,12 +115,12 @@ final class InterfaceMonitor {
 	 * machine counts only if it is the only peer, as it is for the first task of a
 	 * service.
 	 */
-	private List<InetAddress> towardsPeers() {
-		List<InetAddress> here = addresses();
-		boolean alone = here.containsAll(this.peers);
+	private List<InetAddress> peerRouteSources() {
+		List<InetAddress> localAddresses = addresses();
+		boolean alone = localAddresses.containsAll(this.peers);
 		Comparator<InetAddress> byValue = Comparator.comparing(InetAddress::getAddress, Arrays::compareUnsigned);
 		Map<InetAddress, Long> counts = this.peers.stream()
-			.filter((peer) -> alone || !here.contains(peer))
+			.filter((peer) -> alone || !localAddresses.contains(peer))
 			.sorted(byValue)
 			.limit(MAX_PEERS)
 			.flatMap((peer) -> Stream.ofNullable(Routes.sourceFor(peer)))

@@ -27,9 +27,9 @@ final class InterfaceRules {
 
 	private final List<InterfaceBinding> inUse;
 
-	private final @Nullable InterfaceBinding home;
+	private final @Nullable InterfaceBinding firstLan;
 
-	private final List<InetAddress> towardsPeers;
+	private final List<InetAddress> peerRouteSources;
 
 	/**
 	 * Create rules.
@@ -37,18 +37,18 @@ final class InterfaceRules {
 	 * @param available the interfaces that are up
 	 * @param inUse the interfaces in use, which are kept while they qualify, so that an
 	 * additional address causes no switch
-	 * @param home the first LAN interface ever selected, which is preferred whenever it
+	 * @param firstLan the first LAN interface ever selected, which is preferred whenever it
 	 * is available, or {@code null}
-	 * @param towardsPeers the source addresses of the routes to the peers, most frequent
+	 * @param peerRouteSources the source addresses of the routes to the peers, most frequent
 	 * first
 	 */
 	InterfaceRules(InetAddress group, List<LocalInterface> available, List<InterfaceBinding> inUse,
-			@Nullable InterfaceBinding home, List<InetAddress> towardsPeers) {
-		this.towardsPeers = towardsPeers;
+			@Nullable InterfaceBinding firstLan, List<InetAddress> peerRouteSources) {
+		this.peerRouteSources = peerRouteSources;
 		this.group = group;
 		this.available = available;
 		this.inUse = inUse;
-		this.home = home;
+		this.firstLan = firstLan;
 	}
 
 	/**
@@ -83,9 +83,9 @@ final class InterfaceRules {
 	 * @return the selection, or why it is empty
 	 */
 	InterfaceBindings automatic(@Nullable InetAddress routed, boolean mayBeLoopback) {
-		InterfaceBinding chosen = better(better(returnHome(), keep()), choose(routed, mayBeLoopback));
+		InterfaceBinding chosen = better(better(firstLanBinding(), currentLanBinding()), choose(routed, mayBeLoopback));
 		InterfaceBinding toPeers = toPeers();
-		if (toPeers != null && (chosen == null || !chosen.place().equals(toPeers.place()))) {
+		if (toPeers != null && (chosen == null || !chosen.socketKey().equals(toPeers.socketKey()))) {
 			// Peers behind a VPN do not replace the nodes on the LAN
 			boolean both = chosen != null && isLan(chosen) && !isLan(toPeers);
 			return new InterfaceBindings(both ? List.of(toPeers, chosen) : List.of(toPeers), List.of());
@@ -112,7 +112,7 @@ final class InterfaceRules {
 	 */
 	private @Nullable InterfaceBinding toPeers() {
 		List<InterfaceBinding> reaching = new ArrayList<>();
-		for (InetAddress source : this.towardsPeers) {
+		for (InetAddress source : this.peerRouteSources) {
 			LocalInterface candidate = find((local) -> !local.loopback() && local.addresses().contains(source));
 			if (candidate != null) {
 				reaching.add(binding(candidate, source, "the system routes the peers through it"));
@@ -136,7 +136,7 @@ final class InterfaceRules {
 				.stream()
 				.filter(fits)
 				.min(Comparator.<InetAddress, Boolean>comparing((address) -> !isInUse(candidate, address))
-					.thenComparing((address) -> !this.towardsPeers.contains(address)))
+					.thenComparing((address) -> !this.peerRouteSources.contains(address)))
 				.ifPresent((address) -> matches.add(new InterfaceBinding(candidate.name(), candidate.index(), address,
 						"configured as '" + pattern + "'")));
 		}
@@ -157,14 +157,14 @@ final class InterfaceRules {
 			.orElse(List.of());
 	}
 
-	private @Nullable InterfaceBinding returnHome() {
-		InterfaceBinding before = this.home;
-		LocalInterface there = (before != null)
+	private @Nullable InterfaceBinding firstLanBinding() {
+		InterfaceBinding before = this.firstLan;
+		LocalInterface current = (before != null)
 				? find((candidate) -> candidate.isLan() && candidate.name().equals(before.name())) : null;
-		if (before == null || there == null) {
+		if (before == null || current == null) {
 			return null;
 		}
-		return binding(there, lasting(there, before.address()), before.reason());
+		return binding(current, stableAddress(current, before.address()), before.reason());
 	}
 
 	/**
@@ -179,7 +179,7 @@ final class InterfaceRules {
 						? other : first;
 	}
 
-	private @Nullable InterfaceBinding keep() {
+	private @Nullable InterfaceBinding currentLanBinding() {
 		for (InterfaceBinding used : this.inUse) {
 			if (find((candidate) -> candidate.isLan() && isInUse(candidate, used.address())) != null) {
 				return used;
@@ -203,7 +203,7 @@ final class InterfaceRules {
 		LocalInterface preferred = (routed != null) ? find((candidate) -> candidate.addresses().contains(routed))
 				: null;
 		if (preferred != null && preferred.isLan()) {
-			return binding(preferred, lasting(preferred, Objects.requireNonNull(routed)),
+			return binding(preferred, stableAddress(preferred, Objects.requireNonNull(routed)),
 					"the system routes " + this.group.getHostAddress() + " through it");
 		}
 		LocalInterface lan = find(
@@ -232,7 +232,7 @@ final class InterfaceRules {
 	 * Replace a link-local source address with the interface's best address. The system
 	 * routes from a link-local address until the others are ready for use.
 	 */
-	private InetAddress lasting(LocalInterface preferred, InetAddress routed) {
+	private InetAddress stableAddress(LocalInterface preferred, InetAddress routed) {
 		return routed.isLinkLocalAddress() ? preferred.addressesFor(this.group).get(0) : routed;
 	}
 

@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class LocalInterfaces {
 
-	private List<Sighting> sightings = List.of();
+	private List<Fingerprint> fingerprints = List.of();
 
 	private List<LocalInterface> interfaces = List.of();
 
@@ -22,12 +22,12 @@ final class LocalInterfaces {
 	 */
 	List<LocalInterface> list() throws SocketException {
 		List<NetworkInterface> up = new ArrayList<>();
-		List<Sighting> seen = new ArrayList<>();
+		List<Fingerprint> seen = new ArrayList<>();
 		for (Iterator<NetworkInterface> all = NetworkInterface.networkInterfaces().iterator(); all.hasNext();) {
 			NetworkInterface networkInterface = all.next();
 			try {
 				if (networkInterface.isUp()) {
-					seen.add(new Sighting(networkInterface, networkInterface.getIndex(),
+					seen.add(new Fingerprint(networkInterface, networkInterface.getIndex(),
 							networkInterface.supportsMulticast()));
 					up.add(networkInterface);
 				}
@@ -40,9 +40,9 @@ final class LocalInterfaces {
 				}
 			}
 		}
-		if (!seen.equals(this.sightings)) {
+		if (!seen.equals(this.fingerprints)) {
 			this.interfaces = describe(up);
-			this.sightings = seen;
+			this.fingerprints = seen;
 		}
 		return this.interfaces;
 	}
@@ -59,7 +59,7 @@ final class LocalInterfaces {
 	 * What is compared to detect a change. Interfaces are equal if their names and
 	 * addresses are.
 	 */
-	private record Sighting(NetworkInterface networkInterface, int index, boolean multicast) {
+	private record Fingerprint(NetworkInterface networkInterface, int index, boolean multicast) {
 
 	}
 

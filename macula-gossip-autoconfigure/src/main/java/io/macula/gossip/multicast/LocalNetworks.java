@@ -40,7 +40,7 @@ record LocalNetworks(Map<Integer, List<IpNetwork>> byIndex) {
 		}
 		boolean elsewhere = false;
 		for (Map.Entry<Integer, List<IpNetwork>> local : this.byIndex.entrySet()) {
-			if (contain(local.getValue(), source)) {
+			if (contains(local.getValue(), source)) {
 				if (local.getKey() == index) {
 					return true;
 				}
@@ -50,7 +50,7 @@ record LocalNetworks(Map<Integer, List<IpNetwork>> byIndex) {
 		return !elsewhere;
 	}
 
-	private static boolean contain(List<IpNetwork> networks, InetAddress source) {
+	private static boolean contains(List<IpNetwork> networks, InetAddress source) {
 		for (IpNetwork network : networks) {
 			if (network.contains(source)) {
 				return true;

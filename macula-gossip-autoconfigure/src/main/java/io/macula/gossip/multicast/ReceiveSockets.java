@@ -34,9 +34,9 @@ final class ReceiveSockets implements Closeable {
 	/**
 	 * Maximum number of datagrams read from one socket before moving on to the next.
 	 */
-	private static final int MAX_IN_A_ROW = 64;
+	private static final int MAX_BATCH = 64;
 
-	private static final Duration REST = Duration.ofMillis(500);
+	private static final Duration SUSPENSION = Duration.ofMillis(500);
 
 	private final Selector selector;
 
@@ -44,16 +44,16 @@ final class ReceiveSockets implements Closeable {
 
 	private final Function<InetSocketAddress, Origin> origins;
 
-	private final Object receiving = new Object();
+	private final Object receiveLock = new Object();
 
-	private final List<SelectionKey> resting = new ArrayList<>();
+	private final List<SelectionKey> suspended = new ArrayList<>();
 
-	private long restUntil;
+	private long suspendedUntil;
 
 	/**
 	 * The socket of the datagram being handled. Confined to the receiving thread.
 	 */
-	private @Nullable Inbox handingOver;
+	private @Nullable Registration current;
 
 	/**
 	 * Create an empty set.
@@ -73,22 +73,22 @@ final class ReceiveSockets implements Closeable {
 	/**
 	 * Register a socket and start receiving from it.
 	 * @param arrival how datagrams arrive at this socket
-	 * @param from accepts source addresses; the rejected datagrams are unwanted or also
+	 * @param sourceFilter accepts source addresses; the rejected datagrams are unwanted or also
 	 * arrive at another socket
 	 */
-	void add(DatagramChannel channel, Arrival arrival, Predicate<InetAddress> from) throws IOException {
-		channel.register(this.selector, SelectionKey.OP_READ, new Inbox(arrival, from,
+	void add(DatagramChannel channel, Arrival arrival, Predicate<InetAddress> sourceFilter) throws IOException {
+		channel.register(this.selector, SelectionKey.OP_READ, new Registration(arrival, sourceFilter,
 				(destination, datagram) -> channel.send(ByteBuffer.wrap(datagram), destination), backlog(channel)));
 		this.selector.wakeup();
 	}
 
 	/**
 	 * Register a socket, but leave its datagrams queued until {@link #read} is called.
-	 * @param answers sends replies to the datagrams that arrive at this socket
+	 * @param replies sends replies to the datagrams that arrive at this socket
 	 */
-	void addWaiting(DatagramChannel channel, Arrival arrival, Predicate<InetAddress> from, Answers answers)
+	void addPaused(DatagramChannel channel, Arrival arrival, Predicate<InetAddress> sourceFilter, ReplyPath replies)
 			throws IOException {
-		channel.register(this.selector, 0, new Inbox(arrival, from, answers, backlog(channel)));
+		channel.register(this.selector, 0, new Registration(arrival, sourceFilter, replies, backlog(channel)));
 	}
 
 	/**
@@ -106,30 +106,30 @@ final class ReceiveSockets implements Closeable {
 	}
 
 	/**
-	 * Reply to the datagram being handled; see {@link GroupChannel#answer}.
+	 * Reply to the datagram being handled; see {@link GroupChannel#reply}.
 	 */
-	void answer(InetSocketAddress source, byte[] datagram) throws IOException {
+	void reply(InetSocketAddress source, byte[] datagram) throws IOException {
 		replyPath().send(source, datagram);
 	}
 
 	/**
 	 * Return the reply path of the datagram being handled.
 	 */
-	Answers replyPath() {
-		Inbox inbox = this.handingOver;
-		if (inbox == null) {
+	ReplyPath replyPath() {
+		Registration registration = this.current;
+		if (registration == null) {
 			throw new IllegalStateException("No datagram is being processed");
 		}
-		return inbox.answers();
+		return registration.replies();
 	}
 
 	/**
 	 * Wait for datagrams; see {@link GroupChannel#receive}.
 	 */
-	@Nullable IOException receive(ByteBuffer buffer, Duration patience, Handler handler) throws IOException {
+	@Nullable IOException receive(ByteBuffer buffer, Duration timeout, Handler handler) throws IOException {
 		try {
-			synchronized (this.receiving) {
-				return receiveOnce(buffer, patience, handler);
+			synchronized (this.receiveLock) {
+				return receiveOnce(buffer, timeout, handler);
 			}
 		}
 		catch (ClosedSelectorException ex) {
@@ -146,12 +146,12 @@ final class ReceiveSockets implements Closeable {
 		this.selector.close();
 	}
 
-	private @Nullable IOException receiveOnce(ByteBuffer buffer, Duration patience, Handler handler)
+	private @Nullable IOException receiveOnce(ByteBuffer buffer, Duration timeout, Handler handler)
 			throws IOException {
-		this.selector.select(patience(patience).toMillis());
-		if (!this.resting.isEmpty() && System.nanoTime() - this.restUntil >= 0) {
-			this.resting.forEach(ReceiveSockets::enable);
-			this.resting.clear();
+		this.selector.select(timeout(timeout).toMillis());
+		if (!this.suspended.isEmpty() && System.nanoTime() - this.suspendedUntil >= 0) {
+			this.suspended.forEach(ReceiveSockets::enable);
+			this.suspended.clear();
 		}
 		IOException failure = null;
 		Iterator<SelectionKey> ready = this.selector.selectedKeys().iterator();
@@ -166,7 +166,7 @@ final class ReceiveSockets implements Closeable {
 			}
 			catch (IOException ex) {
 				failure = ex;
-				rest(key);
+				suspend(key);
 			}
 		}
 		return failure;
@@ -174,20 +174,20 @@ final class ReceiveSockets implements Closeable {
 
 	private void drain(SelectionKey key, ByteBuffer buffer, Handler handler) throws IOException {
 		DatagramChannel channel = (DatagramChannel) key.channel();
-		Inbox inbox = (Inbox) key.attachment();
-		for (int i = 0; i < MAX_IN_A_ROW; i++) {
+		Registration registration = (Registration) key.attachment();
+		for (int i = 0; i < MAX_BATCH; i++) {
 			InetSocketAddress source = (InetSocketAddress) this.reader.read(channel, buffer.clear());
 			if (source == null) {
-				inbox.backlog().clear();
+				registration.backlog().clear();
 				return;
 			}
-			inbox.backlog().add(buffer.position());
-			if (inbox.backlog().exceedsBuffer()) {
+			registration.backlog().add(buffer.position());
+			if (registration.backlog().exceedsBuffer()) {
 				handler.overloaded();
 			}
-			if (inbox.from().test(source.getAddress())) {
-				this.handingOver = inbox;
-				handler.received(buffer, source, inbox.arrival(), this.origins.apply(source));
+			if (registration.sourceFilter().test(source.getAddress())) {
+				this.current = registration;
+				handler.received(buffer, source, registration.arrival(), this.origins.apply(source));
 			}
 		}
 	}
@@ -196,18 +196,18 @@ final class ReceiveSockets implements Closeable {
 	 * Suspend a failed socket. One that keeps failing is always ready, and would cause a
 	 * busy loop.
 	 */
-	private void rest(SelectionKey key) {
-		if (this.resting.isEmpty()) {
-			this.restUntil = System.nanoTime() + REST.toNanos();
+	private void suspend(SelectionKey key) {
+		if (this.suspended.isEmpty()) {
+			this.suspendedUntil = System.nanoTime() + SUSPENSION.toNanos();
 		}
-		this.resting.add(key);
+		this.suspended.add(key);
 		if (key.isValid()) {
 			key.interestOps(0);
 		}
 	}
 
-	private Duration patience(Duration wanted) {
-		return (this.resting.isEmpty() || wanted.compareTo(REST) < 0) ? wanted : REST;
+	private Duration timeout(Duration wanted) {
+		return (this.suspended.isEmpty() || wanted.compareTo(SUSPENSION) < 0) ? wanted : SUSPENSION;
 	}
 
 	private static Backlog backlog(DatagramChannel channel) throws IOException {
@@ -239,7 +239,7 @@ final class ReceiveSockets implements Closeable {
 	/**
 	 * Sends a reply by the path on which the original datagram arrived.
 	 */
-	interface Answers {
+	interface ReplyPath {
 
 		void send(InetSocketAddress destination, byte[] datagram) throws IOException;
 
@@ -249,11 +249,11 @@ final class ReceiveSockets implements Closeable {
 	 * The state attached to one registered socket.
 	 *
 	 * @param arrival how datagrams arrive at the socket
-	 * @param from accepts or rejects source addresses
-	 * @param answers sends replies
+	 * @param sourceFilter accepts or rejects source addresses
+	 * @param replies sends replies
 	 * @param backlog the bytes read since the socket was last empty
 	 */
-	private record Inbox(Arrival arrival, Predicate<InetAddress> from, Answers answers, Backlog backlog) {
+	private record Registration(Arrival arrival, Predicate<InetAddress> sourceFilter, ReplyPath replies, Backlog backlog) {
 
 	}
 

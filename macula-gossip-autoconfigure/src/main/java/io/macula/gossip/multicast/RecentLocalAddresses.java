@@ -15,11 +15,11 @@ final class RecentLocalAddresses {
 
 	private static final int MAX_REMEMBERED = 32;
 
-	private static final long MEMORY_NANOS = Duration.ofSeconds(30).toNanos();
+	private static final long RETENTION_NANOS = Duration.ofSeconds(30).toNanos();
 
 	private final LongSupplier nanoTime;
 
-	private volatile List<Former> remembered = List.of();
+	private volatile List<Entry> remembered = List.of();
 
 	RecentLocalAddresses(LongSupplier nanoTime) {
 		this.nanoTime = nanoTime;
@@ -27,9 +27,9 @@ final class RecentLocalAddresses {
 
 	synchronized void add(InetSocketAddress source) {
 		long now = this.nanoTime.getAsLong();
-		List<Former> all = new ArrayList<>(this.remembered);
-		all.removeIf((former) -> now - former.since() > MEMORY_NANOS || former.source().equals(source));
-		all.add(new Former(source, now));
+		List<Entry> all = new ArrayList<>(this.remembered);
+		all.removeIf((entry) -> now - entry.since() > RETENTION_NANOS || entry.source().equals(source));
+		all.add(new Entry(source, now));
 		this.remembered = List.copyOf(all.subList(Math.max(0, all.size() - MAX_REMEMBERED), all.size()));
 	}
 
@@ -37,18 +37,18 @@ final class RecentLocalAddresses {
 	 * Return whether a source address was recently this node's. Runs for every datagram
 	 * from another node, so it does not allocate.
 	 */
-	boolean contain(InetSocketAddress source) {
-		List<Former> all = this.remembered;
+	boolean contains(InetSocketAddress source) {
+		List<Entry> all = this.remembered;
 		for (int i = 0; i < all.size(); i++) {
-			Former former = all.get(i);
-			if (former.source().equals(source)) {
-				return this.nanoTime.getAsLong() - former.since() <= MEMORY_NANOS;
+			Entry entry = all.get(i);
+			if (entry.source().equals(source)) {
+				return this.nanoTime.getAsLong() - entry.since() <= RETENTION_NANOS;
 			}
 		}
 		return false;
 	}
 
-	private record Former(InetSocketAddress source, long since) {
+	private record Entry(InetSocketAddress source, long since) {
 
 	}
 

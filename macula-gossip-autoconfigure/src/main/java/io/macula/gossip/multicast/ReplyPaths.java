@@ -17,9 +17,9 @@ final class ReplyPaths {
 
 	private static final int MAX_SOURCES = 4096;
 
-	private final Map<InetSocketAddress, ReceiveSockets.Answers> paths = new LinkedHashMap<>();
+	private final Map<InetSocketAddress, ReceiveSockets.ReplyPath> paths = new LinkedHashMap<>();
 
-	synchronized void put(InetSocketAddress source, ReceiveSockets.Answers path) {
+	synchronized void put(InetSocketAddress source, ReceiveSockets.ReplyPath path) {
 		this.paths.remove(source);
 		this.paths.put(source, path);
 		if (this.paths.size() > MAX_SOURCES) {
@@ -32,7 +32,7 @@ final class ReplyPaths {
 	 * @return {@code false} if no open socket has received from the destination
 	 */
 	boolean send(InetSocketAddress destination, byte[] datagram) throws IOException {
-		ReceiveSockets.Answers path = get(destination);
+		ReceiveSockets.ReplyPath path = get(destination);
 		try {
 			if (path != null) {
 				path.send(destination, datagram);
@@ -45,7 +45,7 @@ final class ReplyPaths {
 		}
 	}
 
-	private synchronized ReceiveSockets.@Nullable Answers get(InetSocketAddress destination) {
+	private synchronized ReceiveSockets.@Nullable ReplyPath get(InetSocketAddress destination) {
 		return this.paths.get(destination);
 	}
 

@@ -21,12 +21,12 @@ record SelectedAddresses(List<LocalInterface> interfaces) {
 	 * Return whether an address belongs to a selected interface. Several interfaces can
 	 * have the same link-local address, so its IPv6 scope must match too.
 	 */
-	boolean contain(InetAddress address) {
+	boolean contains(InetAddress address) {
 		return this.interfaces.stream()
-			.anyMatch((chosen) -> chosen.addresses().contains(address) && !isOfOtherLink(address, chosen.index()));
+			.anyMatch((chosen) -> chosen.addresses().contains(address) && !hasOtherScope(address, chosen.index()));
 	}
 
-	private static boolean isOfOtherLink(InetAddress address, int index) {
+	private static boolean hasOtherScope(InetAddress address, int index) {
 		return address.isLinkLocalAddress() && address instanceof Inet6Address scoped && scoped.getScopeId() != index;
 	}
 

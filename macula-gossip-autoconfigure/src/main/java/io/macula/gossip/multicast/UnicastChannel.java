@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The IPv4 and IPv6 sockets for unicast datagrams. Thread-safe, except for {@link
- * #follow(Collection)}.
+ * #updateListeners(Collection)}.
  * <p>
  * The listeners are bound to the cluster's port, and also receive broadcasts. The sender
  * has its own ephemeral port, so replies reach the right node when several share a host.
@@ -36,7 +36,7 @@ final class UnicastChannel implements Closeable {
 	/**
 	 * Minimum interval between system queries for whether an address is local.
 	 */
-	private static final long ASK_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+	private static final long QUERY_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	private final int port;
 
@@ -61,7 +61,7 @@ final class UnicastChannel implements Closeable {
 	 */
 	private final Map<String, DatagramChannel> byAddress = new HashMap<>();
 
-	private volatile long askedAt = System.nanoTime() - ASK_GAP_NANOS;
+	private volatile long queriedAt = System.nanoTime() - QUERY_INTERVAL_NANOS;
 
 	private UnicastChannel(Group group, DatagramChannel sender) {
 		this.port = group.port();
@@ -114,17 +114,17 @@ final class UnicastChannel implements Closeable {
 	 * addresses. An address that cannot be bound yet is retried on the next call.
 	 * @return the sockets that were opened
 	 */
-	List<DatagramChannel> follow(Collection<InetAddress> addresses) throws IOException {
+	List<DatagramChannel> updateListeners(Collection<InetAddress> addresses) throws IOException {
 		if (!this.boundByAddress) {
 			return List.of();
 		}
-		Set<String> here = addresses.stream().map(UnicastChannel::key).collect(Collectors.toSet());
+		Set<String> localAddresses = addresses.stream().map(UnicastChannel::key).collect(Collectors.toSet());
 		for (Map.Entry<String, DatagramChannel> open : this.byAddress.entrySet()) {
-			if (!here.contains(open.getKey())) {
+			if (!localAddresses.contains(open.getKey())) {
 				open.getValue().close();
 			}
 		}
-		this.byAddress.keySet().retainAll(here);
+		this.byAddress.keySet().retainAll(localAddresses);
 		List<DatagramChannel> opened = new ArrayList<>();
 		for (InetAddress address : addresses) {
 			if (address instanceof Inet6Address && !this.byAddress.containsKey(key(address))) {
@@ -157,22 +157,22 @@ final class UnicastChannel implements Closeable {
 	 * Return whether this channel sent a datagram. The sender is bound to the wildcard
 	 * address, so the system chooses the source address for each destination.
 	 * @param source the source address of the datagram
-	 * @param here the local addresses at the last poll; other addresses need a system
+	 * @param localAddresses the local addresses at the last poll; other addresses need a system
 	 * query, which is rate-limited because it takes up to a few hundred microseconds and
 	 * any host can send from the same port number
 	 */
-	boolean isOwn(InetSocketAddress source, List<InetAddress> here) {
+	boolean isOwn(InetSocketAddress source, List<InetAddress> localAddresses) {
 		return source.getPort() == this.senderPort && (source.getAddress().isLoopbackAddress()
-				|| here.contains(source.getAddress()) || isNew(source.getAddress()));
+				|| localAddresses.contains(source.getAddress()) || isNewLocalAddress(source.getAddress()));
 	}
 
-	private boolean isNew(InetAddress address) {
+	private boolean isNewLocalAddress(InetAddress address) {
 		long now = System.nanoTime();
-		if (now - this.askedAt < ASK_GAP_NANOS) {
+		if (now - this.queriedAt < QUERY_INTERVAL_NANOS) {
 			return false;
 		}
-		this.askedAt = now;
-		return LocalAddresses.contain(address);
+		this.queriedAt = now;
+		return LocalAddresses.isLocal(address);
 	}
 
 	@Override

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Backoff {
 
-	private final long first;
+	private final long initial;
 
-	private final long longest;
+	private final long max;
 
 	private final @Nullable RandomGenerator random;
 
@@ -22,15 +22,15 @@ public final class Backoff {
 
 	/**
 	 * Create a backoff.
-	 * @param first the initial delay before jitter, at least 2 ns
-	 * @param longest the maximum delay
+	 * @param initial the initial delay before jitter, at least 2 ns
+	 * @param max the maximum delay
 	 * @param random the source of jitter, or {@code null} for no jitter
 	 */
-	public Backoff(Duration first, Duration longest, @Nullable RandomGenerator random) {
-		this.first = first.toNanos();
-		this.longest = longest.toNanos();
+	public Backoff(Duration initial, Duration max, @Nullable RandomGenerator random) {
+		this.initial = initial.toNanos();
+		this.max = max.toNanos();
 		this.random = random;
-		this.next = this.first;
+		this.next = this.initial;
 	}
 
 	/**
@@ -38,16 +38,16 @@ public final class Backoff {
 	 * @return the delay in nanoseconds
 	 */
 	public long nextNanos() {
-		long pause = this.next;
-		this.next = Math.min(2 * pause, this.longest);
-		return (this.random != null) ? pause - this.random.nextLong(pause / 2) : pause;
+		long delay = this.next;
+		this.next = Math.min(2 * delay, this.max);
+		return (this.random != null) ? delay - this.random.nextLong(delay / 2) : delay;
 	}
 
 	/**
 	 * Return to the initial delay, typically after a success.
 	 */
 	public void reset() {
-		this.next = this.first;
+		this.next = this.initial;
 	}
 
 }

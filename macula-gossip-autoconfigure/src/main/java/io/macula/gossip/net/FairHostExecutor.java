@@ -33,13 +33,13 @@ public final class FairHostExecutor {
 
 	private static final long SLOW_NANOS = 60_000_000_000L;
 
-	private final Line known = new Line();
+	private final Tier known = new Tier();
 
-	private final Line fresh = new Line();
+	private final Tier normal = new Tier();
 
-	private final Line last = new Line();
+	private final Tier unresponsive = new Tier();
 
-	private final List<Line> lines = List.of(this.known, this.fresh, this.last);
+	private final List<Tier> tiers = List.of(this.known, this.normal, this.unresponsive);
 
 	private final Map<String, Integer> runningOfHost = new HashMap<>();
 
@@ -52,7 +52,7 @@ public final class FairHostExecutor {
 
 	private final Executor executor;
 
-	private final int places;
+	private final int permits;
 
 	private final int capacity;
 
@@ -65,13 +65,13 @@ public final class FairHostExecutor {
 	/**
 	 * Create an executor.
 	 * @param executor runs the tasks; must be able to run one per permit concurrently
-	 * @param places the maximum number of concurrent tasks, 1 or more
+	 * @param permits the maximum number of concurrent tasks, 1 or more
 	 * @param capacity the maximum number of queued tasks
 	 * @param clock a monotonic clock, in nanoseconds
 	 */
-	public FairHostExecutor(Executor executor, int places, int capacity, LongSupplier clock) {
+	public FairHostExecutor(Executor executor, int permits, int capacity, LongSupplier clock) {
 		this.executor = executor;
-		this.places = places;
+		this.permits = permits;
 		this.capacity = capacity;
 		this.clock = clock;
 	}
@@ -81,30 +81,30 @@ public final class FairHostExecutor {
 	 * host in the busiest network is dropped.
 	 * @param host the host
 	 * @param known whether the host is known to be legitimate, which gives it priority
-	 * @param turn the task
+	 * @param task the task
 	 */
-	public void submit(InetAddress host, boolean known, Turn turn) {
-		submit(Networks.of(host).getHostAddress(), host.getHostAddress(), known, turn);
+	public void submit(InetAddress host, boolean known, Task task) {
+		submit(Networks.of(host).getHostAddress(), host.getHostAddress(), known, task);
 	}
 
 	/**
 	 * Queue a task for a host that is identified only by name.
 	 * @param host the host name
 	 * @param known whether the host is known to be legitimate, which gives it priority
-	 * @param turn the task
+	 * @param task the task
 	 */
-	public void submit(String host, boolean known, Turn turn) {
-		submit(host, host, known, turn);
+	public void submit(String host, boolean known, Task task) {
+		submit(host, host, known, task);
 	}
 
-	private void submit(String network, String host, boolean known, Turn turn) {
-		Turn dropped = null;
+	private void submit(String network, String host, boolean known, Task task) {
+		Task dropped = null;
 		synchronized (this) {
 			if (this.closed) {
 				return;
 			}
-			Line line = known ? this.known : (isSlow(host) ? this.last : this.fresh);
-			line.networks.computeIfAbsent(network, (key) -> new Network()).add(host, turn);
+			Tier tier = known ? this.known : (isSlow(host) ? this.unresponsive : this.normal);
+			tier.networks.computeIfAbsent(network, (key) -> new Network()).add(host, task);
 			this.waitingInTotal++;
 			if (this.waitingInTotal > this.capacity) {
 				dropped = dropOne();
@@ -121,7 +121,7 @@ public final class FairHostExecutor {
 	 */
 	public synchronized void close() {
 		this.closed = true;
-		this.lines.forEach((line) -> line.networks.clear());
+		this.tiers.forEach((tier) -> tier.networks.clear());
 		this.waitingInTotal = 0;
 	}
 
@@ -140,33 +140,33 @@ public final class FairHostExecutor {
 				this.executor.execute(() -> run(next));
 			}
 			catch (RuntimeException | Error ex) {
-				ThreadFaults.survived(ex);
+				ThreadFaults.recordIfError(ex);
 				end(next, true);
-				next.turn.dropped("no thread is available");
+				next.task.dropped("no thread is available");
 			}
 		}
 	}
 
 	private void run(Job job) {
-		boolean answered = false;
+		boolean responded = false;
 		try {
-			answered = job.turn.run();
+			responded = job.task.run();
 		}
 		finally {
-			end(job, answered);
+			end(job, responded);
 			start();
 		}
 	}
 
 	private synchronized @Nullable Job take() {
-		for (Line line : this.lines) {
-			for (Map.Entry<String, Network> waiting : line.networks.entrySet()) {
-				if (!hasPlace(line)) {
+		for (Tier tier : this.tiers) {
+			for (Map.Entry<String, Network> waiting : tier.networks.entrySet()) {
+				if (!hasPermit(tier)) {
 					break;
 				}
 				String host = next(waiting.getKey(), waiting.getValue());
 				if (host != null) {
-					return take(line, waiting.getKey(), waiting.getValue(), host);
+					return take(tier, waiting.getKey(), waiting.getValue(), host);
 				}
 			}
 		}
@@ -178,51 +178,51 @@ public final class FairHostExecutor {
 	 * hosts have reached their quota.
 	 */
 	private @Nullable String next(String name, Network network) {
-		int most = (this.places + 1) / 2;
-		if (this.runningOfNetwork.getOrDefault(name, 0) >= most) {
+		int quota = (this.permits + 1) / 2;
+		if (this.runningOfNetwork.getOrDefault(name, 0) >= quota) {
 			return null;
 		}
 		for (String host : network.hosts.keySet()) {
-			if (this.runningOfHost.getOrDefault(host, 0) < (host.equals(name) ? most : (most + 1) / 2)) {
+			if (this.runningOfHost.getOrDefault(host, 0) < (host.equals(name) ? quota : (quota + 1) / 2)) {
 				return host;
 			}
 		}
 		return null;
 	}
 
-	private Job take(Line line, String name, Network network, String host) {
-		Turn turn = network.takeFirst(host);
-		line.networks.remove(name);
+	private Job take(Tier tier, String name, Network network, String host) {
+		Task task = network.takeFirst(host);
+		tier.networks.remove(name);
 		if (network.waiting > 0) {
 			// Move to the back of the queue
-			line.networks.put(name, network);
+			tier.networks.put(name, network);
 		}
 		this.waitingInTotal--;
-		line.running++;
+		tier.running++;
 		this.runningOfHost.merge(host, 1, Integer::sum);
 		this.runningOfNetwork.merge(name, 1, Integer::sum);
-		return new Job(line, name, host, turn);
+		return new Job(tier, name, host, task);
 	}
 
 	/**
 	 * Return whether a permit is available. A quarter of the permits is reserved for
 	 * known hosts, and unresponsive hosts may hold at most half.
 	 */
-	private boolean hasPlace(Line line) {
-		int unknown = this.fresh.running + this.last.running;
-		if (unknown + this.known.running >= this.places) {
+	private boolean hasPermit(Tier tier) {
+		int unknown = this.normal.running + this.unresponsive.running;
+		if (unknown + this.known.running >= this.permits) {
 			return false;
 		}
-		return line == this.known || (unknown < this.places - this.places / 4
-				&& (line == this.fresh || this.last.running < (this.places + 1) / 2));
+		return tier == this.known || (unknown < this.permits - this.permits / 4
+				&& (tier == this.normal || this.unresponsive.running < (this.permits + 1) / 2));
 	}
 
-	private synchronized void end(Job job, boolean answered) {
-		job.line.running--;
+	private synchronized void end(Job job, boolean responded) {
+		job.tier.running--;
 		end(this.runningOfHost, job.host);
 		end(this.runningOfNetwork, job.network);
 		this.slow.remove(job.host);
-		if (!answered) {
+		if (!responded) {
 			this.slow.put(job.host, this.clock.getAsLong() + SLOW_NANOS);
 			if (this.slow.size() > MAX_SLOW) {
 				this.slow.remove(this.slow.keySet().iterator().next());
@@ -243,25 +243,25 @@ public final class FairHostExecutor {
 	 * Remove one task from a full queue. Tasks of known hosts are dropped only if no
 	 * others are queued.
 	 */
-	private @Nullable Turn dropOne() {
-		boolean onlyKnown = this.fresh.networks.isEmpty() && this.last.networks.isEmpty();
-		Line of = null;
-		Map.Entry<String, Network> noisiest = null;
-		for (Line line : this.lines) {
-			for (Map.Entry<String, Network> network : line.networks.entrySet()) {
-				if ((line != this.known || onlyKnown)
-						&& (noisiest == null || network.getValue().waiting > noisiest.getValue().waiting)) {
-					noisiest = network;
-					of = line;
+	private @Nullable Task dropOne() {
+		boolean onlyKnown = this.normal.networks.isEmpty() && this.unresponsive.networks.isEmpty();
+		Tier busiestTier = null;
+		Map.Entry<String, Network> busiest = null;
+		for (Tier tier : this.tiers) {
+			for (Map.Entry<String, Network> network : tier.networks.entrySet()) {
+				if ((tier != this.known || onlyKnown)
+						&& (busiest == null || network.getValue().waiting > busiest.getValue().waiting)) {
+					busiest = network;
+					busiestTier = tier;
 				}
 			}
 		}
-		if (noisiest == null || of == null) {
+		if (busiest == null || busiestTier == null) {
 			return null;
 		}
-		Turn newest = noisiest.getValue().takeNewestOfNoisiest();
-		if (noisiest.getValue().waiting == 0) {
-			of.networks.remove(noisiest.getKey());
+		Task newest = busiest.getValue().takeNewestOfBusiest();
+		if (busiest.getValue().waiting == 0) {
+			busiestTier.networks.remove(busiest.getKey());
 		}
 		this.waitingInTotal--;
 		return newest;
@@ -270,7 +270,7 @@ public final class FairHostExecutor {
 	/**
 	 * A task for one host.
 	 */
-	public interface Turn {
+	public interface Task {
 
 		/**
 		 * Run the task on a thread of the executor.
@@ -289,7 +289,7 @@ public final class FairHostExecutor {
 	/**
 	 * The queued tasks of one priority level.
 	 */
-	private static final class Line {
+	private static final class Tier {
 
 		/**
 		 * The queued tasks by network, in round-robin order.
@@ -308,36 +308,36 @@ public final class FairHostExecutor {
 		/**
 		 * The queued tasks by host, in round-robin order.
 		 */
-		private final Map<String, Deque<Turn>> hosts = new LinkedHashMap<>();
+		private final Map<String, Deque<Task>> hosts = new LinkedHashMap<>();
 
 		private int waiting;
 
-		private void add(String host, Turn turn) {
-			this.hosts.computeIfAbsent(host, (key) -> new ArrayDeque<>()).addLast(turn);
+		private void add(String host, Task task) {
+			this.hosts.computeIfAbsent(host, (key) -> new ArrayDeque<>()).addLast(task);
 			this.waiting++;
 		}
 
-		private Turn takeFirst(String host) {
-			Deque<Turn> turns = Objects.requireNonNull(this.hosts.remove(host));
-			Turn turn = turns.removeFirst();
-			if (!turns.isEmpty()) {
+		private Task takeFirst(String host) {
+			Deque<Task> tasks = Objects.requireNonNull(this.hosts.remove(host));
+			Task task = tasks.removeFirst();
+			if (!tasks.isEmpty()) {
 				// Move to the back of the queue
-				this.hosts.put(host, turns);
+				this.hosts.put(host, tasks);
 			}
 			this.waiting--;
-			return turn;
+			return task;
 		}
 
-		private Turn takeNewestOfNoisiest() {
-			Iterator<Map.Entry<String, Deque<Turn>>> all = this.hosts.entrySet().iterator();
-			Map.Entry<String, Deque<Turn>> noisiest = all.next();
+		private Task takeNewestOfBusiest() {
+			Iterator<Map.Entry<String, Deque<Task>>> all = this.hosts.entrySet().iterator();
+			Map.Entry<String, Deque<Task>> busiest = all.next();
 			while (all.hasNext()) {
-				Map.Entry<String, Deque<Turn>> host = all.next();
-				noisiest = (host.getValue().size() > noisiest.getValue().size()) ? host : noisiest;
+				Map.Entry<String, Deque<Task>> host = all.next();
+				busiest = (host.getValue().size() > busiest.getValue().size()) ? host : busiest;
 			}
-			Turn newest = noisiest.getValue().removeLast();
-			if (noisiest.getValue().isEmpty()) {
-				this.hosts.remove(noisiest.getKey());
+			Task newest = busiest.getValue().removeLast();
+			if (busiest.getValue().isEmpty()) {
+				this.hosts.remove(busiest.getKey());
 			}
 			this.waiting--;
 			return newest;
@@ -345,7 +345,7 @@ public final class FairHostExecutor {
 
 	}
 
-	private record Job(Line line, String network, String host, Turn turn) {
+	private record Job(Tier tier, String network, String host, Task task) {
 
 	}
 

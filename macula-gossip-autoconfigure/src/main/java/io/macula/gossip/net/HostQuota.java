@@ -16,7 +16,7 @@ public final class HostQuota {
 
 	private final int perNetwork;
 
-	private final HostCounts taken = new HostCounts();
+	private final HostCounts acquired = new HostCounts();
 
 	/**
 	 * Create a quota with all permits available.
@@ -34,12 +34,12 @@ public final class HostQuota {
 	 * @param source the host to charge
 	 * @return whether a permit was acquired
 	 */
-	public synchronized boolean take(InetAddress source) {
-		if (this.taken.total() >= this.total || this.taken.ofAddress(source) >= this.perSource
- || this.taken.ofNetwork(source) >= this.perNetwork) {
+	public synchronized boolean tryAcquire(InetAddress source) {
+		if (this.acquired.total() >= this.total || this.acquired.ofAddress(source) >= this.perSource
+ || this.acquired.ofNetwork(source) >= this.perNetwork) {
 			return false;
 		}
-		this.taken.increment(source);
+		this.acquired.increment(source);
 		return true;
 	}
 
@@ -47,15 +47,15 @@ public final class HostQuota {
 	 * Release a permit.
 	 * @param source the host for which it was acquired
 	 */
-	public synchronized void giveBack(InetAddress source) {
-		this.taken.decrement(source);
+	public synchronized void release(InetAddress source) {
+		this.acquired.decrement(source);
 	}
 
 	/**
 	 * Release all permits.
 	 */
 	public synchronized void clear() {
-		this.taken.clear();
+		this.acquired.clear();
 	}
 
 }

@@ -10,9 +10,9 @@ public final class HostRateLimiter {
 
 	private static final long SECOND_NANOS = 1_000_000_000L;
 
-	private final HostQuota shares;
+	private final HostQuota quota;
 
-	private long since;
+	private long windowStart;
 
 	/**
 	 * Create a rate limiter.
@@ -21,8 +21,8 @@ public final class HostRateLimiter {
 	 * @param now the current time of a monotonic clock, in nanoseconds
 	 */
 	public HostRateLimiter(int perSource, int total, long now) {
-		this.shares = new HostQuota(total, perSource);
-		this.since = now;
+		this.quota = new HostQuota(total, perSource);
+		this.windowStart = now;
 	}
 
 	/**
@@ -31,12 +31,12 @@ public final class HostRateLimiter {
 	 * @param now the current time, in nanoseconds
 	 * @return whether a permit was acquired
 	 */
-	public synchronized boolean take(InetAddress source, long now) {
-		if (now - this.since >= SECOND_NANOS) {
-			this.since = now;
-			this.shares.clear();
+	public synchronized boolean tryAcquire(InetAddress source, long now) {
+		if (now - this.windowStart >= SECOND_NANOS) {
+			this.windowStart = now;
+			this.quota.clear();
 		}
-		return this.shares.take(source);
+		return this.quota.tryAcquire(source);
 	}
 
 }

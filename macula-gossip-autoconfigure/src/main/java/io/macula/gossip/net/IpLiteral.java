@@ -152,8 +152,8 @@ public final class IpLiteral {
 			if (scope.matches("[0-9]{1,9}")) {
 				return Inet6Address.getByAddress(null, bytes, Integer.parseInt(scope));
 			}
-			NetworkInterface here = scope.matches("[\\w.-]+") ? NetworkInterface.getByName(scope) : null;
-			return (here != null) ? Inet6Address.getByAddress(null, bytes, here) : null;
+			NetworkInterface networkInterface = scope.matches("[\\w.-]+") ? NetworkInterface.getByName(scope) : null;
+			return (networkInterface != null) ? Inet6Address.getByAddress(null, bytes, networkInterface) : null;
 		}
 		catch (UnknownHostException | SocketException ex) {
 			return null;

@@ -19,21 +19,21 @@ public final class LocalAddresses {
 	 * @return whether a local interface currently has it; {@code false} if the query
 	 * fails, because local addresses get more privileges
 	 */
-	public static boolean contain(InetAddress address) {
-		return contain(address, false);
+	public static boolean isLocal(InetAddress address) {
+		return isLocal(address, false);
 	}
 
 	/**
 	 * Return whether a formerly local address has been removed. Queries the system as
-	 * {@link #contain} does.
+	 * {@link #isLocal} does.
 	 * @param address the address
 	 * @return whether no interface currently has it; {@code false} if the query fails
 	 */
-	public static boolean lack(InetAddress address) {
-		return !contain(address, true);
+	public static boolean isRemoved(InetAddress address) {
+		return !isLocal(address, true);
 	}
 
-	private static boolean contain(InetAddress address, boolean untold) {
+	private static boolean isLocal(InetAddress address, boolean fallback) {
 		if (address.isAnyLocalAddress() || address.isLoopbackAddress()) {
 			return true;
 		}
@@ -41,7 +41,7 @@ public final class LocalAddresses {
 			return NetworkInterface.getByInetAddress(address) != null;
 		}
 		catch (SocketException ex) {
-			return untold;
+			return fallback;
 		}
 	}
 

@@ -18,7 +18,7 @@ public record NamedHost(String name) {
 	 * @param source the source address
 	 * @return whether the name is that address
 	 */
-	public boolean isWritten(InetAddress source) {
+	public boolean isLiteralOf(InetAddress source) {
 		return source.equals(IpLiteral.parse(this.name));
 	}
 
@@ -47,9 +47,9 @@ public record NamedHost(String name) {
 				return source;
 			}
 		}
-		if (LocalAddresses.contain(source)) {
+		if (LocalAddresses.isLocal(source)) {
 			for (InetAddress address : addresses) {
-				if (LocalAddresses.contain(address)) {
+				if (LocalAddresses.isLocal(address)) {
 					return address;
 				}
 			}

@@ -21,7 +21,7 @@ public final class Sockets {
 	/**
 	 * Timeout of the first attempt. It doubles with each further attempt.
 	 */
-	private static final int FIRST_MILLIS = 250;
+	private static final int FIRST_ATTEMPT_MILLIS = 250;
 
 	private Sockets() {
 	}
@@ -29,28 +29,28 @@ public final class Sockets {
 	/**
 	 * Connect to an address.
 	 * @param address the address
-	 * @param millis the total timeout in milliseconds, 1 or more
-	 * @param made receives each socket before it connects; to cancel, close that socket
+	 * @param timeoutMillis the total timeout in milliseconds, 1 or more
+	 * @param onCreate receives each socket before it connects; to cancel, close that socket
 	 * and any later one
 	 * @return the connected socket
 	 * @throws SocketTimeoutException if the timeout expires
 	 * @throws IOException if the connection fails
 	 */
-	public static Socket connect(InetSocketAddress address, int millis, Consumer<Socket> made) throws IOException {
-		long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-		for (int patience = FIRST_MILLIS;; patience *= 2) {
-			long left = Math.max(1, TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime()));
+	public static Socket connect(InetSocketAddress address, int timeoutMillis, Consumer<Socket> onCreate) throws IOException {
+		long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+		for (int attemptMillis = FIRST_ATTEMPT_MILLIS;; attemptMillis *= 2) {
+			long left = Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
 			// Skip the URI-based proxy look-up, because a cluster is on a LAN
 			Socket socket = new Socket(Proxy.NO_PROXY);
 			boolean connected = false;
 			try {
-				made.accept(socket);
-				socket.connect(address, (int) Math.min(patience, left));
+				onCreate.accept(socket);
+				socket.connect(address, (int) Math.min(attemptMillis, left));
 				connected = true;
 				return socket;
 			}
 			catch (SocketTimeoutException ex) {
-				if (left <= patience) {
+				if (left <= attemptMillis) {
 					throw ex;
 				}
 			}

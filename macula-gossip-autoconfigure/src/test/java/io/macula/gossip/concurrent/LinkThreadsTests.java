@@ -30,7 +30,7 @@ class LinkThreadsTests {
 			assertThat(next.await(10, TimeUnit.SECONDS)).isTrue();
 			Awaitility.await().until(() -> output.getAll().contains("A task of 'test-timer' failed"));
 			assertThat(output).contains("java.lang.NoClassDefFoundError: gone");
-			assertThat(ThreadFaults.lately(begun)).startsWith("Thread 'test-timer' failed: ");
+			assertThat(ThreadFaults.recentFailure(begun)).startsWith("Thread 'test-timer' failed: ");
 		}
 		finally {
 			timer.shutdownNow();

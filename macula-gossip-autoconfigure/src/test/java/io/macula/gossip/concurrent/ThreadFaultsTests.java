@@ -15,39 +15,39 @@ class ThreadFaultsTests {
 
 	@Test
 	void anErrorIsToldWithItsThread() {
-		ThreadFaults.survived(new OutOfMemoryError("full"));
-		assertThat(ThreadFaults.lately(this.begun)).isEqualTo("Thread '%s' failed: java.lang.OutOfMemoryError: full",
+		ThreadFaults.recordIfError(new OutOfMemoryError("full"));
+		assertThat(ThreadFaults.recentFailure(this.begun)).isEqualTo("Thread '%s' failed: java.lang.OutOfMemoryError: full",
 				Thread.currentThread().getName());
-		assertThat(ThreadFaults.lately(System.nanoTime())).isNull();
+		assertThat(ThreadFaults.recentFailure(System.nanoTime())).isNull();
 	}
 
 	@Test
 	void anExceptionIsOneOnlyWhereNobodyElseCanHaveCausedIt() {
-		ThreadFaults.survived(new IllegalStateException("a stranger's"));
-		assertThat(ThreadFaults.lately(this.begun)).isNull();
-		ThreadFaults.failed(new IOException("Too many open files"));
-		assertThat(ThreadFaults.lately(this.begun)).endsWith("java.io.IOException: Too many open files");
+		ThreadFaults.recordIfError(new IllegalStateException("a stranger's"));
+		assertThat(ThreadFaults.recentFailure(this.begun)).isNull();
+		ThreadFaults.recordFailure(new IOException("Too many open files"));
+		assertThat(ThreadFaults.recentFailure(this.begun)).endsWith("java.io.IOException: Too many open files");
 	}
 
 	@Test
 	void aTaskThatEndsByAnErrorIsOneAndEndsByItAllTheSame() {
-		assertThatExceptionOfType(StackOverflowError.class).isThrownBy(() -> ThreadFaults.noting(() -> {
+		assertThatExceptionOfType(StackOverflowError.class).isThrownBy(() -> ThreadFaults.recordingErrors(() -> {
 			throw new StackOverflowError("deep");
 		}).run());
-		assertThat(ThreadFaults.lately(this.begun)).endsWith("java.lang.StackOverflowError: deep");
+		assertThat(ThreadFaults.recentFailure(this.begun)).endsWith("java.lang.StackOverflowError: deep");
 	}
 
 	@Test
 	void whatMustNotBeLeftUndoneIsDoneOnceThereIsMemory() {
 		AtomicInteger attempts = new AtomicInteger();
-		ThreadFaults.insist(() -> {
+		ThreadFaults.runUntilDone(() -> {
 			if (attempts.incrementAndGet() < 3) {
 				throw new OutOfMemoryError("full");
 			}
 		});
 		assertThat(attempts).hasValue(3);
-		assertThat(ThreadFaults.lately(this.begun)).endsWith("java.lang.OutOfMemoryError: full");
-		assertThatIllegalStateException().isThrownBy(() -> ThreadFaults.insist(() -> {
+		assertThat(ThreadFaults.recentFailure(this.begun)).endsWith("java.lang.OutOfMemoryError: full");
+		assertThatIllegalStateException().isThrownBy(() -> ThreadFaults.runUntilDone(() -> {
 			throw new IllegalStateException("it would be so each time");
 		}));
 	}

@@ -93,7 +93,7 @@ class GroupChannelTests {
 		InetSocketAddress ipv6 = new InetSocketAddress("ff15::6d61:6375", this.group.getPort());
 		try (GroupChannel channel = open(ipv6, 0, List.of("::1"));
 				GroupChannel other = open("127.0.0.1", Loopback.freePort())) {
-			assertThat(channel.look().problems()).isEmpty();
+			assertThat(channel.poll().problems()).isEmpty();
 			assertThat(channel.interfaces()).hasSize(1);
 			for (String address : List.of("::1", "127.0.0.1")) {
 				other.send(new InetSocketAddress(address, this.group.getPort()), bytes("hello"));
@@ -105,7 +105,7 @@ class GroupChannelTests {
 	@Test
 	void theInterfaceInUseIsTheOneAskedFor() throws Exception {
 		try (GroupChannel channel = open()) {
-			NetworkState network = channel.look();
+			NetworkState network = channel.poll();
 			assertThat(network.problems()).isEmpty();
 			assertThat(network.settled()).isTrue();
 			assertThat(network.addresses()).contains(InetAddress.getByName("127.0.0.1"));
@@ -113,7 +113,7 @@ class GroupChannelTests {
 				assertThat(used.address().getHostAddress()).isEqualTo("127.0.0.1");
 				assertThat(used.reason()).isEqualTo("configured as '127.0.0.1'");
 			});
-			assertThat(channel.look()).as("nothing changed").isEqualTo(network);
+			assertThat(channel.poll()).as("nothing changed").isEqualTo(network);
 		}
 	}
 
@@ -121,7 +121,7 @@ class GroupChannelTests {
 	void nothingIsSentOrReceivedOnAnInterfaceBeforeItIsUsed() throws Exception {
 		try (GroupChannel sender = open();
 				GroupChannel channel = GroupChannel.open(this.group, 0, Loopback.INTERFACES)) {
-			assertThat(channel.look().interfaces()).hasSize(1);
+			assertThat(channel.poll().interfaces()).hasSize(1);
 			assertThat(channel.interfaces()).isEmpty();
 			send(sender, "hello");
 			assertThat(receive(sender).text()).isEqualTo("hello");
@@ -129,7 +129,7 @@ class GroupChannelTests {
 			channel.receive(ByteBuffer.allocate(100), PATIENCE, (datagram, source, arrival, origin) -> {
 				throw new AssertionError("received before it was used");
 			});
-			channel.use();
+			channel.activate();
 			assertThat(receive(channel).text()).as("what came meanwhile is there").isEqualTo("hello");
 			assertThat(channel.interfaces()).hasSize(1);
 		}
@@ -139,7 +139,7 @@ class GroupChannelTests {
 	void anInterfaceThatIsNotThereIsAwaited() throws Exception {
 		try (GroupChannel channel = open("nosuch7", this.group.getPort())) {
 			assertThat(channel.interfaces()).isEmpty();
-			NetworkState network = channel.look();
+			NetworkState network = channel.poll();
 			assertThat(network.interfaces()).isEmpty();
 			assertThat(network.settled()).isFalse();
 			assertThat(network.problems()).singleElement().asString().contains("No active interface", "'nosuch7'");
@@ -224,8 +224,8 @@ class GroupChannelTests {
 
 	private static GroupChannel open(InetSocketAddress group, int ttl, List<String> wanted) {
 		GroupChannel channel = GroupChannel.open(group, ttl, wanted);
-		channel.look();
-		channel.use();
+		channel.poll();
+		channel.activate();
 		return channel;
 	}
 

@@ -24,18 +24,18 @@ class InterfaceBindingTests {
 
 	@Test
 	void keepsItsPlaceForAnotherReasonOnly() {
-		List<Object> place = binding("eth0", 2, "192.168.1.17", "configured").place();
-		assertThat(binding("eth0", 2, "192.168.1.17", "found").place()).isEqualTo(place);
-		assertThat(List.of(binding("eth1", 2, "192.168.1.17", "").place(),
-				binding("eth0", 3, "192.168.1.17", "").place(), binding("eth0", 2, "192.168.1.18", "").place()))
+		List<Object> place = binding("eth0", 2, "192.168.1.17", "configured").socketKey();
+		assertThat(binding("eth0", 2, "192.168.1.17", "found").socketKey()).isEqualTo(place);
+		assertThat(List.of(binding("eth1", 2, "192.168.1.17", "").socketKey(),
+				binding("eth0", 3, "192.168.1.17", "").socketKey(), binding("eth0", 2, "192.168.1.18", "").socketKey()))
 			.doesNotContain(place);
 	}
 
 	@Test
 	void keepsItsPlaceThoughTheSystemTellsTheScopeOfItsAddressOnlyNowAndThen() throws Exception {
 		byte[] address = IpLiteral.parse("fd00::17").getAddress();
-		assertThat(new InterfaceBinding("eth0", 2, Inet6Address.getByAddress(null, address, 2), "").place())
-			.isEqualTo(binding("eth0", 2, "fd00::17", "").place());
+		assertThat(new InterfaceBinding("eth0", 2, Inet6Address.getByAddress(null, address, 2), "").socketKey())
+			.isEqualTo(binding("eth0", 2, "fd00::17", "").socketKey());
 	}
 
 	private static InterfaceBinding binding(String name, int index, String address, String reason) {

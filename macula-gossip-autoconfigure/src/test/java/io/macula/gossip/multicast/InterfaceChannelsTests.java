@@ -46,7 +46,7 @@ class InterfaceChannelsTests {
 		assertThat(follow(loopback("another reason")).interfaces()).containsExactly(this.loopback);
 		assertThat(this.channels.inUse()).containsExactly(channel);
 		assertThat(this.channels.origin(channel.localAddress())).isEqualTo(new Origin(true, this.loopback));
-		assertThat(this.former.contain(channel.localAddress())).isFalse();
+		assertThat(this.former.contains(channel.localAddress())).isFalse();
 	}
 
 	@Test
@@ -57,7 +57,7 @@ class InterfaceChannelsTests {
 		assertThat(this.channels.inUse()).as("at once").isEmpty();
 		assertThatExceptionOfType(ClosedChannelException.class).isThrownBy(() -> before.send(new byte[1]));
 		assertThat(this.channels.origin(before.localAddress())).isEqualTo(Origin.OTHER);
-		assertThat(this.former.contain(before.localAddress())).as("its last announcement may still come back").isTrue();
+		assertThat(this.former.contains(before.localAddress())).as("its last announcement may still come back").isTrue();
 		assertThat(follow(this.loopback).problems()).isEmpty();
 		assertThat(this.channels.inUse()).doesNotContain(before).hasSize(1);
 	}
@@ -69,7 +69,7 @@ class InterfaceChannelsTests {
 		assertThat(this.channels.inUse()).isEmpty();
 		assertThat(this.channels.prepare(wanted, this.now).interfaces()).containsExactly(this.loopback);
 		assertThat(this.attempts).as("open already").hasSize(1);
-		this.channels.use();
+		this.channels.activate();
 		assertThat(this.channels.inUse()).hasSize(1);
 	}
 
@@ -113,7 +113,7 @@ class InterfaceChannelsTests {
 
 	private InterfaceBindings follow(InterfaceBinding binding) {
 		InterfaceBindings found = this.channels.prepare(new InterfaceBindings(List.of(binding), List.of()), this.now);
-		this.channels.use();
+		this.channels.activate();
 		return found;
 	}
 

@@ -18,11 +18,11 @@ class RecentLocalAddressesTests {
 		this.former.add(source(1));
 		this.now = Duration.ofSeconds(20).toNanos();
 		this.former.add(source(2));
-		assertThat(this.former.contain(source(1))).isTrue();
+		assertThat(this.former.contains(source(1))).isTrue();
 		this.now = Duration.ofSeconds(31).toNanos();
-		assertThat(this.former.contain(source(1))).as("the system may have given it to another").isFalse();
-		assertThat(this.former.contain(source(2))).isTrue();
-		assertThat(this.former.contain(source(3))).isFalse();
+		assertThat(this.former.contains(source(1))).as("the system may have given it to another").isFalse();
+		assertThat(this.former.contains(source(2))).isTrue();
+		assertThat(this.former.contains(source(3))).isFalse();
 	}
 
 	@Test
@@ -31,7 +31,7 @@ class RecentLocalAddressesTests {
 		this.now = Duration.ofSeconds(20).toNanos();
 		this.former.add(source(1));
 		this.now = Duration.ofSeconds(40).toNanos();
-		assertThat(this.former.contain(source(1))).isTrue();
+		assertThat(this.former.contains(source(1))).isTrue();
 	}
 
 	@Test
@@ -39,9 +39,9 @@ class RecentLocalAddressesTests {
 		for (int port = 1; port <= 33; port++) {
 			this.former.add(source(port));
 		}
-		assertThat(this.former.contain(source(1))).isFalse();
-		assertThat(this.former.contain(source(2))).isTrue();
-		assertThat(this.former.contain(source(33))).isTrue();
+		assertThat(this.former.contains(source(1))).isFalse();
+		assertThat(this.former.contains(source(2))).isTrue();
+		assertThat(this.former.contains(source(33))).isTrue();
 	}
 
 	private static InetSocketAddress source(int port) {

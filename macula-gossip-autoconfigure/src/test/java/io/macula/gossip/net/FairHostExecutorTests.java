@@ -178,8 +178,8 @@ class FairHostExecutorTests {
 		this.turns.submit(host, false, turn(name, true));
 	}
 
-	private FairHostExecutor.Turn turn(String name, boolean answers) {
-		return new FairHostExecutor.Turn() {
+	private FairHostExecutor.Task turn(String name, boolean answers) {
+		return new FairHostExecutor.Task() {
 
 			@Override
 			public boolean run() {

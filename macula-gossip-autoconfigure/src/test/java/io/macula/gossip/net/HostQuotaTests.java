@@ -15,7 +15,7 @@ class HostQuotaTests {
 	void aHostHasItsShareAndGivesItBack() throws Exception {
 		assertThat(take("10.0.0.1", 5)).isEqualTo(2);
 		assertThat(take("10.0.0.2", 5)).isEqualTo(2);
-		this.shares.giveBack(InetAddress.getByName("10.0.0.1"));
+		this.shares.release(InetAddress.getByName("10.0.0.1"));
 		assertThat(take("10.0.0.1", 5)).isOne();
 	}
 
@@ -25,7 +25,7 @@ class HostQuotaTests {
 			assertThat(take("10.0.0." + i, 2)).isEqualTo(2);
 		}
 		assertThat(take("10.0.0.5", 1)).isZero();
-		this.shares.giveBack(InetAddress.getByName("10.0.0.1"));
+		this.shares.release(InetAddress.getByName("10.0.0.1"));
 		assertThat(take("10.0.0.5", 1)).isOne();
 		this.shares.clear();
 		assertThat(take("10.0.0.6", 5)).isEqualTo(2);
@@ -39,14 +39,14 @@ class HostQuotaTests {
 		}
 		assertThat(taken).isEqualTo(4);
 		assertThat(take("2001:db8:0:1::1", 5)).isEqualTo(2);
-		this.shares.giveBack(InetAddress.getByName("2001:db8::1"));
+		this.shares.release(InetAddress.getByName("2001:db8::1"));
 		assertThat(take("2001:db8::9", 5)).isOne();
 	}
 
 	private int take(String address, int times) throws UnknownHostException {
 		int taken = 0;
 		for (int i = 0; i < times; i++) {
-			taken += this.shares.take(InetAddress.getByName(address)) ? 1 : 0;
+			taken += this.shares.tryAcquire(InetAddress.getByName(address)) ? 1 : 0;
 		}
 		return taken;
 	}

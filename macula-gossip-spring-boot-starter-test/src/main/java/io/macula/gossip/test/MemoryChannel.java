@@ -64,12 +64,12 @@ final class MemoryChannel implements AnnouncementChannel {
 	}
 
 	@Override
-	public NetworkState look() {
+	public NetworkState poll() {
 		return new NetworkState(List.of(this.binding.binding()), List.of(this.source.getAddress()), List.of(), true);
 	}
 
 	@Override
-	public void use() {
+	public void activate() {
 		// Nothing is sent before the service runs
 	}
 
@@ -84,7 +84,7 @@ final class MemoryChannel implements AnnouncementChannel {
 	}
 
 	@Override
-	public void answer(InetSocketAddress source, byte[] datagram) {
+	public void reply(InetSocketAddress source, byte[] datagram) {
 		send(source, datagram);
 	}
 
@@ -148,7 +148,7 @@ final class MemoryChannel implements AnnouncementChannel {
 	}
 
 	@Override
-	public boolean isChosen(InetAddress address) {
+	public boolean isSelected(InetAddress address) {
 		return true;
 	}
 

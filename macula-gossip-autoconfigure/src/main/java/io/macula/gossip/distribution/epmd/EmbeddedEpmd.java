@@ -104,7 +104,7 @@ public final class EmbeddedEpmd implements AutoCloseable {
 		finally {
 			if (!started) {
 				// Otherwise the port could stay bound forever without being served
-				ThreadFaults.insist(closing);
+				ThreadFaults.runUntilDone(closing);
 			}
 		}
 	}

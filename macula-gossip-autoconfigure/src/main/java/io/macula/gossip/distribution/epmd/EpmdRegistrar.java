@@ -171,7 +171,7 @@ public final class EpmdRegistrar implements AutoCloseable {
 	}
 
 	private void logFailure(Throwable failure) {
-		ThreadFaults.survived(failure);
+		ThreadFaults.recordIfError(failure);
 		try {
 			logger.warn("Failed to register '%s' with EPMD; retrying: %s".formatted(this.node.name(), failure));
 		}

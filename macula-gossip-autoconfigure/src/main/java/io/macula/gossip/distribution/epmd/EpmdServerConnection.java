@@ -113,7 +113,7 @@ final class EpmdServerConnection {
 
 	private boolean isLocal() {
 		try {
-			return LocalAddresses.contain(((InetSocketAddress) this.channel.getRemoteAddress()).getAddress());
+			return LocalAddresses.isLocal(((InetSocketAddress) this.channel.getRemoteAddress()).getAddress());
 		}
 		catch (IOException ex) {
 			return false;

@@ -118,7 +118,7 @@ final class EpmdServerLoop implements Runnable {
 		finally {
 			this.closed = true;
 			// A port that is bound but not served would break EPMD for the whole host
-			ThreadFaults.insist(this.closing);
+			ThreadFaults.runUntilDone(this.closing);
 		}
 	}
 
@@ -127,7 +127,7 @@ final class EpmdServerLoop implements Runnable {
 	 * detect that EPMD is gone, and one of them takes over the port.
 	 */
 	private static void failed(Throwable failure) {
-		ThreadFaults.survived(failure);
+		ThreadFaults.recordIfError(failure);
 		try {
 			logger.error("The embedded EPMD failed and has stopped", failure);
 		}
@@ -218,7 +218,7 @@ final class EpmdServerLoop implements Runnable {
 			if (this.pending.isEmpty()) {
 				// With pending connections, unauthenticated hosts may have caused the
 				// shortage
-				ThreadFaults.failed(ex);
+				ThreadFaults.recordFailure(ex);
 			}
 			int half = this.pending.size() / 2;
 			for (int i = 0; i <= half; i++) {

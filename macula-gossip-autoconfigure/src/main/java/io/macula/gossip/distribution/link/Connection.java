@@ -125,7 +125,7 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	 * can get through. Queries the operating system.
 	 */
 	boolean isCutOff() {
-		return this.closer instanceof Socket socket && LocalAddresses.lack(socket.getLocalAddress());
+		return this.closer instanceof Socket socket && LocalAddresses.isRemoved(socket.getLocalAddress());
 	}
 
 	public boolean isClosed() {

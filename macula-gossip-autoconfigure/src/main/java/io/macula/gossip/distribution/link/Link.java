@@ -146,7 +146,7 @@ public final class Link {
 		finally {
 			if (!started) {
 				this.closeReason.compareAndSet(null, "the link's threads could not be started");
-				ThreadFaults.insist(end);
+				ThreadFaults.runUntilDone(end);
 			}
 		}
 	}
@@ -384,7 +384,7 @@ public final class Link {
 	}
 
 	private void failed(String what, Throwable failure) {
-		ThreadFaults.survived(failure);
+		ThreadFaults.recordIfError(failure);
 		close(what + ": " + failure);
 		logger.error("Closed the %s: %s".formatted(this, what), failure);
 	}

@@ -124,7 +124,7 @@ public final class ListenerThread implements EpmdListener {
 	}
 
 	private static void log(Throwable failure) {
-		ThreadFaults.survived(failure);
+		ThreadFaults.recordIfError(failure);
 		try {
 			logger.warn("A link listener failed", failure);
 		}

@@ -133,13 +133,13 @@ final class Dialer {
 		}
 		catch (RuntimeException | Error ex) {
 			dial.end();
-			ThreadFaults.survived(ex);
+			ThreadFaults.recordIfError(ex);
 			this.table.fail(dial, ex.toString());
 		}
 	}
 
 	private void submit(Dial dial) {
-		FairHostExecutor.Turn turn = new FairHostExecutor.Turn() {
+		FairHostExecutor.Task turn = new FairHostExecutor.Task() {
 
 			@Override
 			public boolean run() {
@@ -204,7 +204,7 @@ final class Dialer {
 			this.table.fail(dial, String.valueOf(ex.getMessage()));
 		}
 		catch (RuntimeException | Error ex) {
-			ThreadFaults.survived(ex);
+			ThreadFaults.recordIfError(ex);
 			this.table.fail(dial, ex.toString());
 		}
 		catch (InterruptedException ex) {

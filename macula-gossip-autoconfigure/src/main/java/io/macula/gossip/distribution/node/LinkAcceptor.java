@@ -121,7 +121,7 @@ final class LinkAcceptor {
 			}
 			catch (IOException | RuntimeException | Error ex) {
 				if (!this.closed) {
-					ThreadFaults.failed(ex);
+					ThreadFaults.recordFailure(ex);
 					warn("failed to accept a connection", ex);
 					// Most likely too many open files, which an immediate retry does not
 					// fix
@@ -204,7 +204,7 @@ final class LinkAcceptor {
 		}
 		catch (RuntimeException | Error ex) {
 			QuietClose.close(socket);
-			ThreadFaults.survived(ex);
+			ThreadFaults.recordIfError(ex);
 			warn("failed during a handshake", ex);
 		}
 		finally {

@@ -32,20 +32,20 @@ final class NameCheck {
 	 */
 	@Nullable String objection(NodeName node, InetAddress remote) {
 		NamedHost host = new NamedHost(node.host());
-		if (host.isWritten(remote)) {
+		if (host.isLiteralOf(remote)) {
 			return null;
 		}
 		if (IpLiteral.parse(host.name()) != null) {
 			return problem(host, remote);
 		}
-		if (!this.lookUps.take(remote)) {
+		if (!this.lookUps.tryAcquire(remote)) {
 			return "too many host name lookups are in progress";
 		}
 		try {
 			return problem(host, remote);
 		}
 		finally {
-			this.lookUps.giveBack(remote);
+			this.lookUps.release(remote);
 		}
 	}
 

@@ -53,7 +53,7 @@ public final class CallbackExecutor {
 			this.pool.execute(task);
 		}
 		catch (RejectedExecutionException | OutOfMemoryError ex) {
-			ThreadFaults.survived(ex);
+			ThreadFaults.recordIfError(ex);
 			runInReserve(instead);
 		}
 	}

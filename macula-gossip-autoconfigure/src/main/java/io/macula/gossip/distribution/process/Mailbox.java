@@ -106,10 +106,10 @@ public final class Mailbox {
 		try {
 			// Retry on failure, or the mailbox would stay marked as running and never
 			// deliver again
-			this.executor.execute(() -> ThreadFaults.insist(this.turn));
+			this.executor.execute(() -> ThreadFaults.runUntilDone(this.turn));
 		}
 		catch (RuntimeException | OutOfMemoryError ex) {
-			ThreadFaults.survived(ex);
+			ThreadFaults.recordIfError(ex);
 			// The executor is shut down, or no more threads can be created
 			List<Delivery> lost;
 			synchronized (this.deliveries) {
@@ -148,7 +148,7 @@ public final class Mailbox {
 				delivery.deliver();
 			}
 			catch (RuntimeException | Error ex) {
-				ThreadFaults.survived(ex);
+				ThreadFaults.recordIfError(ex);
 				// Even logging the handler's failure failed, so nothing can be reported
 			}
 		}

@@ -150,7 +150,7 @@ public final class Diagnosis {
 				.add("The gossip loop has not run for %d ms: the TaskScheduler that it uses is blocked or shut down."
 					.formatted(Duration.ofNanos(now - this.lastTickAt).toMillis()));
 		}
-		String fault = ThreadFaults.lately(this.begunAt);
+		String fault = ThreadFaults.recentFailure(this.begunAt);
 		if (fault != null) {
 			problems.add(fault + ".");
 		}

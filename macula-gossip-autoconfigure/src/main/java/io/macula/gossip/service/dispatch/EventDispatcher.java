@@ -98,7 +98,7 @@ public final class EventDispatcher {
 			startDelivery();
 		}
 		catch (RuntimeException | OutOfMemoryError ex) {
-			ThreadFaults.survived(ex);
+			ThreadFaults.recordIfError(ex);
 			// Still no thread available
 		}
 	}
@@ -229,7 +229,7 @@ public final class EventDispatcher {
 				log(event, ex);
 			}
 			catch (RuntimeException | Error unlogged) {
-				ThreadFaults.survived(unlogged);
+				ThreadFaults.recordIfError(unlogged);
 				// Logging failed, so there is no way to report this
 			}
 		}

@@ -125,12 +125,12 @@ public final class ChallengeResponder {
 			return AnnouncementResult.PROOF;
 		}
 		HostRateLimiter budget = this.answered.contains(ask.nonce()) ? this.repeated : this.budget;
-		if (!budget.take(source.getAddress(), this.clock.getAsLong())) {
+		if (!budget.tryAcquire(source.getAddress(), this.clock.getAsLong())) {
 			return AnnouncementResult.LIMITED;
 		}
 		remember(ask.nonce());
 		try {
-			this.channel.answer(source, this.format.response(ask, port, this.node.incarnation()));
+			this.channel.reply(source, this.format.response(ask, port, this.node.incarnation()));
 		}
 		catch (IOException ex) {
 			// The sender retries

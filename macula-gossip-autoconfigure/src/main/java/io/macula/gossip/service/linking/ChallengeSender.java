@@ -67,14 +67,14 @@ final class ChallengeSender {
 	void send(byte[] question, InetAddress host, @Nullable InetSocketAddress socket, boolean again,
 			boolean everywhere) {
 		long now = this.clock.getAsLong();
-		boolean sent = socket != null && this.directBudget.take(host, now) && send(socket, question);
+		boolean sent = socket != null && this.directBudget.tryAcquire(host, now) && send(socket, question);
 		if (sent && !again) {
 			return;
 		}
-		if (this.portBudget.take(host, now)) {
+		if (this.portBudget.tryAcquire(host, now)) {
 			send(new InetSocketAddress(host, this.port), question);
 		}
-		if ((!sent || everywhere) && this.groupBudget.take(host, now)) {
+		if ((!sent || everywhere) && this.groupBudget.tryAcquire(host, now)) {
 			this.channel.sendToGroup(question);
 		}
 	}

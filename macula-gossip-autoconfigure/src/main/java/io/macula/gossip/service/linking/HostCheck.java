@@ -61,7 +61,7 @@ final class HostCheck {
 			return;
 		}
 		FairHostExecutor turns = (literal != null) ? this.comparisons : this.lookUps;
-		turns.submit(source, known, new FairHostExecutor.Turn() {
+		turns.submit(source, known, new FairHostExecutor.Task() {
 
 			@Override
 			public boolean run() {
@@ -100,7 +100,7 @@ final class HostCheck {
 			return;
 		}
 		catch (RuntimeException | Error ex) {
-			ThreadFaults.survived(ex);
+			ThreadFaults.recordIfError(ex);
 			answer.wrong(ConnectRefusal.UNKNOWN_HOST, "its host '" + node.host() + "' cannot be looked up: " + ex);
 			return;
 		}

@@ -193,7 +193,7 @@ public final class Links {
 			refused.accept(ConnectRefusal.NAME_TAKEN, "another node on this host has the same name as this node");
 			return;
 		}
-		ThreadFaults.noting(() -> this.rule.connect(member, linkPort, refused)).run();
+		ThreadFaults.recordingErrors(() -> this.rule.connect(member, linkPort, refused)).run();
 	}
 
 	/**
@@ -350,7 +350,7 @@ public final class Links {
 
 	private static ListeningScope scope(GossipSettings settings, AnnouncementChannel channel) {
 		return switch (settings.links().getListenOn()) {
-			case CHOSEN -> ListeningScope.of(channel::isChosen);
+			case CHOSEN -> ListeningScope.of(channel::isSelected);
 			case ALL -> ListeningScope.everywhere();
 		};
 	}

@@ -117,7 +117,7 @@ final class MetadataExchange {
 				boolean started = false;
 				try {
 					// If this task were lost, no later one would be submitted
-					this.executor.execute(() -> ThreadFaults.insist(this.telling));
+					this.executor.execute(() -> ThreadFaults.runUntilDone(this.telling));
 					started = true;
 				}
 				finally {

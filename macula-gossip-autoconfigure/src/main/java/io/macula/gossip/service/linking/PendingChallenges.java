@@ -124,7 +124,7 @@ final class PendingChallenges {
 		long until = this.clock.getAsLong() + this.tries * this.eachTry.toNanos() + LATE.toNanos();
 		Ask ask = new Ask(node, address, socket, nonce, until, answer, new HashSet<>());
 		synchronized (this.outstanding) {
-			if (!this.shares.take(address)) {
+			if (!this.shares.tryAcquire(address)) {
 				return false;
 			}
 			this.outstanding.put(ask.key(), ask);
@@ -267,7 +267,7 @@ final class PendingChallenges {
 			step.run();
 		}
 		catch (RuntimeException | Error ex) {
-			ThreadFaults.survived(ex);
+			ThreadFaults.recordIfError(ex);
 			boolean waited;
 			synchronized (this.outstanding) {
 				waited = isOutstanding(ask);
@@ -284,7 +284,7 @@ final class PendingChallenges {
 
 	private void remove(Ask ask) {
 		this.outstanding.remove(ask.key());
-		this.shares.giveBack(ask.address);
+		this.shares.release(ask.address);
 		this.due.remove(ask.address, ask.key());
 	}
 

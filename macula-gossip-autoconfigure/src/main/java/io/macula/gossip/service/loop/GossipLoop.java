@@ -295,7 +295,7 @@ public final class GossipLoop {
 	}
 
 	private void failed(Throwable failure) {
-		ThreadFaults.survived(failure);
+		ThreadFaults.recordIfError(failure);
 		this.reporting.warnings().note("Unexpected error in the gossip loop; continuing", failure);
 	}
 

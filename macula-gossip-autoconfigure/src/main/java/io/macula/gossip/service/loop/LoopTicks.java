@@ -133,11 +133,11 @@ final class LoopTicks {
 			}
 			Duration delay = Duration.ofNanos(Math.max(0, wanted.at() - this.time.getAsLong()));
 			Instant time = this.scheduler.getClock().instant().plus(delay);
-			this.future = this.scheduler.schedule(ThreadFaults.noting(() -> this.tick.accept(wanted.number())), time);
+			this.future = this.scheduler.schedule(ThreadFaults.recordingErrors(() -> this.tick.accept(wanted.number())), time);
 			this.lastRefused = false;
 		}
 		catch (RuntimeException | Error ex) {
-			ThreadFaults.survived(ex);
+			ThreadFaults.recordIfError(ex);
 			// The tick counts as lost. If the scheduler is shutting down, the loop is
 			// stopped next; otherwise the health indicator shows that it is not running.
 			long now = this.time.getAsLong();

@@ -34,7 +34,7 @@ public record PeerLookUps(Resolver resolver, Executor executor, Runnable resolve
 			});
 		}
 		catch (RuntimeException | Error ex) {
-			ThreadFaults.survived(ex);
+			ThreadFaults.recordIfError(ex);
 			// Retried at the next announcement
 			underWay.set(false);
 		}

@@ -103,7 +103,7 @@ final class NetworkMonitor implements Runnable {
 	}
 
 	private void log(Throwable failure) {
-		ThreadFaults.survived(failure);
+		ThreadFaults.recordIfError(failure);
 		try {
 			this.logger.error("Failed to check the network interfaces for changes; continuing", failure);
 		}

@@ -93,7 +93,7 @@ final class ReceivingThread implements Runnable {
 	}
 
 	private void tell(Throwable failure) {
-		ThreadFaults.survived(failure);
+		ThreadFaults.recordIfError(failure);
 		try {
 			this.receiver.receiveFailed(failure);
 		}

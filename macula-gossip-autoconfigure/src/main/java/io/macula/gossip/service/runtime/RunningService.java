@@ -112,7 +112,7 @@ public final class RunningService {
 		this.channel = settings.transport()
 			.openChannel(settings.group(), settings.ttl(), settings.interfaces(), settings.format());
 		try {
-			this.network = this.channel.look();
+			this.network = this.channel.poll();
 		}
 		catch (RuntimeException | Error ex) {
 			QuietClose.close(this.channel);
@@ -159,7 +159,7 @@ public final class RunningService {
 
 	private NetworkState look() {
 		this.channel.preferRoutesTo(this.peers.configuredAddresses());
-		return this.channel.look();
+		return this.channel.poll();
 	}
 
 	private void checkUnicast() {
@@ -244,7 +244,7 @@ public final class RunningService {
 			rename(now);
 		}
 		else {
-			this.channel.use();
+			this.channel.activate();
 			if (changed && current != null) {
 				current.networkChanged(found.interfaces());
 				if (!before.containsAll(found.interfaces())) {
@@ -319,7 +319,7 @@ public final class RunningService {
 				this.reporting.connectTimes().attach(links.node());
 			}
 			this.session = opening;
-			this.channel.use();
+			this.channel.activate();
 			opening.open(found.interfaces());
 			this.lastName = self;
 		}

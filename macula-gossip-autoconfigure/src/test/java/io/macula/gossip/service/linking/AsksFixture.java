@@ -81,8 +81,8 @@ abstract class AsksFixture {
 	@BeforeEach
 	void use() {
 		List.of(this.asking, this.asked).forEach((channel) -> {
-			channel.look();
-			channel.use();
+			channel.poll();
+			channel.activate();
 		});
 		this.threads.forEach(Thread::start);
 	}
@@ -179,7 +179,7 @@ abstract class AsksFixture {
 
 	private void answer(GroupChannel channel, Decoded.Challenge ask, InetSocketAddress source) {
 		try {
-			channel.answer(source, this.format.response(ask, 4711, 17));
+			channel.reply(source, this.format.response(ask, 4711, 17));
 		}
 		catch (IOException ex) {
 			throw new IllegalStateException(ex);
