@@ -35,7 +35,7 @@ public final class ChallengeResponder {
 	/**
 	 * Number of nonces kept to recognize repeated challenges.
 	 */
-	private static final int REMEMBERED = 4096;
+	private static final int MAX_NONCES = 4096;
 
 	private final ChallengeFormat format;
 
@@ -49,18 +49,18 @@ public final class ChallengeResponder {
 
 	private final AnnouncementChannel channel;
 
-	private final @Nullable PendingChallenges asks;
+	private final @Nullable PendingChallenges pending;
 
 	private final LongSupplier clock;
 
-	private final HostRateLimiter budget;
+	private final HostRateLimiter limiter;
 
-	private final HostRateLimiter repeated;
+	private final HostRateLimiter replayLimiter;
 
 	/**
 	 * The nonces of the most recently answered challenges.
 	 */
-	private final Set<String> answered = new LinkedHashSet<>();
+	private final Set<String> answeredNonces = new LinkedHashSet<>();
 
 	/**
 	 * Create a responder.
@@ -69,21 +69,21 @@ public final class ChallengeResponder {
 	 * @param linkPort supplies the TCP port for links, or 0 if none is offered
 	 * @param node supplies this node's incarnation
 	 * @param channel the channel that receives challenges and sends responses
-	 * @param asks the challenges that this node sent before dialling; {@code null} in an open cluster
+	 * @param pending the challenges that this node sent before dialling; {@code null} in an open cluster
 	 * @param clock a monotonic clock, in nanoseconds
 	 */
 	ChallengeResponder(ChallengeFormat format, NodeName self, IntSupplier linkPort, LinkLayer node, AnnouncementChannel channel,
-			@Nullable PendingChallenges asks, LongSupplier clock) {
+			@Nullable PendingChallenges pending, LongSupplier clock) {
 		this.format = format;
 		this.decoder = format.newDecoder();
 		this.self = self;
 		this.linkPort = linkPort;
 		this.node = node;
 		this.channel = channel;
-		this.asks = asks;
+		this.pending = pending;
 		this.clock = clock;
-		this.budget = new HostRateLimiter(PER_SECOND_AND_HOST, PER_SECOND, clock.getAsLong());
-		this.repeated = new HostRateLimiter(REPEATED_PER_SECOND_AND_HOST, REPEATED_PER_SECOND, clock.getAsLong());
+		this.limiter = new HostRateLimiter(PER_SECOND_AND_HOST, PER_SECOND, clock.getAsLong());
+		this.replayLimiter = new HostRateLimiter(REPEATED_PER_SECOND_AND_HOST, REPEATED_PER_SECOND, clock.getAsLong());
 	}
 
 	/**
@@ -97,40 +97,40 @@ public final class ChallengeResponder {
 	public @Nullable AnnouncementResult received(byte[] buffer, int length, InetSocketAddress source,
 			BiConsumer<NodeName, InetSocketAddress> alive) {
 		Decoded decoded = this.decoder.decode(buffer, length);
-		if (decoded instanceof Decoded.Challenge ask) {
-			return asked(ask, source);
+		if (decoded instanceof Decoded.Challenge challenge) {
+			return respond(challenge, source);
 		}
-		if (decoded instanceof Decoded.Response proof) {
-			if (this.asks != null) {
-				this.asks.answered(proof, source.getAddress());
+		if (decoded instanceof Decoded.Response response) {
+			if (this.pending != null) {
+				this.pending.responseReceived(response, source.getAddress());
 			}
-			alive.accept(proof.node(), source);
+			alive.accept(response.node(), source);
 			return AnnouncementResult.PROOF;
 		}
-		return (this.asks != null && decoded instanceof Decoded.Refusal refusal) ? Refusals.result(refusal) : null;
+		return (this.pending != null && decoded instanceof Decoded.Refusal refusal) ? Refusals.result(refusal) : null;
 	}
 
 	/**
 	 * Retry some unanswered challenges. Called after each round of reading the queued datagrams.
 	 */
 	public void roundEnded() {
-		if (this.asks != null) {
-			this.asks.repeatSome();
+		if (this.pending != null) {
+			this.pending.retrySome();
 		}
 	}
 
-	private AnnouncementResult asked(Decoded.Challenge ask, InetSocketAddress source) {
+	private AnnouncementResult respond(Decoded.Challenge challenge, InetSocketAddress source) {
 		int port = this.linkPort.getAsInt();
-		if (!ask.node().equals(this.self) || port == 0) {
+		if (!challenge.node().equals(this.self) || port == 0) {
 			return AnnouncementResult.PROOF;
 		}
-		HostRateLimiter budget = this.answered.contains(ask.nonce()) ? this.repeated : this.budget;
-		if (!budget.tryAcquire(source.getAddress(), this.clock.getAsLong())) {
+		HostRateLimiter limiter = this.answeredNonces.contains(challenge.nonce()) ? this.replayLimiter : this.limiter;
+		if (!limiter.tryAcquire(source.getAddress(), this.clock.getAsLong())) {
 			return AnnouncementResult.LIMITED;
 		}
-		remember(ask.nonce());
+		remember(challenge.nonce());
 		try {
-			this.channel.reply(source, this.format.response(ask, port, this.node.incarnation()));
+			this.channel.reply(source, this.format.response(challenge, port, this.node.incarnation()));
 		}
 		catch (IOException ex) {
 			// The sender retries
@@ -139,8 +139,8 @@ public final class ChallengeResponder {
 	}
 
 	private void remember(String nonce) {
-		if (this.answered.add(nonce) && this.answered.size() > REMEMBERED) {
-			Iterator<String> oldest = this.answered.iterator();
+		if (this.answeredNonces.add(nonce) && this.answeredNonces.size() > MAX_NONCES) {
+			Iterator<String> oldest = this.answeredNonces.iterator();
 			oldest.next();
 			oldest.remove();
 		}

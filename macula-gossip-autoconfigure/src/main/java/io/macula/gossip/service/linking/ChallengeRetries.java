@@ -18,14 +18,14 @@ final class ChallengeRetries {
 	/**
 	 * One in this many queued challenges is retried per round, and at least one, so that thousands of retries do not take thousands of rounds.
 	 */
-	static final int ONE_IN = 64;
+	static final int BATCH_DIVISOR = 64;
 
 	private final AnnouncementChannel channel;
 
 	/**
 	 * The retries of each host, with the next host to serve first. The map is access-ordered so that moving a host to the back allocates nothing; running out of memory there would lose its retries. As a side effect, adding or removing a retry also moves its host to the back.
 	 */
-	private final Map<InetAddress, Deque<Question>> hosts = new LinkedHashMap<>(16, 0.75f, true);
+	private final Map<InetAddress, Deque<Retry>> hosts = new LinkedHashMap<>(16, 0.75f, true);
 
 	private volatile int size;
 
@@ -37,27 +37,27 @@ final class ChallengeRetries {
 	 * Queue a retry.
 	 * @param host the address that the node's announcement came from
 	 * @param nonce the identifier of the challenge
-	 * @param repeated whether the challenge was retried before. If so, it goes to the front of its host's queue, so that some challenges still try every route when there is not enough time for all
-	 * @param repeat sends the retry
+	 * @param retried whether the challenge was retried before. If so, it goes to the front of its host's queue, so that some challenges still try every route when there is not enough time for all
+	 * @param action sends the retry
 	 */
-	synchronized void add(InetAddress host, String nonce, boolean repeated, Runnable repeat) {
-		Question question = new Question(nonce, repeat);
-		Deque<Question> questions = this.hosts.computeIfAbsent(host, (key) -> new LinkedList<>());
-		if (repeated) {
-			questions.addFirst(question);
+	synchronized void add(InetAddress host, String nonce, boolean retried, Runnable action) {
+		Retry retry = new Retry(nonce, action);
+		Deque<Retry> retries = this.hosts.computeIfAbsent(host, (key) -> new LinkedList<>());
+		if (retried) {
+			retries.addFirst(retry);
 		}
 		else {
-			questions.addLast(question);
+			retries.addLast(retry);
 		}
 		this.size++;
 		this.channel.wakeUp();
 	}
 
 	synchronized void remove(InetAddress host, String nonce) {
-		Deque<Question> questions = this.hosts.get(host);
-		if (questions != null && questions.removeIf((question) -> question.nonce.equals(nonce))) {
+		Deque<Retry> retries = this.hosts.get(host);
+		if (retries != null && retries.removeIf((retry) -> retry.nonce.equals(nonce))) {
 			this.size--;
-			if (questions.isEmpty()) {
+			if (retries.isEmpty()) {
 				this.hosts.remove(host);
 			}
 		}
@@ -66,11 +66,11 @@ final class ChallengeRetries {
 	/**
 	 * Send a few retries. If more are due, the next round does not wait for datagrams.
 	 */
-	void repeatSome() {
-		for (int left = this.size; left > 0; left -= ONE_IN) {
-			Question question = poll();
-			if (question != null) {
-				question.repeat.run();
+	void retrySome() {
+		for (int left = this.size; left > 0; left -= BATCH_DIVISOR) {
+			Retry retry = poll();
+			if (retry != null) {
+				retry.action.run();
 			}
 		}
 		if (this.size > 0) {
@@ -78,24 +78,24 @@ final class ChallengeRetries {
 		}
 	}
 
-	private synchronized @Nullable Question poll() {
+	private synchronized @Nullable Retry poll() {
 		if (this.hosts.isEmpty()) {
 			return null;
 		}
 		InetAddress host = this.hosts.keySet().iterator().next();
-		Deque<Question> questions = Objects.requireNonNull(this.hosts.get(host));
-		Question question = questions.poll();
+		Deque<Retry> retries = Objects.requireNonNull(this.hosts.get(host));
+		Retry retry = retries.poll();
 		// The queue is empty if add() ran out of memory
-		if (question != null) {
+		if (retry != null) {
 			this.size--;
 		}
-		if (questions.isEmpty()) {
+		if (retries.isEmpty()) {
 			this.hosts.remove(host);
 		}
-		return question;
+		return retry;
 	}
 
-	private record Question(String nonce, Runnable repeat) {
+	private record Retry(String nonce, Runnable action) {
 
 	}
 

@@ -24,9 +24,9 @@ final class ChallengeSender {
 	/**
 	 * Limit for challenges sent to the cluster's port on a host and, separately, for those multicast on behalf of that host.
 	 */
-	static final int WIDER_PER_SECOND_AND_HOST = 16;
+	static final int FALLBACK_PER_SECOND_AND_HOST = 16;
 
-	private static final int WIDER_PER_SECOND = 64;
+	private static final int FALLBACK_PER_SECOND = 64;
 
 	private final AnnouncementChannel channel;
 
@@ -34,11 +34,11 @@ final class ChallengeSender {
 
 	private final LongSupplier clock;
 
-	private final HostRateLimiter directBudget;
+	private final HostRateLimiter directLimiter;
 
-	private final HostRateLimiter portBudget;
+	private final HostRateLimiter portLimiter;
 
-	private final HostRateLimiter groupBudget;
+	private final HostRateLimiter groupLimiter;
 
 	/**
 	 * Create a sender.
@@ -51,40 +51,40 @@ final class ChallengeSender {
 		this.port = port;
 		this.clock = clock;
 		long now = clock.getAsLong();
-		this.directBudget = new HostRateLimiter(DIRECT_PER_SECOND_AND_HOST, DIRECT_PER_SECOND, now);
-		this.portBudget = new HostRateLimiter(WIDER_PER_SECOND_AND_HOST, WIDER_PER_SECOND, now);
-		this.groupBudget = new HostRateLimiter(WIDER_PER_SECOND_AND_HOST, WIDER_PER_SECOND, now);
+		this.directLimiter = new HostRateLimiter(DIRECT_PER_SECOND_AND_HOST, DIRECT_PER_SECOND, now);
+		this.portLimiter = new HostRateLimiter(FALLBACK_PER_SECOND_AND_HOST, FALLBACK_PER_SECOND, now);
+		this.groupLimiter = new HostRateLimiter(FALLBACK_PER_SECOND_AND_HOST, FALLBACK_PER_SECOND, now);
 	}
 
 	/**
 	 * Send a challenge.
-	 * @param question the encoded challenge
+	 * @param challenge the encoded challenge
 	 * @param host the address that the node's announcement came from
 	 * @param socket the source socket of the node's announcements, or {@code null} if unknown
-	 * @param again whether this is a retry
-	 * @param everywhere whether to send it to the multicast group as well
+	 * @param retry whether this is a retry
+	 * @param alsoMulticast whether to send it to the multicast group as well
 	 */
-	void send(byte[] question, InetAddress host, @Nullable InetSocketAddress socket, boolean again,
-			boolean everywhere) {
+	void send(byte[] challenge, InetAddress host, @Nullable InetSocketAddress socket, boolean retry,
+			boolean alsoMulticast) {
 		long now = this.clock.getAsLong();
-		boolean sent = socket != null && this.directBudget.tryAcquire(host, now) && send(socket, question);
-		if (sent && !again) {
+		boolean sent = socket != null && this.directLimiter.tryAcquire(host, now) && send(socket, challenge);
+		if (sent && !retry) {
 			return;
 		}
-		if (this.portBudget.tryAcquire(host, now)) {
-			send(new InetSocketAddress(host, this.port), question);
+		if (this.portLimiter.tryAcquire(host, now)) {
+			send(new InetSocketAddress(host, this.port), challenge);
 		}
-		if ((!sent || everywhere) && this.groupBudget.tryAcquire(host, now)) {
-			this.channel.sendToGroup(question);
+		if ((!sent || alsoMulticast) && this.groupLimiter.tryAcquire(host, now)) {
+			this.channel.sendToGroup(challenge);
 		}
 	}
 
 	/**
 	 * Send by unicast. This fails if there is no route to the node, which multicast may still reach.
 	 */
-	private boolean send(InetSocketAddress to, byte[] question) {
+	private boolean send(InetSocketAddress to, byte[] challenge) {
 		try {
-			this.channel.send(to, question);
+			this.channel.send(to, challenge);
 			return true;
 		}
 		catch (IOException ex) {

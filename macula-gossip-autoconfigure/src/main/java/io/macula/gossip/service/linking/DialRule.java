@@ -33,29 +33,29 @@ final class DialRule {
 
 	private final boolean authenticated;
 
-	private final @Nullable PendingChallenges asks;
+	private final @Nullable PendingChallenges challenges;
 
 	private final List<CookieChoice.Key> keys;
 
-	private final PreviouslyLinkedNodes former;
+	private final PreviouslyLinkedNodes previous;
 
 	/**
 	 * Create a rule.
 	 * @param settings the settings
 	 * @param self the name of this node
 	 * @param node the link layer that dials
-	 * @param asks sends challenges; {@code null} if there is no key
+	 * @param challenges sends challenges; {@code null} if there is no key
 	 * @param keys the accepted keys, indexed by the key number in a response
 	 */
-	DialRule(GossipSettings settings, NodeName self, LinkLayer node, @Nullable PendingChallenges asks, List<CookieChoice.Key> keys) {
+	DialRule(GossipSettings settings, NodeName self, LinkLayer node, @Nullable PendingChallenges challenges, List<CookieChoice.Key> keys) {
 		this.self = self;
 		this.node = node;
 		this.hosts = new HostCheck(settings.transport(), settings.threads());
 		this.connectTo = settings.links().getConnectTo();
 		this.authenticated = settings.authenticated();
-		this.asks = (this.connectTo != ConnectTo.ANNOUNCED) ? asks : null;
+		this.challenges = (this.connectTo != ConnectTo.ANNOUNCED) ? challenges : null;
 		this.keys = keys;
-		this.former = new PreviouslyLinkedNodes(settings.membership().maxNodes());
+		this.previous = new PreviouslyLinkedNodes(settings.membership().maxNodes());
 	}
 
 	/**
@@ -71,24 +71,24 @@ final class DialRule {
 			this.node.connect(name, null);
 			return;
 		}
-		NodeLink former = this.former.unproven(name);
-		if (this.asks != null && former != null && this.connectTo == ConnectTo.PROVEN) {
-			connect(name, Destination.at(former.remote()).proving(former.cookie()));
+		NodeLink previous = this.previous.linkWithoutChallenge(name);
+		if (this.challenges != null && previous != null && this.connectTo == ConnectTo.PROVEN) {
+			connect(name, Destination.at(previous.remote()).proving(previous.cookie()));
 		}
-		else if (this.asks == null && this.authenticated) {
+		else if (this.challenges == null && this.authenticated) {
 			connect(name, Destination.heardAt(member.address()));
 		}
 		else {
-			boolean known = this.former.wasLinked(name, member.address());
-			this.hosts.check(name, member.address(), known, new HostCheck.Answer() {
+			boolean known = this.previous.wasLinked(name, member.address());
+			this.hosts.check(name, member.address(), known, new HostCheck.Callback() {
 
 				@Override
-				public void right(InetAddress address) {
-					located(member, address, linkPort, refused);
+				public void verified(InetAddress address) {
+					hostVerified(member, address, linkPort, refused);
 				}
 
 				@Override
-				public void wrong(ConnectRefusal reason, String problem) {
+				public void rejected(ConnectRefusal reason, String problem) {
 					String shortName = (reason != ConnectRefusal.LIMITED)
 							? UnansweredChallenge.shortNameCause(name, DialRule.this.self) : null;
 					refused.accept(reason,
@@ -104,9 +104,9 @@ final class DialRule {
 	 * @param link the link
 	 */
 	void linked(NodeLink link) {
-		this.former.linked(link);
-		if (this.asks != null) {
-			this.asks.cancel(link.node());
+		this.previous.linked(link);
+		if (this.challenges != null) {
+			this.challenges.cancel(link.node());
 		}
 	}
 
@@ -115,11 +115,11 @@ final class DialRule {
 	 * @param member the node
 	 */
 	void up(Member member) {
-		PendingChallenges asks = this.asks;
-		if (asks != null && this.former.unproven(member.name()) != null) {
-			asks.ask(member.name(), member.address(), member.source(), (proof, source) -> {
-				if (asks.settle(proof)) {
-					this.former.canProve(member.name());
+		PendingChallenges challenges = this.challenges;
+		if (challenges != null && this.previous.linkWithoutChallenge(member.name()) != null) {
+			challenges.challenge(member.name(), member.address(), member.source(), (response, source) -> {
+				if (challenges.complete(response)) {
+					this.previous.markSupportsChallenges(member.name());
 				}
 			});
 		}
@@ -130,18 +130,18 @@ final class DialRule {
 	}
 
 	private void connect(NodeName name, Destination destination) {
-		boolean known = this.former.wasLinked(name, destination.address());
+		boolean known = this.previous.wasLinked(name, destination.address());
 		this.node.connect(name, destination.known(known));
 	}
 
-	private void located(Member member, InetAddress address, int linkPort, BiConsumer<ConnectRefusal, String> refused) {
-		PendingChallenges asks = this.asks;
-		if (asks == null) {
+	private void hostVerified(Member member, InetAddress address, int linkPort, BiConsumer<ConnectRefusal, String> refused) {
+		PendingChallenges challenges = this.challenges;
+		if (challenges == null) {
 			connect(member.name(), (linkPort != 0 && this.keys.isEmpty()) ? Destination.at(address, linkPort, 0)
 					: Destination.at(address));
 		}
-		else if (!asks.ask(member.name(), member.address(), member.source(),
-				new ProofAnswer(asks, member, address, refused))) {
+		else if (!challenges.challenge(member.name(), member.address(), member.source(),
+				new ResponseHandler(challenges, member, address, refused))) {
 			refused.accept(ConnectRefusal.LIMITED, "too many challenges are outstanding");
 		}
 	}
@@ -149,9 +149,9 @@ final class DialRule {
 	/**
 	 * Connects to a node whose response comes from the host in its name. A response from another address may come from an attacker who relays challenges and responses.
 	 */
-	private final class ProofAnswer implements PendingChallenges.Answer {
+	private final class ResponseHandler implements PendingChallenges.Callback {
 
-		private final PendingChallenges asks;
+		private final PendingChallenges challenges;
 
 		private final Member member;
 
@@ -159,52 +159,52 @@ final class DialRule {
 
 		private final BiConsumer<ConnectRefusal, String> refused;
 
-		private volatile @Nullable String elsewhere;
+		private volatile @Nullable String wrongHostProblem;
 
-		private ProofAnswer(PendingChallenges asks, Member member, InetAddress host, BiConsumer<ConnectRefusal, String> refused) {
-			this.asks = asks;
+		private ResponseHandler(PendingChallenges challenges, Member member, InetAddress host, BiConsumer<ConnectRefusal, String> refused) {
+			this.challenges = challenges;
 			this.member = member;
 			this.host = host;
 			this.refused = refused;
 		}
 
 		@Override
-		public void proven(Decoded.Response proof, InetAddress source) {
+		public void responded(Decoded.Response response, InetAddress source) {
 			NodeName name = this.member.name();
-			DialRule.this.former.canProve(name);
+			DialRule.this.previous.markSupportsChallenges(name);
 			if (source.equals(this.host)) {
-				connect(proof, source);
+				connect(response, source);
 				return;
 			}
-			boolean known = DialRule.this.former.wasLinked(name, source);
-			DialRule.this.hosts.check(name, source, known, new HostCheck.Answer() {
+			boolean known = DialRule.this.previous.wasLinked(name, source);
+			DialRule.this.hosts.check(name, source, known, new HostCheck.Callback() {
 
 				@Override
-				public void right(InetAddress address) {
-					connect(proof, address);
+				public void verified(InetAddress address) {
+					connect(response, address);
 				}
 
 				@Override
-				public void wrong(ConnectRefusal reason, String problem) {
-					ProofAnswer.this.elsewhere = problem;
+				public void rejected(ConnectRefusal reason, String problem) {
+					ResponseHandler.this.wrongHostProblem = problem;
 				}
 
 			});
 		}
 
-		private void connect(Decoded.Response proof, InetAddress address) {
-			if (this.asks.settle(proof)) {
-				Cookie cookie = DialRule.this.keys.get(proof.key()).cookie();
-				DialRule.this.connect(proof.node(),
-						Destination.at(address, proof.port(), proof.incarnation()).proving(cookie));
+		private void connect(Decoded.Response response, InetAddress address) {
+			if (this.challenges.complete(response)) {
+				Cookie cookie = DialRule.this.keys.get(response.key()).cookie();
+				DialRule.this.connect(response.node(),
+						Destination.at(address, response.port(), response.incarnation()).proving(cookie));
 			}
 		}
 
 		@Override
-		public void silent() {
-			String elsewhere = this.elsewhere;
-			if (elsewhere != null) {
-				this.refused.accept(ConnectRefusal.WRONG_HOST, elsewhere);
+		public void timedOut() {
+			String wrongHostProblem = this.wrongHostProblem;
+			if (wrongHostProblem != null) {
+				this.refused.accept(ConnectRefusal.WRONG_HOST, wrongHostProblem);
 				return;
 			}
 			this.refused.accept(ConnectRefusal.UNPROVEN,

@@ -51,28 +51,28 @@ final class HostCheck {
 	 * @param node the node named in the datagram
 	 * @param source the source address
 	 * @param known whether the node was linked at that address before, which gives the check priority
-	 * @param answer receives the address to dial, or the reason for a refusal
+	 * @param callback receives the address to dial, or the reason for a refusal
 	 */
-	void check(NodeName node, InetAddress source, boolean known, Answer answer) {
+	void check(NodeName node, InetAddress source, boolean known, Callback callback) {
 		// Drop the scope: resolving its interface would query the operating system
 		InetAddress literal = IpLiteral.parse(IpLiteral.withoutScope(node.host()));
 		if (source.equals(literal)) {
-			answer.right(source);
+			callback.verified(source);
 			return;
 		}
-		FairHostExecutor turns = (literal != null) ? this.comparisons : this.lookUps;
-		turns.submit(source, known, new FairHostExecutor.Task() {
+		FairHostExecutor executor = (literal != null) ? this.comparisons : this.lookUps;
+		executor.submit(source, known, new FairHostExecutor.Task() {
 
 			@Override
 			public boolean run() {
 				long begun = System.nanoTime();
-				lookUp(node, source, answer);
+				lookUp(node, source, callback);
 				return System.nanoTime() - begun < SLOW_NANOS;
 			}
 
 			@Override
 			public void dropped(String reason) {
-				answer.wrong(ConnectRefusal.LIMITED,
+				callback.rejected(ConnectRefusal.LIMITED,
 						"its host '%s' was not looked up: %s".formatted(node.host(), reason));
 			}
 
@@ -86,7 +86,7 @@ final class HostCheck {
 		this.comparers.shutdownNow();
 	}
 
-	private void lookUp(NodeName node, InetAddress source, Answer answer) {
+	private void lookUp(NodeName node, InetAddress source, Callback callback) {
 		InetAddress[] addresses;
 		@Nullable InetAddress address;
 		try {
@@ -94,21 +94,21 @@ final class HostCheck {
 			address = NamedHost.choose(addresses, source);
 		}
 		catch (UnknownHostException ex) {
-			answer.wrong(ConnectRefusal.UNKNOWN_HOST,
+			callback.rejected(ConnectRefusal.UNKNOWN_HOST,
 					"its host '%s' does not resolve: add it to DNS or the hosts file, or name the node by its address"
 						.formatted(node.host()));
 			return;
 		}
 		catch (RuntimeException | Error ex) {
 			ThreadFaults.recordIfError(ex);
-			answer.wrong(ConnectRefusal.UNKNOWN_HOST, "its host '" + node.host() + "' cannot be looked up: " + ex);
+			callback.rejected(ConnectRefusal.UNKNOWN_HOST, "its host '" + node.host() + "' cannot be looked up: " + ex);
 			return;
 		}
 		if (address != null) {
-			answer.right(address);
+			callback.verified(address);
 		}
 		else {
-			answer.wrong(ConnectRefusal.WRONG_HOST,
+			callback.rejected(ConnectRefusal.WRONG_HOST,
 					"its announcement came from %s, but its host '%s' is %s. Likely causes: 1) it is named by the wrong interface: set macula.gossip.interfaces on that node; 2) it is behind NAT: set macula.gossip.advertised-host on it, and list its published UDP port in macula.gossip.peers"
 						.formatted(source.getHostAddress(), node.host(), addresses[0].getHostAddress()));
 		}
@@ -117,11 +117,11 @@ final class HostCheck {
 	/**
 	 * Receives the result of a check.
 	 */
-	interface Answer {
+	interface Callback {
 
-		void right(InetAddress address);
+		void verified(InetAddress address);
 
-		void wrong(ConnectRefusal reason, String problem);
+		void rejected(ConnectRefusal reason, String problem);
 
 	}
 

@@ -48,20 +48,20 @@ public final class Links {
 
 	private final AnnouncementChannel channel;
 
-	private final MetadataExchange introductions;
+	private final MetadataExchange metadataExchange;
 
 	/**
 	 * The format of UDP challenges; {@code null} if the transport does not use sockets.
 	 */
-	private final @Nullable ChallengeFormat questions;
+	private final @Nullable ChallengeFormat challengeFormat;
 
-	private final @Nullable PendingChallenges asks;
+	private final @Nullable PendingChallenges challenges;
 
-	private final @Nullable ChallengeResponder proofs;
+	private final @Nullable ChallengeResponder responder;
 
 	private final DialRule rule;
 
-	private final @Nullable PeerExchange exchange;
+	private final @Nullable PeerExchange peerExchange;
 
 	private final StalledLinks stalls;
 
@@ -120,23 +120,23 @@ public final class Links {
 			.createLinks(new DistributionSettings(self, cookies.cookies(), settings.links(), limits(settings),
 					this.handlers, cookies.open(), scope(settings, channel), settings.environment()), listener);
 		ChallengeFormat format = settings.transport().requiresChallenge() ? new ChallengeFormat(cookies.secrets()) : null;
-		this.questions = format;
-		this.asks = (format != null && !cookies.keys().isEmpty()) ? new PendingChallenges(format, channel, this.groupPort,
+		this.challengeFormat = format;
+		this.challenges = (format != null && !cookies.keys().isEmpty()) ? new PendingChallenges(format, channel, this.groupPort,
 				settings.threads().timer("gossip-" + settings.cluster() + "-ask"), reporting.warnings()) : null;
-		this.proofs = (format != null) ? new ChallengeResponder(format, self, this::port, this.node, channel, this.asks,
+		this.responder = (format != null) ? new ChallengeResponder(format, self, this::port, this.node, channel, this.challenges,
 				settings.transport()::nanoTime) : null;
-		this.rule = new DialRule(settings, self, this.node, this.asks, cookies.keys());
-		this.exchange = (settings.peerExchange() && !settings.open() && format != null)
+		this.rule = new DialRule(settings, self, this.node, this.challenges, cookies.keys());
+		this.peerExchange = (settings.peerExchange() && !settings.open() && format != null)
 				? new PeerExchange(settings, self, this.node, learned, announceSoon) : null;
 		this.stalls = new StalledLinks(settings, this.node, reporting.warnings());
-		this.introductions = new MetadataExchange(
+		this.metadataExchange = new MetadataExchange(
 				settings.threads().pool("gossip-" + settings.cluster() + "-metadata", 1, Integer.MAX_VALUE),
-				settings.applicationName(), local::metadata, this::introduce,
+				settings.applicationName(), local::metadata, this::sendMetadata,
 				(failure) -> reporting.warnings()
 					.note("Failed to read local metadata; sending the previous values", failure),
 				settings.transport()::tracked);
 		this.node.register(ReservedNames.METADATA, (message) -> Metadata.isRequest(message.body())
-				? Metadata.message(self, this.introductions.ask()) : null);
+				? Metadata.message(self, this.metadataExchange.readMetadata()) : null);
 		this.node.register(ReservedNames.DRAINED, (message) -> {
 			if (message.body() instanceof IntegerTerm serial && serial.isLong()) {
 				this.acknowledgements.acknowledged(message.node(), serial.longValue());
@@ -145,18 +145,18 @@ public final class Links {
 		});
 	}
 
-	private void introduce(NodeName to, PublishedMetadata introduction) {
+	private void sendMetadata(NodeName to, PublishedMetadata metadata) {
 		// Read and queue the readiness in one step, or an older value could be sent last
 		synchronized (this.sending) {
 			this.node.tell(to, ReservedNames.METADATA,
 					this.acknowledgements.takesReadiness(to)
-							? Metadata.message(this.self, introduction, this.local.readiness())
-							: Metadata.message(this.self, introduction));
+							? Metadata.message(this.self, metadata, this.local.readiness())
+							: Metadata.message(this.self, metadata));
 		}
 	}
 
 	public void open() {
-		this.introductions.prepare();
+		this.metadataExchange.prepare();
 		try {
 			this.node.start();
 		}
@@ -170,8 +170,8 @@ public final class Links {
 	/**
 	 * Return the responder for incoming challenges, or {@code null} if the transport does not use sockets.
 	 */
-	public @Nullable ChallengeResponder proofs() {
-		return this.proofs;
+	public @Nullable ChallengeResponder responder() {
+		return this.responder;
 	}
 
 	/**
@@ -202,7 +202,7 @@ public final class Links {
 	public void linked(NodeLink link) {
 		this.rule.linked(link);
 		this.acknowledgements.linked(link);
-		this.introductions.greet(link.node());
+		this.metadataExchange.sendInitial(link.node());
 	}
 
 	/**
@@ -217,7 +217,7 @@ public final class Links {
 	 * Discard the state of a closed link.
 	 */
 	public void unlinked(NodeName node) {
-		this.introductions.forget(node);
+		this.metadataExchange.forget(node);
 		this.acknowledgements.unlinked(node);
 		this.stalls.unlinked(node);
 	}
@@ -227,14 +227,14 @@ public final class Links {
 	 */
 	public void up(Member member, MembershipView view) {
 		this.rule.up(member);
-		if (this.exchange != null) {
-			this.exchange.up(member.name(), view.members());
+		if (this.peerExchange != null) {
+			this.peerExchange.up(member.name(), view.members());
 		}
 	}
 
 	public void down(NodeName node, NodeDownReason reason) {
-		if (this.exchange != null) {
-			this.exchange.down(node, reason);
+		if (this.peerExchange != null) {
+			this.peerExchange.down(node, reason);
 		}
 	}
 
@@ -242,8 +242,8 @@ public final class Links {
 	 * Do the periodic work. Called about once per interval.
 	 */
 	public void review(Collection<Member> members, long now) {
-		if (this.exchange != null) {
-			this.exchange.review(members, now);
+		if (this.peerExchange != null) {
+			this.peerExchange.review(members, now);
 		}
 		this.stalls.review(members, now);
 	}
@@ -258,8 +258,8 @@ public final class Links {
 	/**
 	 * Send this node's metadata to all linked nodes of its environment.
 	 */
-	public void tellMetadata() {
-		this.introductions.tell(this.node.links()
+	public void publishMetadata() {
+		this.metadataExchange.send(this.node.links()
 			.stream()
 			.filter((link) -> link.belongsTo(this.environment))
 			.map(NodeLink::node)
@@ -270,7 +270,7 @@ public final class Links {
 	 * Send this node's readiness to the nodes that read it.
 	 */
 	public void publishReadiness() {
-		this.introductions.tell(this.acknowledgements.nodes());
+		this.metadataExchange.send(this.acknowledgements.nodes());
 	}
 
 	/**
@@ -296,7 +296,7 @@ public final class Links {
 	 */
 	public void probe(Member member, boolean byDatagram) {
 		if (byDatagram) {
-			ask(member);
+			sendChallenge(member);
 		}
 		else {
 			this.node.probe(member.name());
@@ -306,20 +306,20 @@ public final class Links {
 	/**
 	 * Send a challenge to the node's source socket and also to the cluster's port, which may be the only one that a firewall allows.
 	 */
-	private void ask(Member member) {
-		ChallengeFormat questions = this.questions;
-		if (questions != null) {
-			int key = ThreadLocalRandom.current().nextInt(questions.keys());
-			byte[] question = questions.challenge(member.name(), ChallengeFormat.newNonce(), key);
-			send(member.source(), question);
-			send(new InetSocketAddress(member.address(), this.groupPort), question);
+	private void sendChallenge(Member member) {
+		ChallengeFormat challengeFormat = this.challengeFormat;
+		if (challengeFormat != null) {
+			int key = ThreadLocalRandom.current().nextInt(challengeFormat.keys());
+			byte[] challenge = challengeFormat.challenge(member.name(), ChallengeFormat.newNonce(), key);
+			send(member.source(), challenge);
+			send(new InetSocketAddress(member.address(), this.groupPort), challenge);
 		}
 	}
 
-	private void send(@Nullable InetSocketAddress to, byte[] question) {
+	private void send(@Nullable InetSocketAddress to, byte[] challenge) {
 		try {
 			if (to != null) {
-				this.channel.send(to, question);
+				this.channel.send(to, challenge);
 			}
 		}
 		catch (IOException ex) {
@@ -336,9 +336,9 @@ public final class Links {
 	}
 
 	public void close() {
-		Teardown.run(this.introductions::close, this::sendLeaveMessage, this.node::close, this.rule::close, () -> {
-			if (this.asks != null) {
-				this.asks.close();
+		Teardown.run(this.metadataExchange::close, this::sendLeaveMessage, this.node::close, this.rule::close, () -> {
+			if (this.challenges != null) {
+				this.challenges.close();
 			}
 		}, this.handlers::shutdown);
 	}

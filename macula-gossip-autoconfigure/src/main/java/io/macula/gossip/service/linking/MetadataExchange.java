@@ -26,22 +26,22 @@ final class MetadataExchange {
 	/**
 	 * The nodes that wait for metadata, each with what it was sent when its link opened. The value is {@code null} if nothing was sent, or if the node must be sent the metadata even when it is unchanged.
 	 */
-	private final Map<NodeName, @Nullable PublishedMetadata> untold = new LinkedHashMap<>();
+	private final Map<NodeName, @Nullable PublishedMetadata> pending = new LinkedHashMap<>();
 
 	/**
 	 * The nodes that the thread is currently sending to. Kept in a field so that the thread can resume after running out of memory.
 	 */
-	private final Map<NodeName, @Nullable PublishedMetadata> beingTold = new LinkedHashMap<>();
+	private final Map<NodeName, @Nullable PublishedMetadata> inProgress = new LinkedHashMap<>();
 
 	private final PublishedMetadata nameOnly;
 
 	private final Supplier<Map<String, String>> metadata;
 
-	private final BiConsumer<NodeName, PublishedMetadata> tell;
+	private final BiConsumer<NodeName, PublishedMetadata> send;
 
 	private final Consumer<Throwable> failed;
 
-	private final Runnable telling = this::tellAll;
+	private final Runnable sendTask = this::sendPending;
 
 	private final ExecutorService thread;
 
@@ -56,17 +56,17 @@ final class MetadataExchange {
 	 * @param thread the executor that reads the metadata; shut down on close
 	 * @param application the application name, if any
 	 * @param metadata supplies the metadata; if it throws, the previous values are sent
-	 * @param tell sends metadata to a node
+	 * @param send sends metadata to a node
 	 * @param failed receives what the metadata supplier throws
-	 * @param watched wraps the executor so that the transport can track its tasks
+	 * @param tracking wraps the executor so that the transport can track its tasks
 	 */
 	MetadataExchange(ExecutorService thread, @Nullable String application, Supplier<Map<String, String>> metadata,
-			BiConsumer<NodeName, PublishedMetadata> tell, Consumer<Throwable> failed, UnaryOperator<Executor> watched) {
+			BiConsumer<NodeName, PublishedMetadata> send, Consumer<Throwable> failed, UnaryOperator<Executor> tracking) {
 		this.metadata = metadata;
-		this.tell = tell;
+		this.send = send;
 		this.failed = failed;
 		this.thread = thread;
-		this.executor = watched.apply(this.thread);
+		this.executor = tracking.apply(this.thread);
 		this.nameOnly = new PublishedMetadata(application, Map.of());
 	}
 
@@ -74,9 +74,9 @@ final class MetadataExchange {
 	 * Read the metadata in the background, ahead of the first link. Returns immediately.
 	 */
 	void prepare() {
-		synchronized (this.untold) {
+		synchronized (this.pending) {
 			if (!this.closed) {
-				this.executor.execute(this::ask);
+				this.executor.execute(this::readMetadata);
 			}
 		}
 	}
@@ -84,45 +84,45 @@ final class MetadataExchange {
 	/**
 	 * Send the last known metadata over a new link immediately, and the current metadata soon afterwards if it differs.
 	 */
-	void greet(NodeName node) {
+	void sendInitial(NodeName node) {
 		PublishedMetadata known = this.last;
 		if (known != null) {
-			this.tell.accept(node, known);
+			this.send.accept(node, known);
 		}
-		tell(Collections.singletonMap(node, known));
+		send(Collections.singletonMap(node, known));
 	}
 
 	/**
 	 * Send the current metadata to the given nodes in the background. Returns immediately.
 	 */
-	void tell(Collection<NodeName> nodes) {
-		Map<NodeName, @Nullable PublishedMetadata> toTell = new LinkedHashMap<>();
-		nodes.forEach((node) -> toTell.put(node, null));
-		tell(toTell);
+	void send(Collection<NodeName> nodes) {
+		Map<NodeName, @Nullable PublishedMetadata> recipients = new LinkedHashMap<>();
+		nodes.forEach((node) -> recipients.put(node, null));
+		send(recipients);
 	}
 
-	private void tell(Map<NodeName, @Nullable PublishedMetadata> nodes) {
-		synchronized (this.untold) {
+	private void send(Map<NodeName, @Nullable PublishedMetadata> nodes) {
+		synchronized (this.pending) {
 			if (this.closed || nodes.isEmpty()) {
 				return;
 			}
-			boolean first = this.untold.isEmpty();
-			nodes.forEach((node, told) -> {
+			boolean first = this.pending.isEmpty();
+			nodes.forEach((node, sent) -> {
 				// A greeting must not cancel a change of readiness that waits to be sent
-				if (told == null || !this.untold.containsKey(node)) {
-					this.untold.put(node, told);
+				if (sent == null || !this.pending.containsKey(node)) {
+					this.pending.put(node, sent);
 				}
 			});
 			if (first) {
 				boolean started = false;
 				try {
 					// If this task were lost, no later one would be submitted
-					this.executor.execute(() -> ThreadFaults.runUntilDone(this.telling));
+					this.executor.execute(() -> ThreadFaults.runUntilDone(this.sendTask));
 					started = true;
 				}
 				finally {
 					if (!started) {
-						this.untold.clear();
+						this.pending.clear();
 					}
 				}
 			}
@@ -133,27 +133,27 @@ final class MetadataExchange {
 	 * Cancel the pending send to a node whose link has closed.
 	 */
 	void forget(NodeName node) {
-		synchronized (this.untold) {
-			this.untold.remove(node);
+		synchronized (this.pending) {
+			this.pending.remove(node);
 		}
 	}
 
 	/**
 	 * Read the current metadata. Blocks for as long as the application's supplier does.
 	 */
-	PublishedMetadata ask() {
+	PublishedMetadata readMetadata() {
 		PublishedMetadata known = this.last;
-		PublishedMetadata asked = (known != null) ? known : this.nameOnly;
+		PublishedMetadata current = (known != null) ? known : this.nameOnly;
 		try {
-			asked = new PublishedMetadata(this.nameOnly.application(), this.metadata.get());
+			current = new PublishedMetadata(this.nameOnly.application(), this.metadata.get());
 		}
 		catch (Exception | Error ex) {
 			if (!this.closed) {
 				this.failed.accept(ex);
 			}
 		}
-		this.last = asked;
-		return asked;
+		this.last = current;
+		return current;
 	}
 
 	/**
@@ -161,33 +161,33 @@ final class MetadataExchange {
 	 */
 	void close() {
 		List<Runnable> waiting;
-		synchronized (this.untold) {
+		synchronized (this.pending) {
 			this.closed = true;
-			this.untold.clear();
+			this.pending.clear();
 			waiting = this.thread.shutdownNow();
 		}
 		// Run the dropped tasks: a caller may be waiting for tracked tasks to finish
 		waiting.forEach(Runnable::run);
 	}
 
-	private void tellAll() {
+	private void sendPending() {
 		if (this.closed) {
 			return;
 		}
-		synchronized (this.untold) {
-			this.beingTold.putAll(this.untold);
-			this.untold.clear();
+		synchronized (this.pending) {
+			this.inProgress.putAll(this.pending);
+			this.pending.clear();
 		}
-		if (this.beingTold.isEmpty()) {
+		if (this.inProgress.isEmpty()) {
 			return;
 		}
-		PublishedMetadata introduction = ask();
-		Iterator<Map.Entry<NodeName, @Nullable PublishedMetadata>> nodes = this.beingTold.entrySet().iterator();
+		PublishedMetadata latest = readMetadata();
+		Iterator<Map.Entry<NodeName, @Nullable PublishedMetadata>> nodes = this.inProgress.entrySet().iterator();
 		while (nodes.hasNext()) {
 			Map.Entry<NodeName, @Nullable PublishedMetadata> node = nodes.next();
 			nodes.remove();
-			if (!introduction.equals(node.getValue())) {
-				this.tell.accept(node.getKey(), introduction);
+			if (!latest.equals(node.getValue())) {
+				this.send.accept(node.getKey(), latest);
 			}
 		}
 	}

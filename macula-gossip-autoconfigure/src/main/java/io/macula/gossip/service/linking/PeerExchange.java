@@ -140,7 +140,7 @@ final class PeerExchange {
 			.stream()
 			.filter((member) -> !member.node().equals(this.self))
 			.map((member) -> new MemberAddress(member.node(),
-					new InetSocketAddress(seenFromHere(member.address().getAddress(), link.remote()),
+					new InetSocketAddress(resolveReported(member.address().getAddress(), link.remote()),
 							member.address().getPort()),
 					member.sourcePort()))
 			.toList();
@@ -152,7 +152,7 @@ final class PeerExchange {
 	/**
 	 * Loopback and link-local addresses are relative to the node that reports them.
 	 */
-	private static InetAddress seenFromHere(InetAddress reported, InetAddress reporter) {
+	private static InetAddress resolveReported(InetAddress reported, InetAddress reporter) {
 		if (reported.isLoopbackAddress() && !reporter.isLoopbackAddress()) {
 			return reporter;
 		}

@@ -43,19 +43,19 @@ final class PendingChallenges {
 	/**
 	 * Number of attempts in addition to one per key, so that each key is tried at the source socket, at the cluster's port and by multicast.
 	 */
-	private static final int MORE_THAN_KEYS = 2;
+	private static final int EXTRA_ATTEMPTS = 2;
 
-	private static final Duration EACH_TRY = Duration.ofMillis(200);
+	private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(200);
 
 	/**
 	 * Maximum number of source addresses from which a response is examined. The address of the node's announcement is examined even beyond this limit.
 	 */
-	private static final int MAX_ELSEWHERE = 8;
+	private static final int MAX_RESPONSE_SOURCES = 8;
 
 	/**
 	 * How long after the time for all attempts a response still leads to a link. A node that has just started on a busy machine may respond later than the others can wait.
 	 */
-	static final Duration LATE = Duration.ofSeconds(3);
+	static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
 
 	private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
@@ -65,28 +65,28 @@ final class PendingChallenges {
 
 	private final RateLimitedLog warnings;
 
-	private final int tries;
+	private final int attempts;
 
-	private final Duration eachTry;
+	private final Duration attemptTimeout;
 
 	private final ScheduledThreadPoolExecutor timer;
 
 	private final LongSupplier clock;
 
-	private final Map<String, Ask> outstanding = new HashMap<>();
+	private final Map<String, PendingChallenge> outstanding = new HashMap<>();
 
 	/**
 	 * Challenges that have timed out and released their permits, but still accept a late response. Oldest first.
 	 */
-	private final Map<String, Ask> late = new LinkedHashMap<>();
+	private final Map<String, PendingChallenge> late = new LinkedHashMap<>();
 
-	private final ChallengeRetries due;
+	private final ChallengeRetries retries;
 
-	private final HostQuota shares = new HostQuota(MAX, MAX_PER_HOST);
+	private final HostQuota quota = new HostQuota(MAX, MAX_PER_HOST);
 
 	PendingChallenges(ChallengeFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
 			RateLimitedLog warnings) {
-		this(format, channel, port, timer, warnings, EACH_TRY, System::nanoTime);
+		this(format, channel, port, timer, warnings, ATTEMPT_TIMEOUT, System::nanoTime);
 	}
 
 	/**
@@ -96,15 +96,15 @@ final class PendingChallenges {
 	 * @param port the cluster's port
 	 * @param timer schedules the retries; shut down on close
 	 * @param warnings receives failures
-	 * @param eachTry how long to wait for a response before a retry
+	 * @param attemptTimeout how long to wait for a response before a retry
 	 * @param clock a monotonic clock, in nanoseconds
 	 */
 	PendingChallenges(ChallengeFormat format, AnnouncementChannel channel, int port, ScheduledThreadPoolExecutor timer,
-			RateLimitedLog warnings, Duration eachTry, LongSupplier clock) {
-		this.eachTry = eachTry;
+			RateLimitedLog warnings, Duration attemptTimeout, LongSupplier clock) {
+		this.attemptTimeout = attemptTimeout;
 		this.format = format;
-		this.due = new ChallengeRetries(channel);
-		this.tries = format.keys() + MORE_THAN_KEYS;
+		this.retries = new ChallengeRetries(channel);
+		this.attempts = format.keys() + EXTRA_ATTEMPTS;
 		this.timer = timer;
 		this.warnings = warnings;
 		this.clock = clock;
@@ -116,28 +116,28 @@ final class PendingChallenges {
 	 * @param node the node
 	 * @param address the address that its announcement came from
 	 * @param socket the source socket of its announcements, or {@code null} if unknown
-	 * @param answer receives the outcome, unless the challenge is cancelled or this instance is closed first
+	 * @param callback receives the outcome, unless the challenge is cancelled or this instance is closed first
 	 * @return {@code false} if too many challenges are outstanding
 	 */
-	boolean ask(NodeName node, InetAddress address, @Nullable InetSocketAddress socket, Answer answer) {
+	boolean challenge(NodeName node, InetAddress address, @Nullable InetSocketAddress socket, Callback callback) {
 		byte[] nonce = ChallengeFormat.newNonce();
-		long until = this.clock.getAsLong() + this.tries * this.eachTry.toNanos() + LATE.toNanos();
-		Ask ask = new Ask(node, address, socket, nonce, until, answer, new HashSet<>());
+		long deadline = this.clock.getAsLong() + this.attempts * this.attemptTimeout.toNanos() + GRACE_PERIOD.toNanos();
+		PendingChallenge challenge = new PendingChallenge(node, address, socket, nonce, deadline, callback, new HashSet<>());
 		synchronized (this.outstanding) {
-			if (!this.shares.tryAcquire(address)) {
+			if (!this.quota.tryAcquire(address)) {
 				return false;
 			}
-			this.outstanding.put(ask.key(), ask);
+			this.outstanding.put(challenge.key(), challenge);
 		}
-		runOrGiveUp(ask, () -> attempt(ask, 0));
+		runOrGiveUp(challenge, () -> attempt(challenge, 0));
 		return true;
 	}
 
 	/**
 	 * Retry a few challenges whose responses are overdue. The receiving thread calls this after each round, and its channel is woken up for as long as retries are due.
 	 */
-	void repeatSome() {
-		this.due.repeatSome();
+	void retrySome() {
+		this.retries.retrySome();
 	}
 
 	/**
@@ -145,63 +145,63 @@ final class PendingChallenges {
 	 */
 	void cancel(NodeName node) {
 		synchronized (this.outstanding) {
-			for (Ask ask : List.copyOf(this.outstanding.values())) {
-				if (ask.node.equals(node)) {
-					remove(ask);
+			for (PendingChallenge challenge : List.copyOf(this.outstanding.values())) {
+				if (challenge.node.equals(node)) {
+					remove(challenge);
 				}
 			}
 		}
 	}
 
 	/**
-	 * Handle a response. It may have come from the wrong host, so the challenge stays open until {@link #settle}. A late response is accepted for a limited time.
-	 * @param proof the response, already verified against the key
+	 * Handle a response. It may have come from the wrong host, so the challenge stays open until {@link #complete}. A late response is accepted for a limited time.
+	 * @param response the response, already verified against the key
 	 * @param source the source address
 	 */
-	void answered(Decoded.Response proof, InetAddress source) {
-		Ask ask;
+	void responseReceived(Decoded.Response response, InetAddress source) {
+		PendingChallenge challenge;
 		synchronized (this.outstanding) {
-			ask = find(proof);
-			if (ask == null || !ask.node.equals(proof.node()) || !ask.isFirstFrom(source)) {
+			challenge = find(response);
+			if (challenge == null || !challenge.node.equals(response.node()) || !challenge.isFirstFrom(source)) {
 				return;
 			}
 		}
-		ask.answer.proven(proof, source);
+		challenge.callback.responded(response, source);
 	}
 
 	/**
 	 * Accept a response and complete its challenge.
-	 * @param proof the response
+	 * @param response the response
 	 * @return whether the challenge was still open
 	 */
-	boolean settle(Decoded.Response proof) {
+	boolean complete(Decoded.Response response) {
 		synchronized (this.outstanding) {
-			Ask ask = find(proof);
-			if (ask != null && this.late.remove(ask.key()) == null) {
-				remove(ask);
+			PendingChallenge challenge = find(response);
+			if (challenge != null && this.late.remove(challenge.key()) == null) {
+				remove(challenge);
 			}
-			return ask != null;
+			return challenge != null;
 		}
 	}
 
-	private @Nullable Ask find(Decoded.Response proof) {
-		Ask ask = this.outstanding.get(proof.nonce());
-		if (ask == null) {
+	private @Nullable PendingChallenge find(Decoded.Response response) {
+		PendingChallenge challenge = this.outstanding.get(response.nonce());
+		if (challenge == null) {
 			pruneLate();
-			ask = this.late.get(proof.nonce());
+			challenge = this.late.get(response.nonce());
 		}
-		return (ask != null && !isExpired(ask)) ? ask : null;
+		return (challenge != null && !isExpired(challenge)) ? challenge : null;
 	}
 
-	private boolean isExpired(Ask ask) {
-		return this.clock.getAsLong() - ask.until >= 0;
+	private boolean isExpired(PendingChallenge challenge) {
+		return this.clock.getAsLong() - challenge.deadline >= 0;
 	}
 
 	/**
 	 * Evict timed-out challenges that have expired, and the oldest ones if there are too many.
 	 */
 	private void pruneLate() {
-		Iterator<Ask> oldest = this.late.values().iterator();
+		Iterator<PendingChallenge> oldest = this.late.values().iterator();
 		while (oldest.hasNext() && (isExpired(oldest.next()) || this.late.size() > MAX)) {
 			oldest.remove();
 		}
@@ -212,98 +212,98 @@ final class PendingChallenges {
 		synchronized (this.outstanding) {
 			this.outstanding.clear();
 			this.late.clear();
-			this.shares.clear();
+			this.quota.clear();
 		}
 	}
 
-	private void attempt(Ask ask, int number) {
-		boolean expired = isExpired(ask);
-		boolean silent = number == this.tries || expired;
+	private void attempt(PendingChallenge challenge, int number) {
+		boolean expired = isExpired(challenge);
+		boolean timedOut = number == this.attempts || expired;
 		synchronized (this.outstanding) {
-			if (!isOutstanding(ask)) {
+			if (!isOutstanding(challenge)) {
 				return;
 			}
-			if (silent) {
-				remove(ask);
+			if (timedOut) {
+				remove(challenge);
 			}
-			if (silent && !expired) {
-				this.late.put(ask.key(), ask);
+			if (timedOut && !expired) {
+				this.late.put(challenge.key(), challenge);
 				pruneLate();
 			}
 		}
-		if (silent) {
-			ask.answer.silent();
+		if (timedOut) {
+			challenge.callback.timedOut();
 			return;
 		}
-		byte[] question = this.format.challenge(ask.node, ask.nonce, number % this.format.keys());
+		byte[] datagram = this.format.challenge(challenge.node, challenge.nonce, number % this.format.keys());
 		// The last attempt with each key uses every route
-		this.sender.send(question, ask.address, ask.socket, number > 0, number >= this.tries - this.format.keys());
-		Runnable overdue = () -> overdue(ask, number + 1);
+		this.sender.send(datagram, challenge.address, challenge.socket, number > 0, number >= this.attempts - this.format.keys());
+		Runnable overdue = () -> overdue(challenge, number + 1);
 		try {
-			this.timer.schedule(() -> runOrGiveUp(ask, overdue), this.eachTry.toMillis(), TimeUnit.MILLISECONDS);
+			this.timer.schedule(() -> runOrGiveUp(challenge, overdue), this.attemptTimeout.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (RejectedExecutionException ex) {
 			// Already closed
 		}
 	}
 
-	private void overdue(Ask ask, int next) {
+	private void overdue(PendingChallenge challenge, int next) {
 		synchronized (this.outstanding) {
-			if (isOutstanding(ask)) {
-				this.due.add(ask.address, ask.key(), next > 1, () -> runOrGiveUp(ask, () -> attempt(ask, next)));
+			if (isOutstanding(challenge)) {
+				this.retries.add(challenge.address, challenge.key(), next > 1, () -> runOrGiveUp(challenge, () -> attempt(challenge, next)));
 			}
 		}
 	}
 
-	private boolean isOutstanding(Ask ask) {
-		return this.outstanding.containsKey(ask.key());
+	private boolean isOutstanding(PendingChallenge challenge) {
+		return this.outstanding.containsKey(challenge.key());
 	}
 
 	/**
 	 * Run a step, and report a timeout if it throws. Without an outcome, the caller would never challenge the node again.
 	 */
-	private void runOrGiveUp(Ask ask, Runnable step) {
+	private void runOrGiveUp(PendingChallenge challenge, Runnable step) {
 		try {
 			step.run();
 		}
 		catch (RuntimeException | Error ex) {
 			ThreadFaults.recordIfError(ex);
-			boolean waited;
+			boolean wasOutstanding;
 			synchronized (this.outstanding) {
-				waited = isOutstanding(ask);
-				if (waited) {
-					remove(ask);
+				wasOutstanding = isOutstanding(challenge);
+				if (wasOutstanding) {
+					remove(challenge);
 				}
 			}
-			if (waited) {
-				ask.answer.silent();
+			if (wasOutstanding) {
+				challenge.callback.timedOut();
 			}
-			this.warnings.note("Failed to send an authentication challenge to " + ask.node + "", ex);
+			this.warnings.note("Failed to send an authentication challenge to " + challenge.node + "", ex);
 		}
 	}
 
-	private void remove(Ask ask) {
-		this.outstanding.remove(ask.key());
-		this.shares.release(ask.address);
-		this.due.remove(ask.address, ask.key());
+	private void remove(PendingChallenge challenge) {
+		this.outstanding.remove(challenge.key());
+		this.quota.release(challenge.address);
+		this.retries.remove(challenge.address, challenge.key());
 	}
 
 	/**
 	 * Receives the outcome of a challenge.
 	 */
-	interface Answer {
+	interface Callback {
 
 		/**
 		 * Called when the node has proven that it has the key. Called once per source address, for a limited number of addresses, until the challenge is completed.
-		 * @param proof the response
+		 * @param response the response
 		 * @param source the source address of the response
 		 */
-		void proven(Decoded.Response proof, InetAddress source);
+		void responded(Decoded.Response response, InetAddress source);
 
 		/**
 		 * Called when no response has completed the challenge in time. A late one may still arrive.
 		 */
-		default void silent() {
+		default void timedOut() {
 		}
 
 	}
@@ -311,12 +311,12 @@ final class PendingChallenges {
 	/**
 	 * A challenge that was sent, and the deadline for its response.
 	 */
-	private record Ask(NodeName node, InetAddress address, @Nullable InetSocketAddress socket, byte[] nonce, long until,
-			Answer answer, Set<InetAddress> answeredFrom) {
+	private record PendingChallenge(NodeName node, InetAddress address, @Nullable InetSocketAddress socket, byte[] nonce, long deadline,
+			Callback callback, Set<InetAddress> respondedFrom) {
 
 		private boolean isFirstFrom(InetAddress source) {
-			return (this.answeredFrom.size() < MAX_ELSEWHERE || source.equals(this.address))
-					&& this.answeredFrom.add(source);
+			return (this.respondedFrom.size() < MAX_RESPONSE_SOURCES || source.equals(this.address))
+					&& this.respondedFrom.add(source);
 		}
 
 		private String key() {

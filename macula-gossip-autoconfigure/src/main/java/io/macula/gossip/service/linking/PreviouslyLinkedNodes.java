@@ -15,7 +15,7 @@ final class PreviouslyLinkedNodes {
 
 	private final int max;
 
-	private final Map<NodeName, Former> nodes = new LinkedHashMap<>();
+	private final Map<NodeName, KnownNode> nodes = new LinkedHashMap<>();
 
 	PreviouslyLinkedNodes(int max) {
 		this.max = max;
@@ -26,37 +26,37 @@ final class PreviouslyLinkedNodes {
 	 * @param link the link
 	 */
 	synchronized void linked(NodeLink link) {
-		Former before = this.nodes.remove(link.node());
-		put(link.node(), new Former(link, link.introducesItself() || (before != null && before.proves)));
+		KnownNode before = this.nodes.remove(link.node());
+		put(link.node(), new KnownNode(link, link.introducesItself() || (before != null && before.supportsChallenges)));
 	}
 
 	/**
 	 * Record that a node supports challenges. From now on, it must respond to one before it is dialled.
 	 * @param node the node, which has the key or a link
 	 */
-	synchronized void canProve(NodeName node) {
-		Former before = this.nodes.remove(node);
-		put(node, new Former((before != null) ? before.link : null, true));
+	synchronized void markSupportsChallenges(NodeName node) {
+		KnownNode before = this.nodes.remove(node);
+		put(node, new KnownNode((before != null) ? before.link : null, true));
 	}
 
 	/**
 	 * Return the last link of a node that is not known to support challenges, or {@code null}.
 	 */
-	synchronized @Nullable NodeLink unproven(NodeName node) {
-		Former former = this.nodes.get(node);
-		return (former != null && !former.proves) ? former.link : null;
+	synchronized @Nullable NodeLink linkWithoutChallenge(NodeName node) {
+		KnownNode known = this.nodes.get(node);
+		return (known != null && !known.supportsChallenges) ? known.link : null;
 	}
 
 	/**
 	 * Return whether a node's last link was to the given address.
 	 */
 	synchronized boolean wasLinked(NodeName node, InetAddress address) {
-		Former former = this.nodes.get(node);
-		return former != null && former.link != null && address.equals(former.link.remote());
+		KnownNode known = this.nodes.get(node);
+		return known != null && known.link != null && address.equals(known.link.remote());
 	}
 
-	private void put(NodeName node, Former former) {
-		this.nodes.put(node, former);
+	private void put(NodeName node, KnownNode known) {
+		this.nodes.put(node, known);
 		if (this.nodes.size() > this.max) {
 			this.nodes.remove(this.nodes.keySet().iterator().next());
 		}
@@ -66,9 +66,9 @@ final class PreviouslyLinkedNodes {
 	 * What is known about one node.
 	 *
 	 * @param link its last link, or {@code null} if it has only responded to a challenge
-	 * @param proves whether it supports challenges
+	 * @param supportsChallenges whether it supports challenges
 	 */
-	private record Former(@Nullable NodeLink link, boolean proves) {
+	private record KnownNode(@Nullable NodeLink link, boolean supportsChallenges) {
 
 	}
 

@@ -14,7 +14,7 @@ final class EffectQueue {
 
 	private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
 
-	private final ReentrantLock carrying = new ReentrantLock();
+	private final ReentrantLock drainLock = new ReentrantLock();
 
 	private final Consumer<Throwable> failed;
 
@@ -36,42 +36,42 @@ final class EffectQueue {
 	/**
 	 * Run the queued effects. Never call with the state lock held.
 	 */
-	void carryOut() {
-		while (!this.waiting.isEmpty() && !this.carrying.isHeldByCurrentThread() && this.carrying.tryLock()) {
+	void drain() {
+		while (!this.waiting.isEmpty() && !this.drainLock.isHeldByCurrentThread() && this.drainLock.tryLock()) {
 			try {
-				carryOutAll();
+				runAll();
 			}
 			finally {
-				this.carrying.unlock();
+				this.drainLock.unlock();
 			}
 		}
 	}
 
 	/**
 	 * Run the queued effects, first waiting for any thread that is draining the queue. Returns immediately if called from an effect.
-	 * @param patience the maximum time to wait
+	 * @param timeout the maximum time to wait
 	 */
-	void finish(Duration patience) {
-		if (this.carrying.isHeldByCurrentThread()) {
+	void finish(Duration timeout) {
+		if (this.drainLock.isHeldByCurrentThread()) {
 			return;
 		}
 		try {
-			if (this.carrying.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+			if (this.drainLock.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
 				try {
-					carryOutAll();
+					runAll();
 				}
 				finally {
-					this.carrying.unlock();
+					this.drainLock.unlock();
 				}
 			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			carryOut();
+			drain();
 		}
 	}
 
-	private void carryOutAll() {
+	private void runAll() {
 		for (Runnable action = this.waiting.poll(); action != null; action = this.waiting.poll()) {
 			try {
 				action.run();

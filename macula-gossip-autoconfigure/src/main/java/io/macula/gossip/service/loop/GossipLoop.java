@@ -28,9 +28,9 @@ public final class GossipLoop {
 	/**
 	 * How long closing waits for effects that are running on another thread.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-	private static final long PAUSE_NANOS = Duration.ofMillis(500).toNanos();
+	private static final long ERROR_BACKOFF_NANOS = Duration.ofMillis(500).toNanos();
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -66,10 +66,10 @@ public final class GossipLoop {
 		this.transport = settings.transport();
 		SplittableRandom random = new SplittableRandom();
 		this.membershipLog = new MembershipLog(settings.cluster(), now);
-		this.membership = new Membership(settings.membership(), random, this::arose, now);
+		this.membership = new Membership(settings.membership(), random, this::queueEffect, now);
 		this.schedule = new AnnouncementSchedule(settings.interval(), random, firstAt);
 		this.ticks = new LoopTicks(this.transport.scheduler(settings.taskScheduler()), this.transport::nanoTime,
-				settings.interval(), this::tick, this::refused);
+				settings.interval(), this::tick, this::schedulerRejected);
 		this.effectQueue = new EffectQueue(this::failed);
 		this.reporting = reporting;
 		this.owner = owner;
@@ -94,7 +94,7 @@ public final class GossipLoop {
 		finally {
 			this.lock.unlock();
 		}
-		this.effectQueue.finish(PATIENCE);
+		this.effectQueue.finish(CLOSE_TIMEOUT);
 		log(line);
 	}
 
@@ -108,8 +108,8 @@ public final class GossipLoop {
 	/**
 	 * Process an announcement. A known node needs no further handling.
 	 */
-	public AnnouncementOutcome heard(Decoded.Announcement announcement, InetSocketAddress source) {
-		AnnouncementOutcome hearing;
+	public AnnouncementOutcome announcementReceived(Decoded.Announcement announcement, InetSocketAddress source) {
+		AnnouncementOutcome outcome;
 		this.lock.lock();
 		try {
 			if (this.closed) {
@@ -117,25 +117,25 @@ public final class GossipLoop {
 			}
 			long now = this.transport.nanoTime();
 			long due = this.membership.nextDeadline();
-			hearing = this.membership.announcementReceived(announcement.node(), source, announcement.linkPort(), now);
-			if (hearing == AnnouncementOutcome.NEWCOMER) {
+			outcome = this.membership.announcementReceived(announcement.node(), source, announcement.linkPort(), now);
+			if (outcome == AnnouncementOutcome.NEWCOMER) {
 				this.schedule.replyToNewcomer(this.membership.view().size(), now);
 			}
-			else if (hearing == AnnouncementOutcome.CONTACTED) {
+			else if (outcome == AnnouncementOutcome.CONTACTED) {
 				this.schedule.replyToDialledNewcomer(this.membership.view().size(), now);
 			}
-			if (hearing != AnnouncementOutcome.KNOWN || this.membership.nextDeadline() != due) {
-				wantTick(now);
+			if (outcome != AnnouncementOutcome.KNOWN || this.membership.nextDeadline() != due) {
+				requestTick(now);
 			}
 			else {
-				soon(this.ticks.replaceLost(now));
+				scheduleTick(this.ticks.replaceLost(now));
 			}
 		}
 		finally {
 			this.lock.unlock();
 		}
-		this.effectQueue.carryOut();
-		return hearing;
+		this.effectQueue.drain();
+		return outcome;
 	}
 
 	/**
@@ -149,13 +149,13 @@ public final class GossipLoop {
 			}
 			long now = this.transport.nanoTime();
 			input.apply(this.membership, now);
-			wantTick(now);
+			requestTick(now);
 		}
 		finally {
 			this.lock.unlock();
 		}
 		announceIfOverdue();
-		this.effectQueue.carryOut();
+		this.effectQueue.drain();
 	}
 
 	/**
@@ -203,12 +203,12 @@ public final class GossipLoop {
 			}
 			this.membership.tick(now);
 			line = this.membershipLog.takeLine(now);
-			wantTick(now);
+			requestTick(now);
 		}
 		catch (RuntimeException | Error ex) {
 			failure = ex;
 			long now = this.transport.nanoTime();
-			soon(this.ticks.want(now + PAUSE_NANOS, now));
+			scheduleTick(this.ticks.request(now + ERROR_BACKOFF_NANOS, now));
 		}
 		finally {
 			this.lock.unlock();
@@ -217,7 +217,7 @@ public final class GossipLoop {
 			announce();
 		}
 		this.owner.ticked(this.transport.nanoTime());
-		this.effectQueue.carryOut();
+		this.effectQueue.drain();
 		log(line);
 		if (failure != null) {
 			failed(failure);
@@ -255,18 +255,18 @@ public final class GossipLoop {
 	/**
 	 * Request a tick for the next deadline. Call with the lock held.
 	 */
-	private void wantTick(long now) {
+	private void requestTick(long now) {
 		if (!this.opened) {
 			return;
 		}
 		long wanted = MonotonicTime.earlier(this.schedule.nextAt(), this.membership.nextDeadline());
-		if (this.membershipLog.isWaiting()) {
+		if (this.membershipLog.hasPendingChanges()) {
 			wanted = MonotonicTime.earlier(wanted, this.membershipLog.nextLineAt());
 		}
-		soon(this.ticks.want(wanted, now));
+		scheduleTick(this.ticks.request(wanted, now));
 	}
 
-	private void soon(LoopTicks.@Nullable Tick tick) {
+	private void scheduleTick(LoopTicks.@Nullable Tick tick) {
 		if (tick != null) {
 			this.effectQueue.add(() -> this.ticks.schedule(tick));
 		}
@@ -275,7 +275,7 @@ public final class GossipLoop {
 	/**
 	 * Queue an effect of an input. Called with the lock held.
 	 */
-	private void arose(Effect effect) {
+	private void queueEffect(Effect effect) {
 		if (effect instanceof Effect.Up up) {
 			this.membershipLog.add(up.member().name() + " is up");
 		}
@@ -299,7 +299,7 @@ public final class GossipLoop {
 		this.reporting.warnings().note("Unexpected error in the gossip loop; continuing", failure);
 	}
 
-	private void refused(Throwable failure) {
+	private void schedulerRejected(Throwable failure) {
 		this.reporting.warnings()
 			.note(RateLimitedLog.Kind.SCHEDULER,
 					() -> "The TaskScheduler rejected the gossip loop; retrying: " + failure);

@@ -21,9 +21,9 @@ import org.springframework.scheduling.TaskScheduler;
  */
 final class LoopTicks {
 
-	private static final long FIRST_PATIENCE_NANOS = Duration.ofMillis(500).toNanos();
+	private static final long INITIAL_TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
 
-	private static final long LONGEST_PATIENCE_NANOS = Duration.ofMinutes(1).toNanos();
+	private static final long MAX_TIMEOUT_NANOS = Duration.ofMinutes(1).toNanos();
 
 	private final TaskScheduler scheduler;
 
@@ -31,24 +31,24 @@ final class LoopTicks {
 
 	private final LongConsumer tick;
 
-	private final Consumer<Throwable> refused;
+	private final Consumer<Throwable> rejected;
 
-	private final long firstPatience;
+	private final long initialTimeout;
 
-	private long patience;
+	private long timeout;
 
 	private volatile long newest;
 
-	private long oldestThatCounts = 1;
+	private long oldestValid = 1;
 
-	private boolean underWay;
+	private boolean pending;
 
 	/**
 	 * Whether the scheduler rejected the last tick. If so, it is replaced after the initial timeout.
 	 */
-	private volatile boolean lastRefused;
+	private volatile boolean lastRejected;
 
-	private long refusedSince;
+	private long rejectedSince;
 
 	private long at;
 
@@ -60,33 +60,33 @@ final class LoopTicks {
 	 * @param time the monotonic clock for tick times, in nanoseconds
 	 * @param interval the time between two announcements
 	 * @param tick called for each tick, with its number
-	 * @param refused receives what the scheduler throws, but only after it has failed for some time: a scheduler that is shutting down also rejects tasks, and the owner is stopped next
+	 * @param rejected receives what the scheduler throws, but only after it has failed for some time: a scheduler that is shutting down also rejects tasks, and the owner is stopped next
 	 */
 	LoopTicks(TaskScheduler scheduler, LongSupplier time, Duration interval, LongConsumer tick,
-			Consumer<Throwable> refused) {
+			Consumer<Throwable> rejected) {
 		this.scheduler = scheduler;
 		this.time = time;
 		this.tick = tick;
-		this.refused = refused;
-		this.firstPatience = Math.max(interval.toNanos(), FIRST_PATIENCE_NANOS);
-		this.patience = this.firstPatience;
+		this.rejected = rejected;
+		this.initialTimeout = Math.max(interval.toNanos(), INITIAL_TIMEOUT_NANOS);
+		this.timeout = this.initialTimeout;
 	}
 
 	/**
 	 * Request a tick.
-	 * @param wanted when it should run
+	 * @param requested when it should run
 	 * @param now the current time
 	 * @return the tick to schedule, or {@code null} if the pending one is early enough
 	 */
-	@Nullable Tick want(long wanted, long now) {
-		if (this.underWay && this.at - wanted <= 0) {
+	@Nullable Tick request(long requested, long now) {
+		if (this.pending && this.at - requested <= 0) {
 			return replaceLost(now);
 		}
-		this.underWay = true;
-		this.at = wanted;
+		this.pending = true;
+		this.at = requested;
 		this.newest++;
-		this.oldestThatCounts = this.newest;
-		return new Tick(this.newest, wanted, true);
+		this.oldestValid = this.newest;
+		return new Tick(this.newest, requested, true);
 	}
 
 	/**
@@ -95,10 +95,10 @@ final class LoopTicks {
 	 * @return the tick to schedule, or {@code null} if none is overdue
 	 */
 	@Nullable Tick replaceLost(long now) {
-		if (!this.underWay || now - this.at <= (this.lastRefused ? this.firstPatience : this.patience)) {
+		if (!this.pending || now - this.at <= (this.lastRejected ? this.initialTimeout : this.timeout)) {
 			return null;
 		}
-		this.patience = Math.min(2 * this.patience, LONGEST_PATIENCE_NANOS);
+		this.timeout = Math.min(2 * this.timeout, MAX_TIMEOUT_NANOS);
 		this.at = now;
 		this.newest++;
 		return new Tick(this.newest, now, false);
@@ -109,44 +109,44 @@ final class LoopTicks {
 	 * @return {@code false} if the tick is stale and must be ignored
 	 */
 	boolean arrived(long number, long now) {
-		if (number < this.oldestThatCounts) {
+		if (number < this.oldestValid) {
 			return false;
 		}
-		if (now - this.at < this.firstPatience) {
-			this.patience = this.firstPatience;
+		if (now - this.at < this.initialTimeout) {
+			this.timeout = this.initialTimeout;
 		}
-		this.underWay = false;
-		this.oldestThatCounts = this.newest + 1;
+		this.pending = false;
+		this.oldestValid = this.newest + 1;
 		return true;
 	}
 
 	/**
 	 * Submit a tick to the scheduler, unless a newer one has been requested.
 	 */
-	void schedule(Tick wanted) {
-		if (wanted.number() != this.newest) {
+	void schedule(Tick requested) {
+		if (requested.number() != this.newest) {
 			return;
 		}
 		try {
-			if (wanted.instead()) {
+			if (requested.cancelsPrevious()) {
 				cancel();
 			}
-			Duration delay = Duration.ofNanos(Math.max(0, wanted.at() - this.time.getAsLong()));
+			Duration delay = Duration.ofNanos(Math.max(0, requested.at() - this.time.getAsLong()));
 			Instant time = this.scheduler.getClock().instant().plus(delay);
-			this.future = this.scheduler.schedule(ThreadFaults.recordingErrors(() -> this.tick.accept(wanted.number())), time);
-			this.lastRefused = false;
+			this.future = this.scheduler.schedule(ThreadFaults.recordingErrors(() -> this.tick.accept(requested.number())), time);
+			this.lastRejected = false;
 		}
 		catch (RuntimeException | Error ex) {
 			ThreadFaults.recordIfError(ex);
 			// The tick counts as lost. If the scheduler is shutting down, the loop is
 			// stopped next; otherwise the health indicator shows that it is not running.
 			long now = this.time.getAsLong();
-			if (!this.lastRefused) {
-				this.refusedSince = now;
-				this.lastRefused = true;
+			if (!this.lastRejected) {
+				this.rejectedSince = now;
+				this.lastRejected = true;
 			}
-			else if (now - this.refusedSince >= this.firstPatience) {
-				this.refused.accept(ex);
+			else if (now - this.rejectedSince >= this.initialTimeout) {
+				this.rejected.accept(ex);
 			}
 		}
 	}
@@ -166,9 +166,9 @@ final class LoopTicks {
 	 *
 	 * @param number its sequence number
 	 * @param at when it should run
-	 * @param instead whether it cancels the previous tick
+	 * @param cancelsPrevious whether it cancels the previous tick
 	 */
-	record Tick(long number, long at, boolean instead) {
+	record Tick(long number, long at, boolean cancelsPrevious) {
 
 	}
 

@@ -40,7 +40,7 @@ final class MembershipLog {
 	/**
 	 * Return whether there are changes that have not been logged yet.
 	 */
-	boolean isWaiting() {
+	boolean hasPendingChanges() {
 		return !this.changes.isEmpty();
 	}
 

@@ -70,10 +70,10 @@ public final class LearnedPeers {
 				peer.reporters.add(reporter);
 				peer.neededAt = now;
 				peer.member = peer.connected ? peer.member : member;
-				found |= !known && !isHeardByMulticast(member.node(), now);
+				found |= !known && !hasRecentMulticast(member.node(), now);
 			}
 		}
-		return found && !isHeardByMulticast(reporter, now);
+		return found && !hasRecentMulticast(reporter, now);
 	}
 
 	/**
@@ -113,7 +113,7 @@ public final class LearnedPeers {
 	public synchronized void down(NodeName node, boolean unreachable, long now) {
 		Peer peer = this.peers.get(node);
 		if (peer != null) {
-			peer.unreachable = unreachable && !isHeardByMulticast(node, now);
+			peer.unreachable = unreachable && !hasRecentMulticast(node, now);
 		}
 	}
 
@@ -131,7 +131,7 @@ public final class LearnedPeers {
 		}
 	}
 
-	public synchronized void heardByMulticast(NodeName node, long now) {
+	public synchronized void multicastReceived(NodeName node, long now) {
 		this.multicastAt.remove(node);
 		this.multicastAt.put(node, now);
 		if (this.multicastAt.size() > this.max) {
@@ -142,7 +142,7 @@ public final class LearnedPeers {
 	/**
 	 * Record a unicast announcement from a node. The reply to it replaces the next regular announcement to that node.
 	 */
-	synchronized void heardByUnicast(NodeName node) {
+	synchronized void unicastReceived(NodeName node) {
 		Peer peer = this.peers.get(node);
 		if (peer != null) {
 			peer.answered = true;
@@ -155,7 +155,7 @@ public final class LearnedPeers {
 	synchronized void addTargets(Set<InetSocketAddress> targets, long now) {
 		boolean slowRound = this.round++ % SLOW_ROUNDS == 0;
 		this.peers.forEach((node, peer) -> {
-			if (!peer.answered && !isHeardByMulticast(node, now)
+			if (!peer.answered && !hasRecentMulticast(node, now)
 					&& (slowRound || now - peer.neededAt < SLOW_AFTER.toNanos())) {
 				InetSocketAddress address = peer.member.address();
 				targets.add(address);
@@ -174,11 +174,11 @@ public final class LearnedPeers {
 		return this.peers.values()
 			.stream()
 			.map((peer) -> peer.member)
-			.filter((member) -> !isHeardByMulticast(member.node(), now))
+			.filter((member) -> !hasRecentMulticast(member.node(), now))
 			.toList();
 	}
 
-	private boolean isHeardByMulticast(NodeName node, long now) {
+	private boolean hasRecentMulticast(NodeName node, long now) {
 		Long at = this.multicastAt.get(node);
 		return at != null && now - at < this.forgetAfter;
 	}

@@ -24,7 +24,7 @@ final class PeerHost {
 
 	private final PeerLookUps lookUps;
 
-	private final AtomicBoolean underWay = new AtomicBoolean();
+	private final AtomicBoolean inProgress = new AtomicBoolean();
 
 	private volatile Set<InetSocketAddress> addresses = Set.of();
 
@@ -50,11 +50,11 @@ final class PeerHost {
 	 * Resolve the name again, unless a look-up is in progress.
 	 */
 	void refresh() {
-		this.lookUps.run(this.underWay, this::lookUp);
+		this.lookUps.run(this.inProgress, this::lookUp);
 	}
 
 	boolean isLookingUp() {
-		return this.underWay.get();
+		return this.inProgress.get();
 	}
 
 	/**
@@ -80,17 +80,17 @@ final class PeerHost {
 
 	/**
 	 * Describe this host and its last error.
-	 * @param unsent the error of the last announcement to each address where sending failed
+	 * @param sendFailures the error of the last announcement to each address where sending failed
 	 */
-	GossipPeer describe(Map<InetSocketAddress, String> unsent) {
+	GossipPeer describe(Map<InetSocketAddress, String> sendFailures) {
 		String lastError = Stream
-			.concat(Stream.ofNullable(this.failure), this.addresses.stream().map(unsent::get).filter(PeerHost::isThere))
+			.concat(Stream.ofNullable(this.failure), this.addresses.stream().map(sendFailures::get).filter(PeerHost::isPresent))
 			.findFirst()
 			.orElse(null);
 		return new GossipPeer(this.peer.text(), List.copyOf(this.addresses), lastError);
 	}
 
-	private static boolean isThere(@Nullable String text) {
+	private static boolean isPresent(@Nullable String text) {
 		return text != null;
 	}
 

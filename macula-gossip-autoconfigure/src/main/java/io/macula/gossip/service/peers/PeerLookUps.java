@@ -19,8 +19,8 @@ public record PeerLookUps(Resolver resolver, Executor executor, Runnable resolve
 	/**
 	 * Run a look-up, unless the previous one with the same flag is still in progress.
 	 */
-	void run(AtomicBoolean underWay, Runnable lookUp) {
-		if (!underWay.compareAndSet(false, true)) {
+	void run(AtomicBoolean inProgress, Runnable lookUp) {
+		if (!inProgress.compareAndSet(false, true)) {
 			return;
 		}
 		try {
@@ -29,14 +29,14 @@ public record PeerLookUps(Resolver resolver, Executor executor, Runnable resolve
 					lookUp.run();
 				}
 				finally {
-					underWay.set(false);
+					inProgress.set(false);
 				}
 			});
 		}
 		catch (RuntimeException | Error ex) {
 			ThreadFaults.recordIfError(ex);
 			// Retried at the next announcement
-			underWay.set(false);
+			inProgress.set(false);
 		}
 	}
 

@@ -35,16 +35,16 @@ public final class Peers {
 	 * @param defaultPort the port for entries that have none
 	 * @param lookUps queries the sources and resolves names
 	 * @param maxNodes the maximum number of hosts per source, and of tracked unicast senders
-	 * @param keepHeard how long a silent unicast sender is remembered
+	 * @param senderRetention how long a silent unicast sender is remembered
 	 * @param learned the peers that linked nodes report
 	 */
-	public Peers(List<GossipPeerSource> sources, int defaultPort, PeerLookUps lookUps, int maxNodes, Duration keepHeard,
+	public Peers(List<GossipPeerSource> sources, int defaultPort, PeerLookUps lookUps, int maxNodes, Duration senderRetention,
 			LearnedPeers learned) {
 		this.learned = learned;
 		this.sources = sources.stream()
 			.map((source) -> new SourcedPeers(source, defaultPort, maxNodes, lookUps))
 			.toList();
-		this.senders = new UnicastSenders(maxNodes, keepHeard);
+		this.senders = new UnicastSenders(maxNodes, senderRetention);
 	}
 
 	/**
@@ -61,9 +61,9 @@ public final class Peers {
 	/**
 	 * Record a unicast announcement from a node.
 	 */
-	public void heard(NodeName node, InetSocketAddress source, long now) {
+	public void unicastReceived(NodeName node, InetSocketAddress source, long now) {
 		this.senders.announced(node, source, now);
-		this.learned.heardByUnicast(node);
+		this.learned.unicastReceived(node);
 	}
 
 	/**
@@ -98,7 +98,7 @@ public final class Peers {
 	/**
 	 * Return where to send the leave message: the sources' hosts and the recent unicast senders.
 	 */
-	public Collection<InetSocketAddress> farewellTargets(long now) {
+	public Collection<InetSocketAddress> leaveTargets(long now) {
 		Set<InetSocketAddress> targets = sourcedTargets();
 		this.senders.addRecent(targets, now);
 		return targets;

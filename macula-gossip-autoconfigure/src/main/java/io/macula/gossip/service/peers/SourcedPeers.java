@@ -30,7 +30,7 @@ public final class SourcedPeers {
 
 	private final PeerLookUps lookUps;
 
-	private final AtomicBoolean underWay = new AtomicBoolean();
+	private final AtomicBoolean inProgress = new AtomicBoolean();
 
 	private volatile Map<String, PeerHost> hosts = Map.of();
 
@@ -71,11 +71,11 @@ public final class SourcedPeers {
 	 * Query the source again, and resolve its names.
 	 */
 	void refresh() {
-		this.lookUps.run(this.underWay, this::ask);
+		this.lookUps.run(this.inProgress, this::query);
 	}
 
 	boolean isLookingUp() {
-		return this.underWay.get() || this.hosts.values().stream().anyMatch(PeerHost::isLookingUp);
+		return this.inProgress.get() || this.hosts.values().stream().anyMatch(PeerHost::isLookingUp);
 	}
 
 	void addTo(Set<InetSocketAddress> targets) {
@@ -84,11 +84,11 @@ public final class SourcedPeers {
 
 	/**
 	 * Describe the hosts, and any errors of the source.
-	 * @param unsent the error of the last announcement to each address where sending failed
+	 * @param sendFailures the error of the last announcement to each address where sending failed
 	 */
-	List<GossipPeer> list(Map<InetSocketAddress, String> unsent) {
+	List<GossipPeer> list(Map<InetSocketAddress, String> sendFailures) {
 		List<GossipPeer> described = new ArrayList<>();
-		this.hosts.values().forEach((host) -> described.add(host.describe(unsent)));
+		this.hosts.values().forEach((host) -> described.add(host.describe(sendFailures)));
 		described.addAll(this.failures);
 		return described;
 	}
@@ -96,19 +96,19 @@ public final class SourcedPeers {
 	/**
 	 * The source is application code. Whatever it throws is recorded as its error, because the calling thread has other sources to query.
 	 */
-	private void ask() {
+	private void query() {
 		try {
-			Collection<String> named = this.source.getPeers();
-			if (named == null || named.stream().anyMatch(Objects::isNull)) {
+			Collection<String> entries = this.source.getPeers();
+			if (entries == null || entries.stream().anyMatch(Objects::isNull)) {
 				fail("the source returned null%s, so its previous peers are kept: return an empty collection if there are none"
-					.formatted((named != null) ? " for a peer" : ""));
+					.formatted((entries != null) ? " for a peer" : ""));
 			}
-			else if (named.size() > this.maxHosts) {
-				fail("the source returned %d hosts, more than macula.gossip.max-nodes (%d)".formatted(named.size(),
+			else if (entries.size() > this.maxHosts) {
+				fail("the source returned %d hosts, more than macula.gossip.max-nodes (%d)".formatted(entries.size(),
 						this.maxHosts));
 			}
 			else {
-				take(named);
+				update(entries);
 			}
 		}
 		catch (Exception | Error ex) {
@@ -118,11 +118,11 @@ public final class SourcedPeers {
 		this.hosts.values().forEach(PeerHost::refresh);
 	}
 
-	private void take(Collection<String> named) {
+	private void update(Collection<String> entries) {
 		Map<String, PeerHost> before = this.hosts;
 		Map<String, PeerHost> after = new LinkedHashMap<>();
 		List<GossipPeer> invalid = new ArrayList<>();
-		for (String text : named) {
+		for (String text : entries) {
 			PeerHost host = before.get(text);
 			try {
 				after.put(text, (host != null) ? host

@@ -43,15 +43,15 @@ final class UnicastSenders {
 		Sender sender = touch(node, source, now);
 		if (sender.source != null && !sender.source.equals(source)) {
 			// A new process with the same name
-			sender.hearsUsUntil = now;
-			sender.knowsUntil = now;
+			sender.reachableUntil = now;
+			sender.acknowledgedUntil = now;
 		}
 		sender.source = source;
-		sender.owed = true;
+		sender.answerDue = true;
 	}
 
 	synchronized void answered(NodeName node, InetSocketAddress source, long now) {
-		touch(node, source, now).hearsUsUntil = now + CONFIRMED_NANOS;
+		touch(node, source, now).reachableUntil = now + CONFIRMED_NANOS;
 	}
 
 	/**
@@ -63,11 +63,11 @@ final class UnicastSenders {
 		Set<InetAddress> hosts = targets.stream().map(InetSocketAddress::getAddress).collect(Collectors.toSet());
 		hosts.removeAll(sharedHosts());
 		this.senders.forEach((key, sender) -> {
-			if (sender.owed && sender.source != null && !(sender.isConfirmed() && hosts.contains(key.host()))) {
+			if (sender.answerDue && sender.source != null && !(sender.isConfirmed() && hosts.contains(key.host()))) {
 				targets.add(sender.source);
-				sender.knowsUntil = sender.at + CONFIRMED_NANOS;
+				sender.acknowledgedUntil = sender.at + CONFIRMED_NANOS;
 			}
-			sender.owed = false;
+			sender.answerDue = false;
 		});
 	}
 
@@ -118,25 +118,25 @@ final class UnicastSenders {
 		 */
 		private @Nullable InetSocketAddress source;
 
-		private boolean owed;
+		private boolean answerDue;
 
 		/**
 		 * Until when the node is known to receive what is sent to its host.
 		 */
-		private long hearsUsUntil;
+		private long reachableUntil;
 
 		/**
 		 * Until when the node knows that this node receives what is sent to this host.
 		 */
-		private long knowsUntil;
+		private long acknowledgedUntil;
 
 		Sender(long now) {
-			this.hearsUsUntil = now;
-			this.knowsUntil = now;
+			this.reachableUntil = now;
+			this.acknowledgedUntil = now;
 		}
 
 		boolean isConfirmed() {
-			return this.hearsUsUntil - this.at > 0 && this.knowsUntil - this.at > 0;
+			return this.reachableUntil - this.at > 0 && this.acknowledgedUntil - this.at > 0;
 		}
 
 	}

@@ -155,7 +155,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	}
 
 	private AnnouncementResult heard(Decoded.Announcement announcement, InetSocketAddress source, Arrival arrival) {
-		AnnouncementOutcome hearing = this.loop.heard(announcement, source);
+		AnnouncementOutcome hearing = this.loop.announcementReceived(announcement, source);
 		if (hearing == AnnouncementOutcome.FULL) {
 			this.diagnosis.tableFull(this.settings.transport().nanoTime());
 		}
@@ -164,13 +164,13 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		}
 		if (arrival == Arrival.UNICAST && hearing != AnnouncementOutcome.LEFT) {
 			this.channel.keepReplyPath(source);
-			this.peers.heard(announcement.node(), source, this.settings.transport().nanoTime());
+			this.peers.unicastReceived(announcement.node(), source, this.settings.transport().nanoTime());
 		}
 		else if (arrival == Arrival.ANSWER && hearing != AnnouncementOutcome.LEFT) {
 			this.peers.answered(announcement.node(), source, this.settings.transport().nanoTime());
 		}
 		else if (arrival == Arrival.GROUP) {
-			this.peers.learned().heardByMulticast(announcement.node(), this.settings.transport().nanoTime());
+			this.peers.learned().multicastReceived(announcement.node(), this.settings.transport().nanoTime());
 		}
 		return AnnouncementResult.ACCEPTED;
 	}

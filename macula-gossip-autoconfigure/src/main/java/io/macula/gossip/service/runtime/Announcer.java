@@ -115,7 +115,7 @@ final class Announcer {
 			}
 			warn(failure, "Announcing on '" + on.binding().name() + "'");
 		}
-		Collection<InetSocketAddress> targets = farewell ? this.peers.farewellTargets(this.transport.nanoTime())
+		Collection<InetSocketAddress> targets = farewell ? this.peers.leaveTargets(this.transport.nanoTime())
 				: this.peers.targets(this.transport.nanoTime());
 		targets.removeIf(this.isSelf);
 		for (InetSocketAddress target : targets) {

@@ -140,7 +140,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 				peers, this.diagnosis, reporting, lookAgain);
 		this.receiver = new ReceivingThread(channel,
 				new AnnouncementReceiver(settings, self, channel, this.loop, peers,
-						(this.links != null) ? this.links.proofs() : null, this.diagnosis, reporting),
+						(this.links != null) ? this.links.responder() : null, this.diagnosis, reporting),
 				settings.interval(), "gossip-" + settings.cluster() + "-receive");
 	}
 
@@ -286,7 +286,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	public void publishMetadata() {
 		this.trusted.localStateChanged();
 		if (this.links != null) {
-			this.links.tellMetadata();
+			this.links.publishMetadata();
 		}
 	}
 

@@ -65,7 +65,7 @@ abstract class AsksFixture {
 
 	final BlockingQueue<String> outcome = new LinkedBlockingQueue<>();
 
-	final PendingChallenges.Answer answer = settling(this.asks);
+	final PendingChallenges.Callback answer = settling(this.asks);
 
 	final BlockingQueue<InetSocketAddress> announcements = new LinkedBlockingQueue<>();
 
@@ -112,17 +112,17 @@ abstract class AsksFixture {
 		return asks;
 	}
 
-	PendingChallenges.Answer settling(PendingChallenges asks) {
-		return new PendingChallenges.Answer() {
+	PendingChallenges.Callback settling(PendingChallenges asks) {
+		return new PendingChallenges.Callback() {
 
 			@Override
-			public void proven(Decoded.Response proof, InetAddress source) {
-				asks.settle(proof);
+			public void responded(Decoded.Response proof, InetAddress source) {
+				asks.complete(proof);
 				AsksFixture.this.outcome.add(proof.node() + " at " + source.getHostAddress() + " port " + proof.port());
 			}
 
 			@Override
-			public void silent() {
+			public void timedOut() {
 				AsksFixture.this.outcome.add("silent");
 			}
 
@@ -148,7 +148,7 @@ abstract class AsksFixture {
 						(datagram, source, arrival, origin) -> received(channel,
 								Arrays.copyOf(datagram.array(), datagram.position()), source, arrival));
 				if (channel == this.asking) {
-					this.repeating.forEach(PendingChallenges::repeatSome);
+					this.repeating.forEach(PendingChallenges::retrySome);
 				}
 			}
 		}
@@ -162,7 +162,7 @@ abstract class AsksFixture {
 		Received received = new Received(decoded, source, arrival);
 		if (channel == this.asking && decoded instanceof Decoded.Response proof) {
 			this.proofs.add(received);
-			this.asks.answered(proof, source.getAddress());
+			this.asks.responseReceived(proof, source.getAddress());
 		}
 		else if (channel == this.asking && Arrays.equals(datagram, ANNOUNCEMENT)) {
 			this.announcements.add(source);

@@ -77,7 +77,7 @@ class DialRuleTests {
 		willAnswer((invocation) -> invocation.getArgument(1) != null && this.dialled.add(invocation.getArgument(1)))
 			.given(this.links)
 			.connect(any(), any());
-		willAnswer((invocation) -> this.timer.submit(this.asks::repeatSome)).given(this.channel).wakeUp();
+		willAnswer((invocation) -> this.timer.submit(this.asks::retrySome)).given(this.channel).wakeUp();
 	}
 
 	@AfterEach
@@ -89,8 +89,8 @@ class DialRuleTests {
 	@Test
 	void whoHasProvenTheKeyAtTheHostOfHisNameIsConnectedToAtTheProvenPortOnce() throws Exception {
 		Decoded.Response proof = askAndProve();
-		this.asks.answered(proof, ANNOUNCING.getAddress());
-		this.asks.answered(proof, ANNOUNCING.getAddress());
+		this.asks.responseReceived(proof, ANNOUNCING.getAddress());
+		this.asks.responseReceived(proof, ANNOUNCING.getAddress());
 		assertThat(this.dialled.take())
 			.isEqualTo(Destination.at(ANNOUNCING.getAddress(), 4711, 17).proving(Cookie.of("cookie")));
 		assertThat(this.dialled).isEmpty();
@@ -103,9 +103,9 @@ class DialRuleTests {
 	void aProofThatComesFromAnotherHostUsesUpNoQuestion() throws Exception {
 		Decoded.Response proof = askAndProve();
 		for (int i = 1; i < 100; i++) {
-			this.asks.answered(proof, InetAddress.getByName("10.0.1." + i));
+			this.asks.responseReceived(proof, InetAddress.getByName("10.0.1." + i));
 		}
-		this.asks.answered(proof, ANNOUNCING.getAddress());
+		this.asks.responseReceived(proof, ANNOUNCING.getAddress());
 		assertThat(this.dialled.poll(20, TimeUnit.SECONDS)).isNotNull()
 			.extracting(Destination::address)
 			.isEqualTo(ANNOUNCING.getAddress());
@@ -114,7 +114,7 @@ class DialRuleTests {
 
 	@Test
 	void whereThereIsNoOtherItSaysWhereItCameFrom() throws Exception {
-		this.asks.answered(askAndProve(), InetAddress.getByName("10.0.1.1"));
+		this.asks.responseReceived(askAndProve(), InetAddress.getByName("10.0.1.1"));
 		assertThat(this.refused.poll(20, TimeUnit.SECONDS))
 			.startsWith("WRONG_HOST: its announcement came from 10.0.1.1, but its host '10.0.0.2' is 10.0.0.2");
 		assertThat(this.dialled).isEmpty();
@@ -137,7 +137,7 @@ class DialRuleTests {
 		willDoNothing().given(this.channel).wakeUp();
 		Decoded.Response proof = askAndProve();
 		this.rule.linked(link("10.0.0.2", true));
-		assertThat(this.asks.settle(proof)).as("the question was open").isFalse();
+		assertThat(this.asks.complete(proof)).as("the question was open").isFalse();
 	}
 
 	@Test
@@ -160,7 +160,7 @@ class DialRuleTests {
 		connect(NodeName.of("one-more@10.0.0.9"), many);
 		assertThat(this.refused).contains("LIMITED: too many challenges are outstanding");
 		this.questions.clear();
-		this.asks.answered(askAndProve(), ANNOUNCING.getAddress());
+		this.asks.responseReceived(askAndProve(), ANNOUNCING.getAddress());
 		assertThat(this.dialled.take().address()).isEqualTo(ANNOUNCING.getAddress());
 	}
 
@@ -171,7 +171,7 @@ class DialRuleTests {
 	@CsvSource({ "10.0.0.2, true", "10.0.0.3, false" })
 	void whoWasLinkedAtThatHostComesFirst(String host, boolean first) throws Exception {
 		this.rule.linked(link(host, true));
-		this.asks.answered(askAndProve(), ANNOUNCING.getAddress());
+		this.asks.responseReceived(askAndProve(), ANNOUNCING.getAddress());
 		assertThat(this.dialled.take()).returns(ANNOUNCING.getAddress(), Destination::address)
 			.returns(first, Destination::known);
 	}

@@ -29,8 +29,8 @@ class GreetingTests {
 
 	@Test
 	void whenNodeBecomesReadyDuringTheGreetingShouldSendThatToo() {
-		this.introductions.ask();
-		this.introductions.greet(NODE);
+		this.introductions.readMetadata();
+		this.introductions.sendInitial(NODE);
 		this.background.forEach(Runnable::run);
 		this.introductions.close();
 		assertThat(this.sentReadiness).containsExactly(false, true);
@@ -40,7 +40,7 @@ class GreetingTests {
 		this.sentReadiness.add(this.ready);
 		if (!this.ready) {
 			this.ready = true;
-			this.introductions.tell(List.of(NODE));
+			this.introductions.send(List.of(NODE));
 		}
 	}
 

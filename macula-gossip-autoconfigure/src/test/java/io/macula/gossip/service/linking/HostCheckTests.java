@@ -124,15 +124,15 @@ class HostCheckTests {
 	}
 
 	private void check(String host, String source, boolean known) throws UnknownHostException {
-		this.check.check(NodeName.of("node@" + host), InetAddress.getByName(source), known, new HostCheck.Answer() {
+		this.check.check(NodeName.of("node@" + host), InetAddress.getByName(source), known, new HostCheck.Callback() {
 
 			@Override
-			public void right(InetAddress address) {
+			public void verified(InetAddress address) {
 				HostCheckTests.this.outcome.add(host + " " + address.getHostAddress());
 			}
 
 			@Override
-			public void wrong(ConnectRefusal reason, String problem) {
+			public void rejected(ConnectRefusal reason, String problem) {
 				HostCheckTests.this.outcome.add(host + " " + reason + " " + problem);
 			}
 

@@ -44,12 +44,12 @@ class MetadataExchangeTests {
 	void aNodeIsToldAtOnceWhatWasAskedBeforeAndAgainIfThatHasChanged() {
 		this.introductions.prepare();
 		run();
-		this.introductions.greet(A);
+		this.introductions.sendInitial(A);
 		assertThat(this.told).containsExactly("a orders {load=1}");
 		run();
 		assertThat(this.told).hasSize(1);
 		this.metadata = () -> Map.of("load", "2");
-		this.introductions.greet(B);
+		this.introductions.sendInitial(B);
 		assertThat(this.told).endsWith("b orders {load=1}");
 		run();
 		assertThat(this.told).containsExactly("a orders {load=1}", "b orders {load=1}", "b orders {load=2}");
@@ -57,8 +57,8 @@ class MetadataExchangeTests {
 
 	@Test
 	void whatIsNotKnownYetIsNotTold() {
-		this.introductions.greet(A);
-		this.introductions.greet(B);
+		this.introductions.sendInitial(A);
+		this.introductions.sendInitial(B);
 		assertThat(this.told).isEmpty();
 		assertThat(this.tasks).hasSize(1);
 		run();
@@ -67,9 +67,9 @@ class MetadataExchangeTests {
 
 	@Test
 	void metadataThatIsTheSameIsToldIfItIsToBe() {
-		this.introductions.tell(List.of(A));
+		this.introductions.send(List.of(A));
 		run();
-		this.introductions.tell(List.of(A));
+		this.introductions.send(List.of(A));
 		run();
 		assertThat(this.told).containsExactly("a orders {load=1}", "a orders {load=1}");
 	}
@@ -79,15 +79,15 @@ class MetadataExchangeTests {
 		this.metadata = () -> {
 			throw new IllegalStateException("for the test");
 		};
-		this.introductions.greet(A);
+		this.introductions.sendInitial(A);
 		run();
 		this.metadata = () -> Map.of("load", "1");
-		this.introductions.tell(List.of(A));
+		this.introductions.send(List.of(A));
 		run();
 		this.metadata = () -> {
 			throw new AssertionError("for the test");
 		};
-		this.introductions.tell(List.of(A));
+		this.introductions.send(List.of(A));
 		run();
 		assertThat(this.told).containsExactly("a orders {}", "a orders {load=1}", "a orders {load=1}");
 		assertThat(this.failures).hasSize(2);
@@ -96,17 +96,17 @@ class MetadataExchangeTests {
 	@Test
 	void aNodeThatCannotBeToldHoldsUpNoOther() {
 		this.untellable = A;
-		this.introductions.tell(List.of(A, B));
+		this.introductions.send(List.of(A, B));
 		assertThatIllegalStateException().isThrownBy(this::run);
-		this.introductions.tell(List.of(A));
+		this.introductions.send(List.of(A));
 		assertThatIllegalStateException().isThrownBy(this::run);
 		assertThat(this.told).containsExactly("b orders {load=1}");
 	}
 
 	@Test
 	void aNodeThatHasNoLinkAnyMoreIsNotTold() {
-		this.introductions.greet(A);
-		this.introductions.greet(B);
+		this.introductions.sendInitial(A);
+		this.introductions.sendInitial(B);
 		this.introductions.forget(A);
 		run();
 		assertThat(this.told).containsExactly("b orders {load=1}");
@@ -114,11 +114,11 @@ class MetadataExchangeTests {
 
 	@Test
 	void afterTheEndNobodyIsTold() {
-		this.introductions.greet(A);
+		this.introductions.sendInitial(A);
 		this.introductions.close();
 		run();
 		this.introductions.prepare();
-		this.introductions.tell(List.of(A));
+		this.introductions.send(List.of(A));
 		assertThat(this.tasks).isEmpty();
 		assertThat(this.told).isEmpty();
 	}

@@ -35,7 +35,7 @@ class PendingChallengesTests extends AsksFixture {
 		assertThat(this.questions.remove().arrival()).isEqualTo(Arrival.DIRECT);
 		Received proof = this.proofs.remove();
 		assertThat(proof.source()).isEqualTo(announcing);
-		this.asks.answered((Decoded.Response) proof.decoded(), LOOPBACK);
+		this.asks.responseReceived((Decoded.Response) proof.decoded(), LOOPBACK);
 		assertThat(this.outcome).as("a proof that is repeated says nothing").isEmpty();
 	}
 
@@ -59,7 +59,7 @@ class PendingChallengesTests extends AsksFixture {
 	void whoIsSlowIsNotAskedAtTheGroupBeforeTheLastQuestionOfEachKey() throws Exception {
 		InetSocketAddress announcing = announce();
 		NodeName slow = NodeName.of("slow@127.0.0.1");
-		this.asks.ask(slow, LOOPBACK, announcing, this.answer);
+		this.asks.challenge(slow, LOOPBACK, announcing, this.answer);
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 		List<Integer> atTheGroup = new ArrayList<>();
 		int direct = 0;
@@ -78,7 +78,7 @@ class PendingChallengesTests extends AsksFixture {
 	void whoIsSlowIsAskedWithEachKeyInEachWay(int keys) throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges asks = asksWithAClock(KEYS.subList(0, keys), Duration.ofMillis(100));
-		asks.ask(NodeName.of("slow@127.0.0.1"), LOOPBACK, announcing, settling(asks));
+		asks.challenge(NodeName.of("slow@127.0.0.1"), LOOPBACK, announcing, settling(asks));
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 		Set<Integer> each = IntStream.range(0, keys).boxed().collect(Collectors.toSet());
 		for (Arrival way : EnumSet.of(Arrival.DIRECT, Arrival.UNICAST, Arrival.GROUP)) {
@@ -96,16 +96,16 @@ class PendingChallengesTests extends AsksFixture {
 	void questionsToThePortLeaveTheGroupItsShare() throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges asks = asksWithAClock();
-		for (int i = 0; i < ChallengeSender.WIDER_PER_SECOND_AND_HOST + 1; i++) {
-			asks.ask(NodeName.of("slow" + i + "@127.0.0.1"), LOOPBACK, announcing, settling(asks));
+		for (int i = 0; i < ChallengeSender.FALLBACK_PER_SECOND_AND_HOST + 1; i++) {
+			asks.challenge(NodeName.of("slow" + i + "@127.0.0.1"), LOOPBACK, announcing, settling(asks));
 		}
-		for (int i = 0; i < ChallengeSender.WIDER_PER_SECOND_AND_HOST + 1; i++) {
+		for (int i = 0; i < ChallengeSender.FALLBACK_PER_SECOND_AND_HOST + 1; i++) {
 			assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 		}
 		Awaitility.await("as many as may be are asked at the group")
 			.until(() -> this.questions.stream()
 				.filter((question) -> question.arrival() == Arrival.GROUP)
-				.count() == ChallengeSender.WIDER_PER_SECOND_AND_HOST);
+				.count() == ChallengeSender.FALLBACK_PER_SECOND_AND_HOST);
 		asks.close();
 	}
 
@@ -114,7 +114,7 @@ class PendingChallengesTests extends AsksFixture {
 		InetSocketAddress announcing = announce();
 		PendingChallenges asks = asksWithAClock(KEYS, Duration.ofMinutes(1));
 		for (int i = 0; i < 2 * ChallengeSender.DIRECT_PER_SECOND_AND_HOST; i++) {
-			asks.ask(NodeName.of("forged" + i + "@127.0.0.1"), LOOPBACK, announcing, settling(asks));
+			asks.challenge(NodeName.of("forged" + i + "@127.0.0.1"), LOOPBACK, announcing, settling(asks));
 		}
 		Awaitility.await("some wait for the group").until(() -> count(Arrival.GROUP) > 0);
 		assertThat(count(Arrival.DIRECT)).isLessThanOrEqualTo(ChallengeSender.DIRECT_PER_SECOND_AND_HOST);
@@ -136,7 +136,7 @@ class PendingChallengesTests extends AsksFixture {
 		String result;
 		do {
 			this.questions.clear();
-			this.asks.ask(NODE, LOOPBACK, socket, this.answer);
+			this.asks.challenge(NODE, LOOPBACK, socket, this.answer);
 			result = this.outcome.take();
 		}
 		while (result.equals("silent"));

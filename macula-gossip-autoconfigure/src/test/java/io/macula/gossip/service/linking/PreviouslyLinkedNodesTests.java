@@ -24,7 +24,7 @@ class PreviouslyLinkedNodesTests {
 		assertThat(wasLinked("a@h")).isTrue();
 		assertThat(wasLinked("b@h")).isFalse();
 		assertThat(wasLinked("c@h")).isTrue();
-		this.former.canProve(NodeName.of("d@h"));
+		this.former.markSupportsChallenges(NodeName.of("d@h"));
 		assertThat(wasLinked("a@h")).isFalse();
 	}
 

@@ -46,7 +46,7 @@ class RepeatedQuestionsTests {
 
 	private final ScheduledThreadPoolExecutor timer = mock(ScheduledThreadPoolExecutor.class);
 
-	private final PendingChallenges.Answer answer = mock(PendingChallenges.Answer.class);
+	private final PendingChallenges.Callback answer = mock(PendingChallenges.Callback.class);
 
 	private final List<Runnable> scheduled = new ArrayList<>();
 
@@ -94,14 +94,14 @@ class RepeatedQuestionsTests {
 	void whoseAnswerWaitedToBeReadIsNotAskedAgainAndTakesNoTurn() {
 		List<Decoded.Challenge> first = ask(2);
 		pass(EACH_TRY);
-		assertThat(this.asks.settle(proof(first.get(0)))).isTrue();
-		this.asks.repeatSome();
+		assertThat(this.asks.complete(proof(first.get(0)))).isTrue();
+		this.asks.retrySome();
 		assertThat(this.questions).containsExactly(first.get(0), first.get(1), first.get(1));
 	}
 
 	@Test
 	void whoHasAnsweredInTimeWakesNobody() {
-		this.asks.settle(proof(ask(1).get(0)));
+		this.asks.complete(proof(ask(1).get(0)));
 		pass(EACH_TRY);
 		assertThat(this.woken).isFalse();
 	}
@@ -114,10 +114,10 @@ class RepeatedQuestionsTests {
 		this.asks.cancel(linked);
 		roundsWhileWoken();
 		assertThat(this.questions).isNotEmpty().extracting(Decoded.Challenge::node).doesNotContain(linked);
-		assertThat(this.asks.ask(linked, HOST, SOCKET, mock(PendingChallenges.Answer.class))).isTrue();
+		assertThat(this.asks.challenge(linked, HOST, SOCKET, mock(PendingChallenges.Callback.class))).isTrue();
 		pass(LIFETIME);
 		roundsWhileWoken();
-		verify(this.answer, times(PendingChallenges.MAX_PER_HOST - 1)).silent();
+		verify(this.answer, times(PendingChallenges.MAX_PER_HOST - 1)).timedOut();
 	}
 
 	@Test
@@ -125,12 +125,12 @@ class RepeatedQuestionsTests {
 		ask(PendingChallenges.MAX_PER_HOST);
 		NodeName other = NodeName.of("other@10.0.0.3");
 		InetSocketAddress socket = new InetSocketAddress("10.0.0.3", SOCKET.getPort());
-		this.asks.ask(other, socket.getAddress(), socket, this.answer);
+		this.asks.challenge(other, socket.getAddress(), socket, this.answer);
 		this.questions.clear();
 		pass(EACH_TRY);
-		this.asks.repeatSome();
+		this.asks.retrySome();
 		assertThat(this.questions).extracting(Decoded.Challenge::node).contains(other);
-		assertThat(roundsWhileWoken()).isLessThan(3 * ChallengeRetries.ONE_IN);
+		assertThat(roundsWhileWoken()).isLessThan(3 * ChallengeRetries.BATCH_DIVISOR);
 	}
 
 	@Test
@@ -138,7 +138,7 @@ class RepeatedQuestionsTests {
 		ask(39);
 		while (this.now < LIFETIME.toNanos()) {
 			pass(EACH_TRY);
-			this.asks.repeatSome();
+			this.asks.retrySome();
 		}
 		verify(this.channel, times(6)).sendToGroup(any());
 	}
@@ -148,8 +148,8 @@ class RepeatedQuestionsTests {
 	void whoHoldsUpTheReceiverHasNoProofCountForLonger(int nanosBeyond, int told) {
 		Decoded.Response proof = proof(ask(1).get(0));
 		pass(LIFETIME.plusNanos(nanosBeyond));
-		this.asks.answered(proof, HOST);
-		verify(this.answer, times(told)).proven(proof, HOST);
+		this.asks.responseReceived(proof, HOST);
+		verify(this.answer, times(told)).responded(proof, HOST);
 	}
 
 	@Test
@@ -158,12 +158,12 @@ class RepeatedQuestionsTests {
 		pass(LIFETIME);
 		roundsWhileWoken();
 		assertThat(this.questions).hasSize(1);
-		verify(this.answer).silent();
+		verify(this.answer).timedOut();
 	}
 
 	private List<Decoded.Challenge> ask(int nodes) {
 		for (int i = 0; i < nodes; i++) {
-			this.asks.ask(NodeName.of("n" + i + "@10.0.0.2"), HOST, SOCKET, this.answer);
+			this.asks.challenge(NodeName.of("n" + i + "@10.0.0.2"), HOST, SOCKET, this.answer);
 		}
 		return List.copyOf(this.questions);
 	}
@@ -179,7 +179,7 @@ class RepeatedQuestionsTests {
 		int rounds = 0;
 		while (this.woken) {
 			this.woken = false;
-			this.asks.repeatSome();
+			this.asks.retrySome();
 			rounds++;
 		}
 		return rounds;

@@ -30,21 +30,21 @@ class SilentNodesTests extends AsksFixture {
 	@Test
 	void whoDoesNotAnswerIsSilentOnce() throws Exception {
 		NodeName absent = NodeName.of("absent@127.0.0.1");
-		this.asks.ask(absent, LOOPBACK, null, this.answer);
+		this.asks.challenge(absent, LOOPBACK, null, this.answer);
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
-		assertThat(this.asks.ask(absent, LOOPBACK, null, this.answer)).as("its place is free again").isTrue();
+		assertThat(this.asks.challenge(absent, LOOPBACK, null, this.answer)).as("its place is free again").isTrue();
 	}
 
 	@Test
 	void aProofThatComesLateCountsOnce() throws Exception {
 		PendingChallenges asks = asksWithAClock();
 		Decoded.Response proof = silentUntilNow(asks);
-		this.now.addAndGet(ALL_TRIES.plus(PendingChallenges.LATE).toNanos() - 1);
-		asks.answered(new Decoded.Response(NODE, proof.nonce(), 4711, 1, 0), LOOPBACK);
-		asks.answered(proof, LOOPBACK);
-		asks.answered(proof, LOOPBACK);
+		this.now.addAndGet(ALL_TRIES.plus(PendingChallenges.GRACE_PERIOD).toNanos() - 1);
+		asks.responseReceived(new Decoded.Response(NODE, proof.nonce(), 4711, 1, 0), LOOPBACK);
+		asks.responseReceived(proof, LOOPBACK);
+		asks.responseReceived(proof, LOOPBACK);
 		assertThat(this.outcome).containsExactly("slow@127.0.0.1 at 127.0.0.1 port 4711");
-		assertThat(asks.settle(proof)).isFalse();
+		assertThat(asks.complete(proof)).isFalse();
 		asks.close();
 	}
 
@@ -52,10 +52,10 @@ class SilentNodesTests extends AsksFixture {
 	void aProofThatComesTooLateSaysNothing() throws Exception {
 		PendingChallenges asks = asksWithAClock();
 		Decoded.Response proof = silentUntilNow(asks);
-		this.now.addAndGet(ALL_TRIES.plus(PendingChallenges.LATE).toNanos());
-		asks.answered(proof, LOOPBACK);
+		this.now.addAndGet(ALL_TRIES.plus(PendingChallenges.GRACE_PERIOD).toNanos());
+		asks.responseReceived(proof, LOOPBACK);
 		assertThat(this.outcome).isEmpty();
-		assertThat(asks.settle(proof)).isFalse();
+		assertThat(asks.complete(proof)).isFalse();
 		asks.close();
 	}
 
@@ -66,14 +66,14 @@ class SilentNodesTests extends AsksFixture {
 		Decoded.Response proof = silentUntilNow(asks);
 		int others = PendingChallenges.MAX + moreThanMayBe;
 		for (int i = 0; i < others; i++) {
-			assertThat(asks.ask(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, settling(asks))).isTrue();
+			assertThat(asks.challenge(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, settling(asks))).isTrue();
 			if (i % PendingChallenges.MAX_PER_HOST == PendingChallenges.MAX_PER_HOST - 1 || i == others - 1) {
 				for (int silent = i % PendingChallenges.MAX_PER_HOST; silent >= 0; silent--) {
 					assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 				}
 			}
 		}
-		asks.answered(proof, LOOPBACK);
+		asks.responseReceived(proof, LOOPBACK);
 		assertThat(this.outcome).hasSize(told);
 		asks.close();
 	}
@@ -81,10 +81,10 @@ class SilentNodesTests extends AsksFixture {
 	@Test
 	void aProofOfWhatNobodyAskedOrOfAnotherNodeSaysNothing() throws Exception {
 		NodeName absent = NodeName.of("absent@127.0.0.1");
-		this.asks.ask(absent, LOOPBACK, null, this.answer);
+		this.asks.challenge(absent, LOOPBACK, null, this.answer);
 		Decoded.Challenge ask = (Decoded.Challenge) this.questions.take().decoded();
-		this.asks.answered(new Decoded.Response(absent, "0".repeat(32), 1, 1, 0), LOOPBACK);
-		this.asks.answered(new Decoded.Response(NODE, ask.nonce(), 1, 1, 0), LOOPBACK);
+		this.asks.responseReceived(new Decoded.Response(absent, "0".repeat(32), 1, 1, 0), LOOPBACK);
+		this.asks.responseReceived(new Decoded.Response(NODE, ask.nonce(), 1, 1, 0), LOOPBACK);
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 	}
 
@@ -94,10 +94,10 @@ class SilentNodesTests extends AsksFixture {
 		PendingChallenges patient = new PendingChallenges(one, this.asking, this.port, new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS,
 				Duration.ofMinutes(1), System::nanoTime);
 		for (int i = 0; i < PendingChallenges.MAX_PER_HOST; i++) {
-			assertThat(patient.ask(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, this.answer)).isTrue();
+			assertThat(patient.challenge(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, this.answer)).isTrue();
 		}
-		assertThat(patient.ask(NODE, LOOPBACK, null, this.answer)).isFalse();
-		assertThat(patient.ask(NODE, new InetSocketAddress("127.0.0.2", 1).getAddress(), null, this.answer)).isTrue();
+		assertThat(patient.challenge(NODE, LOOPBACK, null, this.answer)).isFalse();
+		assertThat(patient.challenge(NODE, new InetSocketAddress("127.0.0.2", 1).getAddress(), null, this.answer)).isTrue();
 		patient.close();
 	}
 
@@ -106,7 +106,7 @@ class SilentNodesTests extends AsksFixture {
 	 */
 	private Decoded.Response silentUntilNow(PendingChallenges asks) throws Exception {
 		NodeName slow = NodeName.of("slow@127.0.0.1");
-		asks.ask(slow, LOOPBACK, null, settling(asks));
+		asks.challenge(slow, LOOPBACK, null, settling(asks));
 		Decoded.Challenge ask = (Decoded.Challenge) this.questions.take().decoded();
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 		return new Decoded.Response(slow, ask.nonce(), 4711, 1, 0);

@@ -67,7 +67,7 @@ class LoopTicksTests {
 	private void wantTick() {
 		this.now++;
 		this.ticks.arrived(Long.MAX_VALUE, this.now);
-		this.ticks.schedule(Objects.requireNonNull(this.ticks.want(this.now, this.now)));
+		this.ticks.schedule(Objects.requireNonNull(this.ticks.request(this.now, this.now)));
 	}
 
 	private void take() {

@@ -16,10 +16,10 @@ class MembershipLogTests {
 		assertThat(change(0, "a@h is up")).isEqualTo("Cluster 'default': a@h is up");
 		assertThat(change(1, "b@h is up")).isNull();
 		assertThat(change(999, "c@h is up")).isNull();
-		assertThat(this.log.isWaiting()).isTrue();
+		assertThat(this.log.hasPendingChanges()).isTrue();
 		assertThat(this.log.nextLineAt()).isEqualTo(nanos(1000));
 		assertThat(this.log.takeLine(nanos(1000))).isEqualTo("Cluster 'default': b@h is up, c@h is up");
-		assertThat(this.log.isWaiting()).isFalse();
+		assertThat(this.log.hasPendingChanges()).isFalse();
 		assertThat(this.log.takeLine(nanos(5000))).isNull();
 	}
 

@@ -68,7 +68,7 @@ class LearnedPeersTests {
 	@Test
 	void whenAMemberIsAnsweredShouldSendItNothingElseInThatRound() {
 		this.peers.review(List.of(member(2)), Set.of(), 0);
-		this.peers.heardByUnicast(member(2).node());
+		this.peers.unicastReceived(member(2).node());
 		assertThat(targets(0)).isEmpty();
 		assertThat(targets(0)).hasSize(1);
 	}

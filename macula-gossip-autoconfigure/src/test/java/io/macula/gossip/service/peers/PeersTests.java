@@ -69,41 +69,41 @@ class PeersTests {
 
 	@Test
 	void eachAnnouncementToThisHostAloneHasOneAnswer() {
-		this.peers.heard(node(50000), at("10.0.0.3", 50000), 0);
-		this.peers.heard(node(50000), at("10.0.0.3", 50000), 1);
+		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 0);
+		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 1);
 		assertThat(this.peers.targets(0)).contains(at("10.0.0.3", 50000));
 		assertThat(this.peers.targets(0)).doesNotContain(at("10.0.0.3", 50000));
-		this.peers.heard(node(50000), at("10.0.0.3", 50000), 2);
+		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 2);
 		assertThat(this.peers.targets(0)).contains(at("10.0.0.3", 50000));
 	}
 
 	@Test
 	void aFarewellGoesToAllWhoWereAnswered() {
 		this.peers.refresh();
-		this.peers.heard(node(50000), at("10.0.0.3", 50000), 0);
-		this.peers.heard(node(50000), at("10.0.0.4", 50000), 5 * SECOND);
+		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 0);
+		this.peers.unicastReceived(node(50000), at("10.0.0.4", 50000), 5 * SECOND);
 		this.peers.targets(0);
-		assertThat(this.peers.farewellTargets(6 * SECOND)).containsExactly(at("10.0.0.9", 7), at("10.0.0.4", 50000));
+		assertThat(this.peers.leaveTargets(6 * SECOND)).containsExactly(at("10.0.0.9", 7), at("10.0.0.4", 50000));
 	}
 
 	@Test
 	void anotherNodeOnAHostThatIsAnnouncedToAnywayIsAnsweredToo() {
 		this.peers.refresh();
-		this.peers.heard(node(50000), at("10.0.0.9", 50000), 0);
+		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 0);
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
 	}
 
 	@Test
 	void aPeerThatHearsWhatIsSentToItsHostIsNotAnsweredAsWell() {
 		this.peers.refresh();
-		this.peers.heard(node(50000), at("10.0.0.9", 50000), 0);
+		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 0);
 		assertThat(this.peers.targets(0)).contains(at("10.0.0.9", 50000));
 		this.peers.answered(node(50000), at("10.0.0.9", 50000), SECOND);
 		for (int i = 2; i < 10; i++) {
-			this.peers.heard(node(50000), at("10.0.0.9", 50000), i * SECOND);
+			this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), i * SECOND);
 			assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7));
 		}
-		this.peers.heard(node(50000), at("10.0.0.8", 50000), 10 * SECOND);
+		this.peers.unicastReceived(node(50000), at("10.0.0.8", 50000), 10 * SECOND);
 		this.peers.answered(node(50000), at("10.0.0.8", 50000), 10 * SECOND);
 		assertThat(this.peers.targets(0)).as("one that is no peer has nothing but answers")
 			.contains(at("10.0.0.8", 50000));
@@ -133,7 +133,7 @@ class PeersTests {
 		for (InetSocketAddress target : targets) {
 			assertThat(target.getHostString()).isEqualTo(host);
 			if (target.getPort() == 7) {
-				to.heard(node(9), at(source, 9), now);
+				to.unicastReceived(node(9), at(source, 9), now);
 			}
 			else {
 				to.answered(node(9), at(source, 7), now);
@@ -147,16 +147,16 @@ class PeersTests {
 		this.peers.refresh();
 		this.peers.answered(node(50000), at("10.0.0.9", 50000), 0);
 		this.peers.answered(node(50001), at("10.0.0.9", 50001), SECOND);
-		this.peers.heard(node(50000), at("10.0.0.9", 50000), 2 * SECOND);
+		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 2 * SECOND);
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
-		this.peers.heard(node(50000), at("10.0.0.9", 50000), 9 * SECOND);
+		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 9 * SECOND);
 		assertThat(this.peers.targets(0)).as("the other has gone").containsExactly(at("10.0.0.9", 7));
 	}
 
 	@Test
 	void strangersCannotMakeTheTableGrow() {
 		for (int port = 1; port <= 100; port++) {
-			this.peers.heard(node(port), at("10.0.0.3", port), port);
+			this.peers.unicastReceived(node(port), at("10.0.0.3", port), port);
 		}
 		assertThat(this.peers.targets(0)).hasSize(10).contains(at("10.0.0.3", 100));
 	}
