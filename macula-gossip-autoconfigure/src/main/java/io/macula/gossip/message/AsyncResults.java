@@ -15,13 +15,13 @@ public final class AsyncResults {
 
 	/**
 	 * Return a handler's result, waiting for it if it is asynchronous.
-	 * @param answer the handler's return value
+	 * @param result the handler's return value
 	 * @return that value, or its result if it is a {@link CompletionStage}
 	 * @throws Exception the exception that the stage failed with
 	 */
-	public static @Nullable Object await(@Nullable Object answer) throws Exception {
-		if (!(answer instanceof CompletionStage<?> stage)) {
-			return answer;
+	public static @Nullable Object await(@Nullable Object result) throws Exception {
+		if (!(result instanceof CompletionStage<?> stage)) {
+			return result;
 		}
 		try {
 			return stage.toCompletableFuture().get();

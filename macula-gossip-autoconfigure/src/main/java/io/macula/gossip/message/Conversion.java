@@ -37,16 +37,16 @@ final class Conversion {
 
 	private static final ResolvableType OBJECT = ResolvableType.forClass(Object.class);
 
-	private static final Set<Class<?>> WHOLE = Set.of(Byte.class, Short.class, Integer.class, Long.class,
+	private static final Set<Class<?>> INTEGER_TYPES = Set.of(Byte.class, Short.class, Integer.class, Long.class,
 			BigInteger.class);
 
-	private static final double MOST_WHOLE = 1L << 53;
+	private static final double MAX_EXACT_INTEGER = 1L << 53;
 
 	/**
 	 * Maximum bit length of a number that is converted to another number type or to JSON.
 	 * It is about 1,000 digits, the most that Jackson reads.
 	 */
-	private static final int MOST_BITS = 3_300;
+	private static final int MAX_BITS = 3_300;
 
 	private final @Nullable GossipMessageConverter converter;
 
@@ -100,7 +100,7 @@ final class Conversion {
 		if (plain || value instanceof byte[]) {
 			throw mismatch(value, type);
 		}
-		return byJson(value, type);
+		return viaJson(value, type);
 	}
 
 	private static @Nullable Number number(Number value, Class<?> raw) {
@@ -108,11 +108,11 @@ final class Conversion {
 			return null;
 		}
 		if (raw == BigDecimal.class) {
-			boolean finite = WHOLE.contains(value.getClass()) || Double.isFinite(value.doubleValue());
+			boolean finite = INTEGER_TYPES.contains(value.getClass()) || Double.isFinite(value.doubleValue());
 			return (finite) ? new BigDecimal(value.toString()) : null;
 		}
-		if (WHOLE.contains(value.getClass())) {
-			if (WHOLE.contains(raw)) {
+		if (INTEGER_TYPES.contains(value.getClass())) {
+			if (INTEGER_TYPES.contains(raw)) {
 				try {
 					return NumberUtils.convertNumberToTargetClass(value, raw.asSubclass(Number.class));
 				}
@@ -120,7 +120,7 @@ final class Conversion {
 					return null;
 				}
 			}
-			boolean exact = raw == Double.class && Math.abs(value.doubleValue()) <= MOST_WHOLE;
+			boolean exact = raw == Double.class && Math.abs(value.doubleValue()) <= MAX_EXACT_INTEGER;
 			return (exact) ? (Number) value.doubleValue() : null;
 		}
 		if (value instanceof Float && raw == Double.class) {
@@ -163,7 +163,7 @@ final class Conversion {
 		}
 		Object value = term.toJava();
 		if (value instanceof Collection || value instanceof Map) {
-			return raw.isInstance(value) ? value : byJson(value, type);
+			return raw.isInstance(value) ? value : viaJson(value, type);
 		}
 		return scalar(value, type);
 	}
@@ -197,7 +197,7 @@ final class Conversion {
 		if (raw.isAssignableFrom(ArrayList.class)) {
 			return new ArrayList<>(values);
 		}
-		return byJson(values, type);
+		return viaJson(values, type);
 	}
 
 	private static Object array(List<@Nullable Object> values, ResolvableType type) {
@@ -209,7 +209,7 @@ final class Conversion {
 	}
 
 	private static Set<@Nullable Object> set(List<@Nullable Object> values) {
-		requireFew(values);
+		checkKeyLimit(values);
 		Set<@Nullable Object> set = new LinkedHashSet<>(values);
 		if (set.size() != values.size()) {
 			throw new UnreadableMessageException("The message has a duplicate value in a set");
@@ -224,7 +224,7 @@ final class Conversion {
 	@Nullable Object map(List<Map.Entry<@Nullable Object, @Nullable Object>> entries, ResolvableType type) {
 		List<@Nullable Object> keys = new ArrayList<>(entries.size());
 		entries.forEach((entry) -> keys.add(entry.getKey()));
-		requireFew(keys);
+		checkKeyLimit(keys);
 		Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
 		entries.forEach((entry) -> map.put(entry.getKey(), entry.getValue()));
 		if (map.size() != entries.size()) {
@@ -234,10 +234,10 @@ final class Conversion {
 		if (raw.isAssignableFrom(Map.class)) {
 			return Collections.unmodifiableMap(map);
 		}
-		return raw.isAssignableFrom(LinkedHashMap.class) ? map : byJson(map, type);
+		return raw.isAssignableFrom(LinkedHashMap.class) ? map : viaJson(map, type);
 	}
 
-	private static void requireFew(List<@Nullable Object> keys) {
+	private static void checkKeyLimit(List<@Nullable Object> keys) {
 		if (!Keys.areFew(keys)) {
 			throw new UnreadableMessageException(
 					"The message has a map or set with %d keys that are not of one comparable class; the limit is %d"
@@ -261,8 +261,8 @@ final class Conversion {
 		}
 	}
 
-	private @Nullable Object byJson(Object value, ResolvableType type) {
-		if (this.converter == null || !isJson(value)) {
+	private @Nullable Object viaJson(Object value, ResolvableType type) {
+		if (this.converter == null || !isJsonSafe(value)) {
 			throw mismatch(value, type);
 		}
 		try {
@@ -278,12 +278,12 @@ final class Conversion {
 	 * text, a pid would become an empty object, and a huge number would take too long to
 	 * format.
 	 */
-	private static boolean isJson(@Nullable Object value) {
+	private static boolean isJsonSafe(@Nullable Object value) {
 		if (value instanceof Map<?, ?> map) {
-			return isJson(map.keySet()) && isJson(map.values());
+			return isJsonSafe(map.keySet()) && isJsonSafe(map.values());
 		}
 		if (value instanceof Collection<?> values) {
-			return values.stream().allMatch(Conversion::isJson);
+			return values.stream().allMatch(Conversion::isJsonSafe);
 		}
 		return !(value instanceof byte[] || value instanceof Term) && !isLarge(value);
 	}
@@ -291,7 +291,7 @@ final class Conversion {
 	private static boolean isLarge(@Nullable Object value) {
 		BigInteger digits = (value instanceof BigDecimal number) ? number.unscaledValue()
 				: (value instanceof BigInteger number) ? number : BigInteger.ZERO;
-		return digits.bitLength() > MOST_BITS;
+		return digits.bitLength() > MAX_BITS;
 	}
 
 	static Map.Entry<@Nullable Object, @Nullable Object> entry(@Nullable Object key, @Nullable Object value) {

@@ -10,7 +10,7 @@ final class JsonBudget {
 	/**
 	 * Maximum number of values. They take about 60 MB at worst.
 	 */
-	static final int MOST_VALUES = 1_000_000;
+	static final int MAX_VALUES = 1_000_000;
 
 	private int values;
 
@@ -19,7 +19,7 @@ final class JsonBudget {
 	 * @return whether the total is within the limit and the document is UTF-8
 	 */
 	boolean add(byte[] json) {
-		boolean text = false;
+		boolean inString = false;
 		for (int index = 0; index < json.length; index++) {
 			byte next = json[index];
 			if (next == 0) {
@@ -27,9 +27,9 @@ final class JsonBudget {
 				return false;
 			}
 			if (next == '"') {
-				text = !text;
+				inString = !inString;
 			}
-			else if (text) {
+			else if (inString) {
 				// An escaped character does not end the string
 				index += (next == '\\') ? 1 : 0;
 			}
@@ -37,7 +37,7 @@ final class JsonBudget {
 				this.values++;
 			}
 		}
-		return this.values <= MOST_VALUES;
+		return this.values <= MAX_VALUES;
 	}
 
 }

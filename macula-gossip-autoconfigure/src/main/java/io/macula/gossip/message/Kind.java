@@ -191,9 +191,9 @@ enum Kind {
 		return text;
 	}
 
-	private long integer(Term term, long least, long most) {
+	private long integer(Term term, long min, long max) {
 		IntegerTerm integer = as(IntegerTerm.class, term);
-		require(integer.isLong() && integer.longValue() >= least && integer.longValue() <= most, term, null);
+		require(integer.isLong() && integer.longValue() >= min && integer.longValue() <= max, term, null);
 		return integer.longValue();
 	}
 

@@ -103,7 +103,7 @@ public final class MessageCodec {
 	 */
 	public @Nullable Object read(Term message, Type type) {
 		ResolvableType resolved = Conversion.orObject(ResolvableType.forType(type));
-		return TypedReader.reads(message) ? TypedReader.read(message, resolved, this.conversion)
+		return TypedReader.isTyped(message) ? TypedReader.read(message, resolved, this.conversion)
 				: this.conversion.term(message, false, resolved);
 	}
 

@@ -23,7 +23,7 @@ import org.springframework.core.ResolvableType;
  */
 final class TypedReader {
 
-	static final AtomTerm MARK = AtomTerm.of("$java");
+	static final AtomTerm TAG = AtomTerm.of("$java");
 
 	private final ByteBuffer kinds;
 
@@ -39,8 +39,8 @@ final class TypedReader {
 	/**
 	 * Return whether a message is in the typed format.
 	 */
-	static boolean reads(Term message) {
-		return message instanceof TupleTerm tuple && tuple.size() == 3 && tuple.get(0).equals(MARK)
+	static boolean isTyped(Term message) {
+		return message instanceof TupleTerm tuple && tuple.size() == 3 && tuple.get(0).equals(TAG)
 				&& tuple.get(1) instanceof BinaryTerm;
 	}
 
@@ -73,7 +73,7 @@ final class TypedReader {
 	private @Nullable Object json(byte[] json, ResolvableType type) {
 		if (!this.budget.add(json)) {
 			throw new UnreadableMessageException(
-					"The JSON message has more than %d values, or is not UTF-8".formatted(JsonBudget.MOST_VALUES));
+					"The JSON message has more than %d values, or is not UTF-8".formatted(JsonBudget.MAX_VALUES));
 		}
 		return this.conversion.json(json, type);
 	}

@@ -34,7 +34,7 @@ final class TypedWriter {
 	 * Maximum number of values in a message. It leaves room for the enclosing terms
 	 * within the receiver's limit.
 	 */
-	static final int MOST_VALUES = TermLimits.DEFAULTS.elements() - 100;
+	static final int MAX_VALUES = TermLimits.DEFAULTS.elements() - 100;
 
 	private final ByteArrayOutputStream kinds = new ByteArrayOutputStream();
 
@@ -50,7 +50,7 @@ final class TypedWriter {
 
 	Term message(@Nullable Object value) {
 		Term term = write(value, 0);
-		return TupleTerm.of(TypedReader.MARK, BinaryTerm.wrap(this.kinds.toByteArray()), term);
+		return TupleTerm.of(TypedReader.TAG, BinaryTerm.wrap(this.kinds.toByteArray()), term);
 	}
 
 	private Term write(@Nullable Object value, int depth) {
@@ -76,10 +76,10 @@ final class TypedWriter {
 
 	private void count(int more) {
 		this.values += more;
-		if (this.values > MOST_VALUES) {
+		if (this.values > MAX_VALUES) {
 			throw new IllegalArgumentException(
 					"A message cannot have more than %d values; split it, or send a record, which is encoded as JSON"
-						.formatted(MOST_VALUES));
+						.formatted(MAX_VALUES));
 		}
 	}
 
@@ -146,7 +146,7 @@ final class TypedWriter {
 		byte[] json = json(this.converter, value);
 		if (!this.budget.add(json)) {
 			throw new IllegalArgumentException("%s cannot be sent: its JSON has more than %d values, or is not UTF-8"
-				.formatted(value.getClass().getTypeName(), JsonBudget.MOST_VALUES));
+				.formatted(value.getClass().getTypeName(), JsonBudget.MAX_VALUES));
 		}
 		return json;
 	}

@@ -27,7 +27,7 @@ public final class DistinctClusters {
 
 	private static final Log logger = LogFactory.getLog(DistinctClusters.class);
 
-	private static final NodeName ANYBODY = NodeName.of("anybody@127.0.0.1");
+	private static final NodeName SAMPLE_NODE = NodeName.of("anybody@127.0.0.1");
 
 	private DistinctClusters() {
 	}
@@ -58,14 +58,14 @@ public final class DistinctClusters {
 							second.bean, first.settings.cluster()),
 					"Give each GossipClusterBuilder its own cluster(name).");
 		}
-		if (isOnOneWire(first.settings, second.settings)) {
+		if (wouldMerge(first.settings, second.settings)) {
 			throw new GossipConfigurationException("port",
 					"The clusters '%s' and '%s' share the group %s, UDP port %d and a key, so they would merge and this application would link to itself."
 						.formatted(first.settings.cluster(), second.settings.cluster(),
 								first.settings.group().getAddress().getHostAddress(), first.settings.group().getPort()),
 					"Give one of them a different port, addr or secret.");
 		}
-		checkReached(first.settings, second.settings);
+		checkReachable(first.settings, second.settings);
 	}
 
 	/**
@@ -73,7 +73,7 @@ public final class DistinctClusters {
 	 * port. A shared UDP port only causes a warning: a unicast datagram reaches just one
 	 * of its sockets.
 	 */
-	private static void checkReached(GossipSettings first, GossipSettings second) {
+	private static void checkReachable(GossipSettings first, GossipSettings second) {
 		String both = "The clusters '%s' and '%s' ".formatted(first.cluster(), second.cluster());
 		boolean peers = !first.peerSources().isEmpty() || !second.peerSources().isEmpty();
 		if (peers && first.group().getPort() == second.group().getPort()) {
@@ -100,18 +100,18 @@ public final class DistinctClusters {
 		}
 	}
 
-	private static boolean isOnOneWire(GossipSettings first, GossipSettings second) {
+	private static boolean wouldMerge(GossipSettings first, GossipSettings second) {
 		return first.group().equals(second.group()) && shareInterfaces(first.interfaces(), second.interfaces())
-				&& (hears(first, second) || hears(second, first)) && canLink(first.cookies(), second.cookies());
+				&& (acceptsAnnouncements(first, second) || acceptsAnnouncements(second, first)) && canLink(first.cookies(), second.cookies());
 	}
 
 	/**
 	 * Return whether the first cluster accepts the announcements of the second, because
 	 * it has the same key or none.
 	 */
-	private static boolean hears(GossipSettings listener, GossipSettings speaker) {
-		byte[] announcement = speaker.format().announcement(ANYBODY);
-		return listener.format().newDecoder().decode(announcement, announcement.length) instanceof Announcement;
+	private static boolean acceptsAnnouncements(GossipSettings receiver, GossipSettings sender) {
+		byte[] announcement = sender.format().announcement(SAMPLE_NODE);
+		return receiver.format().newDecoder().decode(announcement, announcement.length) instanceof Announcement;
 	}
 
 	private static boolean canLink(@Nullable CookieChoice first, @Nullable CookieChoice second) {

@@ -61,7 +61,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 
 	private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(5);
 
-	private static final int MAX_WAITING_DISCOVERIES = 10_000;
+	private static final int MAX_QUEUED_DISCOVERIES = 10_000;
 
 	private final GossipSettings settings;
 
@@ -103,7 +103,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 		this.settings = settings;
 		this.warnings = new RateLimitedLog(this.logger, System::nanoTime);
 		this.eventThread = settings.threads().pool("gossip-" + settings.cluster() + "-events", 1, Integer.MAX_VALUE);
-		this.dispatcher = new EventDispatcher(settings.transport().tracked(this.eventThread), MAX_WAITING_DISCOVERIES,
+		this.dispatcher = new EventDispatcher(settings.transport().tracked(this.eventThread), MAX_QUEUED_DISCOVERIES,
 				settings.listeners(), settings.readinessListeners(), this.logger, this.warnings);
 		this.messenger = new Messenger(settings.cluster(), settings.codec(), settings.observer());
 		this.name = new LocalNodeName(settings);

@@ -231,15 +231,15 @@ class MessageCodecTests {
 
 	@Test
 	void jsonOfTooManyValuesIsRefusedAtBothEnds() {
-		byte[][] halves = { objects(JsonBudget.MOST_VALUES / 4), objects(JsonBudget.MOST_VALUES / 4 + 1) };
+		byte[][] halves = { objects(JsonBudget.MAX_VALUES / 4), objects(JsonBudget.MAX_VALUES / 4 + 1) };
 		Term both = ListTerm.of(BinaryTerm.of(halves[0]), BinaryTerm.of(halves[1]));
 		assertThatExceptionOfType(UnreadableMessageException.class).isThrownBy(
 				() -> this.codec.read(TupleTerm.of(AtomTerm.of("$java"), BinaryTerm.ofUtf8("ljj"), both), Object.class))
 			.withMessageContainingAll("JSON", "1000000 values");
-		int[] numbers = new int[JsonBudget.MOST_VALUES + 1];
+		int[] numbers = new int[JsonBudget.MAX_VALUES + 1];
 		assertThatIllegalArgumentException().isThrownBy(() -> this.codec.write(numbers, true))
 			.withMessageContainingAll("int[]", "1000000 values");
-		Quote text = new Quote("{\"".repeat(JsonBudget.MOST_VALUES + 1));
+		Quote text = new Quote("{\"".repeat(JsonBudget.MAX_VALUES + 1));
 		assertThat(this.codec.read(this.codec.write(text, true), Quote.class)).isEqualTo(text);
 	}
 

@@ -59,7 +59,7 @@ class MessageFuzzTests {
 
 	private void comesBack(Term message) {
 		Object value = read(message, Object.class);
-		if (value != null && TypedReader.reads(message)) {
+		if (value != null && TypedReader.isTyped(message)) {
 			Object again = read(this.codec.write(value, true), Object.class);
 			assertThat(SentValues.isSame(again, value)).isTrue();
 		}

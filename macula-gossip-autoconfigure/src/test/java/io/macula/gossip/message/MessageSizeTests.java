@@ -28,12 +28,12 @@ class MessageSizeTests {
 	 */
 	@Test
 	void moreValuesThanAreReadAreRefusedWhereTheyAreSent() throws Exception {
-		List<Integer> most = Collections.nCopies(TypedWriter.MOST_VALUES - 2, 1);
+		List<Integer> most = Collections.nCopies(TypedWriter.MAX_VALUES - 2, 1);
 		Term call = TupleTerm.of(AtomTerm.of("$gen_call"), ListTerm.EMPTY, this.codec.write(most, true));
 		assertThat(new TermDecoder(TermLimits.DEFAULTS).decode(TermEncoder.encode(call))).isEqualTo(call);
-		Term terms = ListTerm.of(Collections.nCopies(TypedWriter.MOST_VALUES, AtomTerm.of("a")));
-		for (Object value : List.of(Collections.nCopies(TypedWriter.MOST_VALUES - 1, 1), terms,
-				Collections.nCopies(TypedWriter.MOST_VALUES / 3, BigDecimal.ONE))) {
+		Term terms = ListTerm.of(Collections.nCopies(TypedWriter.MAX_VALUES, AtomTerm.of("a")));
+		for (Object value : List.of(Collections.nCopies(TypedWriter.MAX_VALUES - 1, 1), terms,
+				Collections.nCopies(TypedWriter.MAX_VALUES / 3, BigDecimal.ONE))) {
 			assertThatIllegalArgumentException().isThrownBy(() -> this.codec.write(value, true))
 				.withMessageContaining("99900 values");
 		}

@@ -78,7 +78,7 @@ public final class SentValues {
 		AtomTerm atom = AtomTerm.of("ok");
 		return Arbitraries.of(atom, AtomTerm.UNDEFINED, AtomTerm.TRUE, BinaryTerm.of((byte) 65), Term.of(7),
 				TupleTerm.of(atom, Term.of(1)), ListTerm.withTail(List.of(atom), atom),
-				TupleTerm.of(TypedReader.MARK, BinaryTerm.of((byte) 's'), BinaryTerm.ofUtf8("text")));
+				TupleTerm.of(TypedReader.TAG, BinaryTerm.of((byte) 's'), BinaryTerm.ofUtf8("text")));
 	}
 
 	/**

@@ -59,12 +59,12 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	 */
 	public static CookieChoice choose(@Nullable String configured, List<String> accepted, @Nullable String secret,
 			List<String> acceptedSecrets, UnaryOperator<@Nullable String> environment, Path home) {
-		List<String> proven = new ArrayList<>();
+		List<String> dialCookies = new ArrayList<>();
 		List<Cookie> acceptedOnly = new ArrayList<>();
 		boolean derived = false;
 		String source = "macula.gossip.distribution.cookie";
 		if (configured != null) {
-			proven.add(check("distribution.cookie", source, configured));
+			dialCookies.add(check("distribution.cookie", source, configured));
 		}
 		else {
 			String variable = VARIABLES.stream()
@@ -74,35 +74,35 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 			String value = (variable != null) ? environment.apply(variable) : null;
 			if (variable != null && value != null) {
 				source = "the environment variable " + variable;
-				proven.add(check("distribution.cookie", source, value));
+				dialCookies.add(check("distribution.cookie", source, value));
 			}
 			else if (secret != null) {
 				source = DERIVED;
 				derived = true;
-				proven.add(derive(secret));
-				acceptedSecrets.forEach((former) -> proven.add(derive(former)));
+				dialCookies.add(derive(secret));
+				acceptedSecrets.forEach((former) -> dialCookies.add(derive(former)));
 			}
 			else {
 				source = NONE;
-				proven.add(OPEN_CLUSTER);
+				dialCookies.add(OPEN_CLUSTER);
 				cookieFiles(environment, home).filter(Files::exists)
 					.findFirst()
 					.ifPresent((file) -> readFile(file, acceptedOnly));
 			}
 		}
-		boolean open = secret == null && proven.contains(OPEN_CLUSTER);
-		List<String> further = accepted.stream()
+		boolean open = secret == null && dialCookies.contains(OPEN_CLUSTER);
+		List<String> additional = accepted.stream()
 			.map((text) -> check("distribution.accepted-cookies", "macula.gossip.distribution.accepted-cookies", text))
 			.toList();
 		if (open) {
 			// Never dial with these: anyone can make this node dial, and relay its digest
-			further.forEach((text) -> acceptedOnly.add(Cookie.of(text)));
+			additional.forEach((text) -> acceptedOnly.add(Cookie.of(text)));
 		}
 		List<String> secrets = new ArrayList<>(List.of((secret != null) ? secret : NO_SECRET));
 		secrets.addAll(acceptedSecrets);
-		List<Key> keys = open ? List.of() : keys(secrets, proven, derived, further);
-		Stream<String> toProve = open ? proven.stream() : Stream.concat(proven.stream(), further.stream());
-		return new CookieChoice(new Cookies(toProve.distinct().map(Cookie::of).toList(), acceptedOnly), source, open,
+		List<Key> keys = open ? List.of() : keys(secrets, dialCookies, derived, additional);
+		Stream<String> allDialCookies = open ? dialCookies.stream() : Stream.concat(dialCookies.stream(), additional.stream());
+		return new CookieChoice(new Cookies(allDialCookies.distinct().map(Cookie::of).toList(), acceptedOnly), source, open,
 				keys);
 	}
 
@@ -127,7 +127,7 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	 * Return whether the well-known cookie is accepted although the cluster is not open,
 	 * so that a node without a key can join by dialling this one.
 	 */
-	public boolean acceptsWhatAllKnow() {
+	public boolean acceptsWellKnownCookie() {
 		return !this.open && this.cookies.accepted().contains(Cookie.OF_OPEN_CLUSTERS);
 	}
 
@@ -137,12 +137,12 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	 * one after the other. The well-known pair is left out, because it authenticates
 	 * nobody.
 	 */
-	private static List<Key> keys(List<String> secrets, List<String> proven, boolean derived, List<String> further) {
+	private static List<Key> keys(List<String> secrets, List<String> dialCookies, boolean derived, List<String> additional) {
 		Set<List<String>> pairs = new LinkedHashSet<>();
 		for (String secret : secrets) {
-			pairs.add(List.of(secret, derived ? derive(secret) : proven.get(0)));
+			pairs.add(List.of(secret, derived ? derive(secret) : dialCookies.get(0)));
 		}
-		for (String cookie : further) {
+		for (String cookie : additional) {
 			secrets.forEach((secret) -> pairs.add(List.of(secret, cookie)));
 		}
 		pairs.remove(List.of(NO_SECRET, OPEN_CLUSTER));

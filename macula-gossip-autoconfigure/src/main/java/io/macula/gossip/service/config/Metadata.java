@@ -42,7 +42,7 @@ public final class Metadata {
 	 */
 	static final int MAX_BYTES = 48 * 1024;
 
-	private static final int MAX_BYTES_OF_CHARACTER = 4;
+	private static final int MAX_BYTES_PER_CHARACTER = 4;
 
 	private static final AtomTerm TAG = AtomTerm.of("metadata");
 
@@ -55,18 +55,18 @@ public final class Metadata {
 	private Metadata() {
 	}
 
-	public static Term message(NodeName node, PublishedMetadata introduction) {
-		return TupleTerm.of(TAG, AtomTerm.of(node.value()), entries(introduction));
+	public static Term message(NodeName node, PublishedMetadata published) {
+		return TupleTerm.of(TAG, AtomTerm.of(node.value()), entries(published));
 	}
 
-	public static Term message(NodeName node, PublishedMetadata introduction, Readiness readiness) {
-		return TupleTerm.of(TAG, AtomTerm.of(node.value()), entries(introduction),
+	public static Term message(NodeName node, PublishedMetadata published, Readiness readiness) {
+		return TupleTerm.of(TAG, AtomTerm.of(node.value()), entries(published),
 				Term.of(Map.<Term, Object>of(READY, readiness.ready(), SERIAL, readiness.serial())));
 	}
 
-	private static Term entries(PublishedMetadata introduction) {
-		Map<String, String> map = new LinkedHashMap<>(introduction.metadata());
-		String application = introduction.application();
+	private static Term entries(PublishedMetadata published) {
+		Map<String, String> map = new LinkedHashMap<>(published.metadata());
+		String application = published.application();
 		if (application != null) {
 			map.put(APPLICATION, application.substring(0, Math.min(MAX_CHARACTERS, application.length())));
 		}
@@ -145,7 +145,7 @@ public final class Metadata {
 
 	private static @Nullable String text(Term term) {
 		if (term instanceof BinaryTerm binary) {
-			return (binary.length() <= MAX_CHARACTERS * MAX_BYTES_OF_CHARACTER) ? binary.utf8() : null;
+			return (binary.length() <= MAX_CHARACTERS * MAX_BYTES_PER_CHARACTER) ? binary.utf8() : null;
 		}
 		if (term instanceof AtomTerm atom) {
 			return atom.name();

@@ -48,7 +48,7 @@ public final class SettingChecks {
 	/**
 	 * Well below the 292 years that fit in a {@code long} of nanoseconds.
 	 */
-	private static final Duration LONGEST_SILENCE = Duration.ofDays(365);
+	private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
 	private static final int MAX_MAX_NODES = 1_000_000;
 
@@ -197,10 +197,10 @@ public final class SettingChecks {
 		Duration down = Objects.requireNonNullElse(settings.getDownAfter(), defaults.downAfter());
 		Duration forget = Objects.requireNonNullElse(settings.getForgetAfter(), defaults.forgetAfter());
 		Duration probe = Objects.requireNonNullElse(settings.getProbeTimeout(), defaults.probeTimeout());
-		requireShort("suspect-after", suspect);
-		requireShort("down-after", down);
-		requireShort("forget-after", forget);
-		requireShort("probe-timeout", probe);
+		requireAtMostOneYear("suspect-after", suspect);
+		requireAtMostOneYear("down-after", down);
+		requireAtMostOneYear("forget-after", forget);
+		requireAtMostOneYear("probe-timeout", probe);
 		require(down.compareTo(interval) > 0, "failure-detection.down-after",
 				down + " is not longer than the interval of " + interval + ".",
 				"Use at least three intervals. Otherwise healthy nodes are reported as down.");
@@ -214,8 +214,8 @@ public final class SettingChecks {
 		}
 	}
 
-	private static void requireShort(String limit, Duration duration) {
-		require(duration.compareTo(LONGEST_SILENCE) <= 0, "failure-detection." + limit,
+	private static void requireAtMostOneYear(String limit, Duration duration) {
+		require(duration.compareTo(MAX_TIMEOUT) <= 0, "failure-detection." + limit,
 				duration + " is longer than a year.", "Use at most 365d.");
 	}
 

@@ -22,9 +22,9 @@ public final class ConnectTimes {
 	 * Maximum number of attempts that are timed at once; further ones proceed unmeasured.
 	 * There is at most one per tracked node, unless an outcome is never reported.
 	 */
-	private static final int MAX = 10_000;
+	private static final int MAX_PENDING = 10_000;
 
-	private final Map<NodeName, Long> underWay = new ConcurrentHashMap<>();
+	private final Map<NodeName, Long> pending = new ConcurrentHashMap<>();
 
 	private final LongAdder succeeded = new LongAdder();
 
@@ -56,8 +56,8 @@ public final class ConnectTimes {
 	}
 
 	public void begin(NodeName node) {
-		if (this.underWay.size() < MAX) {
-			this.underWay.put(node, System.nanoTime());
+		if (this.pending.size() < MAX_PENDING) {
+			this.pending.put(node, System.nanoTime());
 		}
 	}
 
@@ -65,15 +65,15 @@ public final class ConnectTimes {
 	 * Record that a link is established. It is not counted unless this node was dialling.
 	 */
 	public void linked(NodeName node) {
-		Long begun = this.underWay.remove(node);
-		if (begun != null) {
+		Long startedAt = this.pending.remove(node);
+		if (startedAt != null) {
 			this.succeeded.increment();
-			this.nanos.add(System.nanoTime() - begun);
+			this.nanos.add(System.nanoTime() - startedAt);
 		}
 	}
 
 	public void failed(NodeName node) {
-		if (this.underWay.remove(node) != null) {
+		if (this.pending.remove(node) != null) {
 			this.failed.increment();
 		}
 	}
@@ -82,7 +82,7 @@ public final class ConnectTimes {
 	 * Record that an attempt was refused before dialling.
 	 */
 	public void refused(NodeName node, ConnectRefusal reason) {
-		this.underWay.remove(node);
+		this.pending.remove(node);
 		this.refused.computeIfAbsent(reason, (key) -> new LongAdder()).increment();
 	}
 
@@ -90,7 +90,7 @@ public final class ConnectTimes {
 	 * Discard the pending attempts when a session ends.
 	 */
 	public void clear() {
-		this.underWay.clear();
+		this.pending.clear();
 	}
 
 	public LinkStatistics statistics() {

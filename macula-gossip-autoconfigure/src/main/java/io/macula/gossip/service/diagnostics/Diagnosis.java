@@ -35,15 +35,15 @@ public final class Diagnosis {
 	/**
 	 * Whether it is a problem if this node's multicast announcements do not loop back.
 	 */
-	private final boolean mustReturn;
+	private final boolean expectsLoopback;
 
 	/**
 	 * Uses {@link System#nanoTime()}, as {@link ThreadFaults} does, even if the session
 	 * has another clock.
 	 */
-	private final long begunAt = System.nanoTime();
+	private final long startedAt = System.nanoTime();
 
-	private volatile Map<InterfaceBinding, Standing> interfaces = Map.of();
+	private volatile Map<InterfaceBinding, InterfaceState> interfaces = Map.of();
 
 	private volatile long lastTickAt;
 
@@ -64,7 +64,7 @@ public final class Diagnosis {
 		this.refusals = refusals;
 		this.tolerance = Math.max(TOLERATED_INTERVALS * settings.interval().toNanos(), MIN_TOLERANCE_NANOS);
 		this.registration = new Registration(settings.interval());
-		this.mustReturn = settings.peerSources().isEmpty();
+		this.expectsLoopback = settings.peerSources().isEmpty();
 		this.lastTickAt = now;
 	}
 
@@ -72,12 +72,12 @@ public final class Diagnosis {
 	 * Record a change of the interfaces in use.
 	 */
 	public synchronized void networkChanged(List<InterfaceBinding> inUse, long now) {
-		Map<InterfaceBinding, Standing> standings = new LinkedHashMap<>();
+		Map<InterfaceBinding, InterfaceState> states = new LinkedHashMap<>();
 		for (InterfaceBinding used : inUse) {
-			Standing known = this.interfaces.get(used);
-			standings.put(used, (known != null) ? known : new Standing(now));
+			InterfaceState known = this.interfaces.get(used);
+			states.put(used, (known != null) ? known : new InterfaceState(now));
 		}
-		this.interfaces = standings;
+		this.interfaces = states;
 	}
 
 	public void ticked(long now) {
@@ -93,21 +93,21 @@ public final class Diagnosis {
 		}
 		this.refusals.received(result, source);
 		if (result == AnnouncementResult.OWN && origin.sentBy() != null) {
-			ownHeard(origin.sentBy(), this.settings.transport().nanoTime());
+			ownReceived(origin.sentBy(), this.settings.transport().nanoTime());
 		}
-		else if (result == AnnouncementResult.CONFLICT && isHere(source.getAddress())) {
-			this.registration.namesakeHeard(this.settings.transport().nanoTime());
+		else if (result == AnnouncementResult.CONFLICT && isLocalAddress(source.getAddress())) {
+			this.registration.duplicateNameReceived(this.settings.transport().nanoTime());
 		}
 	}
 
-	private boolean isHere(InetAddress address) {
+	private boolean isLocalAddress(InetAddress address) {
 		return this.interfaces.keySet().stream().anyMatch((used) -> used.address().equals(address));
 	}
 
-	void ownHeard(InterfaceBinding sentBy, long now) {
-		Standing standing = this.interfaces.get(sentBy);
-		if (standing != null) {
-			standing.ownHeardAt = now;
+	void ownReceived(InterfaceBinding sentBy, long now) {
+		InterfaceState state = this.interfaces.get(sentBy);
+		if (state != null) {
+			state.ownReceivedAt = now;
 		}
 	}
 
@@ -119,9 +119,9 @@ public final class Diagnosis {
 	}
 
 	public void sent(InterfaceBinding on, @Nullable String failure) {
-		Standing standing = this.interfaces.get(on);
-		if (standing != null) {
-			standing.sendFailure = failure;
+		InterfaceState state = this.interfaces.get(on);
+		if (state != null) {
+			state.sendFailure = failure;
 		}
 	}
 
@@ -135,10 +135,10 @@ public final class Diagnosis {
 
 	public List<GossipInterface> interfaces(WallClock wallClock) {
 		List<GossipInterface> described = new ArrayList<>();
-		this.interfaces.forEach((used, standing) -> {
-			Long ownHeardAt = standing.ownHeardAt;
+		this.interfaces.forEach((used, state) -> {
+			Long ownReceivedAt = state.ownReceivedAt;
 			described.add(new GossipInterface(used.name(), used.address(), used.reason(),
-					(ownHeardAt != null) ? wallClock.toInstant(ownHeardAt) : null, standing.sendFailure));
+					(ownReceivedAt != null) ? wallClock.toInstant(ownReceivedAt) : null, state.sendFailure));
 		});
 		return described;
 	}
@@ -150,16 +150,16 @@ public final class Diagnosis {
 				.add("The gossip loop has not run for %d ms: the TaskScheduler that it uses is blocked or shut down."
 					.formatted(Duration.ofNanos(now - this.lastTickAt).toMillis()));
 		}
-		String fault = ThreadFaults.recentFailure(this.begunAt);
+		String fault = ThreadFaults.recentFailure(this.startedAt);
 		if (fault != null) {
 			problems.add(fault + ".");
 		}
-		this.interfaces.forEach((used, standing) -> {
-			String failure = standing.sendFailure;
+		this.interfaces.forEach((used, state) -> {
+			String failure = state.sendFailure;
 			if (failure != null) {
 				problems.add("Announcements cannot be sent on '%s': %s.".formatted(used.name(), failure));
 			}
-			else if (this.mustReturn && now - standing.lastSign() > this.tolerance) {
+			else if (this.expectsLoopback && now - state.lastActivityAt() > this.tolerance) {
 				problems.add(
 						"This node's own announcements on '%s' do not loop back from %s, UDP port %d. Likely causes: 1) this machine's firewall drops them; 2) the interface has no multicast: set macula.gossip.interfaces or macula.gossip.peers."
 							.formatted(used.name(), this.settings.group().getAddress().getHostAddress(),
@@ -185,21 +185,21 @@ public final class Diagnosis {
 	/**
 	 * The send and loopback state of one interface.
 	 */
-	private static final class Standing {
+	private static final class InterfaceState {
 
 		private final long since;
 
-		private volatile @Nullable Long ownHeardAt;
+		private volatile @Nullable Long ownReceivedAt;
 
 		private volatile @Nullable String sendFailure;
 
-		Standing(long since) {
+		InterfaceState(long since) {
 			this.since = since;
 		}
 
-		long lastSign() {
-			Long heardAt = this.ownHeardAt;
-			return (heardAt != null) ? heardAt : this.since;
+		long lastActivityAt() {
+			Long receivedAt = this.ownReceivedAt;
+			return (receivedAt != null) ? receivedAt : this.since;
 		}
 
 	}

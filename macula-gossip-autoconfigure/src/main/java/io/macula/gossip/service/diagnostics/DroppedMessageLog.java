@@ -10,24 +10,24 @@ public final class DroppedMessageLog {
 
 	private final RateLimitedLog warnings;
 
-	private long untold;
+	private long unreported;
 
 	public DroppedMessageLog(RateLimitedLog warnings) {
 		this.warnings = warnings;
 	}
 
-	public void began(String process, int waiting, NodeName from) {
+	public void began(String process, int queued, NodeName from) {
 		this.warnings.warn(RateLimitedLog.Kind.MESSAGES,
 				() -> "Dropping messages to '%s' from %s and possibly other nodes: %d are queued for the handler. Move slow work to another thread."
-					.formatted(process, from, waiting));
+					.formatted(process, from, queued));
 	}
 
 	public void ended(String process, long count) {
-		this.untold += count;
-		long told = this.untold;
+		this.unreported += count;
+		long total = this.unreported;
 		if (this.warnings.warn(RateLimitedLog.Kind.MESSAGES_DROPPED,
-				() -> "%d messages were dropped, most recently to '%s'".formatted(told, process))) {
-			this.untold = 0;
+				() -> "%d messages were dropped, most recently to '%s'".formatted(total, process))) {
+			this.unreported = 0;
 		}
 	}
 

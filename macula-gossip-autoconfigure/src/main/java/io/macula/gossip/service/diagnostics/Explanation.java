@@ -48,9 +48,9 @@ public final class Explanation {
 	/**
 	 * Describe a node whose announcement interval is longer than this node's.
 	 */
-	public static String slower(Duration every, Duration own) {
+	public static String describeSlowerInterval(Duration remoteInterval, Duration own) {
 		return "announces itself every %d ms and this node every %d ms, so it is given a longer timeout. Set the same macula.gossip.interval on both"
-			.formatted(every.toMillis(), own.toMillis());
+			.formatted(remoteInterval.toMillis(), own.toMillis());
 	}
 
 	private void explain(@Nullable NodeName self, @Nullable GossipNode node) {
@@ -96,14 +96,14 @@ public final class Explanation {
 		}
 		InetAddress host = IpLiteral.parse(this.name.host());
 		boolean refused = addRefusals(host);
-		if (host != null && !this.status.interfaces().isEmpty() && !isReached(host)) {
+		if (host != null && !this.status.interfaces().isEmpty() && !isReachable(host)) {
 			add("No announcement has arrived from it, and its address %s is outside the networks of the interfaces in use (%s). Likely causes: 1) it is on another subnet: add it to macula.gossip.peers; 2) one of the nodes uses the wrong interface: set macula.gossip.interfaces; 3) it is not running.",
 					host.getHostAddress(), describeInterfaces());
 		}
 		else if (!refused && this.status.problems().isEmpty()) {
-			boolean ownHeard = this.status.interfaces().stream().allMatch((used) -> used.ownHeardAt() != null);
+			boolean loopsBack = this.status.interfaces().stream().allMatch((used) -> used.ownHeardAt() != null);
 			add("No announcement has arrived from it on %s. This node's own announcements %s. Likely causes: 1) it is not running; 2) %s; 3) its macula.gossip.addr or macula.gossip.port differs from %s; 4) it uses another interface: set macula.gossip.interfaces on it.",
-					describeInterfaces(), ownHeard ? "loop back" : "do not loop back either",
+					describeInterfaces(), loopsBack ? "loop back" : "do not loop back either",
 					isPeer(host)
 							? "a firewall drops UDP, or its port is published under another number: check the port in macula.gossip.peers"
 							: "the network or a firewall drops multicast: set macula.gossip.peers",
@@ -132,7 +132,7 @@ public final class Explanation {
 		return refused;
 	}
 
-	private boolean isReached(InetAddress host) {
+	private boolean isReachable(InetAddress host) {
 		return isPeer(host) || this.status.interfaces().stream().anyMatch((used) -> reaches(used, host));
 	}
 

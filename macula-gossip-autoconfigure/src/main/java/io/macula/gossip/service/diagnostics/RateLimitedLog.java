@@ -31,13 +31,13 @@ public final class RateLimitedLog {
 
 	private final Map<Kind, KindState> kinds = new EnumMap<>(Kind.class);
 
-	private final Queue<String> noted = new ArrayDeque<>();
+	private final Queue<String> deferred = new ArrayDeque<>();
 
 	private final Queue<Failure> failures = new ArrayDeque<>();
 
 	private final LogThrottle overall;
 
-	private volatile boolean waiting;
+	private volatile boolean pending;
 
 	public RateLimitedLog(Log logger, LongSupplier nanoTime) {
 		this.logger = logger;
@@ -58,33 +58,33 @@ public final class RateLimitedLog {
 	}
 
 	/**
-	 * Queue a warning for the next {@link #logNoted()}, unless it exceeds the rate limit.
+	 * Queue a warning for the next {@link #flush()}, unless it exceeds the rate limit.
 	 * For threads that must not block on logging.
 	 */
-	public synchronized void note(Kind kind, Supplier<String> message) {
+	public synchronized void defer(Kind kind, Supplier<String> message) {
 		String line = line(kind, message);
 		if (line != null) {
-			this.noted.add(line);
+			this.deferred.add(line);
 		}
-		this.waiting = true;
+		this.pending = true;
 	}
 
 	/**
-	 * Queue an internal error for the next {@link #logNoted()}.
+	 * Queue an internal error for the next {@link #flush()}.
 	 */
-	public synchronized void note(String message, Throwable failure) {
+	public synchronized void defer(String message, Throwable failure) {
 		if (this.failures.size() < MAX_FAILURES) {
 			this.failures.add(new Failure(message, failure));
 		}
-		this.waiting = true;
+		this.pending = true;
 	}
 
 	/**
 	 * Log the queued entries, and the suppressed counts that no later warning has
 	 * reported. Call this every few seconds from a thread that may block on logging.
 	 */
-	public void logNoted() {
-		if (!this.waiting) {
+	public void flush() {
+		if (!this.pending) {
 			return;
 		}
 		for (Failure failure = nextFailure(); failure != null; failure = nextFailure()) {
@@ -100,15 +100,15 @@ public final class RateLimitedLog {
 	}
 
 	private synchronized @Nullable String nextLine() {
-		String line = this.noted.poll();
+		String line = this.deferred.poll();
 		if (line != null) {
 			return line;
 		}
 		long now = this.nanoTime.getAsLong();
-		this.waiting = false;
+		this.pending = false;
 		for (KindState state : this.kinds.values()) {
 			if (state.throttle.suppressed() > 0) {
-				this.waiting = true;
+				this.pending = true;
 				if (allows(state, now)) {
 					line = "%d similar messages were suppressed: %s".formatted(state.throttle.suppressed(), state.message);
 					acquire(state, now);
@@ -131,7 +131,7 @@ public final class RateLimitedLog {
 				state.message = message.get();
 			}
 			state.throttle.suppress();
-			this.waiting = true;
+			this.pending = true;
 			return null;
 		}
 		state.message = message.get();

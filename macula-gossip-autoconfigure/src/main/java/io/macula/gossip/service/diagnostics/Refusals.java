@@ -25,13 +25,13 @@ public final class Refusals {
 	/**
 	 * The description of each result that is a refusal.
 	 */
-	private static final Map<AnnouncementResult, Meaning> MEANINGS = new EnumMap<>(AnnouncementResult.class);
+	private static final Map<AnnouncementResult, Description> DESCRIPTIONS = new EnumMap<>(AnnouncementResult.class);
 
 	static {
 		for (AnnouncementResult result : AnnouncementResult.values()) {
-			Meaning meaning = meaning(result);
-			if (meaning != null) {
-				MEANINGS.put(result, meaning);
+			Description description = description(result);
+			if (description != null) {
+				DESCRIPTIONS.put(result, description);
 			}
 		}
 	}
@@ -51,16 +51,16 @@ public final class Refusals {
 	 * Record a received datagram. Does nothing unless it was refused.
 	 */
 	void received(AnnouncementResult result, InetSocketAddress from) {
-		Meaning meaning = MEANINGS.get(result);
-		if (meaning == null) {
+		Description description = DESCRIPTIONS.get(result);
+		if (description == null) {
 			return;
 		}
 		InetAddress source = from.getAddress();
 		count(result, source, System.nanoTime());
-		RateLimitedLog.Kind kind = meaning.kind();
+		RateLimitedLog.Kind kind = description.kind();
 		if (kind != null) {
-			this.warnings.note(kind,
-					() -> "Refused a datagram from %s: %s".formatted(source.getHostAddress(), meaning.explanation()));
+			this.warnings.defer(kind,
+					() -> "Refused a datagram from %s: %s".formatted(source.getHostAddress(), description.explanation()));
 		}
 	}
 
@@ -92,33 +92,33 @@ public final class Refusals {
 		}
 	}
 
-	private static @Nullable Meaning meaning(AnnouncementResult result) {
+	private static @Nullable Description description(AnnouncementResult result) {
 		return switch (result) {
 			case SENT, FAILED, ACCEPTED, PROOF, OWN -> null;
 			// No warning for foreign datagrams: other programs may use the group and port
-			case FOREIGN -> new Meaning(null,
+			case FOREIGN -> new Description(null,
 					"the datagram is not an announcement in this cluster's protocol. Another program uses this "
 							+ "port, or the sender has a different macula.gossip.protocol.");
-			case MALFORMED -> new Meaning(RateLimitedLog.Kind.MALFORMED, "the announcement has no valid node name.");
-			case UNSIGNED -> new Meaning(RateLimitedLog.Kind.UNSIGNED,
+			case MALFORMED -> new Description(RateLimitedLog.Kind.MALFORMED, "the announcement has no valid node name.");
+			case UNSIGNED -> new Description(RateLimitedLog.Kind.UNSIGNED,
 					"the announcement is not signed, but this node has a secret. If the sender belongs to this "
 							+ "cluster, set the same macula.gossip.secret there.");
-			case FORGED -> new Meaning(RateLimitedLog.Kind.FORGED,
+			case FORGED -> new Description(RateLimitedLog.Kind.FORGED,
 					"the announcement was signed with a different secret or cookie. If the sender belongs to this "
 							+ "cluster, set the same macula.gossip.secret on both nodes.");
-			case STALE -> new Meaning(RateLimitedLog.Kind.STALE,
+			case STALE -> new Description(RateLimitedLog.Kind.STALE,
 					"the leave message is stale, or came from a host other than the node's. Check that both clocks are synchronized.");
-			case FULL -> new Meaning(RateLimitedLog.Kind.FULL,
+			case FULL -> new Description(RateLimitedLog.Kind.FULL,
 					"the announcement is from a new node, but the node table or the quota for its address is full. "
 							+ "Raise macula.gossip.max-nodes, or set macula.gossip.secret if the nodes do not belong to this cluster.");
-			case LIMITED -> new Meaning(null, "the sender exceeded the rate limit for authentication challenges.");
-			case CONFLICT -> new Meaning(RateLimitedLog.Kind.CONFLICT,
+			case LIMITED -> new Description(null, "the sender exceeded the rate limit for authentication challenges.");
+			case CONFLICT -> new Description(RateLimitedLog.Kind.CONFLICT,
 					"the announcement has this node's own name. Set a unique macula.gossip.node-name on each node.");
 		};
 	}
 
 	private static String explanation(AnnouncementResult refusal) {
-		return Objects.requireNonNull(MEANINGS.get(refusal)).explanation();
+		return Objects.requireNonNull(DESCRIPTIONS.get(refusal)).explanation();
 	}
 
 	/**
@@ -127,7 +127,7 @@ public final class Refusals {
 	 * @param kind the kind of warning, or {@code null} if none is logged
 	 * @param explanation the problem and its fix
 	 */
-	private record Meaning(RateLimitedLog.@Nullable Kind kind, String explanation) {
+	private record Description(RateLimitedLog.@Nullable Kind kind, String explanation) {
 
 	}
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Registration {
 
-	private static final long PATIENCE_NANOS = Duration.ofSeconds(2).toNanos();
+	private static final long GRACE_PERIOD_NANOS = Duration.ofSeconds(2).toNanos();
 
 	private static final double ANNOUNCED_INTERVALS = 1.2;
 
@@ -21,9 +21,9 @@ public final class Registration {
 
 	private @Nullable String failure;
 
-	private long missingSince;
+	private long unregisteredSince;
 
-	private boolean told;
+	private boolean reported;
 
 	private boolean nameRefused;
 
@@ -43,13 +43,13 @@ public final class Registration {
 	 * @param nameRefused whether EPMD rejected the name
 	 * @param now the current monotonic time in nanoseconds
 	 */
-	public synchronized void missing(String reason, boolean nameRefused, long now) {
+	public synchronized void unregistered(String reason, boolean nameRefused, long now) {
 		if (nameRefused && !this.nameRefused) {
 			this.nameRefused = true;
 			this.takenUntil = now + (long) (ANNOUNCED_INTERVALS * this.interval.toNanos());
 		}
 		if (this.failure == null) {
-			this.missingSince = now;
+			this.unregisteredSince = now;
 		}
 		this.failure = reason;
 	}
@@ -58,18 +58,18 @@ public final class Registration {
 	 * Record that this node is registered.
 	 * @return whether a registration problem had been reported
 	 */
-	public synchronized boolean there() {
-		boolean wasTold = this.told;
+	public synchronized boolean registered() {
+		boolean wasReported = this.reported;
 		this.failure = null;
-		this.told = false;
+		this.reported = false;
 		this.nameRefused = false;
-		return wasTold;
+		return wasReported;
 	}
 
 	/**
 	 * Record that another process on this host announced this node's name.
 	 */
-	synchronized void namesakeHeard(long now) {
+	synchronized void duplicateNameReceived(long now) {
 		this.takenUntil = now + TOLERATED_INTERVALS * this.interval.toNanos();
 	}
 
@@ -88,7 +88,7 @@ public final class Registration {
 	 * Return the problem, or {@code null} if there is none or it began only recently.
 	 */
 	synchronized @Nullable String problem(long now) {
-		if (this.failure == null || now - this.missingSince < PATIENCE_NANOS) {
+		if (this.failure == null || now - this.unregisteredSince < GRACE_PERIOD_NANOS) {
 			return null;
 		}
 		return (isNameTaken(now) ? "Another node on this host has the same name, so this one cannot link: "
@@ -99,9 +99,9 @@ public final class Registration {
 	 * Return the problem and mark it as reported, or {@code null} if there is nothing new
 	 * to report.
 	 */
-	public synchronized @Nullable String untold(long now) {
-		String problem = this.told ? null : problem(now);
-		this.told = this.told || problem != null;
+	public synchronized @Nullable String takeUnreportedProblem(long now) {
+		String problem = this.reported ? null : problem(now);
+		this.reported = this.reported || problem != null;
 		return problem;
 	}
 

@@ -15,11 +15,11 @@ import org.apache.commons.logging.Log;
  * @param logger logs nodes that join and leave
  * @param warnings logs problems
  * @param events queues events for the listeners, in order
- * @param waitingEvents resumes the delivery of queued events if no thread is delivering
+ * @param resumeDelivery resumes the delivery of queued events if no thread is delivering
  * them
  */
 public record Reporting(AnnouncementCounters counters, ConnectTimes connectTimes, Log logger, RateLimitedLog warnings,
-		Consumer<Function<GossipClusterService, GossipEvent>> events, Runnable waitingEvents) {
+		Consumer<Function<GossipClusterService, GossipEvent>> events, Runnable resumeDelivery) {
 
 	/**
 	 * Publish an event to the listeners.

@@ -49,16 +49,16 @@ public final class WallClock {
 	/**
 	 * Return the public view of a member, with its monotonic times converted to instants.
 	 */
-	public GossipNode dated(Member member) {
-		return dated(member, member.downCause());
+	public GossipNode toNode(Member member) {
+		return toNode(member, member.downCause());
 	}
 
-	public GossipNode dated(Member member, @Nullable String lastError) {
+	public GossipNode toNode(Member member, @Nullable String lastError) {
 		Long connectedAt = member.connectedAt();
-		PublishedMetadata introduction = member.published();
+		PublishedMetadata published = member.published();
 		return new GossipNode(member.name(), member.state(), member.address(), toInstant(member.discoveredAt()),
 				(connectedAt != null) ? toInstant(connectedAt) : null, toInstant(member.lastHeardAt()), lastError,
-				introduction.metadata(), introduction.application(), introduction.readiness().ready());
+				published.metadata(), published.application(), published.readiness().ready());
 	}
 
 	public long millis() {

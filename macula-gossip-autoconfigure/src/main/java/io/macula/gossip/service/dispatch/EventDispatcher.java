@@ -82,7 +82,7 @@ public final class EventDispatcher {
 	public void dispatch(GossipEvent event) {
 		boolean added = this.lanes.add(event);
 		if (!added || this.lanes.size() >= LONG_BACKLOG) {
-			this.warnings.note(RateLimitedLog.Kind.EVENTS,
+			this.warnings.defer(RateLimitedLog.Kind.EVENTS,
 					() -> "A listener is blocking and %d events are queued%s. Move slow work to another thread."
 						.formatted(this.lanes.size(), added ? "" : "; dropped " + event + ""));
 		}
@@ -237,7 +237,7 @@ public final class EventDispatcher {
 
 	private void log(GossipEvent event, Throwable failure) {
 		if (event.getKind() == GossipEvent.Kind.DISCOVERED) {
-			this.warnings.note(RateLimitedLog.Kind.LISTENER, () -> "A listener failed on " + event + ": " + failure);
+			this.warnings.defer(RateLimitedLog.Kind.LISTENER, () -> "A listener failed on " + event + ": " + failure);
 		}
 		else {
 			this.logger.error("A listener failed on " + event, failure);

@@ -133,7 +133,7 @@ public final class Links {
 				settings.threads().pool("gossip-" + settings.cluster() + "-metadata", 1, Integer.MAX_VALUE),
 				settings.applicationName(), local::metadata, this::sendMetadata,
 				(failure) -> reporting.warnings()
-					.note("Failed to read local metadata; sending the previous values", failure),
+					.defer("Failed to read local metadata; sending the previous values", failure),
 				settings.transport()::tracked);
 		this.node.register(ReservedNames.METADATA, (message) -> Metadata.isRequest(message.body())
 				? Metadata.message(self, this.metadataExchange.readMetadata()) : null);

@@ -124,7 +124,7 @@ final class StalledLinks {
 
 	private void stalled(NodeName node, Stall stall) {
 		this.stalls.put(node, stall);
-		this.warnings.note(RateLimitedLog.Kind.STALL, () -> "Cluster '%s': the link to %s has stalled: %s."
+		this.warnings.defer(RateLimitedLog.Kind.STALL, () -> "Cluster '%s': the link to %s has stalled: %s."
 			.formatted(this.settings.cluster(), node, stall.description()));
 	}
 

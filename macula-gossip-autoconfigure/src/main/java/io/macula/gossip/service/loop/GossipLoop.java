@@ -222,7 +222,7 @@ public final class GossipLoop {
 		if (failure != null) {
 			failed(failure);
 		}
-		this.reporting.warnings().logNoted();
+		this.reporting.warnings().flush();
 	}
 
 	/**
@@ -296,12 +296,12 @@ public final class GossipLoop {
 
 	private void failed(Throwable failure) {
 		ThreadFaults.recordIfError(failure);
-		this.reporting.warnings().note("Unexpected error in the gossip loop; continuing", failure);
+		this.reporting.warnings().defer("Unexpected error in the gossip loop; continuing", failure);
 	}
 
 	private void schedulerRejected(Throwable failure) {
 		this.reporting.warnings()
-			.note(RateLimitedLog.Kind.SCHEDULER,
+			.defer(RateLimitedLog.Kind.SCHEDULER,
 					() -> "The TaskScheduler rejected the gossip loop; retrying: " + failure);
 	}
 

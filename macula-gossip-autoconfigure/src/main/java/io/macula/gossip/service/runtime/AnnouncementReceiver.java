@@ -109,7 +109,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	 */
 	void receiveFailed(Throwable failure) {
 		this.diagnosis.receiveFailed(failure.toString());
-		this.reporting.warnings().note(RateLimitedLog.Kind.RECEIVE, () -> "Receiving announcements failed: " + failure);
+		this.reporting.warnings().defer(RateLimitedLog.Kind.RECEIVE, () -> "Receiving announcements failed: " + failure);
 	}
 
 	private AnnouncementResult handle(Decoded decoded, InetSocketAddress source, Arrival arrival, Origin origin) {

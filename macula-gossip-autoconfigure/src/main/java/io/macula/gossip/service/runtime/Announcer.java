@@ -152,7 +152,7 @@ final class Announcer {
 
 	private void warn(@Nullable String failure, String what) {
 		if (failure != null) {
-			this.reporting.warnings().note(RateLimitedLog.Kind.SEND, () -> what + " failed: " + failure);
+			this.reporting.warnings().defer(RateLimitedLog.Kind.SEND, () -> what + " failed: " + failure);
 		}
 	}
 

@@ -252,7 +252,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		}
 		Duration every = this.loop.view().announcesEvery(name);
 		if (every != null) {
-			sentences.add("It " + Explanation.slower(every, this.interval) + ".");
+			sentences.add("It " + Explanation.describeSlowerInterval(every, this.interval) + ".");
 		}
 		return List.copyOf(sentences);
 	}
@@ -385,7 +385,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 
 	@Override
 	public void registered() {
-		if (this.diagnosis.registration().there()) {
+		if (this.diagnosis.registration().registered()) {
 			this.reporting.logger().info("Cluster '" + this.cluster + "': this node is registered with EPMD again");
 		}
 		this.loop.expedite();
@@ -393,7 +393,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 
 	@Override
 	public void notRegistered(String reason, boolean nameRefused) {
-		this.diagnosis.registration().missing(reason, nameRefused, this.transport.nanoTime());
+		this.diagnosis.registration().unregistered(reason, nameRefused, this.transport.nanoTime());
 	}
 
 	@Override
@@ -404,7 +404,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 				&& this.reviewedAt.compareAndSet(before, now)) {
 			this.links.review(this.loop.view().members(), now);
 		}
-		String unregistered = this.diagnosis.registration().untold(now);
+		String unregistered = this.diagnosis.registration().takeUnreportedProblem(now);
 		if (unregistered != null) {
 			this.reporting.warnings().warn(RateLimitedLog.Kind.REGISTRATION, () -> unregistered);
 		}
@@ -455,8 +455,8 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	@Override
 	public void slower(Member member, Duration every) {
 		this.reporting.warnings()
-			.note(RateLimitedLog.Kind.INTERVAL,
-					() -> member.name() + " " + Explanation.slower(every, this.interval) + ".");
+			.defer(RateLimitedLog.Kind.INTERVAL,
+					() -> member.name() + " " + Explanation.describeSlowerInterval(every, this.interval) + ".");
 	}
 
 	@Override
@@ -491,7 +491,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	}
 
 	private GossipNode node(Member member) {
-		return this.wallClock.dated(member);
+		return this.wallClock.toNode(member);
 	}
 
 	/**
@@ -505,7 +505,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		if (cause == null && this.links != null) {
 			cause = this.links.stall(member.name());
 		}
-		return this.wallClock.dated(member, (cause != null) ? cause : member.downCause());
+		return this.wallClock.toNode(member, (cause != null) ? cause : member.downCause());
 	}
 
 }

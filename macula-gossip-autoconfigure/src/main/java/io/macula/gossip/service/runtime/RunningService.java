@@ -179,7 +179,7 @@ public final class RunningService {
 
 	public synchronized void close() {
 		this.closed = true;
-		Teardown.run(this.follower::close, this::closeSession, this.reporting.warnings()::logNoted,
+		Teardown.run(this.follower::close, this::closeSession, this.reporting.warnings()::flush,
 				this.lookUps::shutdownNow, () -> QuietClose.close(this.channel));
 	}
 
@@ -221,8 +221,8 @@ public final class RunningService {
 			return true;
 		}
 		// A fallback in case the scheduler is not running
-		this.reporting.warnings().logNoted();
-		this.reporting.waitingEvents().run();
+		this.reporting.warnings().flush();
+		this.reporting.resumeDelivery().run();
 		NetworkState found = look();
 		List<InterfaceBinding> before = this.network.interfaces();
 		boolean changed = !found.interfaces().equals(before);
@@ -365,7 +365,7 @@ public final class RunningService {
 				.warn("Cluster '" + this.settings.cluster() + "' is open: any host on this network can join. "
 						+ "Set the same macula.gossip.secret on every node to close it");
 		}
-		if (cookies != null && cookies.acceptsWhatAllKnow()) {
+		if (cookies != null && cookies.acceptsWellKnownCookie()) {
 			this.reporting.logger()
 				.warn("Cluster '" + this.settings.cluster()
 						+ "' accepts the public cookie 'macula', so any host that reaches a node's port can join. "

@@ -42,7 +42,7 @@ class DiagnosisTests {
 		this.diagnosis.ticked(seconds(4));
 		assertThat(this.diagnosis.problems(seconds(4))).isEmpty();
 		this.diagnosis.ticked(seconds(5));
-		this.diagnosis.ownHeard(ETH0, seconds(4));
+		this.diagnosis.ownReceived(ETH0, seconds(4));
 		assertThat(this.diagnosis.problems(seconds(5))).singleElement()
 			.asString()
 			.contains("'eth1'", "do not loop back", "230.1.1.251", "45892", "macula.gossip.peers");
@@ -79,7 +79,7 @@ class DiagnosisTests {
 	@ParameterizedTest
 	@CsvSource({ "127.0.0.1, true", "10.0.0.9, false" })
 	void onlyThisHostHasANamesake(String from, boolean taken) {
-		this.diagnosis.registration().missing("the name is taken", true, System.nanoTime() - seconds(60));
+		this.diagnosis.registration().unregistered("the name is taken", true, System.nanoTime() - seconds(60));
 		this.diagnosis.received(AnnouncementResult.CONFLICT, new InetSocketAddress(from, 5), Origin.OTHER);
 		assertThat(this.diagnosis.registration().isNameTaken(System.nanoTime())).isEqualTo(taken);
 	}
@@ -103,7 +103,7 @@ class DiagnosisTests {
 	void whenAnInterfaceAppearsShouldGiveItsAnnouncementsTimeToComeBack() {
 		this.diagnosis.networkChanged(List.of(ETH0), seconds(9));
 		this.diagnosis.ticked(seconds(9));
-		this.diagnosis.ownHeard(ETH0, seconds(9));
+		this.diagnosis.ownReceived(ETH0, seconds(9));
 		assertThat(this.diagnosis.problems(seconds(9))).isEmpty();
 		this.diagnosis.networkChanged(List.of(ETH0, ETH1), seconds(10));
 		assertThat(this.diagnosis.problems(seconds(11))).isEmpty();
@@ -112,7 +112,7 @@ class DiagnosisTests {
 	@Test
 	void whenOwnAnnouncementsComeBackShouldTellWhenOnEachInterface() {
 		long now = System.nanoTime();
-		this.diagnosis.ownHeard(ETH1, now);
+		this.diagnosis.ownReceived(ETH1, now);
 		this.diagnosis.sent(ETH0, "no");
 		WallClock clock = new WallClock(Clock.systemUTC(), System::nanoTime);
 		assertThat(this.diagnosis.interfaces(clock)).containsExactly(
@@ -143,8 +143,8 @@ class DiagnosisTests {
 	}
 
 	private void hearOwn(long now) {
-		this.diagnosis.ownHeard(ETH0, now);
-		this.diagnosis.ownHeard(ETH1, now);
+		this.diagnosis.ownReceived(ETH0, now);
+		this.diagnosis.ownReceived(ETH1, now);
 	}
 
 	private static long seconds(int seconds) {

@@ -33,12 +33,12 @@ class RateLimitedLogTests {
 
 	@Test
 	void whatIsNotedIsLoggedByWhoeverMayWaitForTheLog() {
-		this.log.note(RateLimitedLog.Kind.FORGED, () -> "forged");
+		this.log.defer(RateLimitedLog.Kind.FORGED, () -> "forged");
 		IllegalStateException failure = new IllegalStateException();
-		this.log.note("failed", failure);
+		this.log.defer("failed", failure);
 		then(this.logger).shouldHaveNoInteractions();
-		this.log.logNoted();
-		this.log.logNoted();
+		this.log.flush();
+		this.log.flush();
 		then(this.logger).should().warn("forged");
 		then(this.logger).should().error("failed", failure);
 		then(this.logger).shouldHaveNoMoreInteractions();
@@ -47,15 +47,15 @@ class RateLimitedLogTests {
 	@Test
 	void whenAFloodEndsShouldTellOnceHowManyWereNotLogged() {
 		for (int i = 0; i < 100; i++) {
-			this.log.note(RateLimitedLog.Kind.FORGED, () -> "forged");
+			this.log.defer(RateLimitedLog.Kind.FORGED, () -> "forged");
 		}
-		this.log.logNoted();
+		this.log.flush();
 		this.now += Duration.ofSeconds(29).toNanos();
-		this.log.logNoted();
+		this.log.flush();
 		this.now += Duration.ofSeconds(1).toNanos();
-		this.log.logNoted();
+		this.log.flush();
 		this.now += Duration.ofSeconds(60).toNanos();
-		this.log.logNoted();
+		this.log.flush();
 		InOrder order = inOrder(this.logger);
 		order.verify(this.logger).warn("forged");
 		order.verify(this.logger).warn("99 similar messages were suppressed: forged");

@@ -49,7 +49,7 @@ class RefusalsTests {
 	void theLogSaysWhyAndWhatHelps(AnnouncementResult result, String facts) {
 		this.refusals.received(result, HERE);
 		then(this.log).shouldHaveNoInteractions();
-		this.warnings.logNoted();
+		this.warnings.flush();
 		assertThat(this.refusals.list()).hasSize(1);
 		String explanation = this.refusals.list().get(0).explanation();
 		assertThat(explanation).containsPattern(facts);
@@ -59,7 +59,7 @@ class RefusalsTests {
 	@Test
 	void whatOtherProgramsSendIsNoFaultButIsListed() {
 		this.refusals.received(AnnouncementResult.FOREIGN, HERE);
-		this.warnings.logNoted();
+		this.warnings.flush();
 		then(this.log).shouldHaveNoInteractions();
 		assertThat(this.refusals.list()).singleElement()
 			.extracting(GossipRefusal::explanation)

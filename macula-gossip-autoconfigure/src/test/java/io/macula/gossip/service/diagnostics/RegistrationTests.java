@@ -12,40 +12,40 @@ class RegistrationTests {
 
 	@Test
 	void whenAnotherTakesOverInTimeShouldSayNothing() {
-		this.registration.missing("the connection to EPMD ended", false, 0);
-		assertThat(this.registration.untold(millis(9))).isNull();
+		this.registration.unregistered("the connection to EPMD ended", false, 0);
+		assertThat(this.registration.takeUnreportedProblem(millis(9))).isNull();
 		assertThat(this.registration.problem(millis(9))).isNull();
-		assertThat(this.registration.there()).as("there is nothing to take back").isFalse();
-		assertThat(this.registration.untold(millis(5000))).isNull();
+		assertThat(this.registration.registered()).as("there is nothing to take back").isFalse();
+		assertThat(this.registration.takeUnreportedProblem(millis(5000))).isNull();
 	}
 
 	@Test
 	void whenItIsMissingForLongShouldSaySoOnceAndWhenItIsSolved() {
-		this.registration.missing("the connection to EPMD ended", false, 0);
-		this.registration.missing("EPMD does not answer", false, millis(1000));
-		assertThat(this.registration.untold(millis(2000))).contains("not registered with EPMD", "EPMD does not answer");
-		assertThat(this.registration.untold(millis(2001))).isNull();
+		this.registration.unregistered("the connection to EPMD ended", false, 0);
+		this.registration.unregistered("EPMD does not answer", false, millis(1000));
+		assertThat(this.registration.takeUnreportedProblem(millis(2000))).contains("not registered with EPMD", "EPMD does not answer");
+		assertThat(this.registration.takeUnreportedProblem(millis(2001))).isNull();
 		assertThat(this.registration.problem(millis(9000))).isNotNull();
-		assertThat(this.registration.there()).isTrue();
+		assertThat(this.registration.registered()).isTrue();
 		assertThat(this.registration.problem(millis(9001))).isNull();
-		assertThat(this.registration.there()).isFalse();
+		assertThat(this.registration.registered()).isFalse();
 	}
 
 	@Test
 	void theNameIsTakenWhileEpmdRefusesItAndTheOtherIsHeard() {
-		this.registration.namesakeHeard(0);
+		this.registration.duplicateNameReceived(0);
 		assertThat(this.registration.isNameTaken(0)).as("anybody can send that").isFalse();
-		this.registration.missing("the name is taken", true, millis(1000));
+		this.registration.unregistered("the name is taken", true, millis(1000));
 		assertThat(this.registration.isNameTaken(millis(2799))).as("it may be heard yet").isTrue();
 		assertThat(this.registration.isNameTaken(millis(2800))).as("it hangs").isFalse();
-		this.registration.namesakeHeard(millis(3000));
-		this.registration.missing("EPMD does not answer", false, millis(3500));
+		this.registration.duplicateNameReceived(millis(3000));
+		this.registration.unregistered("EPMD does not answer", false, millis(3500));
 		assertThat(this.registration.isNameTaken(millis(7499))).isTrue();
 		assertThat(this.registration.problem(millis(7499))).startsWith("Another node on this host");
 		assertThat(this.registration.isNameTaken(millis(7500))).isFalse();
-		this.registration.namesakeHeard(millis(8000));
+		this.registration.duplicateNameReceived(millis(8000));
 		assertThat(this.registration.isNameTaken(millis(8000))).isTrue();
-		this.registration.there();
+		this.registration.registered();
 		assertThat(this.registration.isNameTaken(millis(8000))).isFalse();
 	}
 

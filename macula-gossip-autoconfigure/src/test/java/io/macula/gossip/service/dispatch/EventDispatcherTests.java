@@ -86,7 +86,7 @@ class EventDispatcherTests {
 		dispatcher.dispatch(TestEvents.up("b@h"));
 		assertThat(dispatcher.awaitDelivery(Duration.ofMillis(1))).isFalse();
 		assertThat(dispatcher.statistics()).isEqualTo(new EventStatistics(102, 19_900));
-		this.warnings.logNoted();
+		this.warnings.flush();
 		then(this.logger).should().warn(contains("; dropped "));
 		released.countDown();
 		assertThat(dispatcher.awaitDelivery(LONG)).isTrue();
@@ -136,7 +136,7 @@ class EventDispatcherTests {
 		}
 		assertThat(dispatcher.awaitDelivery(LONG)).isTrue();
 		then(this.logger).should(never()).error(any(), any());
-		this.warnings.logNoted();
+		this.warnings.flush();
 		then(this.logger).should().warn(any());
 		then(this.logger).should()
 			.warn("A listener failed on NodeDiscoveredEvent[cluster=test, node=n0@h]: "
