@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Where to connect to a node. Immutable.
  *
  * @param address an address of the node's host
- * @param certain whether to connect to exactly this address; otherwise the host name is
+ * @param exact whether to connect to exactly this address; otherwise the host name is
  * resolved, and the address only supplies the scope of a link-local result
  * @param port the TCP port that accepts links, or 0 to query the host's EPMD
  * @param incarnation the node's creation, or 0 to accept any
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param cookie the only cookie to authenticate with, or {@code null} to try each
  * outgoing cookie
  */
-public record Destination(InetAddress address, boolean certain, int port, long incarnation, boolean known,
+public record Destination(InetAddress address, boolean exact, int port, long incarnation, boolean known,
 		@Nullable Cookie cookie) {
 
 	/**
@@ -26,7 +26,7 @@ public record Destination(InetAddress address, boolean certain, int port, long i
 	 * @param address the source address of its announcement
 	 * @return the destination
 	 */
-	public static Destination heardAt(InetAddress address) {
+	public static Destination announcedFrom(InetAddress address) {
 		return new Destination(address, false, 0, 0, false, null);
 	}
 
@@ -57,7 +57,7 @@ public record Destination(InetAddress address, boolean certain, int port, long i
 	 * @return the destination
 	 */
 	public Destination known(boolean known) {
-		return new Destination(this.address, this.certain, this.port, this.incarnation, known, this.cookie);
+		return new Destination(this.address, this.exact, this.port, this.incarnation, known, this.cookie);
 	}
 
 	/**
@@ -65,8 +65,8 @@ public record Destination(InetAddress address, boolean certain, int port, long i
 	 * @param cookie the only cookie to authenticate with
 	 * @return the destination
 	 */
-	public Destination proving(Cookie cookie) {
-		return new Destination(this.address, this.certain, this.port, this.incarnation, this.known, cookie);
+	public Destination withCookie(Cookie cookie) {
+		return new Destination(this.address, this.exact, this.port, this.incarnation, this.known, cookie);
 	}
 
 }

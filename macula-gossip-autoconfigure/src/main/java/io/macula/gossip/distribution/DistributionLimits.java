@@ -43,9 +43,9 @@ public record DistributionLimits(int frameBytes, int queuedFrames, long queuedBy
 	 * Divisor of the maximum heap size that gives the limit for unhandled incoming
 	 * messages. Queued outgoing messages get the same amount again.
 	 */
-	private static final int HEAP_PART = 4;
+	private static final int HEAP_DIVISOR = 4;
 
-	private static final int HOST_PART = 4;
+	private static final int HOST_DIVISOR = 4;
 
 	private static final int MIN_PER_HOST = 64;
 
@@ -75,7 +75,7 @@ public record DistributionLimits(int frameBytes, int queuedFrames, long queuedBy
 	 * @return the limits
 	 */
 	public static DistributionLimits defaults() {
-		long part = Runtime.getRuntime().maxMemory() / HEAP_PART;
+		long part = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
 		return new DistributionLimits(16 * 1024 * 1024, 10_000, 32 * 1024 * 1024, part, part, 4096, 16, 128, 1000,
 				10_000);
 	}
@@ -84,7 +84,7 @@ public record DistributionLimits(int frameBytes, int queuedFrames, long queuedBy
 	 * Return the maximum size of an outgoing message.
 	 * @return the size in bytes
 	 */
-	public int sentBytes() {
+	public int maxSendBytes() {
 		return (int) Math.min(this.frameBytes, this.outgoingBytes - OutgoingFrames.FRAME_BYTES);
 	}
 
@@ -95,13 +95,13 @@ public record DistributionLimits(int frameBytes, int queuedFrames, long queuedBy
 	 * limit
 	 */
 	public int linksPerHost() {
-		return Math.min(this.links, Math.max(this.links / HOST_PART, MIN_PER_HOST));
+		return Math.min(this.links, Math.max(this.links / HOST_DIVISOR, MIN_PER_HOST));
 	}
 
-	private static void check(String name, long value, long least, long most) {
-		if (value < least || value > most) {
+	private static void check(String name, long value, long min, long max) {
+		if (value < min || value > max) {
 			throw new IllegalArgumentException(
-					"The limit '%s' is %d; it must be from %d to %d".formatted(name, value, least, most));
+					"The limit '%s' is %d; it must be from %d to %d".formatted(name, value, min, max));
 		}
 	}
 

@@ -26,9 +26,9 @@ public interface DistributionListener {
 	 * ReservedNames.METADATA}, only between its {@code linkUp} and {@code linkDown}. If
 	 * it sent several messages since the last call, only the newest is reported.
 	 * @param node the other node
-	 * @param introduction the term that it sent, not validated
+	 * @param message the term that it sent, not validated
 	 */
-	default void introduced(NodeName node, Term introduction) {
+	default void metadataReceived(NodeName node, Term message) {
 	}
 
 	/**

@@ -136,7 +136,7 @@ public interface LinkLayer extends AutoCloseable {
 	 * @param name the name of the process
 	 * @param state the state to send
 	 */
-	void tell(NodeName node, String name, Term state);
+	void sendState(NodeName node, String name, Term state);
 
 	/**
 	 * Call a registered process.
@@ -162,7 +162,7 @@ public interface LinkLayer extends AutoCloseable {
 	 * @return a future that completes with the response or a {@code CallException}
 	 */
 	default CompletableFuture<Term> call(NodeName node, String name, Term request, Duration timeout) {
-		return call(node, name, (typed) -> request, timeout, (answer) -> answer);
+		return call(node, name, (typed) -> request, timeout, (response) -> response);
 	}
 
 	/**

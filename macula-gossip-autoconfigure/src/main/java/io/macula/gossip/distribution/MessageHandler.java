@@ -34,7 +34,7 @@ public interface MessageHandler {
 	 * #handle} for each, so an implementation can wait here for other work to finish.
 	 * @param messages handles the messages, and never throws
 	 */
-	default void inTurn(Runnable messages) {
+	default void runBatch(Runnable messages) {
 		messages.run();
 	}
 

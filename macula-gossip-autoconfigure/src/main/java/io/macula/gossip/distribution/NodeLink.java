@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation its creation, 0 to 4294967295
  * @param remote its address on this link
  * @param hidden whether it is a hidden node, which other nodes do not list as visible
- * @param introducesItself whether it sends its metadata as the first message, as JVM
+ * @param sendsMetadata whether it sends its metadata as the first message, as JVM
  * nodes do
- * @param takesReadiness whether it reads and acknowledges readiness
+ * @param supportsReadiness whether it reads and acknowledges readiness
  * @param cookie the cookie that both ends have proven
  * @param environment the name of its environment, if it has one
  */
-public record NodeLink(NodeName node, long incarnation, InetAddress remote, boolean hidden, boolean introducesItself,
-		boolean takesReadiness, Cookie cookie, @Nullable String environment) {
+public record NodeLink(NodeName node, long incarnation, InetAddress remote, boolean hidden, boolean sendsMetadata,
+		boolean supportsReadiness, Cookie cookie, @Nullable String environment) {
 
 	/**
 	 * Return whether the node is compatible with an environment. It is, unless both

@@ -15,6 +15,6 @@ public interface Payload {
 	 * @return the message
 	 * @throws IllegalArgumentException if the message cannot be encoded
 	 */
-	Term as(boolean typed);
+	Term encode(boolean typed);
 
 }

@@ -157,13 +157,13 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 			}
 			// Let running handlers reply while the links are still open
 			handlers = this.messenger.stopHandlers();
-			ended = RegisteredHandler.awaitEnd(handlers, HANDLING_TIMEOUT);
+			ended = RegisteredHandler.awaitIdle(handlers, HANDLING_TIMEOUT);
 			this.running = null;
 			stopping.close();
 			this.logger.info("Cluster '%s': this node has left".formatted(getCluster()));
 		}
 		// Handlers that wait for another node are unblocked once the links have closed
-		if (!ended && !RegisteredHandler.awaitEnd(handlers, HANDLING_WITHOUT_LINKS_TIMEOUT)) {
+		if (!ended && !RegisteredHandler.awaitIdle(handlers, HANDLING_WITHOUT_LINKS_TIMEOUT)) {
 			this.logger.debug("Some messages have not been handled yet");
 		}
 		if (!this.dispatcher.awaitDelivery(DELIVERY_TIMEOUT)) {

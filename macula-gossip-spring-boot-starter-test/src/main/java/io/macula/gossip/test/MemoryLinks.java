@@ -112,7 +112,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 		if (peer == null) {
 			return false;
 		}
-		peer.receive(name, new Message(name(), Message.Kind.PLAIN, Wire.carry(message.as(true)), true));
+		peer.receive(name, new Message(name(), Message.Kind.PLAIN, Wire.carry(message.encode(true)), true));
 		return true;
 	}
 
@@ -122,7 +122,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	}
 
 	@Override
-	public void tell(NodeName node, String name, Term state) {
+	public void sendState(NodeName node, String name, Term state) {
 		send(node, name, state);
 	}
 
@@ -135,7 +135,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 					"Call to '%s' on '%s' failed: there is no link to the node".formatted(name, node)));
 		}
 		CompletableFuture<Term> answer = peer.receive(name,
-				new Message(name(), Message.Kind.CALL, Wire.carry(request.as(true)), true));
+				new Message(name(), Message.Kind.CALL, Wire.carry(request.encode(true)), true));
 		this.calls.put(answer, node);
 		answer.whenComplete((value, failure) -> this.calls.remove(answer));
 		if (this.table.peer(this, node) == null) {
@@ -220,7 +220,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	@Override
 	public CompletableFuture<Term> receive(String process, Message message) {
 		if (process.equals(INTRODUCTIONS) && message.kind() != Message.Kind.CALL) {
-			this.table.introduce(this, message.node(), () -> this.listener.introduced(message.node(), message.body()));
+			this.table.introduce(this, message.node(), () -> this.listener.metadataReceived(message.node(), message.body()));
 			return CompletableFuture.completedFuture(AtomTerm.UNDEFINED);
 		}
 		Mailbox mailbox = this.mailboxes.get(process);
@@ -263,7 +263,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 				return answer;
 			}
 			this.last = this.last.handleAsync((before, failure) -> {
-				this.handler.inTurn(() -> handle(message, answer));
+				this.handler.runBatch(() -> handle(message, answer));
 				return null;
 			}, this.executor);
 			return answer;

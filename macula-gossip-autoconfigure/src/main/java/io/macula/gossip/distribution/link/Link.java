@@ -222,8 +222,8 @@ public final class Link {
 	 * @throws MessageTooLargeException if the message exceeds the link's size limit
 	 */
 	public void requireFits(byte[] frame) {
-		if (frame.length > this.limits.sentBytes()) {
-			throw new MessageTooLargeException(name(), frame.length, this.limits.sentBytes());
+		if (frame.length > this.limits.maxSendBytes()) {
+			throw new MessageTooLargeException(name(), frame.length, this.limits.maxSendBytes());
 		}
 	}
 

@@ -133,7 +133,7 @@ final class LinkSlot {
 			listenerThread.tell((listener) -> {
 				Term heard = newest.getAndSet(null);
 				if (heard != null) {
-					listener.introduced(node, heard);
+					listener.metadataReceived(node, heard);
 				}
 			});
 			queued = true;

@@ -289,7 +289,7 @@ final class Dialer {
 	 */
 	private static InetAddress[] addresses(Dial dial) throws UnknownHostException {
 		Destination destination = dial.destination();
-		if (destination != null && destination.certain()) {
+		if (destination != null && destination.exact()) {
 			return new InetAddress[] { destination.address() };
 		}
 		InetAddress[] addresses = InetAddress.getAllByName(dial.peer().host());

@@ -238,11 +238,11 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	private byte[] frame(Link link, String name, Payload message) {
-		return Frames.sendToName(this.processes.caller(), name, message.as(link.peer().takesTypes()));
+		return Frames.sendToName(this.processes.caller(), name, message.encode(link.peer().takesTypes()));
 	}
 
 	@Override
-	public void tell(NodeName node, String name, Term state) {
+	public void sendState(NodeName node, String name, Term state) {
 		Link link = this.table.link(node);
 		if (link != null) {
 			link.sendState(name, Frames.sendToName(this.processes.caller(), name, state));
@@ -264,7 +264,7 @@ public final class DistributionNode implements LinkLayer {
 	public <T extends @Nullable Object> CompletableFuture<T> call(NodeName node, String name, Payload request,
 			Duration timeout, ResponseReader<T> reader) {
 		Link link = this.table.link(node);
-		return (link != null) ? this.calls.call(link, name, request.as(link.peer().takesTypes()), timeout, reader)
+		return (link != null) ? this.calls.call(link, name, request.encode(link.peer().takesTypes()), timeout, reader)
 				: Calls.failed(CallException.Reason.NODE_DOWN, name, node, "there is no link to the node");
 	}
 

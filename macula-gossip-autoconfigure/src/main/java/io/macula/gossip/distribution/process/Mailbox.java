@@ -55,7 +55,7 @@ public final class Mailbox {
 		this.capacity = capacity;
 		this.drops = drops;
 		this.failures = new HandlerFailures(name);
-		this.turn = () -> handler.inTurn(this::deliverAll);
+		this.turn = () -> handler.runBatch(this::deliverAll);
 	}
 
 	String name() {

@@ -44,7 +44,7 @@ public final class EventDispatcher {
 	 */
 	private final Map<NodeName, GossipNode> delivered = new ConcurrentHashMap<>();
 
-	private final PriorityEventQueue lanes;
+	private final PriorityEventQueue queue;
 
 	private final Executor executor;
 
@@ -70,7 +70,7 @@ public final class EventDispatcher {
 			RateLimitedLog warnings) {
 		this.listeners = List.copyOf(listeners);
 		this.readinessListeners = List.copyOf(readinessListeners);
-		this.lanes = new PriorityEventQueue(maxDiscovered, LONG_BACKLOG);
+		this.queue = new PriorityEventQueue(maxDiscovered, LONG_BACKLOG);
 		this.logger = logger;
 		this.warnings = warnings;
 		this.executor = executor;
@@ -80,11 +80,11 @@ public final class EventDispatcher {
 	 * Queue an event for delivery on the dispatcher's thread.
 	 */
 	public void dispatch(GossipEvent event) {
-		boolean added = this.lanes.add(event);
-		if (!added || this.lanes.size() >= LONG_BACKLOG) {
+		boolean added = this.queue.add(event);
+		if (!added || this.queue.size() >= LONG_BACKLOG) {
 			this.warnings.defer(RateLimitedLog.Kind.EVENTS,
 					() -> "A listener is blocking and %d events are queued%s. Move slow work to another thread."
-						.formatted(this.lanes.size(), added ? "" : "; dropped " + event + ""));
+						.formatted(this.queue.size(), added ? "" : "; dropped " + event + ""));
 		}
 		startDelivery();
 	}
@@ -105,7 +105,7 @@ public final class EventDispatcher {
 
 	private void startDelivery() {
 		synchronized (this.monitor) {
-			if (this.delivering || this.lanes.size() == 0) {
+			if (this.delivering || this.queue.size() == 0) {
 				return;
 			}
 			this.delivering = true;
@@ -124,7 +124,7 @@ public final class EventDispatcher {
 	}
 
 	public EventStatistics statistics() {
-		return new EventStatistics(this.lanes.size(), this.lanes.dropped());
+		return new EventStatistics(this.queue.size(), this.queue.dropped());
 	}
 
 	/**
@@ -156,13 +156,13 @@ public final class EventDispatcher {
 		boolean ended = false;
 		try {
 			while (!ended) {
-				GossipEvent event = this.lanes.poll();
+				GossipEvent event = this.queue.poll();
 				if (event != null) {
 					deliver(event);
 					continue;
 				}
 				synchronized (this.monitor) {
-					if (this.lanes.size() == 0) {
+					if (this.queue.size() == 0) {
 						deliveryEnded();
 						ended = true;
 					}

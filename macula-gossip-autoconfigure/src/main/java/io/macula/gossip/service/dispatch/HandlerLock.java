@@ -19,7 +19,7 @@ final class HandlerLock {
 	/**
 	 * A progress counter, which shows that the holder is not stuck.
 	 */
-	private final AtomicLong steps = new AtomicLong();
+	private final AtomicLong progress = new AtomicLong();
 
 	private final long stuckNanos;
 
@@ -36,14 +36,14 @@ final class HandlerLock {
 	 * Acquire the lock, waiting for earlier threads as long as they make progress. An
 	 * interrupt does not end the wait; the flag is restored on return.
 	 * @param stuck called if the holder makes no progress and is no longer waited for
-	 * @return the lock to pass to {@link #leave}
+	 * @return the lock to pass to {@link #release}
 	 */
-	ReentrantLock take(Runnable stuck) {
+	ReentrantLock acquire(Runnable stuck) {
 		boolean interrupted = false;
 		try {
 			while (true) {
 				ReentrantLock current = this.lock.get();
-				long before = this.steps.get();
+				long before = this.progress.get();
 				try {
 					if (current.tryLock(this.stuckNanos, TimeUnit.NANOSECONDS)) {
 						if (current == this.lock.get()) {
@@ -51,7 +51,7 @@ final class HandlerLock {
 						}
 						current.unlock();
 					}
-					else if (this.steps.get() == before && this.lock.compareAndSet(current, new ReentrantLock(true))) {
+					else if (this.progress.get() == before && this.lock.compareAndSet(current, new ReentrantLock(true))) {
 						stuck.run();
 					}
 				}
@@ -70,16 +70,16 @@ final class HandlerLock {
 	/**
 	 * Release the lock.
 	 */
-	void leave(ReentrantLock taken) {
+	void release(ReentrantLock acquired) {
 		handled();
-		taken.unlock();
+		acquired.unlock();
 	}
 
 	/**
 	 * Record that a message has been handled.
 	 */
 	void handled() {
-		this.steps.incrementAndGet();
+		this.progress.incrementAndGet();
 	}
 
 	/**
@@ -87,7 +87,7 @@ final class HandlerLock {
 	 * @param nanos how long to wait, in nanoseconds
 	 * @return whether the lock is free
 	 */
-	boolean awaitEnd(long nanos) throws InterruptedException {
+	boolean awaitIdle(long nanos) throws InterruptedException {
 		ReentrantLock current = this.lock.get();
 		if (current.isHeldByCurrentThread()) {
 			return false;

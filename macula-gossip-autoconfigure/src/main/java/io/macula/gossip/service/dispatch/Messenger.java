@@ -88,9 +88,9 @@ public final class Messenger implements GossipMessenger {
 			return CompletableFuture.failedFuture(failure(CallException.Reason.NOT_RUNNING, node, process,
 					"the service is not running, or its connection mode is not distribution", null));
 		}
-		return links.call(node, process, payload(process, request), timeout, (answer) -> {
+		return links.call(node, process, payload(process, request), timeout, (response) -> {
 			try {
-				return this.codec.read(answer, type);
+				return this.codec.read(response, type);
 			}
 			catch (RuntimeException | Error ex) {
 				throw failure(CallException.Reason.ANSWER_UNREADABLE, node, process,
@@ -99,9 +99,9 @@ public final class Messenger implements GossipMessenger {
 		});
 	}
 
-	private static CallException failure(CallException.Reason reason, NodeName node, String process, String why,
+	private static CallException failure(CallException.Reason reason, NodeName node, String process, String detail,
 			@Nullable Throwable cause) {
-		return new CallException(reason, "Call to '%s' on %s failed: %s".formatted(process, node, why), cause);
+		return new CallException(reason, "Call to '%s' on %s failed: %s".formatted(process, node, detail), cause);
 	}
 
 	@Override

@@ -30,10 +30,10 @@ final class PriorityEventQueue {
 
 	private final int longBacklog;
 
-	private final Set<GossipEvent> first = new LinkedHashSet<>();
+	private final Set<GossipEvent> highPriority = new LinkedHashSet<>();
 
 	/**
-	 * For each node, its up event in {@link #first} and the events that were promoted
+	 * For each node, its up event in {@link #highPriority} and the events that were promoted
 	 * with it.
 	 */
 	private final Map<NodeName, List<GossipEvent>> arrivals = new HashMap<>();
@@ -79,20 +79,20 @@ final class PriorityEventQueue {
 				waiting.metadata = event;
 			}
 			case UP -> {
-				List<GossipEvent> arrival = prefer(node);
+				List<GossipEvent> arrival = promote(node);
 				arrival.add(event);
-				this.first.add(event);
+				this.highPriority.add(event);
 				this.arrivals.put(node, arrival);
 			}
 			case DOWN -> {
 				List<GossipEvent> arrival = this.arrivals.remove(node);
-				List<GossipEvent> since = prefer(node);
-				if (arrival != null && this.first.size() >= this.longBacklog) {
+				List<GossipEvent> since = promote(node);
+				if (arrival != null && this.highPriority.size() >= this.longBacklog) {
 					arrival.addAll(since);
-					this.dropped += arrival.stream().filter(this.first::remove).count() + 1;
+					this.dropped += arrival.stream().filter(this.highPriority::remove).count() + 1;
 				}
 				else {
-					this.first.add(event);
+					this.highPriority.add(event);
 				}
 			}
 		}
@@ -104,14 +104,14 @@ final class PriorityEventQueue {
 	 * @return the event, or {@code null} if there is none
 	 */
 	synchronized @Nullable GossipEvent poll() {
-		if (this.first.isEmpty() && !this.deferred.isEmpty()) {
-			prefer(this.deferred.keySet().iterator().next());
+		if (this.highPriority.isEmpty() && !this.deferred.isEmpty()) {
+			promote(this.deferred.keySet().iterator().next());
 		}
-		if (this.first.isEmpty()) {
+		if (this.highPriority.isEmpty()) {
 			return null;
 		}
-		GossipEvent next = this.first.iterator().next();
-		this.first.remove(next);
+		GossipEvent next = this.highPriority.iterator().next();
+		this.highPriority.remove(next);
 		if (next.getKind() == GossipEvent.Kind.UP) {
 			this.arrivals.remove(next.getNode().name());
 		}
@@ -119,7 +119,7 @@ final class PriorityEventQueue {
 	}
 
 	synchronized int size() {
-		return this.first.size() + this.discovered + this.metadata;
+		return this.highPriority.size() + this.discovered + this.metadata;
 	}
 
 	synchronized long dropped() {
@@ -130,19 +130,19 @@ final class PriorityEventQueue {
 	 * Promote a node's deferred events to high priority.
 	 * @return the promoted events
 	 */
-	private List<GossipEvent> prefer(NodeName node) {
-		List<GossipEvent> preferred = new ArrayList<>();
+	private List<GossipEvent> promote(NodeName node) {
+		List<GossipEvent> promoted = new ArrayList<>();
 		Deferred waiting = this.deferred.remove(node);
 		if (waiting != null && waiting.discovery != null) {
 			this.discovered--;
-			preferred.add(waiting.discovery);
+			promoted.add(waiting.discovery);
 		}
 		if (waiting != null && waiting.metadata != null) {
 			this.metadata--;
-			preferred.add(waiting.metadata);
+			promoted.add(waiting.metadata);
 		}
-		this.first.addAll(preferred);
-		return preferred;
+		this.highPriority.addAll(promoted);
+		return promoted;
 	}
 
 	/**

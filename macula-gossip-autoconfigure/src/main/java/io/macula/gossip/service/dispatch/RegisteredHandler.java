@@ -42,7 +42,7 @@ public final class RegisteredHandler implements MessageHandler {
 
 	private final MessageObserver observer;
 
-	private final HandlerLock turn;
+	private final HandlerLock lock;
 
 	private volatile boolean stopped;
 
@@ -52,8 +52,8 @@ public final class RegisteredHandler implements MessageHandler {
 	}
 
 	private RegisteredHandler(String cluster, String process, GossipMessageHandler handler, MessageCodec codec,
-			MessageObserver observer, HandlerLock turn) {
-		this.turn = turn;
+			MessageObserver observer, HandlerLock lock) {
+		this.lock = lock;
 		this.cluster = cluster;
 		this.process = process;
 		this.handler = handler;
@@ -73,7 +73,7 @@ public final class RegisteredHandler implements MessageHandler {
 	 * handler's last message to complete.
 	 */
 	RegisteredHandler next() {
-		return new RegisteredHandler(this.cluster, this.process, this.handler, this.codec, this.observer, this.turn);
+		return new RegisteredHandler(this.cluster, this.process, this.handler, this.codec, this.observer, this.lock);
 	}
 
 	/**
@@ -83,12 +83,12 @@ public final class RegisteredHandler implements MessageHandler {
 	 * @param timeout the maximum total time to wait
 	 * @return whether all handlers are idle
 	 */
-	public static boolean awaitEnd(List<RegisteredHandler> handlers, Duration timeout) {
+	public static boolean awaitIdle(List<RegisteredHandler> handlers, Duration timeout) {
 		long begin = System.nanoTime();
 		boolean ended = true;
 		try {
 			for (RegisteredHandler handler : handlers) {
-				ended &= handler.turn.awaitEnd(timeout.toNanos() - (System.nanoTime() - begin));
+				ended &= handler.lock.awaitIdle(timeout.toNanos() - (System.nanoTime() - begin));
 			}
 		}
 		catch (InterruptedException ex) {
@@ -104,15 +104,15 @@ public final class RegisteredHandler implements MessageHandler {
 	}
 
 	@Override
-	public void inTurn(Runnable messages) {
-		ReentrantLock taken = this.turn.take(() -> logger.warn(
+	public void runBatch(Runnable messages) {
+		ReentrantLock taken = this.lock.acquire(() -> logger.warn(
 				"The handler of '%s' has been processing one message for a minute; other messages no longer wait for it"
 					.formatted(this.process)));
 		try {
 			messages.run();
 		}
 		finally {
-			this.turn.leave(taken);
+			this.lock.release(taken);
 		}
 	}
 
@@ -121,14 +121,14 @@ public final class RegisteredHandler implements MessageHandler {
 		GossipMessage taken = this.codec.received(message.node(), message.kind() == Message.Kind.CALL, message.body());
 		try {
 			return this.observer.handle(this.cluster, this.process, taken, () -> {
-				Object answer = AsyncResults.await(this.handler.handle(taken));
+				Object response = AsyncResults.await(this.handler.handle(taken));
 				// Encode the result only for a call: otherwise it is unused and may not
 				// be encodable
-				return this.codec.write((taken.call()) ? answer : null, message.typed());
+				return this.codec.write((taken.call()) ? response : null, message.typed());
 			});
 		}
 		finally {
-			this.turn.handled();
+			this.lock.handled();
 		}
 	}
 

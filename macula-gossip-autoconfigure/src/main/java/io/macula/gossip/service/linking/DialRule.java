@@ -73,10 +73,10 @@ final class DialRule {
 		}
 		NodeLink previous = this.previous.linkWithoutChallenge(name);
 		if (this.challenges != null && previous != null && this.connectTo == ConnectTo.PROVEN) {
-			connect(name, Destination.at(previous.remote()).proving(previous.cookie()));
+			connect(name, Destination.at(previous.remote()).withCookie(previous.cookie()));
 		}
 		else if (this.challenges == null && this.authenticated) {
-			connect(name, Destination.heardAt(member.address()));
+			connect(name, Destination.announcedFrom(member.address()));
 		}
 		else {
 			boolean known = this.previous.wasLinked(name, member.address());
@@ -196,7 +196,7 @@ final class DialRule {
 			if (this.challenges.complete(response)) {
 				Cookie cookie = DialRule.this.keys.get(response.key()).cookie();
 				DialRule.this.connect(response.node(),
-						Destination.at(address, response.port(), response.incarnation()).proving(cookie));
+						Destination.at(address, response.port(), response.incarnation()).withCookie(cookie));
 			}
 		}
 

@@ -20,7 +20,7 @@ final class DrainAcknowledgements {
 	private final Map<NodeName, Long> serials = new HashMap<>();
 
 	synchronized void linked(NodeLink link) {
-		if (link.takesReadiness()) {
+		if (link.supportsReadiness()) {
 			this.serials.put(link.node(), NONE);
 		}
 	}

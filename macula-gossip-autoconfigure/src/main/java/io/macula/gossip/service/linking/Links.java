@@ -148,7 +148,7 @@ public final class Links {
 	private void sendMetadata(NodeName to, PublishedMetadata metadata) {
 		// Read and queue the readiness in one step, or an older value could be sent last
 		synchronized (this.sending) {
-			this.node.tell(to, ReservedNames.METADATA,
+			this.node.sendState(to, ReservedNames.METADATA,
 					this.acknowledgements.takesReadiness(to)
 							? Metadata.message(this.self, metadata, this.local.readiness())
 							: Metadata.message(this.self, metadata));
@@ -279,7 +279,7 @@ public final class Links {
 	public void acknowledge(Member member) {
 		Readiness readiness = member.published().readiness();
 		if (!readiness.ready() && this.acknowledgements.takesReadiness(member.name())) {
-			this.node.tell(member.name(), ReservedNames.DRAINED, IntegerTerm.of(readiness.serial()));
+			this.node.sendState(member.name(), ReservedNames.DRAINED, IntegerTerm.of(readiness.serial()));
 		}
 	}
 
@@ -345,7 +345,7 @@ public final class Links {
 
 	private void sendLeaveMessage() {
 		this.acknowledgements.nodes()
-			.forEach((node) -> this.node.tell(node, ReservedNames.METADATA, Metadata.leaveMessage()));
+			.forEach((node) -> this.node.sendState(node, ReservedNames.METADATA, Metadata.leaveMessage()));
 	}
 
 	private static ListeningScope scope(GossipSettings settings, AnnouncementChannel channel) {

@@ -67,8 +67,8 @@ final class PeerExchange {
 	void up(NodeName node, Collection<Member> members) {
 		Map<NodeName, NodeLink> links = links();
 		NodeLink link = links.get(node);
-		if (link != null && link.introducesItself()) {
-			this.node.tell(node, ReservedNames.PEERS, message(addresses(members, links), links, link.environment()));
+		if (link != null && link.sendsMetadata()) {
+			this.node.sendState(node, ReservedNames.PEERS, message(addresses(members, links), links, link.environment()));
 		}
 	}
 
@@ -92,8 +92,8 @@ final class PeerExchange {
 			Map<Optional<String>, Term> messages = new HashMap<>();
 			links.values()
 				.stream()
-				.filter(NodeLink::introducesItself)
-				.forEach((link) -> this.node.tell(link.node(), ReservedNames.PEERS,
+				.filter(NodeLink::sendsMetadata)
+				.forEach((link) -> this.node.sendState(link.node(), ReservedNames.PEERS,
 						messages.computeIfAbsent(Optional.ofNullable(link.environment()),
 								(key) -> message(addresses, links, link.environment()))));
 		}

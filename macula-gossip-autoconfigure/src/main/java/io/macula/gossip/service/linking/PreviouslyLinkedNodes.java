@@ -27,7 +27,7 @@ final class PreviouslyLinkedNodes {
 	 */
 	synchronized void linked(NodeLink link) {
 		KnownNode before = this.nodes.remove(link.node());
-		put(link.node(), new KnownNode(link, link.introducesItself() || (before != null && before.supportsChallenges)));
+		put(link.node(), new KnownNode(link, link.sendsMetadata() || (before != null && before.supportsChallenges)));
 	}
 
 	/**

@@ -85,7 +85,7 @@ final class StalledLinks {
 			if (silence.compareTo(limit(up)) < 0) {
 				if (stall != null && up && isOver(stall, now)) {
 					this.stalls.remove(name);
-					this.node.tell(name, ReservedNames.STALLED, AtomTerm.FALSE);
+					this.node.sendState(name, ReservedNames.STALLED, AtomTerm.FALSE);
 				}
 			}
 			else if (now - member.lastHeardAt() < this.settings.membership().limits().downAfter().toNanos()) {
@@ -96,7 +96,7 @@ final class StalledLinks {
 							"the link was established, but has received no data for %d s although the node's announcements arrive. %s"
 								.formatted(silence.toSeconds(), CAUSES),
 							true, !up, null));
-					this.node.tell(name, ReservedNames.STALLED, AtomTerm.TRUE);
+					this.node.sendState(name, ReservedNames.STALLED, AtomTerm.TRUE);
 				}
 			}
 		}

@@ -46,7 +46,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 
 	private final Peers peers;
 
-	private final @Nullable ChallengeResponder proofs;
+	private final @Nullable ChallengeResponder challengeResponder;
 
 	private final Diagnosis diagnosis;
 
@@ -59,8 +59,8 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	private boolean overloaded;
 
 	AnnouncementReceiver(GossipSettings settings, NodeName self, AnnouncementChannel channel, GossipLoop loop,
-			Peers peers, @Nullable ChallengeResponder proofs, Diagnosis diagnosis, Reporting reporting) {
-		this.proofs = proofs;
+			Peers peers, @Nullable ChallengeResponder challengeResponder, Diagnosis diagnosis, Reporting reporting) {
+		this.challengeResponder = challengeResponder;
 		this.settings = settings;
 		this.decoder = settings.format().newDecoder();
 		this.self = self;
@@ -92,9 +92,9 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	 * were none. Rounds are frequent, so the loop is notified only a few times per
 	 * interval.
 	 */
-	void listening() {
-		if (this.proofs != null) {
-			this.proofs.roundEnded();
+	void roundEnded() {
+		if (this.challengeResponder != null) {
+			this.challengeResponder.roundEnded();
 		}
 		long now = this.settings.transport().nanoTime();
 		if (now - this.reportedAt >= this.reportNanos) {
@@ -114,18 +114,18 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 
 	private AnnouncementResult handle(Decoded decoded, InetSocketAddress source, Arrival arrival, Origin origin) {
 		if (decoded instanceof Decoded.Announcement announcement) {
-			return isOwn(announcement.node(), origin) ? own(origin) : heard(announcement, source, arrival);
+			return isOwn(announcement.node(), origin) ? own(origin) : handleAnnouncement(announcement, source, arrival);
 		}
-		if (decoded instanceof Decoded.Leave farewell) {
-			return isOwn(farewell.node(), origin) ? own(origin) : farewell(farewell, source);
+		if (decoded instanceof Decoded.Leave leave) {
+			return isOwn(leave.node(), origin) ? own(origin) : leave(leave, source);
 		}
 		return AnnouncementResult.FOREIGN;
 	}
 
 	private AnnouncementResult refused(Decoded.Refusal refusal, ByteBuffer datagram, InetSocketAddress source) {
-		AnnouncementResult proof = (this.proofs != null)
-				? this.proofs.received(datagram.array(), datagram.position(), source, this::proven) : null;
-		return (proof != null) ? proof : Refusals.result(refusal);
+		AnnouncementResult responseResult = (this.challengeResponder != null)
+				? this.challengeResponder.received(datagram.array(), datagram.position(), source, this::responseVerified) : null;
+		return (responseResult != null) ? responseResult : Refusals.result(refusal);
 	}
 
 	/**
@@ -133,7 +133,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	 * because only then was the challenge a liveness probe. The response may come from a
 	 * different port.
 	 */
-	private void proven(NodeName node, InetSocketAddress source) {
+	private void responseVerified(NodeName node, InetSocketAddress source) {
 		this.loop.input((membership, now) -> {
 			Member member = membership.view().member(node);
 			if (member != null && member.state() == NodeState.SUSPECTED) {
@@ -154,19 +154,19 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		return origin.own() ? AnnouncementResult.OWN : AnnouncementResult.CONFLICT;
 	}
 
-	private AnnouncementResult heard(Decoded.Announcement announcement, InetSocketAddress source, Arrival arrival) {
-		AnnouncementOutcome hearing = this.loop.announcementReceived(announcement, source);
-		if (hearing == AnnouncementOutcome.FULL) {
+	private AnnouncementResult handleAnnouncement(Decoded.Announcement announcement, InetSocketAddress source, Arrival arrival) {
+		AnnouncementOutcome outcome = this.loop.announcementReceived(announcement, source);
+		if (outcome == AnnouncementOutcome.FULL) {
 			this.diagnosis.tableFull(this.settings.transport().nanoTime());
 		}
-		if (hearing == AnnouncementOutcome.FULL || hearing == AnnouncementOutcome.CROWDED) {
+		if (outcome == AnnouncementOutcome.FULL || outcome == AnnouncementOutcome.CROWDED) {
 			return AnnouncementResult.FULL;
 		}
-		if (arrival == Arrival.UNICAST && hearing != AnnouncementOutcome.LEFT) {
+		if (arrival == Arrival.UNICAST && outcome != AnnouncementOutcome.LEFT) {
 			this.channel.keepReplyPath(source);
 			this.peers.unicastReceived(announcement.node(), source, this.settings.transport().nanoTime());
 		}
-		else if (arrival == Arrival.ANSWER && hearing != AnnouncementOutcome.LEFT) {
+		else if (arrival == Arrival.ANSWER && outcome != AnnouncementOutcome.LEFT) {
 			this.peers.answered(announcement.node(), source, this.settings.transport().nanoTime());
 		}
 		else if (arrival == Arrival.GROUP) {
@@ -175,12 +175,12 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		return AnnouncementResult.ACCEPTED;
 	}
 
-	private AnnouncementResult farewell(Decoded.Leave farewell, InetSocketAddress source) {
+	private AnnouncementResult leave(Decoded.Leave leave, InetSocketAddress source) {
 		long wallMillis = this.settings.clock().millis();
-		AtomicReference<AnnouncementOutcome> hearing = new AtomicReference<>(AnnouncementOutcome.KNOWN);
-		this.loop.input((membership, now) -> hearing
-			.set(membership.leaveReceived(farewell.node(), source.getAddress(), farewell.epochMillis(), wallMillis, now)));
-		return (hearing.get() != AnnouncementOutcome.STALE) ? AnnouncementResult.ACCEPTED : AnnouncementResult.STALE;
+		AtomicReference<AnnouncementOutcome> outcome = new AtomicReference<>(AnnouncementOutcome.KNOWN);
+		this.loop.input((membership, now) -> outcome
+			.set(membership.leaveReceived(leave.node(), source.getAddress(), leave.epochMillis(), wallMillis, now)));
+		return (outcome.get() != AnnouncementOutcome.STALE) ? AnnouncementResult.ACCEPTED : AnnouncementResult.STALE;
 	}
 
 }

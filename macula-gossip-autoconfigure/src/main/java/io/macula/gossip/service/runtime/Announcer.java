@@ -44,7 +44,7 @@ final class Announcer {
 
 	private final Reporting reporting;
 
-	private final Runnable lookAgain;
+	private final Runnable pollNetwork;
 
 	private final Object monitor = new Object();
 
@@ -59,10 +59,10 @@ final class Announcer {
 	 * @param peers the unicast targets
 	 * @param diagnosis records the outcome of each send
 	 * @param reporting the counters and logs
-	 * @param lookAgain called when the network appears to have changed
+	 * @param pollNetwork called when the network appears to have changed
 	 */
 	Announcer(GossipSettings settings, AnnouncementChannel channel, NodeName self, IntSupplier linkPort, Peers peers,
-			Diagnosis diagnosis, Reporting reporting, Runnable lookAgain) {
+			Diagnosis diagnosis, Reporting reporting, Runnable pollNetwork) {
 		this.channel = channel;
 		this.peers = peers;
 		this.format = settings.format();
@@ -72,7 +72,7 @@ final class Announcer {
 		this.linkPort = linkPort;
 		this.diagnosis = diagnosis;
 		this.reporting = reporting;
-		this.lookAgain = lookAgain;
+		this.pollNetwork = pollNetwork;
 	}
 
 	/**
@@ -89,10 +89,10 @@ final class Announcer {
 	 * @param epochMillis the current time, in milliseconds since 1970-01-01T00:00Z
 	 */
 	void leave(long epochMillis) {
-		end();
-		byte[] farewell = this.format.leave(this.self, epochMillis);
-		if (farewell != null) {
-			send(farewell, true);
+		stop();
+		byte[] leaveMessage = this.format.leave(this.self, epochMillis);
+		if (leaveMessage != null) {
+			send(leaveMessage, true);
 		}
 	}
 
@@ -100,26 +100,26 @@ final class Announcer {
 	 * Stop announcing. Linked nodes need no leave datagram, because they see the link
 	 * close.
 	 */
-	void end() {
+	void stop() {
 		synchronized (this.monitor) {
 			this.left = true;
 		}
 	}
 
-	private void send(byte[] datagram, boolean farewell) {
-		for (AnnouncementChannel.Sender on : this.channel.interfaces()) {
-			String failure = send(() -> on.send(datagram), farewell,
-					(problem) -> this.diagnosis.sent(on.binding(), problem));
+	private void send(byte[] datagram, boolean leaveMessage) {
+		for (AnnouncementChannel.Sender sender : this.channel.interfaces()) {
+			String failure = send(() -> sender.send(datagram), leaveMessage,
+					(problem) -> this.diagnosis.sent(sender.binding(), problem));
 			if (failure != null) {
-				this.lookAgain.run();
+				this.pollNetwork.run();
 			}
-			warn(failure, "Announcing on '" + on.binding().name() + "'");
+			warn(failure, "Announcing on '" + sender.binding().name() + "'");
 		}
-		Collection<InetSocketAddress> targets = farewell ? this.peers.leaveTargets(this.transport.nanoTime())
+		Collection<InetSocketAddress> targets = leaveMessage ? this.peers.leaveTargets(this.transport.nanoTime())
 				: this.peers.targets(this.transport.nanoTime());
 		targets.removeIf(this.isSelf);
 		for (InetSocketAddress target : targets) {
-			String failure = send(() -> this.channel.send(target, datagram), farewell,
+			String failure = send(() -> this.channel.send(target, datagram), leaveMessage,
 					(problem) -> this.peers.sent(target, problem));
 			warn(failure, "Announcing to " + target.getAddress().getHostAddress());
 		}
@@ -128,9 +128,9 @@ final class Announcer {
 	/**
 	 * Send one datagram, and return a description of the failure, if any.
 	 */
-	private @Nullable String send(Transmission transmission, boolean farewell, Outcome outcome) {
+	private @Nullable String send(Transmission transmission, boolean leaveMessage, Outcome outcome) {
 		synchronized (this.monitor) {
-			if (this.left && !farewell) {
+			if (this.left && !leaveMessage) {
 				return null;
 			}
 			String failure = null;

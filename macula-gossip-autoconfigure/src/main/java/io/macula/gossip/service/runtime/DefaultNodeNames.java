@@ -42,16 +42,16 @@ final class DefaultNodeNames {
 	/**
 	 * Suffixes have five hexadecimal digits.
 	 */
-	private static final int LEAST_SUFFIX = 0x10000;
+	private static final int MIN_SUFFIX = 0x10000;
 
 	private static final int SUFFIXES = 0xF0000;
 
-	private static final Path PROCESS_IDS = Path.of("/proc/self/ns/pid");
+	private static final Path PID_NAMESPACE_LINK = Path.of("/proc/self/ns/pid");
 
 	/**
 	 * The initial PID namespace of a Linux host (PROC_PID_INIT_INO).
 	 */
-	private static final String MACHINE_PROCESS_IDS = "pid:[4026531836]";
+	private static final String HOST_PID_NAMESPACE = "pid:[4026531836]";
 
 	private final Set<String> inUse = new HashSet<>();
 
@@ -59,12 +59,12 @@ final class DefaultNodeNames {
 	 * Return the prefix of an application's node names in this process.
 	 */
 	static String base(@Nullable String application, long processId) {
-		return base((application != null) ? application : ANONYMOUS, processId, PROCESS_IDS);
+		return base((application != null) ? application : ANONYMOUS, processId, PID_NAMESPACE_LINK);
 	}
 
-	static String base(String application, long processId, Path processIds) {
-		boolean unique = processId != CONTAINER_PROCESS_ID && areTheMachines(processIds);
-		return fit(application) + "-" + (unique ? processId : randomSuffix());
+	static String base(String application, long processId, Path pidNamespaceLink) {
+		boolean unique = processId != CONTAINER_PROCESS_ID && isHostPidNamespace(pidNamespaceLink);
+		return sanitize(application) + "-" + (unique ? processId : randomSuffix());
 	}
 
 	/**
@@ -78,11 +78,11 @@ final class DefaultNodeNames {
 
 	synchronized NodeName acquire(String base, String host) {
 		// A host name can be longer than the address that the base leaves room for
-		String fitting = base
+		String truncated = base
 			.substring(Math.max(0, base.length() + host.length() + COUNT_LENGTH - NodeName.MAX_LENGTH));
-		String process = fitting;
+		String process = truncated;
 		for (int count = 2; !this.inUse.add(process); count++) {
-			process = fitting + "-" + count;
+			process = truncated + "-" + count;
 		}
 		return new NodeName(process + "@" + host);
 	}
@@ -96,9 +96,9 @@ final class DefaultNodeNames {
 	 * unique on the machine. A system that does not expose the namespace is assumed to
 	 * have none.
 	 */
-	private static boolean areTheMachines(Path processIds) {
+	private static boolean isHostPidNamespace(Path pidNamespaceLink) {
 		try {
-			return Files.readSymbolicLink(processIds).toString().equals(MACHINE_PROCESS_IDS);
+			return Files.readSymbolicLink(pidNamespaceLink).toString().equals(HOST_PID_NAMESPACE);
 		}
 		catch (IOException | RuntimeException ex) {
 			return true;
@@ -109,10 +109,10 @@ final class DefaultNodeNames {
 	// random numbers
 	private static String randomSuffix() {
 		int random = ThreadLocalRandom.current().nextInt() ^ (int) System.nanoTime();
-		return Integer.toHexString(LEAST_SUFFIX + Math.floorMod(random, SUFFIXES));
+		return Integer.toHexString(MIN_SUFFIX + Math.floorMod(random, SUFFIXES));
 	}
 
-	private static String fit(String application) {
+	private static String sanitize(String application) {
 		String plain = application.replaceAll("[^A-Za-z0-9._-]+", "-");
 		return plain.substring(0, Math.min(plain.length(), MAX_APPLICATION_LENGTH));
 	}

@@ -113,11 +113,11 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	 * @param self name of this node
 	 * @param reporting receives the session's events, counts and logs
 	 * @param local the metadata and readiness of this node
-	 * @param lookAgain called when the network appears to have changed
+	 * @param pollNetwork called when the network appears to have changed
 	 * @throws GossipConfigurationException if this node cannot link under its name
 	 */
 	GossipSession(GossipSettings settings, AnnouncementChannel channel, Peers peers, NodeName self, Reporting reporting,
-			LocalState local, Runnable lookAgain) {
+			LocalState local, Runnable pollNetwork) {
 		this.transport = settings.transport();
 		long now = this.transport.nanoTime();
 		this.cluster = settings.cluster();
@@ -137,7 +137,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		this.links = (settings.cookies() != null) ? new Links(settings, settings.cookies(), self, channel, this, local,
 				this.diagnosis.registration(), reporting, peers.learned(), this::peersFound) : null;
 		this.announcer = new Announcer(settings, channel, self, (this.links != null) ? this.links::port : () -> 0,
-				peers, this.diagnosis, reporting, lookAgain);
+				peers, this.diagnosis, reporting, pollNetwork);
 		this.receiver = new ReceivingThread(channel,
 				new AnnouncementReceiver(settings, self, channel, this.loop, peers,
 						(this.links != null) ? this.links.responder() : null, this.diagnosis, reporting),
@@ -164,11 +164,11 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	void close() {
 		Links closing = this.links;
 		if (closing != null) {
-			Teardown.run(this.loop::close, this.announcer::end, closing::close, this.reporting.connectTimes()::clear,
+			Teardown.run(this.loop::close, this.announcer::stop, closing::close, this.reporting.connectTimes()::clear,
 					this.receiver::close);
 		}
 		else {
-			Teardown.run(this.loop::close, this.announcer::end, this.receiver::close,
+			Teardown.run(this.loop::close, this.announcer::stop, this.receiver::close,
 					() -> this.announcer.leave(this.wallClock.millis()));
 		}
 	}
@@ -192,7 +192,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	/**
 	 * Called when this node starts to receive on an additional interface.
 	 */
-	void hearsAnew() {
+	void interfaceAdded() {
 		this.loop.input(Membership::interfaceJoined);
 	}
 
@@ -322,17 +322,17 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		}
 		boolean local = this.trusted.mayBeProxied(link.remote());
 		this.loop
-			.input((membership, now) -> membership.linkUp(node, link.remote(), link.introducesItself(), local, now));
+			.input((membership, now) -> membership.linkUp(node, link.remote(), link.sendsMetadata(), local, now));
 	}
 
 	@Override
-	public void introduced(NodeName node, Term introduction) {
-		if (Metadata.leaveMessage().equals(introduction)) {
+	public void metadataReceived(NodeName node, Term message) {
+		if (Metadata.leaveMessage().equals(message)) {
 			this.leaving.add(node);
 		}
-		PublishedMetadata told = Metadata.read(node, introduction);
-		if (told != null) {
-			this.loop.input((membership, now) -> membership.metadataReceived(node, told, now));
+		PublishedMetadata published = Metadata.read(node, message);
+		if (published != null) {
+			this.loop.input((membership, now) -> membership.metadataReceived(node, published, now));
 		}
 	}
 

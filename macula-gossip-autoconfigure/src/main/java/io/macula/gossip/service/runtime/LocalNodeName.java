@@ -24,7 +24,7 @@ public final class LocalNodeName {
 	 * Announcement intervals that an interface may be missing before the name switches to
 	 * the address of another one.
 	 */
-	private static final int PATIENCE_INTERVALS = 2;
+	private static final int GRACE_INTERVALS = 2;
 
 	private final GossipSettings settings;
 
@@ -50,7 +50,7 @@ public final class LocalNodeName {
 	}
 
 	/**
-	 * Return the name, or {@code null} before the first {@link #take}.
+	 * Return the name, or {@code null} before the first {@link #acquire}.
 	 */
 	public @Nullable NodeName get() {
 		return this.name;
@@ -59,10 +59,10 @@ public final class LocalNodeName {
 	/**
 	 * Acquire a name that matches the current network.
 	 */
-	NodeName take(NetworkState network) {
+	NodeName acquire(NetworkState network) {
 		release();
-		NodeName taken = this.settings.nodeName();
-		if (taken == null) {
+		NodeName acquired = this.settings.nodeName();
+		if (acquired == null) {
 			List<InterfaceBinding> interfaces = network.interfaces();
 			this.address = interfaces.isEmpty() ? loopback() : interfaces.get(0).address();
 			this.knownAddresses = network.addresses();
@@ -71,18 +71,18 @@ public final class LocalNodeName {
 				this.base = DefaultNodeNames.base(this.settings.applicationName(), ProcessHandle.current().pid());
 			}
 			String host = this.settings.advertised().host();
-			taken = (host != null) ? defaultNames.acquire(this.base, host)
+			acquired = (host != null) ? defaultNames.acquire(this.base, host)
 					: defaultNames.acquire(this.base, this.address);
 		}
-		this.name = taken;
-		return taken;
+		this.name = acquired;
+		return acquired;
 	}
 
 	/**
 	 * Return whether other nodes can reach this node by its name, as far as the local
 	 * interfaces show.
 	 */
-	boolean fits(NetworkState network) {
+	boolean matches(NetworkState network) {
 		InetAddress current = this.address;
 		if (current == null || this.settings.advertised().host() != null) {
 			return true;
@@ -102,7 +102,7 @@ public final class LocalNodeName {
 	 * immediately, and any address immediately replaces a loopback address.
 	 */
 	boolean isOutdated(NetworkState network, long now) {
-		if (fits(network)) {
+		if (matches(network)) {
 			this.knownAddresses = network.addresses();
 			this.missingSince = null;
 			return false;
@@ -110,20 +110,20 @@ public final class LocalNodeName {
 		if (this.missingSince == null) {
 			this.missingSince = now;
 		}
-		boolean alone = this.address != null && this.address.isLoopbackAddress();
+		boolean onLoopback = this.address != null && this.address.isLoopbackAddress();
 		List<InterfaceBinding> interfaces = network.interfaces();
-		return interfaces.stream().anyMatch((used) -> alone || !this.knownAddresses.contains(used.address()))
+		return interfaces.stream().anyMatch((used) -> onLoopback || !this.knownAddresses.contains(used.address()))
 				|| (!interfaces.isEmpty()
-						&& now - this.missingSince >= PATIENCE_INTERVALS * this.settings.interval().toNanos());
+						&& now - this.missingSince >= GRACE_INTERVALS * this.settings.interval().toNanos());
 	}
 
 	/**
 	 * Release a generated name for reuse.
 	 */
 	void release() {
-		NodeName taken = this.name;
-		if (taken != null && this.address != null) {
-			defaultNames.release(taken);
+		NodeName acquired = this.name;
+		if (acquired != null && this.address != null) {
+			defaultNames.release(acquired);
 			this.address = null;
 		}
 	}

@@ -24,7 +24,7 @@ final class NetworkMonitor implements Runnable {
 
 	private final Duration settledPeriod;
 
-	private final BooleanSupplier look;
+	private final BooleanSupplier poll;
 
 	private final Log logger;
 
@@ -37,15 +37,15 @@ final class NetworkMonitor implements Runnable {
 	/**
 	 * Create a monitor.
 	 * @param interval time between two announcements
-	 * @param look polls the network, and returns whether it is as expected
+	 * @param poll polls the network, and returns whether it is as expected
 	 * @param logger logs failures
 	 * @param threadName name of the thread
 	 */
-	NetworkMonitor(Duration interval, BooleanSupplier look, Log logger, String threadName) {
+	NetworkMonitor(Duration interval, BooleanSupplier poll, Log logger, String threadName) {
 		Duration period = interval.multipliedBy(SETTLED_INTERVALS);
 		period = (period.compareTo(UNSETTLED_PERIOD) > 0) ? period : UNSETTLED_PERIOD;
 		this.settledPeriod = (period.compareTo(LONGEST_SETTLED_PERIOD) < 0) ? period : LONGEST_SETTLED_PERIOD;
-		this.look = look;
+		this.poll = poll;
 		this.logger = logger;
 		this.thread = new Thread(this, threadName);
 		this.thread.setDaemon(true);
@@ -85,7 +85,7 @@ final class NetworkMonitor implements Runnable {
 					return;
 				}
 				period = UNSETTLED_PERIOD;
-				if (look()) {
+				if (poll()) {
 					period = this.settledPeriod;
 				}
 			}
@@ -98,8 +98,8 @@ final class NetworkMonitor implements Runnable {
 		}
 	}
 
-	private boolean look() {
-		return this.look.getAsBoolean();
+	private boolean poll() {
+		return this.poll.getAsBoolean();
 	}
 
 	private void log(Throwable failure) {

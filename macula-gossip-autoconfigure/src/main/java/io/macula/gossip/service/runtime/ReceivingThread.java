@@ -26,7 +26,7 @@ final class ReceivingThread implements Runnable {
 
 	private final AnnouncementReceiver receiver;
 
-	private final Duration patience;
+	private final Duration receiveTimeout;
 
 	private final Thread thread;
 
@@ -37,13 +37,13 @@ final class ReceivingThread implements Runnable {
 	 * @param channel the source of datagrams
 	 * @param receiver handles the datagrams, and is notified at the end of each receive
 	 * round
-	 * @param patience how long a round waits if no datagram arrives
+	 * @param receiveTimeout how long a round waits if no datagram arrives
 	 * @param name name of the thread
 	 */
-	ReceivingThread(AnnouncementChannel channel, AnnouncementReceiver receiver, Duration patience, String name) {
+	ReceivingThread(AnnouncementChannel channel, AnnouncementReceiver receiver, Duration receiveTimeout, String name) {
 		this.channel = channel;
 		this.receiver = receiver;
-		this.patience = patience;
+		this.receiveTimeout = receiveTimeout;
 		this.thread = new Thread(this, name);
 		this.thread.setDaemon(true);
 	}
@@ -75,24 +75,24 @@ final class ReceivingThread implements Runnable {
 			// thread
 			Thread.interrupted();
 			try {
-				IOException failure = this.channel.receive(this.buffer, this.patience, this.receiver);
+				IOException failure = this.channel.receive(this.buffer, this.receiveTimeout, this.receiver);
 				if (failure != null) {
 					this.receiver.receiveFailed(failure);
 				}
-				this.receiver.listening();
+				this.receiver.roundEnded();
 			}
 			catch (ClosedChannelException ex) {
 				return;
 			}
 			catch (IOException | RuntimeException | Error ex) {
-				tell(ex);
+				reportFailure(ex);
 				// Does not allocate, because the failure may be a lack of memory
 				LockSupport.parkNanos(PAUSE_AFTER_FAILURE_NANOS);
 			}
 		}
 	}
 
-	private void tell(Throwable failure) {
+	private void reportFailure(Throwable failure) {
 		ThreadFaults.recordIfError(failure);
 		try {
 			this.receiver.receiveFailed(failure);

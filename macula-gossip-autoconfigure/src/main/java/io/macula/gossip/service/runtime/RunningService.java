@@ -41,7 +41,7 @@ public final class RunningService {
 
 	private static final int LOOK_UP_THREADS = 4;
 
-	private static final Duration FIRST_LOOK_UP = Duration.ofMillis(500);
+	private static final Duration FIRST_LOOK_UP_TIMEOUT = Duration.ofMillis(500);
 
 	private final GossipSettings settings;
 
@@ -59,7 +59,7 @@ public final class RunningService {
 
 	private final Peers peers;
 
-	private final NetworkMonitor follower;
+	private final NetworkMonitor networkMonitor;
 
 	private volatile @Nullable GossipSession session;
 
@@ -102,7 +102,7 @@ public final class RunningService {
 		this.lookUps = settings.threads()
 			.pool("gossip-" + settings.cluster() + "-peers", LOOK_UP_THREADS + settings.peerSources().size(),
 					Integer.MAX_VALUE);
-		this.follower = new NetworkMonitor(settings.interval(), this::followWatched, reporting.logger(),
+		this.networkMonitor = new NetworkMonitor(settings.interval(), this::pollNetworkWatched, reporting.logger(),
 				"gossip-" + settings.cluster() + "-network");
 		this.peers = new Peers(settings.peerSources(), settings.group().getPort(),
 				new PeerLookUps(settings.transport()::lookUp, settings.transport().tracked(this.lookUps),
@@ -130,9 +130,9 @@ public final class RunningService {
 		openSession();
 		logStart();
 		logProblems();
-		this.settings.threads().owned().add(this.follower.thread());
-		this.follower.start();
-		this.follower.wakeUp();
+		this.settings.threads().owned().add(this.networkMonitor.thread());
+		this.networkMonitor.start();
+		this.networkMonitor.wakeUp();
 	}
 
 	/**
@@ -150,14 +150,14 @@ public final class RunningService {
 			return;
 		}
 		this.peers.refresh();
-		long deadline = System.nanoTime() + FIRST_LOOK_UP.toNanos();
+		long deadline = System.nanoTime() + FIRST_LOOK_UP_TIMEOUT.toNanos();
 		while (this.peers.isLookingUp() && System.nanoTime() - deadline < 0) {
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
 		}
-		this.network = look();
+		this.network = readNetworkState();
 	}
 
-	private NetworkState look() {
+	private NetworkState readNetworkState() {
 		this.channel.preferRoutesTo(this.peers.configuredAddresses());
 		return this.channel.poll();
 	}
@@ -179,7 +179,7 @@ public final class RunningService {
 
 	public synchronized void close() {
 		this.closed = true;
-		Teardown.run(this.follower::close, this::closeSession, this.reporting.warnings()::flush,
+		Teardown.run(this.networkMonitor::close, this::closeSession, this.reporting.warnings()::flush,
 				this.lookUps::shutdownNow, () -> QuietClose.close(this.channel));
 	}
 
@@ -216,14 +216,14 @@ public final class RunningService {
 	 * immediately go down again.
 	 * @return whether the network is as expected and the name is valid
 	 */
-	private synchronized boolean follow() {
+	private synchronized boolean pollNetwork() {
 		if (this.closed) {
 			return true;
 		}
 		// A fallback in case the scheduler is not running
 		this.reporting.warnings().flush();
 		this.reporting.resumeDelivery().run();
-		NetworkState found = look();
+		NetworkState found = readNetworkState();
 		List<InterfaceBinding> before = this.network.interfaces();
 		boolean changed = !found.interfaces().equals(before);
 		this.network = found;
@@ -248,22 +248,22 @@ public final class RunningService {
 			if (changed && current != null) {
 				current.networkChanged(found.interfaces());
 				if (!before.containsAll(found.interfaces())) {
-					current.hearsAnew();
+					current.interfaceAdded();
 				}
 				current.announceSoon();
 			}
 		}
-		return found.settled() && this.session != null && this.name.fits(found);
+		return found.settled() && this.session != null && this.name.matches(found);
 	}
 
-	private boolean followWatched() {
+	private boolean pollNetworkWatched() {
 		AtomicBoolean settled = new AtomicBoolean();
-		this.settings.transport().tracked(Runnable::run).execute(() -> settled.set(follow()));
+		this.settings.transport().tracked(Runnable::run).execute(() -> settled.set(pollNetwork()));
 		return settled.get();
 	}
 
 	private void peersFound() {
-		this.follower.wakeUp();
+		this.networkMonitor.wakeUp();
 		GossipSession current = this.session;
 		if (current != null) {
 			current.peersFound();
@@ -307,11 +307,11 @@ public final class RunningService {
 	 */
 	private void openSession() {
 		NetworkState found = this.network;
-		NodeName self = this.name.take(found);
+		NodeName self = this.name.acquire(found);
 		GossipSession opening = null;
 		try {
 			opening = new GossipSession(this.settings, this.channel, this.peers, self, this.reporting, this.local,
-					this.follower::wakeUp);
+					this.networkMonitor::wakeUp);
 			opening.localAddresses(found.addresses());
 			Links links = opening.links();
 			if (links != null) {

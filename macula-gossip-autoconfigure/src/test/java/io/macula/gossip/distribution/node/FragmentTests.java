@@ -99,7 +99,7 @@ class FragmentTests {
 			assertThat(c.node().send(peer, "anyone", BinaryTerm.of(new byte[40 * MEGABYTE]))).isTrue();
 			DataInputStream input = link.input();
 			input.skipNBytes(input.readInt());
-			c.node().tell(peer, "anyone", AtomTerm.of("new"));
+			c.node().sendState(peer, "anyone", AtomTerm.of("new"));
 			int before = 0;
 			int length = input.readInt();
 			for (; length > 1000; length = input.readInt()) {

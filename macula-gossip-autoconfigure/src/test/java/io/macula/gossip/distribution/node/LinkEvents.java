@@ -30,12 +30,12 @@ public final class LinkEvents implements DistributionListener {
 	@Override
 	public void linkUp(NodeLink link) {
 		this.incarnation = link.incarnation();
-		this.introducesItself = link.introducesItself();
+		this.introducesItself = link.sendsMetadata();
 		add("up " + link.node() + ((link.hidden()) ? " hidden" : " visible"));
 	}
 
 	@Override
-	public void introduced(NodeName node, Term introduction) {
+	public void metadataReceived(NodeName node, Term introduction) {
 		add("told " + node + ": " + introduction);
 	}
 

@@ -138,8 +138,8 @@ class LinkLaneTests {
 			NodeName peer = NodeName.of(NAME);
 			BinaryTerm message = BinaryTerm.of(new byte[1_000_000]);
 			int sent = fill(a, message);
-			a.node().tell(peer, "anyone", AtomTerm.of("old"));
-			a.node().tell(peer, "anyone", AtomTerm.of("new"));
+			a.node().sendState(peer, "anyone", AtomTerm.of("old"));
+			a.node().sendState(peer, "anyone", AtomTerm.of("new"));
 			assertThat(a.node().probe(peer)).isTrue();
 			List<Integer> small = new ArrayList<>();
 			DataInputStream input = link.input();

@@ -49,7 +49,7 @@ class TypedLinkTests {
 	@BeforeEach
 	void start() throws Exception {
 		this.java = TestNode.start(Loopback.freePort(), "java@127.0.0.1");
-		this.java.node().register("here", (message) -> PAYLOAD.as(message.typed()));
+		this.java.node().register("here", (message) -> PAYLOAD.encode(message.typed()));
 	}
 
 	@AfterEach

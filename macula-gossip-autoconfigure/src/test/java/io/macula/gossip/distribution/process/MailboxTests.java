@@ -125,7 +125,7 @@ class MailboxTests {
 			}
 
 			@Override
-			public void inTurn(Runnable messages) {
+			public void runBatch(Runnable messages) {
 				if (turns.incrementAndGet() == 1) {
 					throw new OutOfMemoryError("for the test");
 				}

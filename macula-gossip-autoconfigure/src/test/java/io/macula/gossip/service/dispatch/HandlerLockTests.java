@@ -19,27 +19,27 @@ class HandlerLockTests {
 	@Test
 	void whoIsStuckIsWaitedForOnce() {
 		HandlerLock turn = new HandlerLock(SECOND / 10);
-		ReentrantLock former = turn.take(this.stuck::incrementAndGet);
+		ReentrantLock former = turn.acquire(this.stuck::incrementAndGet);
 		for (int i = 0; i < 10; i++) {
-			CompletableFuture.runAsync(() -> turn.leave(turn.take(this.stuck::incrementAndGet))).join();
+			CompletableFuture.runAsync(() -> turn.release(turn.acquire(this.stuck::incrementAndGet))).join();
 		}
 		assertThat(this.stuck).hasValue(1);
-		turn.leave(former);
+		turn.release(former);
 	}
 
 	@Test
 	void whoGetsOnIsWaitedForHoweverLongItTakes() throws Exception {
 		HandlerLock turn = new HandlerLock(SECOND);
-		ReentrantLock former = turn.take(this.stuck::incrementAndGet);
+		ReentrantLock former = turn.acquire(this.stuck::incrementAndGet);
 		CompletableFuture<ReentrantLock> next = CompletableFuture
-			.supplyAsync(() -> turn.take(this.stuck::incrementAndGet));
+			.supplyAsync(() -> turn.acquire(this.stuck::incrementAndGet));
 		long begin = System.nanoTime();
 		Awaitility.await("time passes").until(() -> {
 			turn.handled();
 			return System.nanoTime() - begin > 3 * SECOND / 2;
 		});
 		assertThat(next).isNotDone();
-		turn.leave(former);
+		turn.release(former);
 		assertThat(next.join()).isSameAs(former);
 		assertThat(this.stuck).hasValue(0);
 	}
@@ -48,7 +48,7 @@ class HandlerLockTests {
 	void anInterruptIsKeptForLater() {
 		HandlerLock turn = new HandlerLock(SECOND);
 		Thread.currentThread().interrupt();
-		turn.leave(turn.take(this.stuck::incrementAndGet));
+		turn.release(turn.acquire(this.stuck::incrementAndGet));
 		assertThat(Thread.interrupted()).isTrue();
 		assertThat(this.stuck).hasValue(0);
 	}

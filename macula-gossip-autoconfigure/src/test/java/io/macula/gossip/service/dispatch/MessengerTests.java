@@ -132,11 +132,11 @@ class MessengerTests {
 		LinkLayer next = mock();
 		this.messenger.attach(next);
 		MessageHandler current = registered(next);
-		Thread first = new Thread(() -> former.inTurn(() -> {
+		Thread first = new Thread(() -> former.runBatch(() -> {
 			handle(former, "first");
 			handle(former, "second");
 		}));
-		Thread second = new Thread(() -> current.inTurn(() -> handle(current, "third")));
+		Thread second = new Thread(() -> current.runBatch(() -> handle(current, "third")));
 		first.start();
 		this.begun.await();
 		second.start();
@@ -155,7 +155,7 @@ class MessengerTests {
 			return null;
 		});
 		MessageHandler handler = registered(this.links);
-		Thread thread = new Thread(() -> handler.inTurn(() -> {
+		Thread thread = new Thread(() -> handler.runBatch(() -> {
 			handle(handler, "first");
 			handle(handler, "second");
 		}));
@@ -190,7 +190,7 @@ class MessengerTests {
 	}
 
 	private boolean awaitStopped(Duration timeout) {
-		return RegisteredHandler.awaitEnd(this.messenger.stopHandlers(), timeout);
+		return RegisteredHandler.awaitIdle(this.messenger.stopHandlers(), timeout);
 	}
 
 	private static MessageHandler registered(LinkLayer links) {

@@ -92,7 +92,7 @@ class DialRuleTests {
 		this.asks.responseReceived(proof, ANNOUNCING.getAddress());
 		this.asks.responseReceived(proof, ANNOUNCING.getAddress());
 		assertThat(this.dialled.take())
-			.isEqualTo(Destination.at(ANNOUNCING.getAddress(), 4711, 17).proving(Cookie.of("cookie")));
+			.isEqualTo(Destination.at(ANNOUNCING.getAddress(), 4711, 17).withCookie(Cookie.of("cookie")));
 		assertThat(this.dialled).isEmpty();
 	}
 
@@ -181,7 +181,7 @@ class DialRuleTests {
 		this.rule.linked(link("10.0.0.3", false));
 		connect();
 		assertThat(this.dialled.take())
-			.isEqualTo(Destination.at(InetAddress.getByName("10.0.0.3")).known(true).proving(Cookie.of("cookie")));
+			.isEqualTo(Destination.at(InetAddress.getByName("10.0.0.3")).known(true).withCookie(Cookie.of("cookie")));
 		assertThat(this.questions).isEmpty();
 	}
 

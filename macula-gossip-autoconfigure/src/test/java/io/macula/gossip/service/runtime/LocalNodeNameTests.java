@@ -44,7 +44,7 @@ class LocalNodeNameTests {
 	void whereThereIsNoInterfaceTheNameIsOfThisMachineAlone() {
 		assertThat(take().host()).isEqualTo("127.0.0.1");
 		LocalNodeName ipv6 = new LocalNodeName(TestSettings.of("ff15::251", null));
-		assertThat(ipv6.take(network(Set.of())).host()).isEqualTo("0:0:0:0:0:0:0:1");
+		assertThat(ipv6.acquire(network(Set.of())).host()).isEqualTo("0:0:0:0:0:0:0:1");
 		ipv6.release();
 	}
 
@@ -93,14 +93,14 @@ class LocalNodeNameTests {
 
 	@Test
 	void aNameOfThisMachineAloneGivesWayToAnAddressThatWasHereButNotReadyForUse() {
-		this.name.take(network(addresses(ETH0)));
+		this.name.acquire(network(addresses(ETH0)));
 		assertThat(this.name.isOutdated(network(addresses(ETH0), ETH0), 0)).isTrue();
 	}
 
 	@Test
 	void aNameThatWasSetIsNeverOutdated() {
 		LocalNodeName set = new LocalNodeName(TestSettings.of("230.1.1.251", NodeName.of("orders@db.example")));
-		assertThat(set.take(network(Set.of(), ETH0)).value()).isEqualTo("orders@db.example");
+		assertThat(set.acquire(network(Set.of(), ETH0)).value()).isEqualTo("orders@db.example");
 		assertThat(set.isOutdated(network(Set.of(), ETH1), 0)).isFalse();
 	}
 
@@ -108,10 +108,10 @@ class LocalNodeNameTests {
 	void aNameThatWasReleasedIsFreeForAnother() {
 		NodeName first = take(ETH0);
 		LocalNodeName other = new LocalNodeName(TestSettings.of("230.1.1.251", null));
-		assertThat(other.take(network(Set.of(), ETH0))).isNotEqualTo(first);
+		assertThat(other.acquire(network(Set.of(), ETH0))).isNotEqualTo(first);
 		this.name.release();
 		other.release();
-		assertThat(other.take(network(Set.of(), ETH0))).isEqualTo(first);
+		assertThat(other.acquire(network(Set.of(), ETH0))).isEqualTo(first);
 		other.release();
 	}
 
@@ -124,7 +124,7 @@ class LocalNodeNameTests {
 	}
 
 	private NodeName take(InterfaceBinding... interfaces) {
-		return this.name.take(network(addresses(interfaces), interfaces));
+		return this.name.acquire(network(addresses(interfaces), interfaces));
 	}
 
 	private boolean outdated(int seconds, InterfaceBinding... interfaces) {

@@ -53,7 +53,7 @@ class ReceivingThreadTests {
 			LockSupport.parkNanos(ROUND.toNanos());
 			return null;
 		});
-		willAnswer((invocation) -> this.rounds.incrementAndGet()).given(this.receiver).listening();
+		willAnswer((invocation) -> this.rounds.incrementAndGet()).given(this.receiver).roundEnded();
 		this.thread.start();
 		Awaitility.await("it listens again").until(() -> this.rounds.get() > 1);
 		verify(this.receiver).receiveFailed(exception);
@@ -97,7 +97,7 @@ class ReceivingThreadTests {
 			LockSupport.parkNanos(ROUND.toNanos());
 			return (this.rounds.get() == 0) ? failure : null;
 		});
-		willAnswer((invocation) -> this.rounds.incrementAndGet()).given(this.receiver).listening();
+		willAnswer((invocation) -> this.rounds.incrementAndGet()).given(this.receiver).roundEnded();
 		this.thread.start();
 		Awaitility.await("it listens").until(() -> this.rounds.get() > 1);
 		verify(this.receiver).receiveFailed(failure);
