@@ -56,10 +56,10 @@ public record GenCall(PidTerm from, Term tag, Term request) {
 	public byte[] answer(PidTerm self, Term reply, HandshakeNode caller) {
 		Term message = TupleTerm.of(this.tag, reply);
 		ReferenceTerm alias = alias(this.tag);
-		if (alias != null && caller.takesFlaggedMessages()) {
+		if (alias != null && caller.supportsFlaggedMessages()) {
 			return Frames.sendFlaggedToAlias(self, alias, message);
 		}
-		return (alias != null && caller.takesAliasMessages()) ? Frames.sendToAlias(self, alias, message)
+		return (alias != null && caller.supportsAliasMessages()) ? Frames.sendToAlias(self, alias, message)
 				: Frames.send(this.from, message);
 	}
 

@@ -65,17 +65,17 @@ public final class AcceptingHandshake {
 
 	/**
 	 * Refuse the remote node by sending the status {@code not_allowed}.
-	 * @param words the reason
+	 * @param description the reason
 	 * @return the exception for the caller to throw
 	 * @throws HandshakeException if the status cannot be sent
 	 */
-	public HandshakeException refuse(String words) throws HandshakeException {
-		return refuse(Reason.NOT_ALLOWED, words);
+	public HandshakeException refuse(String description) throws HandshakeException {
+		return refuse(Reason.NOT_ALLOWED, description);
 	}
 
-	private HandshakeException refuse(Reason reason, String words) throws HandshakeException {
+	private HandshakeException refuse(Reason reason, String description) throws HandshakeException {
 		this.channel.write(HandshakeMessages.status(HandshakeStatus.NOT_ALLOWED));
-		return new HandshakeException(reason, words);
+		return new HandshakeException(reason, description);
 	}
 
 	/**
@@ -103,8 +103,8 @@ public final class AcceptingHandshake {
 	 * @return evidence that it knows an accepted cookie
 	 * @throws HandshakeException if it knows none
 	 */
-	public Proof challenge() throws HandshakeException {
-		int ourChallenge = this.challenges.give();
+	public Authentication challenge() throws HandshakeException {
+		int ourChallenge = this.challenges.issue();
 		try {
 			return challenge(ourChallenge);
 		}
@@ -113,13 +113,13 @@ public final class AcceptingHandshake {
 		}
 	}
 
-	private Proof challenge(int ourChallenge) throws HandshakeException {
+	private Authentication challenge(int ourChallenge) throws HandshakeException {
 		this.channel.write(HandshakeMessages.challenge(this.self, ourChallenge));
 		Reply reply = HandshakeMessages.readReply(this.channel.read("challenge response"));
 		this.challenges.check(reply.challenge());
 		for (Cookie cookie : this.cookies) {
-			if (cookie.answers(ourChallenge, reply.digest())) {
-				return new Proof(cookie, cookie.digest(reply.challenge()));
+			if (cookie.verify(ourChallenge, reply.digest())) {
+				return new Authentication(cookie, cookie.digest(reply.challenge()));
 			}
 		}
 		throw new HandshakeException(Reason.WRONG_COOKIE, HandshakeException.COOKIES_DIFFER
@@ -128,18 +128,18 @@ public final class AcceptingHandshake {
 
 	/**
 	 * Complete the handshake by responding to the remote node's challenge.
-	 * @param proof the result of its authentication
+	 * @param authentication the result of its authentication
 	 * @throws HandshakeException if the connection has closed
 	 */
-	public void confirm(Proof proof) throws HandshakeException {
-		this.channel.write(HandshakeMessages.ack(proof.digest));
+	public void confirm(Authentication authentication) throws HandshakeException {
+		this.channel.write(HandshakeMessages.ack(authentication.digest));
 	}
 
 	/**
 	 * Evidence that the remote node knows an accepted cookie. Only {@link #challenge()}
 	 * creates one.
 	 */
-	public static final class Proof {
+	public static final class Authentication {
 
 		private final Cookie cookie;
 
@@ -148,7 +148,7 @@ public final class AcceptingHandshake {
 		 */
 		private final byte[] digest;
 
-		private Proof(Cookie cookie, byte[] digest) {
+		private Authentication(Cookie cookie, byte[] digest) {
 			this.cookie = cookie;
 			this.digest = digest;
 		}

@@ -20,7 +20,7 @@ public final class Challenges {
 	 * Issue a challenge. The caller must pass it to {@link #end(int)} afterwards.
 	 * @return an unpredictable number that is not already outstanding
 	 */
-	synchronized int give() {
+	synchronized int issue() {
 		int challenge = RANDOM.nextInt();
 		while (!this.outstanding.add(challenge)) {
 			challenge = RANDOM.nextInt();

@@ -70,7 +70,7 @@ public final class ConnectingHandshake {
 	 * @param dead whether the remote node's existing link is dead
 	 * @throws HandshakeException if the link is alive, which ends the handshake
 	 */
-	public void answerAlive(boolean dead) throws HandshakeException {
+	public void respondToAlive(boolean dead) throws HandshakeException {
 		this.channel.write(HandshakeMessages.status((dead) ? HandshakeStatus.TRUE : HandshakeStatus.FALSE));
 		if (!dead) {
 			throw new HandshakeException(Reason.ALREADY_CONNECTED, "the two nodes are already linked");
@@ -107,12 +107,12 @@ public final class ConnectingHandshake {
 	 * @throws HandshakeException if the remote node has another cookie, or has reflected
 	 * one of this node's challenges
 	 */
-	public void prove(Challenge challenge, Cookie cookie) throws HandshakeException {
+	public void authenticate(Challenge challenge, Cookie cookie) throws HandshakeException {
 		this.challenges.check(challenge.number());
-		int ourChallenge = this.challenges.give();
+		int ourChallenge = this.challenges.issue();
 		try {
 			this.channel.write(HandshakeMessages.reply(ourChallenge, cookie.digest(challenge.number())));
-			if (!cookie.answers(ourChallenge, readAck())) {
+			if (!cookie.verify(ourChallenge, readAck())) {
 				throw new HandshakeException(Reason.WRONG_COOKIE, HandshakeException.COOKIES_DIFFER
 						+ ": the remote node's challenge response was made with another cookie");
 			}

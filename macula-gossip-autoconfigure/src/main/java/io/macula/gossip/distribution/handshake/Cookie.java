@@ -23,20 +23,20 @@ public final class Cookie {
 	/**
 	 * The text of the default cookie. It is public, so it provides no access control.
 	 */
-	public static final String KNOWN_TO_ALL = "macula";
+	public static final String WELL_KNOWN_TEXT = "macula";
 
 	/**
 	 * The default cookie, used by open clusters.
 	 */
-	public static final Cookie OF_OPEN_CLUSTERS = of(KNOWN_TO_ALL);
+	public static final Cookie WELL_KNOWN = of(WELL_KNOWN_TEXT);
 
 	private final byte[] text;
 
-	private final boolean knownToAll;
+	private final boolean wellKnown;
 
 	private Cookie(byte[] text) {
 		this.text = text;
-		this.knownToAll = Arrays.equals(text, KNOWN_TO_ALL.getBytes(StandardCharsets.ISO_8859_1));
+		this.wellKnown = Arrays.equals(text, WELL_KNOWN_TEXT.getBytes(StandardCharsets.ISO_8859_1));
 	}
 
 	/**
@@ -62,8 +62,8 @@ public final class Cookie {
 	 * Return whether this is the well-known default cookie.
 	 * @return {@code true} for the cookie of open clusters
 	 */
-	public boolean isKnownToAll() {
-		return this.knownToAll;
+	public boolean isWellKnown() {
+		return this.wellKnown;
 	}
 
 	/**
@@ -84,7 +84,7 @@ public final class Cookie {
 		}
 	}
 
-	boolean answers(int challenge, byte[] digest) {
+	boolean verify(int challenge, byte[] digest) {
 		return MessageDigest.isEqual(digest(challenge), digest);
 	}
 

@@ -27,7 +27,7 @@ public record Deadline(Duration limit, long nanoTime) {
 		return (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(remainingNanos()));
 	}
 
-	boolean isPassed() {
+	boolean isExpired() {
 		return remainingNanos() == 0;
 	}
 

@@ -63,7 +63,7 @@ public final class DistributionFlags {
 	 * private flag: BEAM nodes neither set nor check it, and OTP allocates new flags from
 	 * the low bits.
 	 */
-	static final long INTRODUCES_ITSELF = 1L << 62;
+	static final long SENDS_METADATA = 1L << 62;
 
 	/**
 	 * This side reads messages that carry the Java types of their values. A private flag.
@@ -74,7 +74,7 @@ public final class DistributionFlags {
 	 * This side accepts large frames in fragments, and other frames unchanged. A private
 	 * flag, because OTP's own fragment flag implies a header on every frame.
 	 */
-	static final long TAKES_FRAGMENTS = 1L << 60;
+	static final long LARGE_FRAME_FRAGMENTS = 1L << 60;
 
 	/**
 	 * This side reads the readiness that follows a node's metadata, and acknowledges it.
@@ -100,8 +100,8 @@ public final class DistributionFlags {
 	 * fragments.
 	 */
 	static final long OURS = MANDATORY_25 | MANDATORY_26 | MANDATORY_25_DIGEST | DIST_MONITOR | DIST_MONITOR_NAME
-			| SMALL_ATOM_TAGS | SEND_SENDER | EXIT_PAYLOAD | SPAWN | ALIAS | ALTACT_SIG | INTRODUCES_ITSELF
-			| TYPED_MESSAGES | TAKES_FRAGMENTS | READINESS;
+			| SMALL_ATOM_TAGS | SEND_SENDER | EXIT_PAYLOAD | SPAWN | ALIAS | ALTACT_SIG | SENDS_METADATA
+			| TYPED_MESSAGES | LARGE_FRAME_FRAGMENTS | READINESS;
 
 	private static final String[] NAMES = { "PUBLISHED", "ATOM_CACHE", "EXTENDED_REFERENCES", "DIST_MONITOR",
 			"FUN_TAGS", "DIST_MONITOR_NAME", "HIDDEN_ATOM_CACHE", "NEW_FUN_TAGS", "EXTENDED_PIDS_PORTS",

@@ -56,11 +56,11 @@ public final class HandshakeChannel {
 
 	/**
 	 * Read a message.
-	 * @param awaited the name of the expected message, for error messages
+	 * @param expected the name of the expected message, for error messages
 	 * @return the message, not empty
 	 * @throws HandshakeException if it is too long, or does not arrive completely in time
 	 */
-	ByteBuffer read(String awaited) throws HandshakeException {
+	ByteBuffer read(String expected) throws HandshakeException {
 		try {
 			ByteBuffer header = readFully(this.headerLength);
 			long length = (this.headerLength == Integer.BYTES) ? Integer.toUnsignedLong(header.getInt())
@@ -68,7 +68,7 @@ public final class HandshakeChannel {
 			if (length == 0 || length > MAX_LENGTH) {
 				throw new HandshakeException(Reason.MALFORMED,
 						"received a message of %d bytes instead of the %s: the remote side is not an Erlang node, or runs with%s TLS"
-							.formatted(length, awaited, (this.headerLength == Integer.BYTES) ? "out" : ""));
+							.formatted(length, expected, (this.headerLength == Integer.BYTES) ? "out" : ""));
 			}
 			return readFully((int) length);
 		}
@@ -76,7 +76,7 @@ public final class HandshakeChannel {
 			throw ex;
 		}
 		catch (IOException ex) {
-			throw ended("the remote node closed the connection before sending its %s".formatted(awaited), ex);
+			throw ended("the remote node closed the connection before sending its %s".formatted(expected), ex);
 		}
 	}
 
@@ -84,7 +84,7 @@ public final class HandshakeChannel {
 		byte[] bytes = new byte[length];
 		int count = 0;
 		while (count < length) {
-			if (this.deadline.isPassed()) {
+			if (this.deadline.isExpired()) {
 				throw timedOut(null);
 			}
 			int read = this.input.read(bytes, count, length - count);
@@ -96,8 +96,8 @@ public final class HandshakeChannel {
 		return ByteBuffer.wrap(bytes);
 	}
 
-	private HandshakeException ended(String words, IOException ex) {
-		return (this.deadline.isPassed()) ? timedOut(ex) : new HandshakeException(Reason.CLOSED, words, ex);
+	private HandshakeException ended(String description, IOException ex) {
+		return (this.deadline.isExpired()) ? timedOut(ex) : new HandshakeException(Reason.CLOSED, description, ex);
 	}
 
 	private HandshakeException timedOut(@Nullable IOException ex) {

@@ -35,7 +35,7 @@ public final class HandshakeException extends IOException {
 		return this.reason;
 	}
 
-	public String words() {
+	public String description() {
 		return String.valueOf(getMessage());
 	}
 

@@ -100,10 +100,10 @@ public final class HandshakeMessages {
 		return readDigest(message);
 	}
 
-	private static void expect(ByteBuffer message, byte tag, int least, String what) throws HandshakeException {
+	private static void expect(ByteBuffer message, byte tag, int minLength, String what) throws HandshakeException {
 		int length = message.remaining();
 		byte actual = message.get();
-		if (actual != tag || length < least) {
+		if (actual != tag || length < minLength) {
 			throw new HandshakeException(Reason.MALFORMED,
 					"received %d bytes with tag %d instead of the %s: the remote side is not an Erlang node of OTP 25 or later"
 						.formatted(length, actual & 0xFF, what));
@@ -128,7 +128,7 @@ public final class HandshakeMessages {
 
 	private static HandshakeNode readNode(ByteBuffer message, long flags, long creation) throws HandshakeException {
 		NodeName name = readNodeName(message);
-		boolean jvm = (flags & DistributionFlags.INTRODUCES_ITSELF) != 0;
+		boolean jvm = (flags & DistributionFlags.SENDS_METADATA) != 0;
 		int length = (jvm && message.hasRemaining()) ? Byte.toUnsignedInt(message.get()) : 0;
 		String environment = (length <= message.remaining()) ? readText(message, length) : "";
 		return new HandshakeNode(name, DistributionFlags.expand(flags), creation,

@@ -29,8 +29,8 @@ public record HandshakeNode(NodeName name, long flags, long creation, @Nullable 
 		return (this.flags & DistributionFlags.PUBLISHED) == 0;
 	}
 
-	public boolean introducesItself() {
-		return (this.flags & DistributionFlags.INTRODUCES_ITSELF) != 0;
+	public boolean sendsMetadata() {
+		return (this.flags & DistributionFlags.SENDS_METADATA) != 0;
 	}
 
 	/**
@@ -39,16 +39,16 @@ public record HandshakeNode(NodeName name, long flags, long creation, @Nullable 
 	 * they receive a monitor.
 	 * @return whether this node may send it monitors
 	 */
-	public boolean monitorsNames() {
-		return agreesTo(DistributionFlags.DIST_MONITOR | DistributionFlags.DIST_MONITOR_NAME);
+	public boolean supportsNamedMonitors() {
+		return bothSupport(DistributionFlags.DIST_MONITOR | DistributionFlags.DIST_MONITOR_NAME);
 	}
 
 	/**
 	 * Return whether both sides support messages to aliases, as used up to OTP 29.
 	 * @return whether this node may send them
 	 */
-	public boolean takesAliasMessages() {
-		return agreesTo(DistributionFlags.ALIAS);
+	public boolean supportsAliasMessages() {
+		return bothSupport(DistributionFlags.ALIAS);
 	}
 
 	/**
@@ -56,8 +56,8 @@ public record HandshakeNode(NodeName name, long flags, long creation, @Nullable 
 	 * ({@code ALTACT_SIG}), available since OTP 28.
 	 * @return whether this node may send them
 	 */
-	public boolean takesFlaggedMessages() {
-		return agreesTo(DistributionFlags.ALTACT_SIG);
+	public boolean supportsFlaggedMessages() {
+		return bothSupport(DistributionFlags.ALTACT_SIG);
 	}
 
 	/**
@@ -65,16 +65,16 @@ public record HandshakeNode(NodeName name, long flags, long creation, @Nullable 
 	 * values.
 	 * @return whether this node may send them
 	 */
-	public boolean takesTypes() {
-		return agreesTo(DistributionFlags.TYPED_MESSAGES);
+	public boolean supportsTypedMessages() {
+		return bothSupport(DistributionFlags.TYPED_MESSAGES);
 	}
 
 	/**
 	 * Return whether both sides exchange readiness.
 	 * @return whether this node may send it
 	 */
-	public boolean takesReadiness() {
-		return agreesTo(DistributionFlags.READINESS);
+	public boolean supportsReadiness() {
+		return bothSupport(DistributionFlags.READINESS);
 	}
 
 	/**
@@ -82,11 +82,11 @@ public record HandshakeNode(NodeName name, long flags, long creation, @Nullable 
 	 * the case with a BEAM node.
 	 * @return whether this node may send them
 	 */
-	public boolean takesFragments() {
-		return agreesTo(DistributionFlags.TAKES_FRAGMENTS);
+	public boolean supportsFragments() {
+		return bothSupport(DistributionFlags.LARGE_FRAME_FRAGMENTS);
 	}
 
-	private boolean agreesTo(long flags) {
+	private boolean bothSupport(long flags) {
 		return (DistributionFlags.expand(this.flags) & DistributionFlags.OURS & flags) == flags;
 	}
 

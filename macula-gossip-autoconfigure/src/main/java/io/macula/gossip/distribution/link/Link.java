@@ -93,10 +93,10 @@ public final class Link {
 				receiver.memory().outgoing().account(), receiver.memory().control().account());
 		long quarter = this.tickTime.toNanos() / IdleTimeoutInput.QUARTERS;
 		this.output = new ProgressTrackingOutput(connection.output(), quarter, this::onActivity);
-		this.writer = new FrameWriter(this.outgoing, this.output, quarter, peer.takesFragments());
+		this.writer = new FrameWriter(this.outgoing, this.output, quarter, peer.supportsFragments());
 		this.incoming = new IncomingFrames(new IdleTimeoutInput(connection.input(), this::onReceived, this::look),
 				this.limits.frameBytes(), this.tickTime, receiver.memory().incoming(),
-				(beginning, reason) -> receiver.dropped(this, beginning, reason), peer.takesFragments());
+				(beginning, reason) -> receiver.dropped(this, beginning, reason), peer.supportsFragments());
 	}
 
 	public HandshakeNode peer() {
@@ -116,8 +116,8 @@ public final class Link {
 	}
 
 	public NodeLink toNodeLink() {
-		return new NodeLink(name(), this.peer.creation(), remote(), this.peer.isHidden(), this.peer.introducesItself(),
-				this.peer.takesReadiness(), this.cookie, this.peer.environment());
+		return new NodeLink(name(), this.peer.creation(), remote(), this.peer.isHidden(), this.peer.sendsMetadata(),
+				this.peer.supportsReadiness(), this.cookie, this.peer.environment());
 	}
 
 	/**

@@ -99,7 +99,7 @@ final class LinkSlot {
 	 * not to a BEAM peer, which has abandoned its own attempt once it responds.
 	 */
 	boolean mayNotProve(Dial attempt, HandshakeNode peer, NodeName self) {
-		return peer.introducesItself() && self.compareTo(peer.name()) > 0 && isHeldUp(attempt);
+		return peer.sendsMetadata() && self.compareTo(peer.name()) > 0 && isHeldUp(attempt);
 	}
 
 	/**
@@ -112,7 +112,7 @@ final class LinkSlot {
 		if (this.dial != null && self.compareTo(peer.name()) > 0) {
 			boolean overtaken = this.dial == acceptance.overtakenBy && this.dial.isNamed();
 			boolean decided = this.dial.isProving() && !this.dial.isStuck(now);
-			if (decided || (overtaken && !peer.introducesItself())) {
+			if (decided || (overtaken && !peer.sendsMetadata())) {
 				return false;
 			}
 		}

@@ -225,7 +225,7 @@ public final class LinkTable {
 	private void claim(Link link, Predicate<LinkSlot> free) throws HandshakeException {
 		Optional<Link> old = this.slots.with(link.name(), (slot) -> {
 			String objection = this.closed ? "this node is stopping" : objection(link.name());
-			if (objection == null && link.cookie().isKnownToAll()) {
+			if (objection == null && link.cookie().isWellKnown()) {
 				objection = objection(link.name(), link.remote());
 			}
 			if (objection != null) {
@@ -383,7 +383,7 @@ public final class LinkTable {
 	 */
 	public @Nullable String objection(NodeName node, InetAddress host) {
 		boolean full = this.slots.hasLinks(this.maxPerHost,
-				(link) -> link.cookie().isKnownToAll() && link.remote().equals(host));
+				(link) -> link.cookie().isWellKnown() && link.remote().equals(host));
 		return (full && link(node) == null)
 				? "this node has %d links to %s, the limit per host with a publicly known cookie"
 					.formatted(this.maxPerHost, host.getHostAddress())

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.handshake.AcceptingHandshake;
-import io.macula.gossip.distribution.handshake.AcceptingHandshake.Proof;
+import io.macula.gossip.distribution.handshake.AcceptingHandshake.Authentication;
 import io.macula.gossip.distribution.handshake.Challenges;
 import io.macula.gossip.distribution.handshake.Deadline;
 import io.macula.gossip.distribution.handshake.HandshakeException;
@@ -71,10 +71,10 @@ final class Admission {
 	 * Run the handshake and start the link, or close the socket. Blocks for at most the
 	 * handshake timeout.
 	 * @param socket the connection
-	 * @param done protects the connection from eviction, and returns {@code false} if it
+	 * @param releasePermit protects the connection from eviction, and returns {@code false} if it
 	 * has already been evicted
 	 */
-	void admit(Socket socket, BooleanSupplier done) {
+	void admit(Socket socket, BooleanSupplier releasePermit) {
 		Deadline deadline = Deadline.after(DistributionSettings.HANDSHAKE_TIMEOUT);
 		Future<?> timeout;
 		try {
@@ -90,7 +90,7 @@ final class Admission {
 			Connection connection = Connection.accepted(socket, this.settings.links().tls());
 			AcceptingHandshake handshake = new AcceptingHandshake(connection.handshakeChannel(deadline), this.self,
 					this.settings.cookies().accepted(), this.challenges);
-			admit(connection, handshake, timeout, done);
+			admit(connection, handshake, timeout, releasePermit);
 		}
 		catch (IOException ex) {
 			if (logger.isDebugEnabled()) {
@@ -111,21 +111,21 @@ final class Admission {
 		}
 	}
 
-	private void admit(Connection connection, AcceptingHandshake handshake, Future<?> timeout, BooleanSupplier done)
+	private void admit(Connection connection, AcceptingHandshake handshake, Future<?> timeout, BooleanSupplier releasePermit)
 			throws IOException, InterruptedException {
 		HandshakeNode peer = handshake.readName();
 		IncomingHandshake acceptance = new IncomingHandshake(peer.name());
 		Link link = null;
 		try {
-			String objection = connection.objection(peer.name().host());
-			objection = (objection != null) ? objection : objection(peer, connection);
-			if (objection != null) {
-				throw handshake.refuse(objection);
+			String rejectionReason = connection.objection(peer.name().host());
+			rejectionReason = (rejectionReason != null) ? rejectionReason : rejectionReason(peer, connection);
+			if (rejectionReason != null) {
+				throw handshake.refuse(rejectionReason);
 			}
 			HandshakeStatus status = this.table.arrive(acceptance);
 			handshake.answer(status);
-			Proof proof = handshake.challenge();
-			if (!this.settings.open() && proof.cookie().isKnownToAll()) {
+			Authentication proof = handshake.challenge();
+			if (!this.settings.open() && proof.cookie().isWellKnown()) {
 				// While a secret is being rolled out, nodes without it are still
 				// admitted, with the host check of an open cluster
 				requireHost(peer, connection);
@@ -135,7 +135,7 @@ final class Admission {
 				throw new HandshakeException(Reason.ALREADY_CONNECTED,
 						"the existing link is alive, so it is not replaced");
 			}
-			if (!done.getAsBoolean()) {
+			if (!releasePermit.getAsBoolean()) {
 				throw new HandshakeException(Reason.CLOSED,
 						"the handshake was slow, and a newer connection replaced it");
 			}
@@ -148,48 +148,48 @@ final class Admission {
 			link.start(this.settings.threads());
 		}
 		catch (IOException | InterruptedException | RuntimeException | Error ex) {
-			String words = (ex instanceof IOException) ? String.valueOf(ex.getMessage()) : ex.toString();
+			String message = (ex instanceof IOException) ? String.valueOf(ex.getMessage()) : ex.toString();
 			connection.close();
 			if (link != null) {
-				link.close(words);
+				link.close(message);
 			}
 			this.table.leave(acceptance);
-			if (ex instanceof HandshakeException failure && !isOrdinary(failure.getReason())) {
+			if (ex instanceof HandshakeException failure && !isExpected(failure.getReason())) {
 				this.listener
-					.tell((listener) -> listener.refused(peer.name(), connection.remote(), failure.getReason(), words));
+					.tell((listener) -> listener.refused(peer.name(), connection.remote(), failure.getReason(), message));
 			}
 			throw ex;
 		}
 	}
 
 	private void requireHost(HandshakeNode peer, Connection connection) throws HandshakeException {
-		String objection = this.names.objection(peer.name(), connection.remote());
-		if (objection != null) {
-			throw new HandshakeException(Reason.NOT_ALLOWED, objection);
+		String rejectionReason = this.names.rejectionReason(peer.name(), connection.remote());
+		if (rejectionReason != null) {
+			throw new HandshakeException(Reason.NOT_ALLOWED, rejectionReason);
 		}
 	}
 
 	/**
 	 * Return why a node may not link, or {@code null} if it may.
 	 */
-	private @Nullable String objection(HandshakeNode peer, Connection connection)
+	private @Nullable String rejectionReason(HandshakeNode peer, Connection connection)
 			throws IOException, InterruptedException {
-		String objection = this.table.objection(peer.name());
-		if (objection == null && this.settings.open()) {
-			objection = this.table.objection(peer.name(), connection.remote());
-			objection = (objection != null) ? objection : this.names.objection(peer.name(), connection.remote());
+		String rejectionReason = this.table.objection(peer.name());
+		if (rejectionReason == null && this.settings.open()) {
+			rejectionReason = this.table.objection(peer.name(), connection.remote());
+			rejectionReason = (rejectionReason != null) ? rejectionReason : this.names.rejectionReason(peer.name(), connection.remote());
 		}
-		Link twin = this.table.link(peer.name());
-		if (objection == null && twin != null && twin.peer().creation() != peer.creation()
-				&& this.prober.isAlive(twin, connection)) {
+		Link sameNameLink = this.table.link(peer.name());
+		if (rejectionReason == null && sameNameLink != null && sameNameLink.peer().creation() != peer.creation()
+				&& this.prober.isAlive(sameNameLink, connection)) {
 			return "another live node of this name is linked from %s: make macula.gossip.node-name unique"
-				.formatted(twin.remote().getHostAddress());
+				.formatted(sameNameLink.remote().getHostAddress());
 		}
-		return objection;
+		return rejectionReason;
 	}
 
 	// CLOSED is expected: a node that yields to this node's connection closes its own
-	private static boolean isOrdinary(Reason reason) {
+	private static boolean isExpected(Reason reason) {
 		return reason == Reason.SIMULTANEOUS || reason == Reason.ALREADY_CONNECTED || reason == Reason.CLOSED;
 	}
 

@@ -65,7 +65,7 @@ final class Connector {
 
 	void connect(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline)
 			throws IOException, InterruptedException {
-		String place = dial.peer() + " at " + address.getAddress().getHostAddress() + " port " + address.getPort()
+		String messagePrefix = dial.peer() + " at " + address.getAddress().getHostAddress() + " port " + address.getPort()
 				+ ": ";
 		HandshakeException refusal = null;
 		for (Cookie cookie : dial.cookies(this.settings.cookies())) {
@@ -76,26 +76,26 @@ final class Connector {
 			catch (HandshakeException ex) {
 				String hint = (ex.getReason() == Reason.NAME_MISMATCH)
 						? ". Likely causes: 1) " + TRANSLATED + "; 2) the node has restarted" : "";
-				refusal = new HandshakeException(ex.getReason(), place + ex.words() + hint, ex);
+				refusal = new HandshakeException(ex.getReason(), messagePrefix + ex.description() + hint, ex);
 				if (ex.getReason() != Reason.WRONG_COOKIE) {
 					throw refusal;
 				}
 				this.table.pause(dial);
 			}
 			catch (ConnectException ex) {
-				throw new IOException(place
+				throw new IOException(messagePrefix
 						+ "connection refused at the port that %s gave. Likely causes: 1) "
 							.formatted(dial.isPortTold() ? "the node" : "EPMD")
 						+ TRANSLATED + "; 2) a firewall rejects it; 3) the node is stopping", ex);
 			}
 			catch (SocketException ex) {
-				throw new IOException(place + "connection failed: " + SocketErrors.describe(ex), ex);
+				throw new IOException(messagePrefix + "connection failed: " + SocketErrors.describe(ex), ex);
 			}
 			catch (SocketTimeoutException ex) {
-				throw new IOException(place + "connection timed out. " + NO_ANSWER, ex);
+				throw new IOException(messagePrefix + "connection timed out. " + NO_ANSWER, ex);
 			}
 			catch (SSLException ex) {
-				throw new IOException(place
+				throw new IOException(messagePrefix
 						+ "TLS handshake failed; check that both nodes set macula.gossip.distribution.ssl.bundle and trust each other: "
 						+ ex.getMessage(), ex);
 			}
@@ -143,12 +143,12 @@ final class Connector {
 			ConnectingHandshake handshake = new ConnectingHandshake(connection.handshakeChannel(deadline), self,
 					dial.peer(), this.challenges);
 			if (handshake.sendName() == HandshakeStatus.ALIVE) {
-				handshake.answerAlive(this.table.link(dial.peer()) == null);
+				handshake.respondToAlive(this.table.link(dial.peer()) == null);
 			}
 			Challenge challenge = handshake.readChallenge();
 			dial.check(challenge.node());
 			this.table.prove(dial, challenge.node());
-			handshake.prove(challenge, cookie);
+			handshake.authenticate(challenge, cookie);
 			return challenge.node();
 		}
 		finally {

@@ -39,7 +39,7 @@ final class Dialer {
 	 * Maximum queued attempts per thread. A longer queue would let forged names starve
 	 * real nodes.
 	 */
-	private static final int WAITING_PER_THREAD = 16;
+	private static final int MAX_QUEUED_PER_THREAD = 16;
 
 	/**
 	 * How long to wait for the remote node's connection to become the link, after this
@@ -64,7 +64,7 @@ final class Dialer {
 
 	private final ThreadPoolExecutor executor;
 
-	private final FairHostExecutor turns;
+	private final FairHostExecutor hostExecutor;
 
 	private final NodePorts ports;
 
@@ -80,7 +80,7 @@ final class Dialer {
 				new LinkedBlockingQueue<>(),
 				(task) -> settings.threads().create("gossip-dial-" + settings.name(), task));
 		this.executor.allowCoreThreadTimeOut(true);
-		this.turns = new FairHostExecutor(this.executor, size, WAITING_PER_THREAD * size, System::nanoTime);
+		this.hostExecutor = new FairHostExecutor(this.executor, size, MAX_QUEUED_PER_THREAD * size, System::nanoTime);
 		this.ports = new NodePorts(settings.epmd());
 	}
 
@@ -101,8 +101,8 @@ final class Dialer {
 			return;
 		}
 		try {
-			if (this.turns.waiting() > 0 && connectsFirst(node, this.settings.name())) {
-				this.timer.schedule(() -> submitLate(dial), HEAD_START_NANOS, TimeUnit.NANOSECONDS);
+			if (this.hostExecutor.waiting() > 0 && connectsFirst(node, this.settings.name())) {
+				this.timer.schedule(() -> submitDelayed(dial), HEAD_START_NANOS, TimeUnit.NANOSECONDS);
 			}
 			else {
 				submit(dial);
@@ -124,7 +124,7 @@ final class Dialer {
 		return greater == (((node.value().hashCode() ^ other.value().hashCode()) & 1) == 0);
 	}
 
-	private void submitLate(Dial dial) {
+	private void submitDelayed(Dial dial) {
 		if (dial.isCancelled()) {
 			return;
 		}
@@ -139,7 +139,7 @@ final class Dialer {
 	}
 
 	private void submit(Dial dial) {
-		FairHostExecutor.Task turn = new FairHostExecutor.Task() {
+		FairHostExecutor.Task hostTask = new FairHostExecutor.Task() {
 
 			@Override
 			public boolean run() {
@@ -163,15 +163,15 @@ final class Dialer {
 		};
 		Destination destination = dial.destination();
 		if (destination != null) {
-			this.turns.submit(destination.address(), destination.known(), turn);
+			this.hostExecutor.submit(destination.address(), destination.known(), hostTask);
 		}
 		else {
-			this.turns.submit(dial.peer().host(), false, turn);
+			this.hostExecutor.submit(dial.peer().host(), false, hostTask);
 		}
 	}
 
 	void close() {
-		this.turns.close();
+		this.hostExecutor.close();
 		this.executor.shutdownNow();
 	}
 
@@ -183,18 +183,18 @@ final class Dialer {
 	private boolean run(Dial dial) {
 		Deadline deadline = Deadline.after(this.settings.links().getConnectTimeout());
 		try {
-			dial.limit(this.timer.schedule(() -> tookTooLong(dial, deadline), deadline.limit().toNanos(),
+			dial.limit(this.timer.schedule(() -> timedOut(dial, deadline), deadline.limit().toNanos(),
 					TimeUnit.NANOSECONDS));
 			connect(dial, this.self, deadline);
 		}
 		catch (HandshakeException ex) {
 			if (ex.getReason() == Reason.SIMULTANEOUS) {
-				giveWay(dial, "both nodes connected at the same time, and its connection failed");
+				yieldToIncoming(dial, "both nodes connected at the same time, and its connection failed");
 			}
 			else if (this.table.isAccepting(dial.peer())) {
-				giveWay(dial, ex.words());
+				yieldToIncoming(dial, ex.description());
 			}
-			this.table.fail(dial, ex.words());
+			this.table.fail(dial, ex.description());
 		}
 		catch (UnknownHostException ex) {
 			this.table.fail(dial,
@@ -214,11 +214,11 @@ final class Dialer {
 		return deadline.remainingNanos() > deadline.limit().toNanos() / 2;
 	}
 
-	private void tookTooLong(Dial dial, Deadline deadline) {
+	private void timedOut(Dial dial, Deadline deadline) {
 		this.table.expire(dial, "no link within %d ms. %s".formatted(deadline.limit().toMillis(), Connector.NO_ANSWER));
 	}
 
-	private void giveWay(Dial dial, String reason) {
+	private void yieldToIncoming(Dial dial, String reason) {
 		this.table.yield(dial);
 		try {
 			dial.limit(this.timer.schedule(() -> this.table.expire(dial, reason), YIELD_NANOS, TimeUnit.NANOSECONDS));
@@ -294,9 +294,9 @@ final class Dialer {
 		}
 		InetAddress[] addresses = InetAddress.getAllByName(dial.peer().host());
 		if (destination != null && destination.address().isLinkLocalAddress()) {
-			InetAddress heardAt = destination.address();
+			InetAddress discoveredAt = destination.address();
 			for (int i = 0; i < addresses.length; i++) {
-				addresses[i] = addresses[i].equals(heardAt) ? heardAt : addresses[i];
+				addresses[i] = addresses[i].equals(discoveredAt) ? discoveredAt : addresses[i];
 			}
 		}
 		return addresses;

@@ -71,7 +71,7 @@ public final class DistributionNode implements LinkLayer {
 
 	private final RegisteredProcesses processes;
 
-	private final CallbackExecutor answers;
+	private final CallbackExecutor callbacks;
 
 	private final Calls calls;
 
@@ -110,9 +110,9 @@ public final class DistributionNode implements LinkLayer {
 		this.drops = new DroppedMessages(this.listener);
 		this.identifiers = new Identifiers(settings.name(), this.incarnation);
 		this.processes = new RegisteredProcesses(this.identifiers);
-		this.answers = new CallbackExecutor(this.threads, "gossip-answers-" + settings.name(),
+		this.callbacks = new CallbackExecutor(this.threads, "gossip-answers-" + settings.name(),
 				Calls.threads(settings.limits().calls()));
-		this.calls = new Calls(this.identifiers, this.processes, this.timer, this.answers, settings.limits().calls());
+		this.calls = new Calls(this.identifiers, this.processes, this.timer, this.callbacks, settings.limits().calls());
 		this.prober = new Prober(this.calls);
 		this.table = new LinkTable(settings.name(), settings.limits().links(), settings.limits().linksPerHost(),
 				this.listener, System::nanoTime);
@@ -140,7 +140,7 @@ public final class DistributionNode implements LinkLayer {
 		}
 		LinkAcceptor acceptor = LinkAcceptor.open(this.settings, this.threads, this.admission::admit);
 		this.acceptor = acceptor;
-		this.answers.start();
+		this.callbacks.start();
 		this.listener.start(this.threads, "gossip-links-" + this.settings.name());
 		register(advertised(acceptor));
 		acceptor.start();
@@ -238,7 +238,7 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	private byte[] frame(Link link, String name, Payload message) {
-		return Frames.sendToName(this.processes.caller(), name, message.encode(link.peer().takesTypes()));
+		return Frames.sendToName(this.processes.caller(), name, message.encode(link.peer().supportsTypedMessages()));
 	}
 
 	@Override
@@ -264,7 +264,7 @@ public final class DistributionNode implements LinkLayer {
 	public <T extends @Nullable Object> CompletableFuture<T> call(NodeName node, String name, Payload request,
 			Duration timeout, ResponseReader<T> reader) {
 		Link link = this.table.link(node);
-		return (link != null) ? this.calls.call(link, name, request.encode(link.peer().takesTypes()), timeout, reader)
+		return (link != null) ? this.calls.call(link, name, request.encode(link.peer().supportsTypedMessages()), timeout, reader)
 				: Calls.failed(CallException.Reason.NODE_DOWN, name, node, "there is no link to the node");
 	}
 
@@ -290,9 +290,9 @@ public final class DistributionNode implements LinkLayer {
 		if (mailbox != null) {
 			for (Link link : this.table.links()) {
 				// Queue the exit signal behind the process's responses, if there is room
-				link.watches().end(mailbox.process(), AtomTerm.of("normal")).forEach((frame) -> tellOfEnd(link, frame));
+				link.watches().end(mailbox.process(), AtomTerm.of("normal")).forEach((frame) -> sendExitSignal(link, frame));
 			}
-			mailbox.tellDropped();
+			mailbox.reportDropped();
 		}
 	}
 
@@ -307,7 +307,7 @@ public final class DistributionNode implements LinkLayer {
 		return (acceptor != null) ? acceptor.droppedHandshakes() : 0;
 	}
 
-	private static void tellOfEnd(Link link, byte[] frame) {
+	private static void sendExitSignal(Link link, byte[] frame) {
 		if (!link.sendAnswer(frame)) {
 			link.sendControl(frame);
 		}
@@ -350,8 +350,8 @@ public final class DistributionNode implements LinkLayer {
 			this.registrar.close();
 		}
 		this.timer.shutdownNow();
-		this.answers.close();
-		this.processes.tellDropped();
+		this.callbacks.close();
+		this.processes.reportDropped();
 		this.listener.close();
 	}
 

@@ -27,7 +27,7 @@ final class LinkAcceptor {
 
 	private static final int BACKLOG = 1024;
 
-	private static final long WARNING_GAP_NANOS = TimeUnit.SECONDS.toNanos(10);
+	private static final long WARNING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
 	private final DistributionSettings settings;
 
@@ -35,13 +35,13 @@ final class LinkAcceptor {
 
 	private final Handshake handshake;
 
-	private final PendingHandshakes places;
+	private final PendingHandshakes pendingHandshakes;
 
 	private final ThreadPoolExecutor handshakes;
 
 	private volatile ServerSocket server;
 
-	private boolean toldOutside;
+	private boolean outOfScopeLogged;
 
 	private volatile boolean closed;
 
@@ -51,7 +51,7 @@ final class LinkAcceptor {
 		this.settings = settings;
 		this.threads = threads;
 		this.handshake = handshake;
-		this.places = new PendingHandshakes(settings.limits().accepting(), System::nanoTime);
+		this.pendingHandshakes = new PendingHandshakes(settings.limits().accepting(), System::nanoTime);
 		this.handshakes = threads.pool("gossip-handshake-" + settings.name(), Integer.MAX_VALUE);
 		this.server = server;
 	}
@@ -95,7 +95,7 @@ final class LinkAcceptor {
 	}
 
 	long droppedHandshakes() {
-		return this.places.dropped();
+		return this.pendingHandshakes.dropped();
 	}
 
 	void start() {
@@ -108,7 +108,7 @@ final class LinkAcceptor {
 	void close() {
 		this.closed = true;
 		QuietClose.close(this.server);
-		this.places.close();
+		this.pendingHandshakes.close();
 		this.handshakes.shutdown();
 	}
 
@@ -117,7 +117,7 @@ final class LinkAcceptor {
 			// Clear a stray interrupt, which would cut every later pause short
 			Thread.interrupted();
 			try {
-				accept(listening().accept());
+				accept(serverSocket().accept());
 			}
 			catch (IOException | RuntimeException | Error ex) {
 				if (!this.closed) {
@@ -135,7 +135,7 @@ final class LinkAcceptor {
 	 * Return the server socket, rebinding the same port if it was closed. Interrupting a
 	 * virtual thread closes the socket that it is blocked on.
 	 */
-	private ServerSocket listening() throws IOException {
+	private ServerSocket serverSocket() throws IOException {
 		if (this.server.isClosed() && !this.closed) {
 			this.server = listen(port());
 			if (this.closed) {
@@ -154,7 +154,7 @@ final class LinkAcceptor {
 		if (now - this.warnAgainAt < 0) {
 			return;
 		}
-		this.warnAgainAt = now + WARNING_GAP_NANOS;
+		this.warnAgainAt = now + WARNING_INTERVAL_NANOS;
 		try {
 			logger.warn("Node '%s' %s: %s".formatted(this.settings.name(), what, failure));
 		}
@@ -165,22 +165,22 @@ final class LinkAcceptor {
 
 	private void accept(Socket socket) {
 		if (!this.settings.scope().includes(socket.getLocalAddress(), socket.getInetAddress())) {
-			tellOutside(socket);
+			logOutOfScope(socket);
 			QuietClose.close(socket);
 			return;
 		}
 		boolean started = false;
-		boolean placed = false;
+		boolean acquired = false;
 		try {
-			placed = this.places.take(socket);
-			if (placed) {
+			acquired = this.pendingHandshakes.tryAcquire(socket);
+			if (acquired) {
 				this.handshakes.execute(() -> admit(socket));
 				started = true;
 			}
 		}
 		finally {
-			if (placed && !started) {
-				this.places.leave(socket);
+			if (acquired && !started) {
+				this.pendingHandshakes.release(socket);
 			}
 			if (!started || this.closed) {
 				QuietClose.close(socket);
@@ -188,9 +188,9 @@ final class LinkAcceptor {
 		}
 	}
 
-	private void tellOutside(Socket socket) {
-		if (!this.toldOutside) {
-			this.toldOutside = true;
+	private void logOutOfScope(Socket socket) {
+		if (!this.outOfScopeLogged) {
+			this.outOfScopeLogged = true;
 			logger.warn(
 					"Node '%s' refused a connection from %s to %s, which is not an address of a selected interface. Add the interface to macula.gossip.interfaces, or set macula.gossip.distribution.listen-on=all. Further refusals are not logged"
 						.formatted(this.settings.name(), socket.getInetAddress().getHostAddress(),
@@ -200,7 +200,7 @@ final class LinkAcceptor {
 
 	private void admit(Socket socket) {
 		try {
-			this.handshake.admit(socket, () -> this.places.leave(socket));
+			this.handshake.admit(socket, () -> this.pendingHandshakes.release(socket));
 		}
 		catch (RuntimeException | Error ex) {
 			QuietClose.close(socket);
@@ -208,7 +208,7 @@ final class LinkAcceptor {
 			warn("failed during a handshake", ex);
 		}
 		finally {
-			this.places.leave(socket);
+			this.pendingHandshakes.release(socket);
 		}
 	}
 
@@ -220,10 +220,10 @@ final class LinkAcceptor {
 		/**
 		 * Run the handshake, or close the socket.
 		 * @param socket the connection
-		 * @param done must be called before the link is established; returns {@code
+		 * @param releasePermit must be called before the link is established; returns {@code
 		 * false} if the connection was evicted, and so is closed or about to be
 		 */
-		void admit(Socket socket, BooleanSupplier done);
+		void admit(Socket socket, BooleanSupplier releasePermit);
 
 	}
 

@@ -30,7 +30,7 @@ final class NameCheck {
 	 * @param remote the source address
 	 * @return the reason to reject the node, or {@code null} if the address matches
 	 */
-	@Nullable String objection(NodeName node, InetAddress remote) {
+	@Nullable String rejectionReason(NodeName node, InetAddress remote) {
 		NamedHost host = new NamedHost(node.host());
 		if (host.isLiteralOf(remote)) {
 			return null;

@@ -37,9 +37,9 @@ final class PendingHandshakes {
 	/**
 	 * How long a new handshake is protected from eviction: a few LAN round trips.
 	 */
-	private static final long CERTAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+	private static final long GRACE_PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-	private final Map<Socket, Place> taken = new LinkedHashMap<>();
+	private final Map<Socket, Permit> permits = new LinkedHashMap<>();
 
 	private final HostCounts counts = new HostCounts();
 
@@ -64,36 +64,36 @@ final class PendingHandshakes {
 	 * @param socket the connection
 	 * @return whether it got a permit
 	 */
-	boolean take(Socket socket) {
-		Socket given = null;
+	boolean tryAcquire(Socket socket) {
+		Socket evicted = null;
 		synchronized (this) {
 			InetAddress address = socket.getInetAddress();
 			InetAddress network = Networks.of(address);
 			int half = (this.capacity + 1) / 2;
 			if (!address.equals(network) && this.counts.ofAddress(address) >= (half + 1) / 2) {
-				given = replaceable((place) -> place.address.equals(address));
+				evicted = findEvictable((permit) -> permit.address.equals(address));
 			}
 			else if (this.counts.ofNetwork(address) >= half) {
-				given = replaceable((place) -> Networks.of(place.address).equals(network));
+				evicted = findEvictable((permit) -> Networks.of(permit.address).equals(network));
 			}
-			else if (this.taken.size() >= this.capacity) {
-				given = replaceable((place) -> true);
-				given = (given != null) ? given : surplus(this.counts.ofNetwork(address) + 1);
+			else if (this.permits.size() >= this.capacity) {
+				evicted = findEvictable((permit) -> true);
+				evicted = (evicted != null) ? evicted : findOverQuota(this.counts.ofNetwork(address) + 1);
 			}
 			else {
 				put(socket, address);
 				return true;
 			}
-			if (given != null) {
-				remove(given);
+			if (evicted != null) {
+				remove(evicted);
 				put(socket, address);
 			}
 		}
 		this.dropped.increment();
-		if (given != null) {
-			QuietClose.close(given);
+		if (evicted != null) {
+			QuietClose.close(evicted);
 		}
-		return given != null;
+		return evicted != null;
 	}
 
 	/**
@@ -108,7 +108,7 @@ final class PendingHandshakes {
 	 * @param socket the connection
 	 * @return whether it still held the permit
 	 */
-	synchronized boolean leave(Socket socket) {
+	synchronized boolean release(Socket socket) {
 		return remove(socket);
 	}
 
@@ -118,22 +118,22 @@ final class PendingHandshakes {
 	void close() {
 		List<Socket> all;
 		synchronized (this) {
-			all = List.copyOf(this.taken.keySet());
+			all = List.copyOf(this.permits.keySet());
 		}
 		all.forEach(QuietClose::close);
 	}
 
 	private void put(Socket socket, InetAddress address) {
-		this.taken.put(socket, new Place(address, this.clock.getAsLong()));
+		this.permits.put(socket, new Permit(address, this.clock.getAsLong()));
 		this.counts.increment(address);
 	}
 
 	private boolean remove(Socket socket) {
-		Place place = this.taken.remove(socket);
-		if (place == null) {
+		Permit permit = this.permits.remove(socket);
+		if (permit == null) {
 			return false;
 		}
-		this.counts.decrement(place.address);
+		this.counts.decrement(permit.address);
 		return true;
 	}
 
@@ -141,18 +141,18 @@ final class PendingHandshakes {
 	 * Return the connection to evict: the oldest of the address that holds the most
 	 * permits, or {@code null} if all candidates are in their grace period.
 	 */
-	private @Nullable Socket replaceable(Predicate<Place> scope) {
+	private @Nullable Socket findEvictable(Predicate<Permit> scope) {
 		long now = this.clock.getAsLong();
 		Socket found = null;
 		int most = 0;
 		// From the oldest to the newest
-		for (Map.Entry<Socket, Place> next : this.taken.entrySet()) {
-			Place place = next.getValue();
-			if (now - place.since < CERTAIN_NANOS) {
+		for (Map.Entry<Socket, Permit> next : this.permits.entrySet()) {
+			Permit permit = next.getValue();
+			if (now - permit.since < GRACE_PERIOD_NANOS) {
 				break;
 			}
-			int held = this.counts.ofAddress(place.address);
-			if (held > most && scope.test(place)) {
+			int held = this.counts.ofAddress(permit.address);
+			if (held > most && scope.test(permit)) {
 				most = held;
 				found = next.getKey();
 			}
@@ -164,10 +164,10 @@ final class PendingHandshakes {
 	 * Return the oldest connection of the source that holds the most permits, ignoring
 	 * the grace period, or {@code null} if no source holds more than the given number.
 	 */
-	private @Nullable Socket surplus(int share) {
+	private @Nullable Socket findOverQuota(int quota) {
 		Socket found = null;
-		int most = share;
-		for (Map.Entry<Socket, Place> next : this.taken.entrySet()) {
+		int most = quota;
+		for (Map.Entry<Socket, Permit> next : this.permits.entrySet()) {
 			int held = this.counts.ofNetwork(next.getValue().address);
 			if (held > most) {
 				most = held;
@@ -177,7 +177,7 @@ final class PendingHandshakes {
 		return found;
 	}
 
-	private record Place(InetAddress address, long since) {
+	private record Permit(InetAddress address, long since) {
 
 	}
 

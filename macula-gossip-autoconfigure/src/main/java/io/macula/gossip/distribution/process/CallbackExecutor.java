@@ -26,10 +26,10 @@ public final class CallbackExecutor {
 	 * Create an executor without starting any thread.
 	 * @param threads creates the threads
 	 * @param name the thread name
-	 * @param most the maximum number of threads, excluding the reserve thread
+	 * @param maxThreads the maximum number of threads, excluding the reserve thread
 	 */
-	public CallbackExecutor(LinkThreads threads, String name, int most) {
-		this.pool = threads.pool(name, most);
+	public CallbackExecutor(LinkThreads threads, String name, int maxThreads) {
+		this.pool = threads.pool(name, maxThreads);
 		this.reserve = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
 				(task) -> threads.create(name, task));
 	}
@@ -46,15 +46,15 @@ public final class CallbackExecutor {
 	 * the reserve thread instead. Once this executor is closed, the fallback runs on the
 	 * calling thread.
 	 * @param task the task
-	 * @param instead runs if the task is rejected
+	 * @param fallback runs if the task is rejected
 	 */
-	void run(Runnable task, Runnable instead) {
+	void run(Runnable task, Runnable fallback) {
 		try {
 			this.pool.execute(task);
 		}
 		catch (RejectedExecutionException | OutOfMemoryError ex) {
 			ThreadFaults.recordIfError(ex);
-			runInReserve(instead);
+			runInReserve(fallback);
 		}
 	}
 

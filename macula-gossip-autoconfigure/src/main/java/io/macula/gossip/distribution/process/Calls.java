@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Calls {
 
-	private static final String HELD_UP = "too many response threads are blocked by application callbacks";
+	private static final String CALLBACKS_BLOCKED = "too many response threads are blocked by application callbacks";
 
 	private static final String BUSY = "the response arrived, but no thread was available to deliver it";
 
@@ -44,7 +44,7 @@ public final class Calls {
 
 	private static final int REASON_LENGTH = 500;
 
-	private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE / 2);
+	private static final Duration MAX_TIMEOUT = Duration.ofNanos(Long.MAX_VALUE / 2);
 
 	private final Map<ReferenceTerm, Call> open = new ConcurrentHashMap<>();
 
@@ -54,11 +54,11 @@ public final class Calls {
 
 	private final ScheduledExecutorService timer;
 
-	private final CallbackExecutor answers;
+	private final CallbackExecutor callbacks;
 
 	private final int limit;
 
-	private final Semaphore free;
+	private final Semaphore callPermits;
 
 	/**
 	 * One permit for each call that is pending or running its callback, which guarantees
@@ -71,17 +71,17 @@ public final class Calls {
 	 * @param identifiers creates references
 	 * @param processes provides the calling process
 	 * @param timer expires calls that time out
-	 * @param answers runs the callbacks on responses
+	 * @param callbacks runs the callbacks on responses
 	 * @param limit the maximum number of pending calls
 	 */
 	public Calls(Identifiers identifiers, RegisteredProcesses processes, ScheduledExecutorService timer,
-			CallbackExecutor answers, int limit) {
+			CallbackExecutor callbacks, int limit) {
 		this.identifiers = identifiers;
 		this.processes = processes;
 		this.timer = timer;
-		this.answers = answers;
+		this.callbacks = callbacks;
 		this.limit = limit;
-		this.free = new Semaphore(limit);
+		this.callPermits = new Semaphore(limit);
 		this.threads = new Semaphore(threads(limit));
 	}
 
@@ -111,13 +111,13 @@ public final class Calls {
 	 */
 	public <T extends @Nullable Object> CompletableFuture<T> call(Link link, String name, Term request,
 			Duration timeout, ResponseReader<T> reader) {
-		if (!this.free.tryAcquire()) {
+		if (!this.callPermits.tryAcquire()) {
 			return failed(Reason.TOO_MANY, name, link.name(),
 					"too many pending calls (limit %d)".formatted(this.limit));
 		}
 		if (!this.threads.tryAcquire()) {
-			this.free.release();
-			return failed(Reason.TOO_MANY, name, link.name(), HELD_UP);
+			this.callPermits.release();
+			return failed(Reason.TOO_MANY, name, link.name(), CALLBACKS_BLOCKED);
 		}
 		boolean begun = false;
 		try {
@@ -126,19 +126,19 @@ public final class Calls {
 			CompletableFuture<T> result = new CompletableFuture<>();
 			result.whenComplete((value, failure) -> arrived.cancel(false));
 			arrived.whenComplete((response, failure) -> {
-				this.free.release();
+				this.callPermits.release();
 				if (result.isDone()) {
 					this.threads.release();
 					return;
 				}
-				this.answers.run(() -> complete(result, reader, response, failure), () -> complete(result, reader,
+				this.callbacks.run(() -> complete(result, reader, response, failure), () -> complete(result, reader,
 						response, (failure != null) ? failure : exception(Reason.TOO_MANY, name, link.name(), BUSY)));
 			});
 			return result;
 		}
 		finally {
 			if (!begun) {
-				this.free.release();
+				this.callPermits.release();
 				this.threads.release();
 			}
 		}
@@ -177,7 +177,7 @@ public final class Calls {
 			return failed(Reason.QUEUE_FULL, name, link.name(), FULL);
 		}
 		return open(link, name, reference, timeout,
-				() -> (!link.peer().monitorsNames() || sendMonitor(link, name, reference)) && link.send(frame));
+				() -> (!link.peer().supportsNamedMonitors() || sendMonitor(link, name, reference)) && link.send(frame));
 	}
 
 	private boolean sendMonitor(Link link, String name, ReferenceTerm reference) {
@@ -195,7 +195,7 @@ public final class Calls {
 					() -> end(reference, Reason.TIMED_OUT,
 							"no response within %d ms".formatted(TimeUnit.NANOSECONDS.toMillis(nanos))),
 					nanos, TimeUnit.NANOSECONDS);
-			call.answer().whenComplete((answer, failure) -> {
+			call.reply().whenComplete((reply, failure) -> {
 				expiry.cancel(false);
 				abandon(reference);
 			});
@@ -206,10 +206,10 @@ public final class Calls {
 		}
 		finally {
 			if (!sent) {
-				unsent(link, reference);
+				failUnsent(link, reference);
 			}
 		}
-		return call.answer();
+		return call.reply();
 	}
 
 	/**
@@ -219,10 +219,10 @@ public final class Calls {
 		if (timeout.isNegative()) {
 			return 0;
 		}
-		return (timeout.compareTo(LONGEST) < 0) ? timeout.toNanos() : LONGEST.toNanos();
+		return (timeout.compareTo(MAX_TIMEOUT) < 0) ? timeout.toNanos() : MAX_TIMEOUT.toNanos();
 	}
 
-	private void unsent(Link link, ReferenceTerm reference) {
+	private void failUnsent(Link link, ReferenceTerm reference) {
 		if (link.isOpen()) {
 			end(reference, Reason.QUEUE_FULL, FULL);
 		}
@@ -247,7 +247,7 @@ public final class Calls {
 			Call call = this.open.remove(reference);
 			if (call != null) {
 				// Complete first, because the caller is waiting
-				call.answer().complete(tuple.get(1));
+				call.reply().complete(tuple.get(1));
 				demonitor(call, reference);
 			}
 		}
@@ -315,7 +315,7 @@ public final class Calls {
 	}
 
 	private void demonitor(Call call, ReferenceTerm reference) {
-		if (call.link().peer().monitorsNames()) {
+		if (call.link().peer().supportsNamedMonitors()) {
 			call.link().sendControl(Frames.demonitor(self(), AtomTerm.of(call.name()), reference));
 		}
 	}
@@ -337,12 +337,12 @@ public final class Calls {
 	 *
 	 * @param link the link that it was sent on
 	 * @param name the name of the called process
-	 * @param answer the future response
+	 * @param reply the future response
 	 */
-	private record Call(Link link, String name, CompletableFuture<Term> answer) {
+	private record Call(Link link, String name, CompletableFuture<Term> reply) {
 
 		void fail(Reason reason, String why) {
-			this.answer.completeExceptionally(exception(reason, this.name, this.link.name(), why));
+			this.reply.completeExceptionally(exception(reason, this.name, this.link.name(), why));
 		}
 
 	}

@@ -77,7 +77,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 	 * Extra memory reserved per undecoded byte, because each byte may decode to a
 	 * separate value.
 	 */
-	private static final long UNREAD_VALUE_BYTES = 32;
+	private static final long UNDECODED_VALUE_BYTES = 32;
 
 	/**
 	 * Memory overhead of each decoded value while its message waits for the handler.
@@ -130,9 +130,9 @@ public final class ControlMessageHandler implements LinkReceiver {
 	}
 
 	@Override
-	public void received(Link link, ByteBuffer frame, ByteBudget.Share share) throws IOException {
+	public void received(Link link, ByteBuffer frame, ByteBudget.Share reservation) throws IOException {
 		try {
-			receive(link, ControlMessage.read(frame, this.controls), share);
+			receive(link, ControlMessage.read(frame, this.controls), reservation);
 		}
 		catch (TermLimitException ex) {
 			this.drops.undecoded(link, String.valueOf(ex.getMessage()));
@@ -153,7 +153,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 			ControlMessage message = ControlMessage.read(beginning, this.controls);
 			Term target = message.target();
 			if (target != null) {
-				tellCaller(link, target, message, SYSTEM_LIMIT, why);
+				notifyCaller(link, target, message, SYSTEM_LIMIT, why);
 			}
 			else {
 				receiveSignal(link, message);
@@ -164,10 +164,10 @@ public final class ControlMessageHandler implements LinkReceiver {
 		}
 	}
 
-	private void receive(Link link, ControlMessage message, ByteBudget.Share share) throws IOException {
+	private void receive(Link link, ControlMessage message, ByteBudget.Share reservation) throws IOException {
 		Term target = message.target();
 		if (target != null) {
-			send(link, target, message, share);
+			send(link, target, message, reservation);
 		}
 		else {
 			receiveSignal(link, message);
@@ -199,7 +199,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 	}
 
 	// Messages for unknown processes are not decoded; a caller is notified by its monitor
-	private void send(Link link, Term target, ControlMessage control, ByteBudget.Share share) throws IOException {
+	private void send(Link link, Term target, ControlMessage control, ByteBudget.Share reservation) throws IOException {
 		boolean global = target.equals(GLOBAL_NAME_SERVER);
 		if (this.processes.process(target) == 0 && !global) {
 			return;
@@ -207,11 +207,11 @@ public final class ControlMessageHandler implements LinkReceiver {
 		Mailbox mailbox = this.processes.mailbox(target);
 		long bytes = control.messageBytes();
 		// Worst case: each byte decodes to a separate value
-		long most = (mailbox != null) ? bytes + UNREAD_VALUE_BYTES * Math.min(bytes, TermLimits.DEFAULTS.elements())
+		long worstCaseBytes = (mailbox != null) ? bytes + UNDECODED_VALUE_BYTES * Math.min(bytes, TermLimits.DEFAULTS.elements())
 				: bytes;
 		// Metadata is not counted, because only the latest message of each link is kept
 		boolean counted = mailbox != null && !mailbox.name().equals(ReservedNames.METADATA);
-		if ((counted || most > IncomingFrames.OWN_BYTES) && !share.raise(most)) {
+		if ((counted || worstCaseBytes > IncomingFrames.OWN_BYTES) && !reservation.raise(worstCaseBytes)) {
 			drop(link, target, control, SYSTEM_LIMIT,
 					"the memory limit for incoming messages leaves no room for %d bytes".formatted(bytes));
 			return;
@@ -226,13 +226,13 @@ public final class ControlMessageHandler implements LinkReceiver {
 			return;
 		}
 		if (counted) {
-			share.lower(bytes + VALUE_BYTES * values(message));
+			reservation.lower(bytes + VALUE_BYTES * values(message));
 		}
 		if (target.equals(this.calls.self())) {
 			this.calls.deliver(message);
 		}
 		else if (mailbox != null) {
-			this.delivery.deliver(link, mailbox, message, share);
+			this.delivery.deliver(link, mailbox, message, reservation);
 		}
 		else if (global) {
 			global(link, message);
@@ -244,13 +244,13 @@ public final class ControlMessageHandler implements LinkReceiver {
 
 	private void drop(Link link, Term target, ControlMessage control, AtomTerm reason, String why) throws IOException {
 		this.drops.undecoded(link, why);
-		tellCaller(link, target, control, reason, why);
+		notifyCaller(link, target, control, reason, why);
 	}
 
 	/**
 	 * Fail the local or remote call that a dropped message belongs to.
 	 */
-	private void tellCaller(Link link, Term target, ControlMessage control, AtomTerm reason, String why)
+	private void notifyCaller(Link link, Term target, ControlMessage control, AtomTerm reason, String why)
 			throws IOException {
 		if (target.equals(this.calls.self())) {
 			this.calls.unreadable(control.beginning(2, 1, this.controls), why);
@@ -320,9 +320,9 @@ public final class ControlMessageHandler implements LinkReceiver {
 
 	private void monitor(Link link, PidTerm watcher, Term watched, ReferenceTerm reference) {
 		long process = this.processes.process(watched);
-		boolean watches = process != 0 && link.watches().monitor(reference, watched, watcher, process);
+		boolean monitored = process != 0 && link.watches().monitor(reference, watched, watcher, process);
 		// Check again: the process may have exited before the monitor was registered
-		if (!watches || (this.processes.process(watched) != process && link.watches().demonitor(reference) != null)) {
+		if (!monitored || (this.processes.process(watched) != process && link.watches().demonitor(reference) != null)) {
 			link.sendControl(Frames.monitorExit(watched, watcher, reference, NOPROC));
 		}
 	}

@@ -61,15 +61,15 @@ public final class Delivery {
 	 * @param link the link that it arrived on
 	 * @param mailbox the target mailbox
 	 * @param message the message
-	 * @param share its memory reservation, which is taken over while it is queued
+	 * @param reservation its memory reservation, which is taken over while it is queued
 	 */
-	void deliver(Link link, Mailbox mailbox, Term message, ByteBudget.Share share) {
+	void deliver(Link link, Mailbox mailbox, Term message, ByteBudget.Share reservation) {
 		GenCall call = GenCall.read(message);
 		if (call == null && mailbox.name().equals(ReservedNames.METADATA)) {
 			this.table.introduce(link, message(link, message, null, true).body());
 			return;
 		}
-		ByteBudget.Share held = share.handOver();
+		ByteBudget.Share held = reservation.handOver();
 		mailbox.post(link.name(), new Mailbox.Delivery() {
 
 			@Override
@@ -88,20 +88,20 @@ public final class Delivery {
 		});
 	}
 
-	private void handle(Link link, Mailbox mailbox, Term message, @Nullable GenCall call, ByteBudget.Share share) {
-		try (share) {
+	private void handle(Link link, Mailbox mailbox, Term message, @Nullable GenCall call, ByteBudget.Share reservation) {
+		try (reservation) {
 			if (mailbox.handler().isStopped()) {
 				if (call != null) {
 					refuse(link, call, SHUTDOWN);
 				}
 				return;
 			}
-			Link back = (call != null) ? linkTo(call, link) : link;
+			Link replyLink = (call != null) ? linkTo(call, link) : link;
 			Term reply = mailbox.handler()
-				.handle(message(link, message, call, back != null && back.peer().takesTypes()));
-			if (call != null && back != null) {
+				.handle(message(link, message, call, replyLink != null && replyLink.peer().supportsTypedMessages()));
+			if (call != null && replyLink != null) {
 				PidTerm self = this.identifiers.pid(mailbox.process());
-				if (!back.sendAnswer(call.answer(self, (reply != null) ? reply : AtomTerm.UNDEFINED, back.peer()))) {
+				if (!replyLink.sendAnswer(call.answer(self, (reply != null) ? reply : AtomTerm.UNDEFINED, replyLink.peer()))) {
 					refuse(link, call, ControlMessageHandler.SYSTEM_LIMIT);
 				}
 			}
@@ -118,10 +118,10 @@ public final class Delivery {
 	 * Return the link to the caller's node. Processes can forward calls, so it may differ
 	 * from the link that the call arrived on.
 	 */
-	private @Nullable Link linkTo(GenCall call, Link cameBy) {
+	private @Nullable Link linkTo(GenCall call, Link incomingLink) {
 		String caller = call.from().node().name();
-		if (caller.equals(cameBy.name().value())) {
-			return cameBy;
+		if (caller.equals(incomingLink.name().value())) {
+			return incomingLink;
 		}
 		return NodeName.isValid(caller) ? this.table.link(NodeName.of(caller)) : null;
 	}

@@ -48,7 +48,7 @@ final class HandlerFailures {
 		StringBuilder text = new StringBuilder();
 		Throwable next = failure;
 		for (int depth = 0; next != null && depth < CAUSES; depth++) {
-			text.append((depth > 0) ? "\nCaused by: " : "").append(cut(String.valueOf(next)));
+			text.append((depth > 0) ? "\nCaused by: " : "").append(truncate(String.valueOf(next)));
 			StackTraceElement[] frames = next.getStackTrace();
 			for (int index = 0; index < Math.min(frames.length, FRAMES); index++) {
 				text.append("\n\tat ").append(frames[index]);
@@ -61,7 +61,7 @@ final class HandlerFailures {
 		return text.toString();
 	}
 
-	private static String cut(String text) {
+	private static String truncate(String text) {
 		return (text.length() > MESSAGE_LENGTH) ? text.substring(0, MESSAGE_LENGTH) + "..." : text;
 	}
 

@@ -35,7 +35,7 @@ public final class Mailbox {
 	/**
 	 * Allocated in advance, because memory may be short when it is needed.
 	 */
-	private final Runnable turn;
+	private final Runnable drainTask;
 
 	private final Queue<Delivery> deliveries = new ArrayDeque<>();
 
@@ -55,7 +55,7 @@ public final class Mailbox {
 		this.capacity = capacity;
 		this.drops = drops;
 		this.failures = new HandlerFailures(name);
-		this.turn = () -> handler.runBatch(this::deliverAll);
+		this.drainTask = () -> handler.runBatch(this::deliverAll);
 	}
 
 	String name() {
@@ -106,7 +106,7 @@ public final class Mailbox {
 		try {
 			// Retry on failure, or the mailbox would stay marked as running and never
 			// deliver again
-			this.executor.execute(() -> ThreadFaults.runUntilDone(this.turn));
+			this.executor.execute(() -> ThreadFaults.runUntilDone(this.drainTask));
 		}
 		catch (RuntimeException | OutOfMemoryError ex) {
 			ThreadFaults.recordIfError(ex);
@@ -133,7 +133,7 @@ public final class Mailbox {
 	/**
 	 * Report the number of dropped messages that have not been reported yet, if any.
 	 */
-	public void tellDropped() {
+	public void reportDropped() {
 		synchronized (this.deliveries) {
 			if (this.dropped > 0) {
 				this.drops.ended(this.name, this.dropped);
@@ -158,7 +158,7 @@ public final class Mailbox {
 		synchronized (this.deliveries) {
 			// Report before polling, so that running out of memory here loses no message
 			if (this.deliveries.size() <= this.capacity / 2 + 1) {
-				tellDropped();
+				reportDropped();
 			}
 			Delivery delivery = this.deliveries.poll();
 			this.running = delivery != null;

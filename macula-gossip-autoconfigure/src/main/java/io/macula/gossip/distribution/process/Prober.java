@@ -28,12 +28,12 @@ public final class Prober {
 	 * How long an existing link has to respond while a new connection with the same node
 	 * name waits.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(1);
+	private static final Duration EXISTING_LINK_TIMEOUT = Duration.ofSeconds(1);
 
 	/**
 	 * How often to check meanwhile whether the new connection has been evicted.
 	 */
-	private static final long STEP_MILLIS = 50;
+	private static final long POLL_INTERVAL_MILLIS = 50;
 
 	private final Calls calls;
 
@@ -49,7 +49,7 @@ public final class Prober {
 	 * probed, whether its link is open; completed on threads that must not be blocked
 	 */
 	public CompletableFuture<Boolean> probe(Link link, Duration timeout) {
-		if (!link.peer().monitorsNames()) {
+		if (!link.peer().supportsNamedMonitors()) {
 			return CompletableFuture.completedFuture(link.isOpen());
 		}
 		CompletableFuture<Boolean> alive = link.nextActivity().thenApply((sign) -> true);
@@ -69,16 +69,16 @@ public final class Prober {
 	/**
 	 * Probe a node and wait for at most one second.
 	 * @param link the link to it
-	 * @param newcomer the new connection that would replace the link
+	 * @param newConnection the new connection that would replace the link
 	 * @return whether the node responded
 	 * @throws IOException if the new connection is closed locally meanwhile, so that its
 	 * thread does not outlive it
 	 */
-	public boolean isAlive(Link link, Connection newcomer) throws IOException, InterruptedException {
-		CompletableFuture<Boolean> answer = probe(link, PATIENCE);
-		while (!newcomer.isClosed()) {
+	public boolean isAlive(Link link, Connection newConnection) throws IOException, InterruptedException {
+		CompletableFuture<Boolean> result = probe(link, EXISTING_LINK_TIMEOUT);
+		while (!newConnection.isClosed()) {
 			try {
-				return answer.get(STEP_MILLIS, TimeUnit.MILLISECONDS);
+				return result.get(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
 			}
 			catch (TimeoutException ex) {
 				// Keep waiting until the probe itself times out

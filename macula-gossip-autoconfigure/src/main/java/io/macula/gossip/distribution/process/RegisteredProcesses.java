@@ -56,8 +56,8 @@ public final class RegisteredProcesses {
 	/**
 	 * Report the dropped messages that have not been reported yet, for every mailbox.
 	 */
-	public void tellDropped() {
-		this.mailboxes.values().forEach(Mailbox::tellDropped);
+	public void reportDropped() {
+		this.mailboxes.values().forEach(Mailbox::reportDropped);
 	}
 
 	/**

@@ -34,7 +34,7 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	/**
 	 * The well-known cookie of an open cluster.
 	 */
-	public static final String OPEN_CLUSTER = Cookie.KNOWN_TO_ALL;
+	public static final String OPEN_CLUSTER = Cookie.WELL_KNOWN_TEXT;
 
 	private static final String NO_SECRET = "";
 
@@ -128,7 +128,7 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	 * so that a node without a key can join by dialling this one.
 	 */
 	public boolean acceptsWellKnownCookie() {
-		return !this.open && this.cookies.accepted().contains(Cookie.OF_OPEN_CLUSTERS);
+		return !this.open && this.cookies.accepted().contains(Cookie.WELL_KNOWN);
 	}
 
 	/**

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.macula.gossip.distribution.handshake.AcceptingHandshake.Proof;
+import io.macula.gossip.distribution.handshake.AcceptingHandshake.Authentication;
 import io.macula.gossip.testing.ParserCost;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +46,7 @@ class AcceptingHandshakeFuzzTests {
 		try {
 			node = handshake.readName();
 			handshake.answer(status);
-			Proof proof = handshake.challenge();
+			Authentication proof = handshake.challenge();
 			throw new AssertionError("Let in without a cookie: " + node + " with " + proof);
 		}
 		catch (HandshakeException ex) {

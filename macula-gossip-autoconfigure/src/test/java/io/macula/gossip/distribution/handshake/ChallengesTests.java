@@ -16,7 +16,7 @@ class ChallengesTests {
 
 	@Test
 	void aChallengeIsRefusedFromWhenItIsGivenOutUntilItsEnd() {
-		int ours = this.challenges.give();
+		int ours = this.challenges.issue();
 		assertThatExceptionOfType(HandshakeException.class).isThrownBy(() -> this.challenges.check(ours))
 			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.RELAYED));
 		assertThatCode(() -> this.challenges.check(ours + 1)).doesNotThrowAnyException();

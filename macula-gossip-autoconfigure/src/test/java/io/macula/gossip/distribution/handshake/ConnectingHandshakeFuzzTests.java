@@ -47,10 +47,10 @@ class ConnectingHandshakeFuzzTests {
 		Challenge challenge = null;
 		try {
 			if (handshake.sendName() == HandshakeStatus.ALIVE) {
-				handshake.answerAlive(true);
+				handshake.respondToAlive(true);
 			}
 			challenge = handshake.readChallenge();
-			handshake.prove(challenge, COOKIE);
+			handshake.authenticate(challenge, COOKIE);
 			throw new AssertionError("Linked without a cookie: " + challenge.node());
 		}
 		catch (HandshakeException ex) {

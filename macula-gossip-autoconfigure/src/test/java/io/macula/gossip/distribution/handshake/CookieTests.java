@@ -17,8 +17,8 @@ class CookieTests {
 		// erlang:md5(["secret", integer_to_list(4294967295)])
 		assertThat(HexFormat.of().formatHex(Cookie.of("secret").digest(-1)))
 			.isEqualTo("5dfd181e69aa587cc812eb333e6536b6");
-		assertThat(Cookie.of("secret").answers(-1, Cookie.of("secret").digest(-1))).isTrue();
-		assertThat(Cookie.of("secret").answers(-1, Cookie.of("other").digest(-1))).isFalse();
+		assertThat(Cookie.of("secret").verify(-1, Cookie.of("secret").digest(-1))).isTrue();
+		assertThat(Cookie.of("secret").verify(-1, Cookie.of("other").digest(-1))).isFalse();
 	}
 
 	@Test

@@ -2,7 +2,7 @@ package io.macula.gossip.distribution.handshake;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.macula.gossip.distribution.handshake.AcceptingHandshake.Proof;
+import io.macula.gossip.distribution.handshake.AcceptingHandshake.Authentication;
 
 /**
  * Does the steps of the side that accepts, and always says the same to a node that
@@ -23,7 +23,7 @@ record FixedAdmission(HandshakeStatus status, AtomicInteger claims) {
 			throw handshake.refuse("not for the test");
 		}
 		handshake.answer(this.status);
-		Proof proof = handshake.challenge();
+		Authentication proof = handshake.challenge();
 		this.claims.incrementAndGet();
 		handshake.confirm(proof);
 		return peer;

@@ -20,7 +20,7 @@ import io.macula.gossip.distribution.handshake.HandshakeMessages.Challenge;
  */
 public final class MemoryPeer {
 
-	public static final long OTP_28_FLAGS = DistributionFlags.ours(true) & ~DistributionFlags.TAKES_FRAGMENTS;
+	public static final long OTP_28_FLAGS = DistributionFlags.ours(true) & ~DistributionFlags.LARGE_FRAME_FRAGMENTS;
 
 	public static final long OTP_25_FLAGS = OTP_28_FLAGS & ~DistributionFlags.ALTACT_SIG;
 
@@ -84,10 +84,10 @@ public final class MemoryPeer {
 	public static HandshakeNode connect(ConnectingHandshake handshake, Cookie cookie, boolean wanted)
 			throws HandshakeException {
 		if (handshake.sendName() == HandshakeStatus.ALIVE) {
-			handshake.answerAlive(wanted);
+			handshake.respondToAlive(wanted);
 		}
 		Challenge challenge = handshake.readChallenge();
-		handshake.prove(challenge, cookie);
+		handshake.authenticate(challenge, cookie);
 		return challenge.node();
 	}
 

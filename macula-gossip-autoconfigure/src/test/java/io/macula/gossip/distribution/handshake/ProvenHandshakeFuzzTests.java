@@ -69,7 +69,7 @@ class ProvenHandshakeFuzzTests {
 		try {
 			HandshakeNode node = handshake.readName();
 			handshake.answer(status);
-			AcceptingHandshake.Proof proof = handshake.challenge();
+			AcceptingHandshake.Authentication proof = handshake.challenge();
 			assertThat(proof.cookie()).isSameAs(COOKIE);
 			handshake.confirm(proof);
 			return node;

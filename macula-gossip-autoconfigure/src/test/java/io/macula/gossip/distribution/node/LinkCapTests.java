@@ -90,10 +90,10 @@ class LinkCapTests {
 	 */
 	@Test
 	void whoHasTheCookieThatAllKnowShouldHaveANameOfHisHost() throws Exception {
-		Cookies both = new Cookies(List.of(TestNode.COOKIE), List.of(Cookie.OF_OPEN_CLUSTERS));
+		Cookies both = new Cookies(List.of(TestNode.COOKIE), List.of(Cookie.WELL_KNOWN));
 		try (TestNode a = TestNode.start(this.epmdPort, "a@127.0.0.1", (options) -> options.cookies(both));
-				TestNode guest = stranger("guest@127.0.0.1", Cookie.OF_OPEN_CLUSTERS);
-				TestNode thief = stranger("orders@10.77.0.9", Cookie.OF_OPEN_CLUSTERS);
+				TestNode guest = stranger("guest@127.0.0.1", Cookie.WELL_KNOWN);
+				TestNode thief = stranger("orders@10.77.0.9", Cookie.WELL_KNOWN);
 				TestNode member = stranger("member@10.77.0.9", TestNode.COOKIE)) {
 			guest.connect("a@127.0.0.1");
 			assertThat(a.next()).startsWith("up guest@127.0.0.1");
@@ -162,7 +162,7 @@ class LinkCapTests {
 			options.limits(new DistributionLimits(1024 * 1024, 100, 1024 * 1024, 1024 * 1024, 8 * 1024 * 1024, links, 4,
 					16, 10, calls));
 			if (open) {
-				options.open().cookies(Cookie.OF_OPEN_CLUSTERS);
+				options.open().cookies(Cookie.WELL_KNOWN);
 			}
 		});
 	}
@@ -173,7 +173,7 @@ class LinkCapTests {
 
 	private static RawLink guest(TestNode node, String name) throws IOException {
 		return RawLink.open(node.node().port(), MemoryPeer.node(name + "@127.0.0.1", MemoryPeer.OTP_28_FLAGS, 77),
-				node.name(), Cookie.OF_OPEN_CLUSTERS);
+				node.name(), Cookie.WELL_KNOWN);
 	}
 
 	private static CompletableFuture<Term> call(TestNode node, Duration timeout) {

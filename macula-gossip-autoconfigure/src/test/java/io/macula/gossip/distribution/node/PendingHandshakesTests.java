@@ -21,67 +21,67 @@ class PendingHandshakesTests {
 
 	@Test
 	void oneSourceHasHalfOfThePlaces() {
-		assertThat(this.places.take(from("10.0.0.1"))).isTrue();
-		assertThat(this.places.take(from("10.0.0.1"))).isTrue();
+		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
+		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
 		assertThat(this.places.dropped()).isZero();
-		assertThat(this.places.take(from("10.0.0.1"))).isFalse();
-		assertThat(this.places.take(from("10.0.0.2"))).isTrue();
+		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isFalse();
+		assertThat(this.places.tryAcquire(from("10.0.0.2"))).isTrue();
 		assertThat(this.places.dropped()).isEqualTo(1);
 	}
 
 	@Test
 	void aNetworkOfIpv6IsOneSource() {
-		assertThat(this.places.take(from("2001:db8::1"))).isTrue();
-		assertThat(this.places.take(from("2001:db8::2"))).isTrue();
-		assertThat(this.places.take(from("2001:db8::3"))).isFalse();
-		assertThat(this.places.take(from("2001:db8:0:1::1"))).isTrue();
+		assertThat(this.places.tryAcquire(from("2001:db8::1"))).isTrue();
+		assertThat(this.places.tryAcquire(from("2001:db8::2"))).isTrue();
+		assertThat(this.places.tryAcquire(from("2001:db8::3"))).isFalse();
+		assertThat(this.places.tryAcquire(from("2001:db8:0:1::1"))).isTrue();
 	}
 
 	@Test
 	void theOldestOfASourceGivesItsPlaceOnceItHadATenthOfASecond() {
 		FakeSocket oldest = from("10.0.0.1");
-		this.places.take(oldest);
+		this.places.tryAcquire(oldest);
 		pass(60);
 		FakeSocket second = from("10.0.0.1");
-		this.places.take(second);
+		this.places.tryAcquire(second);
 		pass(39);
-		assertThat(this.places.take(from("10.0.0.1"))).isFalse();
+		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isFalse();
 		pass(1);
-		assertThat(this.places.take(from("10.0.0.1"))).isTrue();
+		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
 		assertThat(oldest.isClosed()).isTrue();
 		assertThat(second.isClosed()).isFalse();
 		assertThat(this.places.dropped()).as("the one that came too soon, and the oldest").isEqualTo(2);
 		// The one that came last is newer than both
-		assertThat(this.places.take(from("10.0.0.1"))).isFalse();
+		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isFalse();
 	}
 
 	@Test
 	void whereAllPlacesAreTakenTheSourceThatHasTheMostGivesOne() {
-		this.places.take(from("10.0.0.3"));
+		this.places.tryAcquire(from("10.0.0.3"));
 		FakeSocket oldest = from("10.0.0.1");
-		this.places.take(oldest);
-		this.places.take(from("10.0.0.1"));
-		this.places.take(from("10.0.0.2"));
-		assertThat(this.places.take(from("10.0.0.1"))).as("to itself").isFalse();
-		assertThat(this.places.take(from("10.0.0.4"))).isTrue();
+		this.places.tryAcquire(oldest);
+		this.places.tryAcquire(from("10.0.0.1"));
+		this.places.tryAcquire(from("10.0.0.2"));
+		assertThat(this.places.tryAcquire(from("10.0.0.1"))).as("to itself").isFalse();
+		assertThat(this.places.tryAcquire(from("10.0.0.4"))).isTrue();
 		assertThat(oldest.isClosed()).isTrue();
-		assertThat(this.places.take(from("10.0.0.5"))).as("each has one, and that for certain").isFalse();
+		assertThat(this.places.tryAcquire(from("10.0.0.5"))).as("each has one, and that for certain").isFalse();
 	}
 
 	@Test
 	void twoSourcesThatComeAllTheTimeKeepNobodyOut() {
 		for (int i = 0; i < 100; i++) {
 			pass(1);
-			this.places.take(from("10.0.0.1"));
-			this.places.take(from("10.0.0.2"));
+			this.places.tryAcquire(from("10.0.0.1"));
+			this.places.tryAcquire(from("10.0.0.2"));
 		}
 		FakeSocket newcomer = from("10.0.0.3");
-		assertThat(this.places.take(newcomer)).isTrue();
+		assertThat(this.places.tryAcquire(newcomer)).isTrue();
 		for (int i = 0; i < 99; i++) {
 			pass(1);
-			this.places.take(from("10.0.0.1"));
-			this.places.take(from("10.0.0.2"));
-			this.places.take(from("10.0.0." + (4 + i)));
+			this.places.tryAcquire(from("10.0.0.1"));
+			this.places.tryAcquire(from("10.0.0.2"));
+			this.places.tryAcquire(from("10.0.0." + (4 + i)));
 		}
 		assertThat(newcomer.isClosed()).as("within its tenth of a second").isFalse();
 	}
@@ -90,35 +90,35 @@ class PendingHandshakesTests {
 	void twoNetworksOfManyAddressesKeepNobodyOutEither() {
 		for (int i = 0; i < 100; i++) {
 			pass(1);
-			this.places.take(from("2001:db8:0:1::" + i));
-			this.places.take(from("2001:db8:0:2::" + i));
+			this.places.tryAcquire(from("2001:db8:0:1::" + i));
+			this.places.tryAcquire(from("2001:db8:0:2::" + i));
 		}
-		assertThat(this.places.take(from("2001:db8:0:3::1"))).isTrue();
+		assertThat(this.places.tryAcquire(from("2001:db8:0:3::1"))).isTrue();
 	}
 
 	@Test
 	void aPlaceThatIsLeftIsFreeAndOnlyOnce() {
 		FakeSocket first = from("10.0.0.1");
-		this.places.take(first);
-		this.places.take(from("10.0.0.1"));
-		this.places.leave(first);
-		this.places.leave(first);
-		assertThat(this.places.take(from("10.0.0.1"))).isTrue();
-		assertThat(this.places.take(from("10.0.0.1"))).isFalse();
+		this.places.tryAcquire(first);
+		this.places.tryAcquire(from("10.0.0.1"));
+		this.places.release(first);
+		this.places.release(first);
+		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
+		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isFalse();
 	}
 
 	@Test
 	void oneAddressOfANetworkLeavesTheOthersTheirPart() {
 		PendingHandshakes eight = new PendingHandshakes(8, this.now::get);
 		FakeSocket busy = from("2001:db8::1");
-		assertThat(eight.take(busy)).isTrue();
-		assertThat(eight.take(from("2001:db8::1"))).isTrue();
-		assertThat(eight.take(from("2001:db8::1"))).as("half of its network's half").isFalse();
+		assertThat(eight.tryAcquire(busy)).isTrue();
+		assertThat(eight.tryAcquire(from("2001:db8::1"))).isTrue();
+		assertThat(eight.tryAcquire(from("2001:db8::1"))).as("half of its network's half").isFalse();
 		FakeSocket other = from("2001:db8::2");
-		assertThat(eight.take(other)).isTrue();
-		assertThat(eight.take(from("2001:db8::3"))).isTrue();
+		assertThat(eight.tryAcquire(other)).isTrue();
+		assertThat(eight.tryAcquire(from("2001:db8::3"))).isTrue();
 		pass(100);
-		assertThat(eight.take(from("2001:db8::4"))).isTrue();
+		assertThat(eight.tryAcquire(from("2001:db8::4"))).isTrue();
 		assertThat(busy.isClosed()).as("the oldest of the address that has the most").isTrue();
 		assertThat(other.isClosed()).isFalse();
 	}
@@ -127,51 +127,51 @@ class PendingHandshakesTests {
 	void whoComesOftenKeepsNoPlaceForOthersWhoAreSilent() {
 		PendingHandshakes eight = new PendingHandshakes(8, this.now::get);
 		FakeSocket silent = from("2001:db8::2");
-		eight.take(silent);
-		eight.take(from("2001:db8::3"));
+		eight.tryAcquire(silent);
+		eight.tryAcquire(from("2001:db8::3"));
 		pass(100);
 		FakeSocket busy = from("2001:db8::1");
-		eight.take(busy);
-		eight.take(from("2001:db8::1"));
-		assertThat(eight.take(from("2001:db8::4"))).isTrue();
+		eight.tryAcquire(busy);
+		eight.tryAcquire(from("2001:db8::1"));
+		assertThat(eight.tryAcquire(from("2001:db8::4"))).isTrue();
 		assertThat(silent.isClosed()).as("the oldest of those that may give theirs").isTrue();
 		assertThat(busy.isClosed()).isFalse();
 	}
 
 	@Test
 	void whereAllPlacesAreTakenOneThatIsOldEnoughIsGivenWhoeverHasTheMost() {
-		this.places.take(from("10.0.0.2"));
-		this.places.take(from("10.0.0.3"));
+		this.places.tryAcquire(from("10.0.0.2"));
+		this.places.tryAcquire(from("10.0.0.3"));
 		pass(100);
-		this.places.take(from("10.0.0.1"));
-		this.places.take(from("10.0.0.1"));
-		assertThat(this.places.take(from("10.0.0.4"))).isTrue();
-		assertThat(this.places.take(from("10.0.0.5"))).isTrue();
-		assertThat(this.places.take(from("10.0.0.6"))).as("one of two new ones").isTrue();
-		assertThat(this.places.take(from("10.0.0.7"))).isFalse();
+		this.places.tryAcquire(from("10.0.0.1"));
+		this.places.tryAcquire(from("10.0.0.1"));
+		assertThat(this.places.tryAcquire(from("10.0.0.4"))).isTrue();
+		assertThat(this.places.tryAcquire(from("10.0.0.5"))).isTrue();
+		assertThat(this.places.tryAcquire(from("10.0.0.6"))).as("one of two new ones").isTrue();
+		assertThat(this.places.tryAcquire(from("10.0.0.7"))).isFalse();
 	}
 
 	@Test
 	void whoHasLeftLosesNothingAndWhoHasLostHasNothingToLeave() {
 		FakeSocket done = from("10.0.0.1");
 		FakeSocket slow = from("10.0.0.1");
-		this.places.take(done);
-		this.places.take(slow);
-		assertThat(this.places.leave(done)).isTrue();
+		this.places.tryAcquire(done);
+		this.places.tryAcquire(slow);
+		assertThat(this.places.release(done)).isTrue();
 		pass(100);
-		assertThat(this.places.take(from("10.0.0.1"))).isTrue();
-		assertThat(this.places.take(from("10.0.0.1"))).isTrue();
+		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
+		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
 		assertThat(done.isClosed()).isFalse();
 		assertThat(slow.isClosed()).isTrue();
-		assertThat(this.places.leave(slow)).isFalse();
+		assertThat(this.places.release(slow)).isFalse();
 	}
 
 	@Test
 	void closingEndsAll() {
 		FakeSocket one = from("10.0.0.1");
 		FakeSocket other = from("10.0.0.2");
-		this.places.take(one);
-		this.places.take(other);
+		this.places.tryAcquire(one);
+		this.places.tryAcquire(other);
 		this.places.close();
 		assertThat(one.isClosed()).isTrue();
 		assertThat(other.isClosed()).isTrue();

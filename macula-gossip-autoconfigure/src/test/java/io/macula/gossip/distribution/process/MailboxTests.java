@@ -64,8 +64,8 @@ class MailboxTests {
 		assertThat(this.delivered).isEqualTo(CAPACITY);
 		post(mailbox, CAPACITY + 2);
 		assertThat(this.drops.total()).isEqualTo(5);
-		mailbox.tellDropped();
-		mailbox.tellDropped();
+		mailbox.reportDropped();
+		mailbox.reportDropped();
 		this.listener.close();
 		assertThat(this.events.all("dropp")).containsExactly(BEGAN, "dropped 3 to slow", BEGAN, "dropped 2 to slow");
 	}
