@@ -85,7 +85,7 @@ public record DistributionLimits(int frameBytes, int queuedFrames, long queuedBy
 	 * @return the size in bytes
 	 */
 	public int maxSendBytes() {
-		return (int) Math.min(this.frameBytes, this.outgoingBytes - OutgoingFrames.FRAME_BYTES);
+		return (int) Math.min(this.frameBytes, this.outgoingBytes - OutgoingFrames.FRAME_OVERHEAD_BYTES);
 	}
 
 	/**

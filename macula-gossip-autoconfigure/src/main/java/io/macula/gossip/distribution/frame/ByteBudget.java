@@ -14,7 +14,7 @@ public final class ByteBudget {
 
 	private final ReentrantLock lock = new ReentrantLock();
 
-	private final Condition given = this.lock.newCondition();
+	private final Condition released = this.lock.newCondition();
 
 	private final long limit;
 
@@ -75,8 +75,8 @@ public final class ByteBudget {
 		 * Create an empty reservation.
 		 * @return the reservation
 		 */
-		Share share() {
-			return new Share(this);
+		Reservation newReservation() {
+			return new Reservation(this);
 		}
 
 		/**
@@ -101,13 +101,13 @@ public final class ByteBudget {
 		 * @param open whether to keep waiting; checked again after {@link #wakeUp()}
 		 * @return whether the bytes were reserved in time
 		 */
-		boolean take(long more, long nanos, BooleanSupplier open) throws InterruptedException {
+		boolean reserve(long more, long nanos, BooleanSupplier open) throws InterruptedException {
 			ByteBudget budget = ByteBudget.this;
 			budget.lock.lockInterruptibly();
 			try {
 				long left = nanos;
 				while (!fits(more) && left > 0 && open.getAsBoolean()) {
-					left = budget.given.awaitNanos(left);
+					left = budget.released.awaitNanos(left);
 				}
 				return fits(more) && add(more);
 			}
@@ -121,7 +121,7 @@ public final class ByteBudget {
 		 * @param more the number of bytes
 		 * @return whether the bytes were reserved
 		 */
-		boolean take(long more) {
+		boolean reserve(long more) {
 			ByteBudget.this.lock.lock();
 			try {
 				return fits(more) && add(more);
@@ -135,7 +135,7 @@ public final class ByteBudget {
 		 * Release bytes.
 		 * @param fewer the number of bytes
 		 */
-		void give(long fewer) {
+		void release(long fewer) {
 			ByteBudget.this.lock.lock();
 			try {
 				add(-fewer);
@@ -151,7 +151,7 @@ public final class ByteBudget {
 		void wakeUp() {
 			ByteBudget.this.lock.lock();
 			try {
-				ByteBudget.this.given.signalAll();
+				ByteBudget.this.released.signalAll();
 			}
 			finally {
 				ByteBudget.this.lock.unlock();
@@ -166,7 +166,7 @@ public final class ByteBudget {
 			this.bytes += more;
 			ByteBudget.this.held += more;
 			if (more < 0) {
-				ByteBudget.this.given.signalAll();
+				ByteBudget.this.released.signalAll();
 			}
 			return true;
 		}
@@ -176,7 +176,7 @@ public final class ByteBudget {
 	/**
 	 * The bytes reserved for one message. The last owner closes the reservation.
 	 */
-	public final class Share implements AutoCloseable {
+	public final class Reservation implements AutoCloseable {
 
 		private final Account account;
 
@@ -186,7 +186,7 @@ public final class ByteBudget {
 
 		private long refusalsBefore;
 
-		private Share(Account account) {
+		private Reservation(Account account) {
 			this.account = account;
 		}
 
@@ -203,7 +203,7 @@ public final class ByteBudget {
 			try {
 				long left = nanos;
 				while (!fitsBesideOthers(bytes) && left > 0) {
-					left = budget.given.awaitNanos(left);
+					left = budget.released.awaitNanos(left);
 				}
 				return (fitsBesideOthers(bytes)) ? hold(bytes) : refused();
 			}
@@ -247,10 +247,10 @@ public final class ByteBudget {
 		 * nothing.
 		 * @return the new reservation
 		 */
-		public Share handOver() {
+		public Reservation handOver() {
 			ByteBudget.this.lock.lock();
 			try {
-				Share other = new Share(this.account);
+				Reservation other = new Reservation(this.account);
 				other.bytes = this.bytes;
 				this.bytes = 0;
 				return other;
@@ -266,7 +266,7 @@ public final class ByteBudget {
 		 * @param nanos how long it may hold them, in nanoseconds
 		 * @return whether the time has passed and a request was refused meanwhile
 		 */
-		boolean isMissed(long nanos) {
+		boolean isStarvingOthers(long nanos) {
 			return this.bytes > 0 && this.refusalsBefore != refusals() && System.nanoTime() - this.since > nanos;
 		}
 

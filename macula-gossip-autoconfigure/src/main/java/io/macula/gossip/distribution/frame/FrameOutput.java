@@ -55,15 +55,15 @@ final class FrameOutput {
 			return;
 		}
 		// Writing the length prefix alone would wake the peer needlessly
-		ByteBuffer piece = roomFor(Math.min(all, ProgressTrackingOutput.PIECE)).putInt(length).put(header);
-		int first = Math.min(size, piece.remaining());
-		this.output.write(piece.put(bytes, offset, first).array(), 0, piece.limit());
+		ByteBuffer chunk = scratchBuffer(Math.min(all, ProgressTrackingOutput.CHUNK_BYTES)).putInt(length).put(header);
+		int first = Math.min(size, chunk.remaining());
+		this.output.write(chunk.put(bytes, offset, first).array(), 0, chunk.limit());
 		if (first < size) {
 			this.output.write(bytes, offset + first, size - first);
 		}
 	}
 
-	private ByteBuffer roomFor(int size) {
+	private ByteBuffer scratchBuffer(int size) {
 		byte[] bytes = this.scratch.get();
 		if (bytes == null || bytes.length < size) {
 			bytes = new byte[size];

@@ -82,7 +82,7 @@ public final class FrameWriter {
 
 	private void write(byte[] frame) throws IOException {
 		try {
-			if (this.fragments && frame.length > IncomingFrames.OWN_BYTES) {
+			if (this.fragments && frame.length > IncomingFrames.PER_LINK_BYTES) {
 				writeFragments(frame);
 			}
 			else {
@@ -106,12 +106,12 @@ public final class FrameWriter {
 			int size = Math.min(Fragments.BYTES, frame.length - at);
 			this.output.write(header, frame, at, size);
 			id--;
-			writeBeforeData();
+			writePriorityFrames();
 		}
 	}
 
-	private void writeBeforeData() throws IOException {
-		for (byte[] frame = this.frames.pollBeforeData(); frame != null; frame = this.frames.pollBeforeData()) {
+	private void writePriorityFrames() throws IOException {
+		for (byte[] frame = this.frames.pollPriority(); frame != null; frame = this.frames.pollPriority()) {
 			try {
 				writeWhole(frame);
 			}
@@ -127,9 +127,9 @@ public final class FrameWriter {
 	 * forever. It is skipped if other frames are queued, since they also show that this
 	 * node is alive.
 	 */
-	public void answerTick() {
+	public void replyToTick() {
 		if (System.nanoTime() - this.lastWritten >= QUIET_NANOS) {
-			this.frames.offerIfNoneWaits(TICK);
+			this.frames.offerIfEmpty(TICK);
 		}
 	}
 

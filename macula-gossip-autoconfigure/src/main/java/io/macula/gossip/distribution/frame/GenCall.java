@@ -53,7 +53,7 @@ public record GenCall(PidTerm from, Term tag, Term request) {
 	 * @param caller the caller's node, whose flags determine whether to reply to an alias
 	 * @return the frame
 	 */
-	public byte[] answer(PidTerm self, Term reply, HandshakeNode caller) {
+	public byte[] replyFrame(PidTerm self, Term reply, HandshakeNode caller) {
 		Term message = TupleTerm.of(this.tag, reply);
 		ReferenceTerm alias = alias(this.tag);
 		if (alias != null && caller.supportsFlaggedMessages()) {

@@ -36,7 +36,7 @@ public final class GlobalNames {
 	 * @param self the name of this node
 	 * @return the reply for the peer's name server, or {@code null} if none is needed
 	 */
-	public static @Nullable Term answer(Term message, AtomTerm self) {
+	public static @Nullable Term replyTo(Term message, AtomTerm self) {
 		boolean invitation = message instanceof TupleTerm cast && cast.size() == 2 && cast.get(0).equals(CAST)
 				&& cast.get(1) instanceof TupleTerm request && request.size() > 0
 				&& request.get(0).equals(INIT_CONNECT);

@@ -18,22 +18,22 @@ public final class IdleTimeoutInput extends FilterInputStream {
 	 */
 	public static final int QUARTERS = 4;
 
-	private final Runnable came;
+	private final Runnable onData;
 
-	private final Runnable passed;
+	private final Runnable afterRead;
 
 	private final byte[] skipped = new byte[8192];
 
 	/**
 	 * Create an input stream.
 	 * @param input the stream to read
-	 * @param came called when bytes arrive
-	 * @param passed called after each read and each timeout
+	 * @param onData called when bytes arrive
+	 * @param afterRead called after each read and each timeout
 	 */
-	public IdleTimeoutInput(InputStream input, Runnable came, Runnable passed) {
+	public IdleTimeoutInput(InputStream input, Runnable onData, Runnable afterRead) {
 		super(input);
-		this.came = came;
-		this.passed = passed;
+		this.onData = onData;
+		this.afterRead = afterRead;
 	}
 
 	/**
@@ -56,24 +56,24 @@ public final class IdleTimeoutInput extends FilterInputStream {
 	 */
 	@Override
 	public long skip(long length) throws IOException {
-		int most = (int) Math.min(length, this.skipped.length);
-		return (most > 0) ? Math.max(0, read(this.skipped, 0, most)) : 0;
+		int size = (int) Math.min(length, this.skipped.length);
+		return (size > 0) ? Math.max(0, read(this.skipped, 0, size)) : 0;
 	}
 
 	@Override
 	public int read(byte[] bytes, int offset, int length) throws IOException {
-		for (int silent = 1;; silent++) {
+		for (int timeouts = 1;; timeouts++) {
 			try {
 				int read = super.read(bytes, offset, length);
 				if (read > 0) {
-					this.came.run();
+					this.onData.run();
 				}
-				this.passed.run();
+				this.afterRead.run();
 				return read;
 			}
 			catch (SocketTimeoutException ex) {
-				this.passed.run();
-				if (silent == QUARTERS) {
+				this.afterRead.run();
+				if (timeouts == QUARTERS) {
 					throw ex;
 				}
 			}

@@ -31,20 +31,20 @@ public final class IncomingFrames implements AutoCloseable {
 	 * and control messages are read even when that budget is exhausted. It is large
 	 * enough to read and write a 64 KB message and its envelope in one piece.
 	 */
-	public static final int OWN_BYTES = 68 * 1024;
+	public static final int PER_LINK_BYTES = 68 * 1024;
 
 	/**
 	 * The maximum number of incomplete fragmented frames. This library sends one at a
 	 * time, but another implementation may send one per sending process.
 	 */
-	private static final int MOST = 16;
+	private static final int MAX_INCOMPLETE_FRAMES = 16;
 
 	/**
 	 * How long a frame waits for memory. A longer wait would delay the response to a
 	 * probe behind the frame. A shorter one would drop more messages when they arrive
 	 * faster than handlers consume them.
 	 */
-	private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+	private static final long MEMORY_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	/**
 	 * The bytes kept from an oversized frame: enough to identify the recipient and any
@@ -55,7 +55,7 @@ public final class IncomingFrames implements AutoCloseable {
 	/**
 	 * The maximum ratio of a frame's buffer size to the bytes received so far.
 	 */
-	private static final long GROWTH = 5;
+	private static final long GROWTH_FACTOR = 5;
 
 	private static final byte[] NONE = {};
 
@@ -89,7 +89,7 @@ public final class IncomingFrames implements AutoCloseable {
 	 * The current memory timeout, in nanoseconds. It is zero after a frame has timed out,
 	 * because consecutive waits would outlast a probe.
 	 */
-	private long patience = PATIENCE_NANOS;
+	private long memoryTimeoutNanos = MEMORY_TIMEOUT_NANOS;
 
 	/**
 	 * Create a reader.
@@ -118,7 +118,7 @@ public final class IncomingFrames implements AutoCloseable {
 	 * @throws IOException if the connection closes or fails, or the callback throws it
 	 * @throws InterruptedException if the thread is interrupted
 	 */
-	public void next(Runnable tick, Taker message) throws IOException, InterruptedException {
+	public void next(Runnable tick, MessageConsumer message) throws IOException, InterruptedException {
 		long length = Integer.toUnsignedLong(this.input.readInt());
 		if (length == 0) {
 			tick.run();
@@ -142,8 +142,8 @@ public final class IncomingFrames implements AutoCloseable {
 	}
 
 	private Frame begin(Fragments.Header header) throws IOException {
-		if (this.frames.size() >= MOST) {
-			throw new ProtocolException("%d other fragmented messages are still incomplete".formatted(MOST));
+		if (this.frames.size() >= MAX_INCOMPLETE_FRAMES) {
+			throw new ProtocolException("%d other fragmented messages are still incomplete".formatted(MAX_INCOMPLETE_FRAMES));
 		}
 		Frame frame = new Frame(header.id());
 		if (this.frames.putIfAbsent(header.sequence(), frame) != null) {
@@ -161,19 +161,19 @@ public final class IncomingFrames implements AutoCloseable {
 		return frame;
 	}
 
-	private void read(long sequence, Frame frame, long size, Taker message) throws IOException, InterruptedException {
+	private void read(long sequence, Frame frame, long size, MessageConsumer message) throws IOException, InterruptedException {
 		this.current = frame;
 		frame.read(size);
 		this.current = null;
 		frame.left--;
 		if (frame.left == 0) {
 			this.frames.remove(sequence);
-			if (frame.bytes.length > OWN_BYTES) {
-				this.patience = PATIENCE_NANOS;
+			if (frame.bytes.length > PER_LINK_BYTES) {
+				this.memoryTimeoutNanos = MEMORY_TIMEOUT_NANOS;
 			}
-			try (ByteBudget.Share share = frame.share) {
+			try (ByteBudget.Reservation reservation = frame.reservation) {
 				if (!frame.isDropped) {
-					message.take(ByteBuffer.wrap(frame.bytes, 0, (int) frame.length), share);
+					message.accept(ByteBuffer.wrap(frame.bytes, 0, (int) frame.length), reservation);
 				}
 			}
 		}
@@ -184,7 +184,7 @@ public final class IncomingFrames implements AutoCloseable {
 	 * Call this after every read and every read timeout, because a slow peer may send
 	 * almost nothing.
 	 */
-	public void letSlowOnesGo() {
+	public void dropSlowFrames() {
 		for (Frame frame : this.frames.values()) {
 			if (frame != this.current) {
 				frame.dropIfSlow();
@@ -205,7 +205,7 @@ public final class IncomingFrames implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		this.frames.values().forEach((frame) -> frame.share.close());
+		this.frames.values().forEach((frame) -> frame.reservation.close());
 		this.frames.clear();
 		this.current = null;
 	}
@@ -213,9 +213,9 @@ public final class IncomingFrames implements AutoCloseable {
 	/**
 	 * Receives a complete message.
 	 */
-	public interface Taker {
+	public interface MessageConsumer {
 
-		void take(ByteBuffer message, ByteBudget.Share share) throws IOException;
+		void accept(ByteBuffer message, ByteBudget.Reservation reservation) throws IOException;
 
 	}
 
@@ -224,7 +224,7 @@ public final class IncomingFrames implements AutoCloseable {
 	 */
 	private final class Frame {
 
-		private final ByteBudget.Share share = IncomingFrames.this.memory.share();
+		private final ByteBudget.Reservation reservation = IncomingFrames.this.memory.newReservation();
 
 		private byte[] bytes = NONE;
 
@@ -249,7 +249,7 @@ public final class IncomingFrames implements AutoCloseable {
 		 */
 		private void read(long size) throws IOException, InterruptedException {
 			long end = this.length + size;
-			if (!this.isDropped && least(end, size) > IncomingFrames.this.maxBytes) {
+			if (!this.isDropped && minSize(end, size) > IncomingFrames.this.maxBytes) {
 				dropTooLarge(end);
 			}
 			while (!this.isDropped && this.length < end) {
@@ -264,7 +264,7 @@ public final class IncomingFrames implements AutoCloseable {
 				}
 			}
 			if (this.left > 1 && !this.isDropped) {
-				hold(this.bytes.length);
+				reserve(this.bytes.length);
 			}
 			IncomingFrames.this.input.skipNBytes(end - this.length);
 			this.length = end;
@@ -284,13 +284,13 @@ public final class IncomingFrames implements AutoCloseable {
 		 */
 		private void grow(long end, long size) throws InterruptedException {
 			if (this.length == 0) {
-				this.bytes = new byte[(int) Math.min(end, OWN_BYTES)];
+				this.bytes = new byte[(int) Math.min(end, PER_LINK_BYTES)];
 				return;
 			}
-			int more = (int) Math.min(GROWTH * this.length, most(end, size));
-			if (hold(this.length + more)) {
+			int more = (int) Math.min(GROWTH_FACTOR * this.length, maxSize(end, size));
+			if (reserve(this.length + more)) {
 				this.bytes = Arrays.copyOf(this.bytes, more);
-				this.share.lower(more);
+				this.reservation.lower(more);
 			}
 		}
 
@@ -298,9 +298,9 @@ public final class IncomingFrames implements AutoCloseable {
 		 * Reserve the given amount of shared memory, or drop the frame if it is
 		 * unavailable.
 		 */
-		private boolean hold(long size) throws InterruptedException {
-			if (!this.share.resize(size, IncomingFrames.this.patience)) {
-				IncomingFrames.this.patience = 0;
+		private boolean reserve(long size) throws InterruptedException {
+			if (!this.reservation.resize(size, IncomingFrames.this.memoryTimeoutNanos)) {
+				IncomingFrames.this.memoryTimeoutNanos = 0;
 				drop("the memory limit for incoming messages was reached after %d bytes".formatted(this.length));
 				return false;
 			}
@@ -311,7 +311,7 @@ public final class IncomingFrames implements AutoCloseable {
 		 * Return the frame's maximum size, assuming that no later fragment is larger than
 		 * this one.
 		 */
-		private long most(long end, long size) {
+		private long maxSize(long end, long size) {
 			long pieces = Math.min(this.left - 1, IncomingFrames.this.maxBytes);
 			return Math.min(IncomingFrames.this.maxBytes, end + pieces * size);
 		}
@@ -320,7 +320,7 @@ public final class IncomingFrames implements AutoCloseable {
 		 * Return the frame's minimum size. This library makes all fragments except the
 		 * last the same size.
 		 */
-		private long least(long end, long size) {
+		private long minSize(long end, long size) {
 			long others = Math.min(this.left - 2, IncomingFrames.this.maxBytes);
 			return (size == Fragments.BYTES && others >= 0) ? end + others * size + 1 : end;
 		}
@@ -337,7 +337,7 @@ public final class IncomingFrames implements AutoCloseable {
 		}
 
 		private void dropIfSlow() {
-			if (this.share.isMissed(IncomingFrames.this.slowNanos)) {
+			if (this.reservation.isStarvingOthers(IncomingFrames.this.slowNanos)) {
 				drop("the incomplete message held memory needed by other messages for longer than the tick time");
 			}
 		}
@@ -346,7 +346,7 @@ public final class IncomingFrames implements AutoCloseable {
 			IncomingFrames.this.dropped.accept(ByteBuffer.wrap(this.bytes, 0, (int) this.length), reason);
 			this.isDropped = true;
 			this.bytes = NONE;
-			this.share.close();
+			this.reservation.close();
 		}
 
 	}

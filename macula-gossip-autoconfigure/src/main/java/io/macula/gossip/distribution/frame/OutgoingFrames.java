@@ -25,23 +25,23 @@ public final class OutgoingFrames {
 	/**
 	 * The overhead per frame, in bytes: the array header and the queue entry.
 	 */
-	public static final int FRAME_BYTES = 32;
+	public static final int FRAME_OVERHEAD_BYTES = 32;
 
 	/**
 	 * The control bytes that a link may queue without using the shared budget.
 	 */
-	static final int OWN_CONTROL_BYTES = 16 * 1024;
+	static final int PER_LINK_CONTROL_BYTES = 16 * 1024;
 
 	/**
 	 * The divisor that gives the extra bytes reserved for control, beyond the data limit.
 	 */
-	private static final int CONTROL_PART = 8;
+	private static final int CONTROL_DIVISOR = 8;
 
 	/**
 	 * The divisor that gives the extra frames reserved for replies. Their extra bytes are
 	 * half that fraction.
 	 */
-	private static final int ANSWERS_PART = 8;
+	private static final int REPLY_DIVISOR = 8;
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -91,7 +91,7 @@ public final class OutgoingFrames {
 		this.memory = memory;
 		this.controlMemory = controlMemory;
 		this.maxFrames = maxFrames;
-		this.maxBytes = maxBytes + FRAME_BYTES;
+		this.maxBytes = maxBytes + FRAME_OVERHEAD_BYTES;
 	}
 
 	/**
@@ -100,7 +100,7 @@ public final class OutgoingFrames {
 	 * @return {@code false} if the queue is closed or full
 	 */
 	public boolean offer(byte[] frame) {
-		return locked(() -> !this.closed && hasRoom(frame) && this.memory.take(cost(frame)) && add(this.data, frame));
+		return locked(() -> !this.closed && hasRoom(frame) && this.memory.reserve(cost(frame)) && add(this.data, frame));
 	}
 
 	/**
@@ -109,10 +109,10 @@ public final class OutgoingFrames {
 	 * @param frame the frame
 	 * @return {@code false} if the queue is closed or full
 	 */
-	public boolean offerAnswer(byte[] frame) {
-		return locked(() -> !this.closed && this.data.size() < this.maxFrames + this.maxFrames / ANSWERS_PART
-				&& this.bytes + cost(frame) <= this.maxBytes + this.maxBytes / (2 * ANSWERS_PART)
-				&& this.memory.take(cost(frame)) && add(this.data, frame));
+	public boolean offerReply(byte[] frame) {
+		return locked(() -> !this.closed && this.data.size() < this.maxFrames + this.maxFrames / REPLY_DIVISOR
+				&& this.bytes + cost(frame) <= this.maxBytes + this.maxBytes / (2 * REPLY_DIVISOR)
+				&& this.memory.reserve(cost(frame)) && add(this.data, frame));
 	}
 
 	/**
@@ -134,10 +134,10 @@ public final class OutgoingFrames {
 		long begin = System.nanoTime();
 		while (awaitRoom(frame, nanos - (System.nanoTime() - begin))) {
 			// Reserve shared memory only once this queue has space, so that other links can send meanwhile
-			if (!this.memory.take(cost(frame), nanos - (System.nanoTime() - begin), () -> !this.closed)) {
+			if (!this.memory.reserve(cost(frame), nanos - (System.nanoTime() - begin), () -> !this.closed)) {
 				return false;
 			}
-			if (addTaken(frame)) {
+			if (addReserved(frame)) {
 				return true;
 			}
 		}
@@ -158,10 +158,10 @@ public final class OutgoingFrames {
 		}
 	}
 
-	private boolean addTaken(byte[] frame) {
+	private boolean addReserved(byte[] frame) {
 		boolean added = locked(() -> !this.closed && hasRoom(frame) && add(this.data, frame));
 		if (!added) {
-			this.memory.give(cost(frame));
+			this.memory.release(cost(frame));
 		}
 		return added;
 	}
@@ -172,7 +172,7 @@ public final class OutgoingFrames {
 	 * @return {@code false} if the queue is closed or full
 	 */
 	public boolean offerControl(byte[] frame) {
-		return locked(() -> !this.closed && this.bytes + cost(frame) <= this.maxBytes + this.maxBytes / CONTROL_PART
+		return locked(() -> !this.closed && this.bytes + cost(frame) <= this.maxBytes + this.maxBytes / CONTROL_DIVISOR
 				&& resizeControl(cost(frame)) && add(this.control, frame));
 	}
 
@@ -180,7 +180,7 @@ public final class OutgoingFrames {
 	 * Queue a control frame only if no other frame is queued. Does not block.
 	 * @param frame the frame
 	 */
-	void offerIfNoneWaits(byte[] frame) {
+	void offerIfEmpty(byte[] frame) {
 		locked(() -> this.control.isEmpty() && this.states.isEmpty() && this.data.isEmpty() && offerControl(frame));
 	}
 
@@ -192,12 +192,12 @@ public final class OutgoingFrames {
 	}
 
 	private boolean resizeControl(long more) {
-		long shared = Math.max(OWN_CONTROL_BYTES, this.controlBytes + more)
-				- Math.max(OWN_CONTROL_BYTES, this.controlBytes);
+		long shared = Math.max(PER_LINK_CONTROL_BYTES, this.controlBytes + more)
+				- Math.max(PER_LINK_CONTROL_BYTES, this.controlBytes);
 		if (shared < 0) {
-			this.controlMemory.give(-shared);
+			this.controlMemory.release(-shared);
 		}
-		else if (shared > 0 && !this.controlMemory.take(shared)) {
+		else if (shared > 0 && !this.controlMemory.reserve(shared)) {
 			return false;
 		}
 		this.controlBytes += more;
@@ -205,7 +205,7 @@ public final class OutgoingFrames {
 	}
 
 	private static long cost(byte[] frame) {
-		return (long) frame.length + FRAME_BYTES;
+		return (long) frame.length + FRAME_OVERHEAD_BYTES;
 	}
 
 	/**
@@ -241,8 +241,8 @@ public final class OutgoingFrames {
 		return this.data.size() < this.maxFrames && this.bytes + cost(frame) <= this.maxBytes;
 	}
 
-	private boolean add(Queue<byte[]> lane, byte[] frame) {
-		lane.add(frame);
+	private boolean add(Queue<byte[]> queue, byte[] frame) {
+		queue.add(frame);
 		this.bytes += cost(frame);
 		this.changed.signal();
 		return true;
@@ -275,10 +275,10 @@ public final class OutgoingFrames {
 	 * is {@link #written}.
 	 * @return the frame, or {@code null}
 	 */
-	byte @Nullable [] pollBeforeData() {
+	byte @Nullable [] pollPriority() {
 		this.lock.lock();
 		try {
-			return nextBeforeData();
+			return nextPriority();
 		}
 		finally {
 			this.lock.unlock();
@@ -286,7 +286,7 @@ public final class OutgoingFrames {
 	}
 
 	private byte @Nullable [] next() {
-		byte[] frame = nextBeforeData();
+		byte[] frame = nextPriority();
 		if (frame == null) {
 			frame = this.data.poll();
 			this.current = frame;
@@ -294,7 +294,7 @@ public final class OutgoingFrames {
 		return frame;
 	}
 
-	private byte @Nullable [] nextBeforeData() {
+	private byte @Nullable [] nextPriority() {
 		byte[] frame = this.control.poll();
 		this.currentControl = frame;
 		Iterator<byte[]> states = this.states.values().iterator();
@@ -315,7 +315,7 @@ public final class OutgoingFrames {
 			this.bytes -= cost(frame);
 			if (frame == this.current) {
 				this.current = null;
-				this.memory.give(cost(frame));
+				this.memory.release(cost(frame));
 			}
 			else if (frame == this.currentControl) {
 				this.currentControl = null;
@@ -338,7 +338,7 @@ public final class OutgoingFrames {
 			this.control.forEach((frame) -> resizeControl(-cost(frame)));
 			this.control.clear();
 			this.states.clear();
-			this.data.forEach((frame) -> this.memory.give(cost(frame)));
+			this.data.forEach((frame) -> this.memory.release(cost(frame)));
 			this.data.clear();
 			this.memory.wakeUp();
 			this.changed.signalAll();

@@ -11,55 +11,55 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ProgressTrackingOutput extends FilterOutputStream {
 
-	static final int PIECE = 72 * 1024;
+	static final int CHUNK_BYTES = 72 * 1024;
 
 	/**
 	 * The blocking time that, if repeated, shows that the peer is reading. A write that
 	 * did not block only reached a local buffer and proves nothing. Neither does a small
 	 * or isolated write, which may have waited for a CPU.
 	 */
-	private static final long WAITED_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+	private static final long BLOCKED_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
 	/**
 	 * The window within which two blocked writes count as repeated. The operating system
 	 * unblocks a write only once there is space for many chunks.
 	 */
-	private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+	private static final long REPEAT_WINDOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/**
 	 * A write that blocked this long was not merely waiting for a CPU.
 	 */
-	private static final long WAITED_LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+	private static final long BLOCKED_LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-	private static final int LARGE = 4 * 1024;
+	private static final int LARGE_WRITE_BYTES = 4 * 1024;
 
-	private final long lookNanos;
+	private final long checkIntervalNanos;
 
-	private final Runnable moved;
+	private final Runnable onProgress;
 
 	private volatile boolean writing;
 
-	private volatile long pieces;
+	private volatile long chunks;
 
-	private long waitedAt = System.nanoTime() - AGAIN_NANOS;
+	private long blockedAt = System.nanoTime() - REPEAT_WINDOW_NANOS;
 
-	private long lastLook;
+	private long lastCheck;
 
-	private long seen;
+	private long chunksAtLastCheck;
 
 	private int stalls;
 
 	/**
 	 * Create an output stream.
 	 * @param output the stream to write to
-	 * @param lookNanos the minimum interval between stall checks, in nanoseconds
-	 * @param moved called on the writer thread when the peer has read data that was
+	 * @param checkIntervalNanos the minimum interval between stall checks, in nanoseconds
+	 * @param onProgress called on the writer thread when the peer has read data that was
 	 * blocked
 	 */
-	public ProgressTrackingOutput(OutputStream output, long lookNanos, Runnable moved) {
+	public ProgressTrackingOutput(OutputStream output, long checkIntervalNanos, Runnable onProgress) {
 		super(output);
-		this.lookNanos = lookNanos;
-		this.moved = moved;
+		this.checkIntervalNanos = checkIntervalNanos;
+		this.onProgress = onProgress;
 	}
 
 	@Override
@@ -70,25 +70,25 @@ public final class ProgressTrackingOutput extends FilterOutputStream {
 	@Override
 	public void write(byte[] bytes, int offset, int length) throws IOException {
 		int end = offset + length;
-		for (int at = offset; at < end; at += PIECE) {
-			int size = Math.min(PIECE, end - at);
+		for (int at = offset; at < end; at += CHUNK_BYTES) {
+			int size = Math.min(CHUNK_BYTES, end - at);
 			long begin = System.nanoTime();
-			this.pieces++;
+			this.chunks++;
 			this.writing = true;
 			this.out.write(bytes, at, size);
 			this.writing = false;
-			if (size >= LARGE) {
+			if (size >= LARGE_WRITE_BYTES) {
 				wrote(begin, System.nanoTime());
 			}
 		}
 	}
 
 	private void wrote(long begin, long end) {
-		if (end - begin >= WAITED_NANOS) {
-			if (end - begin >= WAITED_LONG_NANOS || begin - this.waitedAt < AGAIN_NANOS) {
-				this.moved.run();
+		if (end - begin >= BLOCKED_NANOS) {
+			if (end - begin >= BLOCKED_LONG_NANOS || begin - this.blockedAt < REPEAT_WINDOW_NANOS) {
+				this.onProgress.run();
 			}
-			this.waitedAt = end;
+			this.blockedAt = end;
 		}
 	}
 
@@ -100,13 +100,13 @@ public final class ProgressTrackingOutput extends FilterOutputStream {
 	 */
 	public int stalls() {
 		long time = System.nanoTime();
-		if (time - this.lastLook < this.lookNanos) {
+		if (time - this.lastCheck < this.checkIntervalNanos) {
 			return this.stalls;
 		}
-		this.lastLook = time;
-		long now = this.pieces;
-		this.stalls = (this.writing && now == this.seen) ? this.stalls + 1 : 0;
-		this.seen = now;
+		this.lastCheck = time;
+		long now = this.chunks;
+		this.stalls = (this.writing && now == this.chunksAtLastCheck) ? this.stalls + 1 : 0;
+		this.chunksAtLastCheck = now;
 		return this.stalls;
 	}
 

@@ -37,7 +37,7 @@ final class CertificateHosts {
 	 * @return the reason for rejecting the peer, or {@code null} if the certificate
 	 * matches
 	 */
-	static @Nullable String objection(SSLSession session, String host) {
+	static @Nullable String rejectionReason(SSLSession session, String host) {
 		try {
 			Certificate certificate = session.getPeerCertificates()[0];
 			List<String> hosts = hosts((X509Certificate) certificate);

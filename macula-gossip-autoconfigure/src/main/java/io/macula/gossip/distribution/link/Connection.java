@@ -71,11 +71,11 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	 * {@code inet_tls_dist} does. The connection closes the underlying TCP socket,
 	 * because closing the TLS socket could block on a peer that does not read.
 	 */
-	private static Connection tls(SSLSocket socket, Socket carrier, boolean verifyHost) throws IOException {
-		carrier.setTcpNoDelay(true);
+	private static Connection tls(SSLSocket socket, Socket tcpSocket, boolean verifyHost) throws IOException {
+		tcpSocket.setTcpNoDelay(true);
 		return new Connection(socket.getInputStream(), socket.getOutputStream(), Integer.BYTES,
-				carrier.getInetAddress(), socket::setSoTimeout, carrier,
-				(verifyHost) ? (host) -> CertificateHosts.objection(socket.getSession(), host) : (host) -> null);
+				tcpSocket.getInetAddress(), socket::setSoTimeout, tcpSocket,
+				(verifyHost) ? (host) -> CertificateHosts.rejectionReason(socket.getSession(), host) : (host) -> null);
 	}
 
 	/**
@@ -93,8 +93,8 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	 * @return the reason for rejecting the peer, or {@code null} if the host is valid or
 	 * verification is off
 	 */
-	public @Nullable String objection(String host) {
-		return this.hostCheck.objection(host);
+	public @Nullable String rejectionReason(String host) {
+		return this.hostCheck.rejectionReason(host);
 	}
 
 	@Override
@@ -107,7 +107,7 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	 * until the peer closes: closing with unread input would reset the connection, and
 	 * the peer would lose the data that it has not yet read.
 	 */
-	void endOutput() {
+	void shutdownOutput() {
 		try {
 			if (this.closer instanceof Socket socket) {
 				socket.shutdownOutput();
@@ -124,7 +124,7 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	 * Return whether this host has lost the connection's local address, so that no data
 	 * can get through. Queries the operating system.
 	 */
-	boolean isCutOff() {
+	boolean hasLostLocalAddress() {
 		return this.closer instanceof Socket socket && LocalAddresses.isRemoved(socket.getLocalAddress());
 	}
 
@@ -159,7 +159,7 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	 */
 	interface HostCheck {
 
-		@Nullable String objection(String host);
+		@Nullable String rejectionReason(String host);
 
 	}
 

@@ -31,7 +31,7 @@ public final class Dial {
 	/**
 	 * The same limit for a handshake that only awaits the final acknowledgement.
 	 */
-	private static final long STUCK_AT_THE_END_NANOS = TimeUnit.SECONDS.toNanos(1);
+	private static final long STUCK_AWAITING_ACK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final NodeName peer;
 
@@ -74,7 +74,7 @@ public final class Dial {
 	/**
 	 * Return whether the node advertised its port, so that no EPMD lookup is needed.
 	 */
-	public boolean isPortTold() {
+	public boolean isPortAdvertised() {
 		return this.destination != null && this.destination.port() != 0;
 	}
 
@@ -106,7 +106,7 @@ public final class Dial {
 	 * Set the socket to close if the attempt fails.
 	 * @param socket the socket
 	 */
-	public synchronized void use(Socket socket) {
+	public synchronized void setSocket(Socket socket) {
 		this.socket = socket;
 		if (isCancelled()) {
 			QuietClose.close(socket);
@@ -118,7 +118,7 @@ public final class Dial {
 	 * ends.
 	 * @param timeout the task
 	 */
-	public void limit(Future<?> timeout) {
+	public void setTimeout(Future<?> timeout) {
 		cancel(this.timeout.getAndSet(timeout));
 		if (hasEnded()) {
 			timeout.cancel(false);
@@ -153,9 +153,9 @@ public final class Dial {
 	 */
 	synchronized boolean begin(long now) {
 		if (this.stage instanceof Stage.Preparing) {
-			this.stage = new Stage.Named(now);
+			this.stage = new Stage.NameSent(now);
 		}
-		return this.stage instanceof Stage.Named;
+		return this.stage instanceof Stage.NameSent;
 	}
 
 	/**
@@ -164,19 +164,19 @@ public final class Dial {
 	 * @param now the current time, in monotonic nanoseconds
 	 * @return whether the attempt continues
 	 */
-	synchronized boolean prove(long now) {
-		if (this.stage instanceof Stage.Named) {
-			this.stage = new Stage.Proving(now);
+	synchronized boolean beginAuthentication(long now) {
+		if (this.stage instanceof Stage.NameSent) {
+			this.stage = new Stage.Authenticating(now);
 		}
-		return isProving();
+		return isAuthenticating();
 	}
 
 	/**
 	 * Return to the stage in which the peer does not know of the attempt.
 	 * @return whether the attempt continues
 	 */
-	synchronized boolean pause() {
-		if (isNamed()) {
+	synchronized boolean restart() {
+		if (isKnownToPeer()) {
 			this.stage = new Stage.Preparing();
 		}
 		return this.stage instanceof Stage.Preparing;
@@ -186,8 +186,8 @@ public final class Dial {
 	 * Yield to an incoming connection from the peer.
 	 * @return whether the attempt now waits for the outcome of that connection
 	 */
-	synchronized boolean giveWay() {
-		if (this.stage instanceof Stage.Preparing || isNamed()) {
+	synchronized boolean yieldToPeer() {
+		if (this.stage instanceof Stage.Preparing || isKnownToPeer()) {
 			this.stage = new Stage.Yielded();
 			closeSocket();
 		}
@@ -199,7 +199,7 @@ public final class Dial {
 	 * @return whether the attempt was still active
 	 */
 	synchronized boolean succeed() {
-		if (isProving()) {
+		if (isAuthenticating()) {
 			this.stage = new Stage.Linked();
 		}
 		return this.stage instanceof Stage.Linked;
@@ -231,15 +231,15 @@ public final class Dial {
 	/**
 	 * Return whether the attempt is active and known to the peer.
 	 */
-	synchronized boolean isNamed() {
-		return this.stage instanceof Stage.Named || isProving();
+	synchronized boolean isKnownToPeer() {
+		return this.stage instanceof Stage.NameSent || isAuthenticating();
 	}
 
 	/**
 	 * Return whether the peer may make this connection the link.
 	 */
-	synchronized boolean isProving() {
-		return this.stage instanceof Stage.Proving;
+	synchronized boolean isAuthenticating() {
+		return this.stage instanceof Stage.Authenticating;
 	}
 
 	/**
@@ -247,8 +247,8 @@ public final class Dial {
 	 * @param now the current time, in monotonic nanoseconds
 	 */
 	synchronized boolean isStuck(long now) {
-		return (this.stage instanceof Stage.Named named && now - named.since() > STUCK_NANOS)
-				|| (this.stage instanceof Stage.Proving proving && now - proving.since() > STUCK_AT_THE_END_NANOS);
+		return (this.stage instanceof Stage.NameSent nameSent && now - nameSent.since() > STUCK_NANOS)
+				|| (this.stage instanceof Stage.Authenticating authenticating && now - authenticating.since() > STUCK_AWAITING_ACK_NANOS);
 	}
 
 	public synchronized boolean hasYielded() {
@@ -280,7 +280,7 @@ public final class Dial {
 		 *
 		 * @param since when the name was sent, in monotonic nanoseconds
 		 */
-		record Named(long since) implements Stage {
+		record NameSent(long since) implements Stage {
 
 		}
 
@@ -290,7 +290,7 @@ public final class Dial {
 		 *
 		 * @param since when the reply was sent, in monotonic nanoseconds
 		 */
-		record Proving(long since) implements Stage {
+		record Authenticating(long since) implements Stage {
 
 		}
 

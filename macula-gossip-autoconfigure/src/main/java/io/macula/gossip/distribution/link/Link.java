@@ -67,7 +67,7 @@ public final class Link {
 
 	private final AtomicReference<@Nullable CompletableFuture<Void>> nextActivity = new AtomicReference<>();
 
-	private final RemoteMonitors watches = new RemoteMonitors();
+	private final RemoteMonitors remoteMonitors = new RemoteMonitors();
 
 	private volatile long receivedAt = System.nanoTime();
 
@@ -94,7 +94,7 @@ public final class Link {
 		long quarter = this.tickTime.toNanos() / IdleTimeoutInput.QUARTERS;
 		this.output = new ProgressTrackingOutput(connection.output(), quarter, this::onActivity);
 		this.writer = new FrameWriter(this.outgoing, this.output, quarter, peer.supportsFragments());
-		this.incoming = new IncomingFrames(new IdleTimeoutInput(connection.input(), this::onReceived, this::look),
+		this.incoming = new IncomingFrames(new IdleTimeoutInput(connection.input(), this::onReceived, this::checkProgress),
 				this.limits.frameBytes(), this.tickTime, receiver.memory().incoming(),
 				(beginning, reason) -> receiver.dropped(this, beginning, reason), peer.supportsFragments());
 	}
@@ -123,8 +123,8 @@ public final class Link {
 	/**
 	 * Return the monitors and process links that the peer has set on local processes.
 	 */
-	public RemoteMonitors watches() {
-		return this.watches;
+	public RemoteMonitors remoteMonitors() {
+		return this.remoteMonitors;
 	}
 
 	public boolean isOpen() {
@@ -169,9 +169,9 @@ public final class Link {
 	 * @return {@code false} if the link is closed or the queue is full
 	 * @throws MessageTooLargeException if the message exceeds the link's size limit
 	 */
-	public boolean sendAnswer(byte[] frame) {
+	public boolean sendReply(byte[] frame) {
 		requireFits(frame);
-		return isOpen() && this.outgoing.offerAnswer(frame);
+		return isOpen() && this.outgoing.offerReply(frame);
 	}
 
 	public boolean isFullFor(byte[] frame) {
@@ -259,7 +259,7 @@ public final class Link {
 	/**
 	 * Return whether the link has nothing left to write.
 	 */
-	boolean isWritten() {
+	boolean isFlushed() {
 		return !isOpen() || this.writer.isIdle();
 	}
 
@@ -275,7 +275,7 @@ public final class Link {
 	 * and discarded until the peer or {@link #release()} closes the connection.
 	 */
 	void finish(String reason) {
-		end(reason, this.connection::endOutput);
+		end(reason, this.connection::shutdownOutput);
 	}
 
 	boolean isReleased() {
@@ -286,8 +286,8 @@ public final class Link {
 	 * Return whether this host has lost the link's local address, so that no data can
 	 * reach the peer.
 	 */
-	boolean isCutOff() {
-		return this.connection.isCutOff();
+	boolean hasLostLocalAddress() {
+		return this.connection.hasLostLocalAddress();
 	}
 
 	/**
@@ -317,9 +317,9 @@ public final class Link {
 		try (this.incoming) {
 			this.connection.readTimeout().set((int) Math.max(1, this.tickTime.toMillis() / IdleTimeoutInput.QUARTERS));
 			while (isOpen()) {
-				this.incoming.next(this.writer::answerTick, (message, share) -> {
+				this.incoming.next(this.writer::replyToTick, (message, reservation) -> {
 					if (isOpen()) {
-						this.receiver.received(this, message, share);
+						this.receiver.received(this, message, reservation);
 					}
 				});
 			}
@@ -360,11 +360,11 @@ public final class Link {
 	/**
 	 * Abort the link if its output has stalled, and drop messages that arrive too slowly.
 	 */
-	private void look() {
+	private void checkProgress() {
 		if (this.output.stalls() >= IdleTimeoutInput.QUARTERS) {
 			abort("the other node read no data for %d ms".formatted(this.tickTime.toMillis()));
 		}
-		this.incoming.letSlowOnesGo();
+		this.incoming.dropSlowFrames();
 	}
 
 	private void write() {

@@ -16,11 +16,11 @@ public record LinkMemory(ByteBudget incoming, ByteBudget outgoing, ByteBudget co
 	 * The divisor that derives the control budget from the outgoing budget. The control
 	 * budget is additional to it.
 	 */
-	private static final int CONTROL_PART = 4;
+	private static final int CONTROL_DIVISOR = 4;
 
 	public static LinkMemory of(DistributionLimits limits) {
 		return new LinkMemory(new ByteBudget(limits.incomingBytes()), new ByteBudget(limits.outgoingBytes()),
-				new ByteBudget(limits.outgoingBytes() / CONTROL_PART));
+				new ByteBudget(limits.outgoingBytes() / CONTROL_DIVISOR));
 	}
 
 }

@@ -34,41 +34,41 @@ final class LinkSlot {
 	/**
 	 * The latest metadata received on the link, until it is delivered to the listener.
 	 */
-	private AtomicReference<@Nullable Term> introduction = new AtomicReference<>();
+	private AtomicReference<@Nullable Term> pendingMetadata = new AtomicReference<>();
 
 	/**
 	 * Whether the link has been reported to the listener.
 	 */
-	boolean announced;
+	boolean reported;
 
 	/**
 	 * Whether a connect request still awaits its outcome, because a link that has not
 	 * been reported yet superseded it.
 	 */
-	boolean answerOwed;
+	boolean outcomePending;
 
 	/**
 	 * Choose the handshake status for an incoming connection. In a simultaneous connect,
 	 * the connection from the node with the greater name wins. If that attempt is stuck,
 	 * both continue until that node lets its peer make one of them the link. An outgoing
 	 * attempt that the peer cannot know of yet waits for the outcome.
-	 * @param acceptance the incoming connection
+	 * @param handshake the incoming connection
 	 * @param self this node's name
 	 * @param now the current time, in monotonic nanoseconds
 	 * @return the status to send
 	 */
-	HandshakeStatus arrive(IncomingHandshake acceptance, NodeName self, long now) {
+	HandshakeStatus registerIncoming(IncomingHandshake handshake, NodeName self, long now) {
 		if (this.link != null) {
-			acceptance.replaces = this.link;
-			this.accepting.add(acceptance);
+			handshake.replaces = this.link;
+			this.accepting.add(handshake);
 			return HandshakeStatus.ALIVE;
 		}
-		Dial named = (this.dial != null && this.dial.isNamed()) ? this.dial : null;
-		if (named != null && !named.isStuck(now) && self.compareTo(acceptance.peer()) > 0) {
+		Dial knownDial = (this.dial != null && this.dial.isKnownToPeer()) ? this.dial : null;
+		if (knownDial != null && !knownDial.isStuck(now) && self.compareTo(handshake.peer()) > 0) {
 			return HandshakeStatus.NOK;
 		}
-		this.accepting.add(acceptance);
-		return (named != null) ? HandshakeStatus.OK_SIMULTANEOUS : HandshakeStatus.OK;
+		this.accepting.add(handshake);
+		return (knownDial != null) ? HandshakeStatus.OK_SIMULTANEOUS : HandshakeStatus.OK;
 	}
 
 	/**
@@ -79,7 +79,7 @@ final class LinkSlot {
 	boolean begin(Dial attempt, long now) {
 		boolean begun = this.dial == attempt && attempt.begin(now);
 		if (begun) {
-			this.accepting.forEach((acceptance) -> acceptance.overtakenBy = attempt);
+			this.accepting.forEach((handshake) -> handshake.overtakenBy = attempt);
 		}
 		return begun;
 	}
@@ -88,9 +88,9 @@ final class LinkSlot {
 	 * Return whether an outgoing attempt must wait for an incoming handshake. Handshakes
 	 * that it has already timed out on do not count.
 	 */
-	boolean isHeldUp(Dial attempt) {
+	boolean isBlocked(Dial attempt) {
 		return this.dial == attempt
-				&& this.accepting.stream().anyMatch((acceptance) -> acceptance.overtakenBy != attempt);
+				&& this.accepting.stream().anyMatch((handshake) -> handshake.overtakenBy != attempt);
 	}
 
 	/**
@@ -98,8 +98,8 @@ final class LinkSlot {
 	 * sends the challenge reply. This applies only if this node has the greater name, and
 	 * not to a BEAM peer, which has abandoned its own attempt once it responds.
 	 */
-	boolean mayNotProve(Dial attempt, HandshakeNode peer, NodeName self) {
-		return peer.sendsMetadata() && self.compareTo(peer.name()) > 0 && isHeldUp(attempt);
+	boolean mustDelayAuthentication(Dial attempt, HandshakeNode peer, NodeName self) {
+		return peer.sendsMetadata() && self.compareTo(peer.name()) > 0 && isBlocked(attempt);
 	}
 
 	/**
@@ -108,32 +108,32 @@ final class LinkSlot {
 	 * would choose different connections and lose both. Nor may it if the peer abandons
 	 * the connection on learning of the outgoing attempt, as a BEAM node does.
 	 */
-	boolean isFreeFor(IncomingHandshake acceptance, HandshakeNode peer, NodeName self, long now) {
+	boolean isFreeFor(IncomingHandshake handshake, HandshakeNode peer, NodeName self, long now) {
 		if (this.dial != null && self.compareTo(peer.name()) > 0) {
-			boolean overtaken = this.dial == acceptance.overtakenBy && this.dial.isNamed();
-			boolean decided = this.dial.isProving() && !this.dial.isStuck(now);
+			boolean overtaken = this.dial == handshake.overtakenBy && this.dial.isKnownToPeer();
+			boolean decided = this.dial.isAuthenticating() && !this.dial.isStuck(now);
 			if (decided || (overtaken && !peer.sendsMetadata())) {
 				return false;
 			}
 		}
-		return this.link == null || this.link == acceptance.replaces;
+		return this.link == null || this.link == handshake.replaces;
 	}
 
 	/**
 	 * Pass the peer's metadata to the listener, replacing any earlier metadata that has
 	 * not been delivered yet.
 	 */
-	void introduce(NodeName node, Term told, ListenerThread listenerThread) {
-		AtomicReference<@Nullable Term> newest = this.introduction;
-		if (newest.getAndSet(told) != null) {
+	void reportMetadata(NodeName node, Term metadata, ListenerThread listenerThread) {
+		AtomicReference<@Nullable Term> newest = this.pendingMetadata;
+		if (newest.getAndSet(metadata) != null) {
 			return;
 		}
 		boolean queued = false;
 		try {
-			listenerThread.tell((listener) -> {
-				Term heard = newest.getAndSet(null);
-				if (heard != null) {
-					listener.metadataReceived(node, heard);
+			listenerThread.submit((listener) -> {
+				Term latest = newest.getAndSet(null);
+				if (latest != null) {
+					listener.metadataReceived(node, latest);
 				}
 			});
 			queued = true;
@@ -151,16 +151,16 @@ final class LinkSlot {
 	 */
 	void removeLink(String reason, ListenerThread listenerThread) {
 		Link removed = this.link;
-		if (removed != null && this.announced) {
-			listenerThread.tell((listener) -> listener.linkDown(removed.name(), reason));
+		if (removed != null && this.reported) {
+			listenerThread.submit((listener) -> listener.linkDown(removed.name(), reason));
 		}
-		if (removed != null && this.answerOwed) {
-			listenerThread.tell((listener) -> listener.connectFailed(removed.name(), reason));
+		if (removed != null && this.outcomePending) {
+			listenerThread.submit((listener) -> listener.connectFailed(removed.name(), reason));
 		}
-		this.answerOwed = false;
+		this.outcomePending = false;
 		this.link = null;
-		this.introduction = new AtomicReference<>();
-		this.announced = false;
+		this.pendingMetadata = new AtomicReference<>();
+		this.reported = false;
 	}
 
 	void endDial() {

@@ -41,17 +41,17 @@ final class LinkSlots {
 	 * Wait until a peer's slot is no longer blocked or the timeout expires, then run an
 	 * action on it.
 	 * @param peer the node
-	 * @param heldUp tests whether to keep waiting
+	 * @param blocked tests whether to keep waiting
 	 * @param nanos the maximum wait, in nanoseconds
 	 * @param action the action to run
 	 * @return the action's result
 	 */
-	<T, X extends Exception> T with(NodeName peer, Predicate<LinkSlot> heldUp, long nanos,
+	<T, X extends Exception> T with(NodeName peer, Predicate<LinkSlot> blocked, long nanos,
 			Action<LinkSlot, T, X> action) throws X, InterruptedException {
 		this.lock.lockInterruptibly();
 		try {
 			long left = nanos;
-			while (run(peer, heldUp::test) && left > 0) {
+			while (run(peer, blocked::test) && left > 0) {
 				left = this.changed.awaitNanos(left);
 			}
 			return run(peer, action);

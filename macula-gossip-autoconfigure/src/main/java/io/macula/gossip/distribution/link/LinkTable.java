@@ -31,7 +31,7 @@ public final class LinkTable {
 	 * The limit on each wait of an outgoing attempt for an incoming handshake. Without
 	 * it, anyone who claims the peer's name could block the attempt.
 	 */
-	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+	private static final long INCOMING_HANDSHAKE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/**
 	 * The total time that peers have to read their last responses on shutdown.
@@ -87,7 +87,7 @@ public final class LinkTable {
 		return this.slots.with(dial.peer(), (slot) -> {
 			if (this.closed || slot.link != null || (slot.dial != null && !slot.dial.isOver())) {
 				// A link that is about to be removed must also report an outcome
-				slot.answerOwed |= slot.link != null && (!slot.announced || !slot.link.isOpen());
+				slot.outcomePending |= slot.link != null && (!slot.reported || !slot.link.isOpen());
 				return false;
 			}
 			slot.endDial();
@@ -103,7 +103,7 @@ public final class LinkTable {
 	 * @return whether the attempt continues
 	 */
 	public boolean begin(Dial dial) throws InterruptedException {
-		return this.slots.with(dial.peer(), (slot) -> slot.isHeldUp(dial), PATIENCE_NANOS,
+		return this.slots.with(dial.peer(), (slot) -> slot.isBlocked(dial), INCOMING_HANDSHAKE_WAIT_NANOS,
 				(slot) -> slot.begin(dial, this.clock.getAsLong()));
 	}
 
@@ -115,10 +115,10 @@ public final class LinkTable {
 	 * @param peer the peer's handshake details
 	 * @throws HandshakeException if the attempt was ended
 	 */
-	public void prove(Dial dial, HandshakeNode peer) throws HandshakeException, InterruptedException {
-		boolean proves = this.slots.with(dial.peer(), (slot) -> slot.mayNotProve(dial, peer, this.self), PATIENCE_NANOS,
-				(slot) -> slot.dial == dial && dial.prove(this.clock.getAsLong()));
-		if (!proves) {
+	public void beginAuthentication(Dial dial, HandshakeNode peer) throws HandshakeException, InterruptedException {
+		boolean proceeds = this.slots.with(dial.peer(), (slot) -> slot.mustDelayAuthentication(dial, peer, this.self), INCOMING_HANDSHAKE_WAIT_NANOS,
+				(slot) -> slot.dial == dial && dial.beginAuthentication(this.clock.getAsLong()));
+		if (!proceeds) {
 			throw alreadyConnected();
 		}
 	}
@@ -132,8 +132,8 @@ public final class LinkTable {
 	 * Record that an attempt has closed its connection and will reconnect.
 	 * @param dial the attempt
 	 */
-	public void pause(Dial dial) {
-		this.slots.with(dial.peer(), (slot) -> dial.pause());
+	public void restart(Dial dial) {
+		this.slots.with(dial.peer(), (slot) -> dial.restart());
 	}
 
 	/**
@@ -141,7 +141,7 @@ public final class LinkTable {
 	 * @param dial the attempt
 	 */
 	public void yield(Dial dial) {
-		this.slots.with(dial.peer(), (slot) -> dial.giveWay());
+		this.slots.with(dial.peer(), (slot) -> dial.yieldToPeer());
 	}
 
 	/**
@@ -168,7 +168,7 @@ public final class LinkTable {
 		boolean dropped = slot.dial == dial;
 		if (dropped) {
 			slot.endDial();
-			this.listener.tell((listener) -> listener.connectFailed(dial.peer(), reason));
+			this.listener.submit((listener) -> listener.connectFailed(dial.peer(), reason));
 		}
 		return dropped;
 	}
@@ -176,11 +176,11 @@ public final class LinkTable {
 	/**
 	 * Register an incoming connection that is not yet authenticated, and choose its
 	 * handshake status.
-	 * @param acceptance the incoming connection
+	 * @param handshake the incoming connection
 	 * @return {@code OK}, {@code OK_SIMULTANEOUS}, {@code NOK} or {@code ALIVE}
 	 */
-	public HandshakeStatus arrive(IncomingHandshake acceptance) {
-		return this.slots.with(acceptance.peer(), (slot) -> slot.arrive(acceptance, this.self, this.clock.getAsLong()));
+	public HandshakeStatus registerIncoming(IncomingHandshake handshake) {
+		return this.slots.with(handshake.peer(), (slot) -> slot.registerIncoming(handshake, this.self, this.clock.getAsLong()));
 	}
 
 	/**
@@ -192,10 +192,10 @@ public final class LinkTable {
 
 	/**
 	 * Record that an incoming handshake has ended.
-	 * @param acceptance the connection
+	 * @param handshake the connection
 	 */
-	public void leave(IncomingHandshake acceptance) {
-		this.slots.with(acceptance.peer(), (slot) -> slot.accepting.remove(acceptance));
+	public void unregisterIncoming(IncomingHandshake handshake) {
+		this.slots.with(handshake.peer(), (slot) -> slot.accepting.remove(handshake));
 		this.slots.changed();
 	}
 
@@ -215,21 +215,21 @@ public final class LinkTable {
 	 * Make an accepted link the current link to its node. Call this before acknowledging
 	 * it to the peer or reporting it.
 	 * @param link the link
-	 * @param acceptance the incoming connection that established it
+	 * @param handshake the incoming connection that established it
 	 * @throws HandshakeException if a link exists other than the one that it may replace
 	 */
-	public void claim(Link link, IncomingHandshake acceptance) throws HandshakeException {
-		claim(link, (slot) -> slot.isFreeFor(acceptance, link.peer(), this.self, this.clock.getAsLong()));
+	public void claim(Link link, IncomingHandshake handshake) throws HandshakeException {
+		claim(link, (slot) -> slot.isFreeFor(handshake, link.peer(), this.self, this.clock.getAsLong()));
 	}
 
 	private void claim(Link link, Predicate<LinkSlot> free) throws HandshakeException {
 		Optional<Link> old = this.slots.with(link.name(), (slot) -> {
-			String objection = this.closed ? "this node is stopping" : objection(link.name());
-			if (objection == null && link.cookie().isWellKnown()) {
-				objection = objection(link.name(), link.remote());
+			String rejectionReason = this.closed ? "this node is stopping" : rejectionReason(link.name());
+			if (rejectionReason == null && link.cookie().isWellKnown()) {
+				rejectionReason = rejectionReason(link.name(), link.remote());
 			}
-			if (objection != null) {
-				throw new HandshakeException(this.closed ? Reason.CLOSED : Reason.NOT_ALLOWED, objection);
+			if (rejectionReason != null) {
+				throw new HandshakeException(this.closed ? Reason.CLOSED : Reason.NOT_ALLOWED, rejectionReason);
 			}
 			if (!free.test(slot)) {
 				throw alreadyConnected();
@@ -237,7 +237,7 @@ public final class LinkTable {
 			Optional<Link> replaced = Optional.ofNullable(slot.link);
 			slot.removeLink(REPLACED, this.listener);
 			slot.link = link;
-			slot.answerOwed = slot.dial != null;
+			slot.outcomePending = slot.dial != null;
 			slot.endDial();
 			return replaced;
 		});
@@ -248,15 +248,15 @@ public final class LinkTable {
 	/**
 	 * Report a link to the listener, once both nodes consider it established.
 	 */
-	public void announce(Link link) {
+	public void reportUp(Link link) {
 		this.slots.with(link.name(), (slot) -> {
-			boolean tells = slot.link == link && !slot.announced;
-			if (tells) {
-				slot.announced = true;
-				slot.answerOwed = false;
-				this.listener.tellUp(link);
+			boolean reports = slot.link == link && !slot.reported;
+			if (reports) {
+				slot.reported = true;
+				slot.outcomePending = false;
+				this.listener.submitLinkUp(link);
 			}
-			return tells;
+			return reports;
 		});
 	}
 
@@ -264,15 +264,15 @@ public final class LinkTable {
 	 * Pass a peer's metadata to the listener. Updates are coalesced, so a link has at
 	 * most one in the listener's queue.
 	 * @param link the link that received the metadata
-	 * @param introduction the metadata
+	 * @param metadata the metadata
 	 */
-	public void introduce(Link link, Term introduction) {
+	public void reportMetadata(Link link, Term metadata) {
 		this.slots.with(link.name(), (slot) -> {
-			boolean tells = slot.link == link && slot.announced;
-			if (tells) {
-				slot.introduce(link.name(), introduction, this.listener);
+			boolean reports = slot.link == link && slot.reported;
+			if (reports) {
+				slot.reportMetadata(link.name(), metadata, this.listener);
 			}
-			return tells;
+			return reports;
 		});
 	}
 
@@ -281,13 +281,13 @@ public final class LinkTable {
 	 * been replaced.
 	 * @param link the link that was probed
 	 */
-	public void answered(Link link) {
+	public void reportProbeAnswered(Link link) {
 		this.slots.with(link.name(), (slot) -> {
-			boolean tells = slot.link == link && slot.announced;
-			if (tells) {
-				this.listener.tell((listener) -> listener.probeAnswered(link.name()));
+			boolean reports = slot.link == link && slot.reported;
+			if (reports) {
+				this.listener.submit((listener) -> listener.probeAnswered(link.name()));
 			}
-			return tells;
+			return reports;
 		});
 	}
 
@@ -316,7 +316,7 @@ public final class LinkTable {
 	/**
 	 * Return why a link to a node must be refused, or {@code null} if it is allowed.
 	 */
-	public @Nullable String objection(NodeName node) {
+	public @Nullable String rejectionReason(NodeName node) {
 		if (this.slots.hasLinks(this.maxLinks, (link) -> true) && link(node) == null) {
 			return "this node has reached its limit of %d links (macula.gossip.max-nodes)".formatted(this.maxLinks);
 		}
@@ -331,7 +331,7 @@ public final class LinkTable {
 	 */
 	public List<Link> links() {
 		return this.slots.withAll((slots) -> slots.stream()
-			.filter((slot) -> slot.announced)
+			.filter((slot) -> slot.reported)
 			.flatMap((slot) -> Stream.ofNullable(slot.link))
 			.toList());
 	}
@@ -350,7 +350,7 @@ public final class LinkTable {
 		this.slots.changed();
 		finish(links, reason);
 		// This node may be stopping because its address has changed
-		release(links.stream().filter(Link::isCutOff).toList(), reason);
+		release(links.stream().filter(Link::hasLostLocalAddress).toList(), reason);
 		boolean interrupted = false;
 		long left = CLOSE_TIMEOUT_NANOS;
 		long before = System.nanoTime();
@@ -369,7 +369,7 @@ public final class LinkTable {
 	}
 
 	private static void finish(List<Link> links, String reason) {
-		links.stream().filter(Link::isWritten).forEach((link) -> link.finish(reason));
+		links.stream().filter(Link::isFlushed).forEach((link) -> link.finish(reason));
 	}
 
 	private static void release(List<Link> links, String reason) {
@@ -381,7 +381,7 @@ public final class LinkTable {
 	 * Return why a link that uses a publicly known cookie must be refused under the
 	 * per-host limit, or {@code null} if it is allowed.
 	 */
-	public @Nullable String objection(NodeName node, InetAddress host) {
+	public @Nullable String rejectionReason(NodeName node, InetAddress host) {
 		boolean full = this.slots.hasLinks(this.maxPerHost,
 				(link) -> link.cookie().isWellKnown() && link.remote().equals(host));
 		return (full && link(node) == null)

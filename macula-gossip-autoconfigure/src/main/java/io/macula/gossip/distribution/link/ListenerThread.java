@@ -27,7 +27,7 @@ public final class ListenerThread implements EpmdListener {
 	private static final Consumer<DistributionListener> END = (listener) -> {
 	};
 
-	private final BlockingQueue<Consumer<DistributionListener>> news = new LinkedBlockingQueue<>();
+	private final BlockingQueue<Consumer<DistributionListener>> events = new LinkedBlockingQueue<>();
 
 	private final DistributionListener listener;
 
@@ -46,8 +46,8 @@ public final class ListenerThread implements EpmdListener {
 	 * Queue an event for the listener without blocking.
 	 * @param event the callback to invoke on the listener
 	 */
-	public void tell(Consumer<DistributionListener> event) {
-		this.news.add(event);
+	public void submit(Consumer<DistributionListener> event) {
+		this.events.add(event);
 	}
 
 	/**
@@ -55,19 +55,19 @@ public final class ListenerThread implements EpmdListener {
 	 * otherwise it would stay open forever while its node is never reported as up.
 	 * @param link the link
 	 */
-	void tellUp(Link link) {
+	void submitLinkUp(Link link) {
 		NodeLink up = link.toNodeLink();
-		tell((listener) -> {
-			boolean told = false;
+		submit((listener) -> {
+			boolean delivered = false;
 			try {
 				listener.linkUp(up);
-				told = true;
+				delivered = true;
 			}
 			finally {
-				if (!told) {
+				if (!delivered) {
 					String reason = "this node failed to register the link";
 					link.close(reason);
-					tell((again) -> again.connectFailed(up.node(), reason));
+					submit((again) -> again.connectFailed(up.node(), reason));
 				}
 			}
 		});
@@ -75,7 +75,7 @@ public final class ListenerThread implements EpmdListener {
 
 	@Override
 	public void registered(long creation) {
-		tell(DistributionListener::registered);
+		submit(DistributionListener::registered);
 	}
 
 	@Override
@@ -85,7 +85,7 @@ public final class ListenerThread implements EpmdListener {
 
 	@Override
 	public void failed(String reason, boolean nameRefused) {
-		tell((listener) -> listener.notRegistered(reason, nameRefused));
+		submit((listener) -> listener.notRegistered(reason, nameRefused));
 	}
 
 	/**
@@ -93,7 +93,7 @@ public final class ListenerThread implements EpmdListener {
 	 * when called by the listener itself.
 	 */
 	public void close() {
-		this.news.add(END);
+		this.events.add(END);
 		Thread thread = this.thread;
 		if (thread == null || thread == Thread.currentThread()) {
 			return;
@@ -110,7 +110,7 @@ public final class ListenerThread implements EpmdListener {
 		boolean ended = false;
 		while (!ended) {
 			try {
-				Consumer<DistributionListener> event = this.news.take();
+				Consumer<DistributionListener> event = this.events.take();
 				ended = event == END;
 				event.accept(this.listener);
 			}

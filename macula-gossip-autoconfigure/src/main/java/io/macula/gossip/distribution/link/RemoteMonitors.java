@@ -21,9 +21,9 @@ public final class RemoteMonitors {
 
 	private static final int LIMIT = 10_000;
 
-	private final Map<ReferenceTerm, Watch> monitors = new HashMap<>();
+	private final Map<ReferenceTerm, Monitor> monitors = new HashMap<>();
 
-	private final Set<Tie> ties = new HashSet<>();
+	private final Set<ProcessLink> processLinks = new HashSet<>();
 
 	/**
 	 * Register a monitor.
@@ -37,21 +37,21 @@ public final class RemoteMonitors {
 		if (this.monitors.size() >= LIMIT) {
 			return false;
 		}
-		this.monitors.put(reference, new Watch(watched, watcher, process));
+		this.monitors.put(reference, new Monitor(watched, watcher, process));
 		return true;
 	}
 
-	public synchronized @Nullable Watch demonitor(ReferenceTerm reference) {
+	public synchronized @Nullable Monitor demonitor(ReferenceTerm reference) {
 		return this.monitors.remove(reference);
 	}
 
-	public synchronized boolean link(PidTerm ours, PidTerm theirs) {
-		Tie tie = new Tie(ours, theirs);
-		return this.ties.contains(tie) || (this.ties.size() < LIMIT && this.ties.add(tie));
+	public synchronized boolean link(PidTerm local, PidTerm remote) {
+		ProcessLink processLink = new ProcessLink(local, remote);
+		return this.processLinks.contains(processLink) || (this.processLinks.size() < LIMIT && this.processLinks.add(processLink));
 	}
 
-	public synchronized boolean unlink(PidTerm ours, PidTerm theirs) {
-		return this.ties.remove(new Tie(ours, theirs));
+	public synchronized boolean unlink(PidTerm local, PidTerm remote) {
+		return this.processLinks.remove(new ProcessLink(local, remote));
 	}
 
 	/**
@@ -63,12 +63,12 @@ public final class RemoteMonitors {
 	public synchronized List<byte[]> end(long process, Term reason) {
 		List<byte[]> frames = new ArrayList<>();
 		this.monitors.entrySet().removeIf((entry) -> {
-			Watch watch = entry.getValue();
-			return watch.process() == process
-					&& frames.add(Frames.monitorExit(watch.watched(), watch.watcher(), entry.getKey(), reason));
+			Monitor existing = entry.getValue();
+			return existing.process() == process
+					&& frames.add(Frames.monitorExit(existing.watched(), existing.watcher(), entry.getKey(), reason));
 		});
-		this.ties
-			.removeIf((tie) -> tie.ours().id() == process && frames.add(Frames.exit(tie.ours(), tie.theirs(), reason)));
+		this.processLinks
+			.removeIf((processLink) -> processLink.local().id() == process && frames.add(Frames.exit(processLink.local(), processLink.remote(), reason)));
 		return frames;
 	}
 
@@ -79,17 +79,17 @@ public final class RemoteMonitors {
 	 * @param watcher the remote process
 	 * @param process the number of the local process
 	 */
-	public record Watch(Term watched, PidTerm watcher, long process) {
+	public record Monitor(Term watched, PidTerm watcher, long process) {
 
 	}
 
 	/**
 	 * A link between two processes.
 	 *
-	 * @param ours the local process
-	 * @param theirs the remote process
+	 * @param local the local process
+	 * @param remote the remote process
 	 */
-	private record Tie(PidTerm ours, PidTerm theirs) {
+	private record ProcessLink(PidTerm local, PidTerm remote) {
 
 	}
 

@@ -19,16 +19,16 @@ final class TlsHandshake {
 	/**
 	 * Perform the handshake. Blocks until it completes or the TCP socket is closed.
 	 * @param tls the TLS settings
-	 * @param carrier the underlying TCP socket
+	 * @param tcpSocket the underlying TCP socket
 	 * @param client whether this node initiated the connection
 	 * @param host the peer's host name
 	 * @return the TLS socket
 	 * @throws IOException if the handshake fails
 	 */
-	static SSLSocket run(LinkTls tls, Socket carrier, boolean client, String host) throws IOException {
+	static SSLSocket run(LinkTls tls, Socket tcpSocket, boolean client, String host) throws IOException {
 		SSLSocket socket = (SSLSocket) tls.context()
 			.getSocketFactory()
-			.createSocket(carrier, host, carrier.getPort(), true);
+			.createSocket(tcpSocket, host, tcpSocket.getPort(), true);
 		SSLParameters parameters = socket.getSSLParameters();
 		if (!tls.protocols().isEmpty()) {
 			parameters.setProtocols(tls.protocols().toArray(String[]::new));

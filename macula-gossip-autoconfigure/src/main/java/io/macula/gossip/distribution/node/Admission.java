@@ -117,12 +117,12 @@ final class Admission {
 		IncomingHandshake acceptance = new IncomingHandshake(peer.name());
 		Link link = null;
 		try {
-			String rejectionReason = connection.objection(peer.name().host());
+			String rejectionReason = connection.rejectionReason(peer.name().host());
 			rejectionReason = (rejectionReason != null) ? rejectionReason : rejectionReason(peer, connection);
 			if (rejectionReason != null) {
 				throw handshake.refuse(rejectionReason);
 			}
-			HandshakeStatus status = this.table.arrive(acceptance);
+			HandshakeStatus status = this.table.registerIncoming(acceptance);
 			handshake.answer(status);
 			Authentication proof = handshake.challenge();
 			if (!this.settings.open() && proof.cookie().isWellKnown()) {
@@ -143,8 +143,8 @@ final class Admission {
 			this.table.claim(link, acceptance);
 			handshake.confirm(proof);
 			timeout.cancel(false);
-			this.table.leave(acceptance);
-			this.table.announce(link);
+			this.table.unregisterIncoming(acceptance);
+			this.table.reportUp(link);
 			link.start(this.settings.threads());
 		}
 		catch (IOException | InterruptedException | RuntimeException | Error ex) {
@@ -153,10 +153,10 @@ final class Admission {
 			if (link != null) {
 				link.close(message);
 			}
-			this.table.leave(acceptance);
+			this.table.unregisterIncoming(acceptance);
 			if (ex instanceof HandshakeException failure && !isExpected(failure.getReason())) {
 				this.listener
-					.tell((listener) -> listener.refused(peer.name(), connection.remote(), failure.getReason(), message));
+					.submit((listener) -> listener.refused(peer.name(), connection.remote(), failure.getReason(), message));
 			}
 			throw ex;
 		}
@@ -174,9 +174,9 @@ final class Admission {
 	 */
 	private @Nullable String rejectionReason(HandshakeNode peer, Connection connection)
 			throws IOException, InterruptedException {
-		String rejectionReason = this.table.objection(peer.name());
+		String rejectionReason = this.table.rejectionReason(peer.name());
 		if (rejectionReason == null && this.settings.open()) {
-			rejectionReason = this.table.objection(peer.name(), connection.remote());
+			rejectionReason = this.table.rejectionReason(peer.name(), connection.remote());
 			rejectionReason = (rejectionReason != null) ? rejectionReason : this.names.rejectionReason(peer.name(), connection.remote());
 		}
 		Link sameNameLink = this.table.link(peer.name());

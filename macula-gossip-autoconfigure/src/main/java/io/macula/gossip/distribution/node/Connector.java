@@ -80,12 +80,12 @@ final class Connector {
 				if (ex.getReason() != Reason.WRONG_COOKIE) {
 					throw refusal;
 				}
-				this.table.pause(dial);
+				this.table.restart(dial);
 			}
 			catch (ConnectException ex) {
 				throw new IOException(messagePrefix
 						+ "connection refused at the port that %s gave. Likely causes: 1) "
-							.formatted(dial.isPortTold() ? "the node" : "EPMD")
+							.formatted(dial.isPortAdvertised() ? "the node" : "EPMD")
 						+ TRANSLATED + "; 2) a firewall rejects it; 3) the node is stopping", ex);
 			}
 			catch (SocketException ex) {
@@ -107,11 +107,11 @@ final class Connector {
 
 	private void attempt(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline, Cookie cookie)
 			throws IOException, InterruptedException {
-		Socket socket = Sockets.connect(address, deadline.remainingMillis(), dial::use);
+		Socket socket = Sockets.connect(address, deadline.remainingMillis(), dial::setSocket);
 		@Nullable Closeable unused = socket;
 		try {
 			Connection connection = Connection.dialled(socket, this.settings.links().tls(), dial.peer().host());
-			String objection = this.table.objection(dial.peer());
+			String objection = this.table.rejectionReason(dial.peer());
 			if (objection != null) {
 				throw new HandshakeException(Reason.NOT_ALLOWED, objection);
 			}
@@ -123,7 +123,7 @@ final class Connector {
 				Link link = new Link(peer, cookie, connection, this.settings, this.receiver);
 				this.table.claim(link, dial);
 				unused = () -> link.close("the link could not be started");
-				this.table.announce(link);
+				this.table.reportUp(link);
 				link.start(this.settings.threads());
 				unused = null;
 			}
@@ -147,7 +147,7 @@ final class Connector {
 			}
 			Challenge challenge = handshake.readChallenge();
 			dial.check(challenge.node());
-			this.table.prove(dial, challenge.node());
+			this.table.beginAuthentication(dial, challenge.node());
 			handshake.authenticate(challenge, cookie);
 			return challenge.node();
 		}

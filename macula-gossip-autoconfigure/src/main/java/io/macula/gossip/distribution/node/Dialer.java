@@ -183,7 +183,7 @@ final class Dialer {
 	private boolean run(Dial dial) {
 		Deadline deadline = Deadline.after(this.settings.links().getConnectTimeout());
 		try {
-			dial.limit(this.timer.schedule(() -> timedOut(dial, deadline), deadline.limit().toNanos(),
+			dial.setTimeout(this.timer.schedule(() -> timedOut(dial, deadline), deadline.limit().toNanos(),
 					TimeUnit.NANOSECONDS));
 			connect(dial, this.self, deadline);
 		}
@@ -221,7 +221,7 @@ final class Dialer {
 	private void yieldToIncoming(Dial dial, String reason) {
 		this.table.yield(dial);
 		try {
-			dial.limit(this.timer.schedule(() -> this.table.expire(dial, reason), YIELD_NANOS, TimeUnit.NANOSECONDS));
+			dial.setTimeout(this.timer.schedule(() -> this.table.expire(dial, reason), YIELD_NANOS, TimeUnit.NANOSECONDS));
 		}
 		catch (RejectedExecutionException ex) {
 			// This node is stopping

@@ -206,7 +206,7 @@ public final class DistributionNode implements LinkLayer {
 		}
 		this.prober.probe(link, this.settings.links().getTickTime()).thenAccept((alive) -> {
 			if (alive) {
-				this.table.answered(link);
+				this.table.reportProbeAnswered(link);
 			}
 		});
 		return true;
@@ -290,7 +290,7 @@ public final class DistributionNode implements LinkLayer {
 		if (mailbox != null) {
 			for (Link link : this.table.links()) {
 				// Queue the exit signal behind the process's responses, if there is room
-				link.watches().end(mailbox.process(), AtomTerm.of("normal")).forEach((frame) -> sendExitSignal(link, frame));
+				link.remoteMonitors().end(mailbox.process(), AtomTerm.of("normal")).forEach((frame) -> sendExitSignal(link, frame));
 			}
 			mailbox.reportDropped();
 		}
@@ -308,7 +308,7 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	private static void sendExitSignal(Link link, byte[] frame) {
-		if (!link.sendAnswer(frame)) {
+		if (!link.sendReply(frame)) {
 			link.sendControl(frame);
 		}
 	}

@@ -130,7 +130,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 	}
 
 	@Override
-	public void received(Link link, ByteBuffer frame, ByteBudget.Share reservation) throws IOException {
+	public void received(Link link, ByteBuffer frame, ByteBudget.Reservation reservation) throws IOException {
 		try {
 			receive(link, ControlMessage.read(frame, this.controls), reservation);
 		}
@@ -164,7 +164,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 		}
 	}
 
-	private void receive(Link link, ControlMessage message, ByteBudget.Share reservation) throws IOException {
+	private void receive(Link link, ControlMessage message, ByteBudget.Reservation reservation) throws IOException {
 		Term target = message.target();
 		if (target != null) {
 			send(link, target, message, reservation);
@@ -177,15 +177,15 @@ public final class ControlMessageHandler implements LinkReceiver {
 	private void receiveSignal(Link link, ControlMessage message) throws IOException {
 		switch (message.operation()) {
 			case Operation.MONITOR_P -> monitor(link, message.pid(1), message.get(2), message.reference(3));
-			case Operation.DEMONITOR_P -> link.watches().demonitor(message.reference(3));
+			case Operation.DEMONITOR_P -> link.remoteMonitors().demonitor(message.reference(3));
 			case Operation.MONITOR_P_EXIT -> this.calls.ended(link, message.reference(3), message.get(4));
 			case Operation.PAYLOAD_MONITOR_P_EXIT -> this.calls.ended(link, message.reference(3), reason(message));
 			case Operation.LINK -> link(link, message.pid(1), message.pid(2));
 			case Operation.UNLINK, Operation.EXIT, Operation.EXIT_TT, Operation.PAYLOAD_EXIT,
 					Operation.PAYLOAD_EXIT_TT ->
-				link.watches().unlink(message.pid(2), message.pid(1));
+				link.remoteMonitors().unlink(message.pid(2), message.pid(1));
 			case Operation.UNLINK_ID -> {
-				link.watches().unlink(message.pid(3), message.pid(2));
+				link.remoteMonitors().unlink(message.pid(3), message.pid(2));
 				link.sendControl(Frames.unlinkAck(message.get(1), message.pid(3), message.pid(2)));
 			}
 			case Operation.SPAWN_REQUEST, Operation.SPAWN_REQUEST_TT ->
@@ -199,7 +199,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 	}
 
 	// Messages for unknown processes are not decoded; a caller is notified by its monitor
-	private void send(Link link, Term target, ControlMessage control, ByteBudget.Share reservation) throws IOException {
+	private void send(Link link, Term target, ControlMessage control, ByteBudget.Reservation reservation) throws IOException {
 		boolean global = target.equals(GLOBAL_NAME_SERVER);
 		if (this.processes.process(target) == 0 && !global) {
 			return;
@@ -211,7 +211,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 				: bytes;
 		// Metadata is not counted, because only the latest message of each link is kept
 		boolean counted = mailbox != null && !mailbox.name().equals(ReservedNames.METADATA);
-		if ((counted || worstCaseBytes > IncomingFrames.OWN_BYTES) && !reservation.raise(worstCaseBytes)) {
+		if ((counted || worstCaseBytes > IncomingFrames.PER_LINK_BYTES) && !reservation.raise(worstCaseBytes)) {
 			drop(link, target, control, SYSTEM_LIMIT,
 					"the memory limit for incoming messages leaves no room for %d bytes".formatted(bytes));
 			return;
@@ -293,7 +293,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 	}
 
 	private void global(Link link, Term message) {
-		Term answer = GlobalNames.answer(message, this.calls.self().node());
+		Term answer = GlobalNames.replyTo(message, this.calls.self().node());
 		if (answer != null) {
 			link.sendControl(Frames.sendToName(this.calls.self(), GlobalNames.SERVER, answer));
 		}
@@ -311,7 +311,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 			this.delivery.refuse(link, call, NOPROC);
 		}
 		else if (call.request() instanceof TupleTerm request && request.size() == 2 && request.get(0).equals(IS_AUTH)) {
-			link.sendControl(call.answer(this.processes.netKernel(), YES, link.peer()));
+			link.sendControl(call.replyFrame(this.processes.netKernel(), YES, link.peer()));
 		}
 		else {
 			this.delivery.refuse(link, call, AtomTerm.of("notsup"));
@@ -320,16 +320,16 @@ public final class ControlMessageHandler implements LinkReceiver {
 
 	private void monitor(Link link, PidTerm watcher, Term watched, ReferenceTerm reference) {
 		long process = this.processes.process(watched);
-		boolean monitored = process != 0 && link.watches().monitor(reference, watched, watcher, process);
+		boolean monitored = process != 0 && link.remoteMonitors().monitor(reference, watched, watcher, process);
 		// Check again: the process may have exited before the monitor was registered
-		if (!monitored || (this.processes.process(watched) != process && link.watches().demonitor(reference) != null)) {
+		if (!monitored || (this.processes.process(watched) != process && link.remoteMonitors().demonitor(reference) != null)) {
 			link.sendControl(Frames.monitorExit(watched, watcher, reference, NOPROC));
 		}
 	}
 
 	private void link(Link link, PidTerm theirs, PidTerm ours) {
-		boolean linked = this.processes.process(ours) != 0 && link.watches().link(ours, theirs);
-		if (!linked || (this.processes.process(ours) == 0 && link.watches().unlink(ours, theirs))) {
+		boolean linked = this.processes.process(ours) != 0 && link.remoteMonitors().link(ours, theirs);
+		if (!linked || (this.processes.process(ours) == 0 && link.remoteMonitors().unlink(ours, theirs))) {
 			link.sendControl(Frames.exit(ours, theirs, NOPROC));
 		}
 	}

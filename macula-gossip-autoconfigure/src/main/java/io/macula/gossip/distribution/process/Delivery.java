@@ -63,13 +63,13 @@ public final class Delivery {
 	 * @param message the message
 	 * @param reservation its memory reservation, which is taken over while it is queued
 	 */
-	void deliver(Link link, Mailbox mailbox, Term message, ByteBudget.Share reservation) {
+	void deliver(Link link, Mailbox mailbox, Term message, ByteBudget.Reservation reservation) {
 		GenCall call = GenCall.read(message);
 		if (call == null && mailbox.name().equals(ReservedNames.METADATA)) {
-			this.table.introduce(link, message(link, message, null, true).body());
+			this.table.reportMetadata(link, message(link, message, null, true).body());
 			return;
 		}
-		ByteBudget.Share held = reservation.handOver();
+		ByteBudget.Reservation held = reservation.handOver();
 		mailbox.post(link.name(), new Mailbox.Delivery() {
 
 			@Override
@@ -88,7 +88,7 @@ public final class Delivery {
 		});
 	}
 
-	private void handle(Link link, Mailbox mailbox, Term message, @Nullable GenCall call, ByteBudget.Share reservation) {
+	private void handle(Link link, Mailbox mailbox, Term message, @Nullable GenCall call, ByteBudget.Reservation reservation) {
 		try (reservation) {
 			if (mailbox.handler().isStopped()) {
 				if (call != null) {
@@ -101,7 +101,7 @@ public final class Delivery {
 				.handle(message(link, message, call, replyLink != null && replyLink.peer().supportsTypedMessages()));
 			if (call != null && replyLink != null) {
 				PidTerm self = this.identifiers.pid(mailbox.process());
-				if (!replyLink.sendAnswer(call.answer(self, (reply != null) ? reply : AtomTerm.UNDEFINED, replyLink.peer()))) {
+				if (!replyLink.sendReply(call.replyFrame(self, (reply != null) ? reply : AtomTerm.UNDEFINED, replyLink.peer()))) {
 					refuse(link, call, ControlMessageHandler.SYSTEM_LIMIT);
 				}
 			}
@@ -145,7 +145,7 @@ public final class Delivery {
 	 */
 	void refuse(Link link, GenCall call, Term reason) {
 		ReferenceTerm reference = call.monitor();
-		RemoteMonitors.Watch watch = (reference != null) ? link.watches().demonitor(reference) : null;
+		RemoteMonitors.Monitor watch = (reference != null) ? link.remoteMonitors().demonitor(reference) : null;
 		if (reference != null && watch != null) {
 			link.sendControl(Frames.monitorExit(watch.watched(), watch.watcher(), reference, reason));
 		}

@@ -50,11 +50,11 @@ public final class DroppedMessages {
 	}
 
 	void began(String process, int waiting, NodeName from) {
-		this.listener.tell((listener) -> listener.droppingBegan(process, waiting, from));
+		this.listener.submit((listener) -> listener.droppingBegan(process, waiting, from));
 	}
 
 	void ended(String process, long count) {
-		this.listener.tell((listener) -> listener.droppingEnded(process, count));
+		this.listener.submit((listener) -> listener.droppingEnded(process, count));
 	}
 
 }

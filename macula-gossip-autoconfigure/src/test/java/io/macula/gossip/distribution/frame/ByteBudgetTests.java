@@ -17,9 +17,9 @@ class ByteBudgetTests {
 
 	private final ByteBudget budget = new ByteBudget(10);
 
-	private final ByteBudget.Share one = this.budget.account().share();
+	private final ByteBudget.Reservation one = this.budget.account().newReservation();
 
-	private final ByteBudget.Share other = this.budget.account().share();
+	private final ByteBudget.Reservation other = this.budget.account().newReservation();
 
 	@Test
 	void shouldHoldNoMoreThanThereIs() throws Exception {
@@ -36,7 +36,7 @@ class ByteBudgetTests {
 	@Test
 	void shouldGiveBackOnceAndByWhoHasItLast() {
 		this.one.raise(7);
-		ByteBudget.Share last = this.one.handOver();
+		ByteBudget.Reservation last = this.one.handOver();
 		this.one.close();
 		assertThat(this.budget.held()).isEqualTo(7);
 		last.close();
@@ -56,8 +56,8 @@ class ByteBudgetTests {
 	@Test
 	void whatSomebodyHoldsCountsTwiceWhenHeWantsMore() throws Exception {
 		ByteBudget.Account greedy = this.budget.account();
-		assertThat(greedy.share().raise(4)).isTrue();
-		ByteBudget.Share second = greedy.share();
+		assertThat(greedy.newReservation().raise(4)).isTrue();
+		ByteBudget.Reservation second = greedy.newReservation();
 		assertThat(second.resize(3, 1)).isFalse();
 		assertThat(second.resize(2, 0)).isTrue();
 		assertThat(this.budget.refusals()).isOne();

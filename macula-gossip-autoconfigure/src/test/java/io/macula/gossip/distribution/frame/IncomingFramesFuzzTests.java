@@ -49,7 +49,7 @@ class IncomingFramesFuzzTests {
 		return messages;
 	}
 
-	private static void read(byte[] bytes, boolean inFragments, IncomingFrames.Taker taker) {
+	private static void read(byte[] bytes, boolean inFragments, IncomingFrames.MessageConsumer taker) {
 		ByteBudget memory = new ByteBudget(1 << 30);
 		try (IncomingFrames frames = new IncomingFrames(new ByteArrayInputStream(bytes), MOST_BYTES,
 				Duration.ofMinutes(1), memory, (beginning, reason) -> {

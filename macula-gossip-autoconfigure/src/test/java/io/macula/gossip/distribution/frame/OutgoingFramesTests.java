@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Timeout(30)
 class OutgoingFramesTests {
 
-	private static final int FRAME = OutgoingFrames.FRAME_BYTES;
+	private static final int FRAME = OutgoingFrames.FRAME_OVERHEAD_BYTES;
 
 	private static final long LONG = TimeUnit.SECONDS.toNanos(20);
 
@@ -82,8 +82,8 @@ class OutgoingFramesTests {
 		for (byte i = 0; i < 8; i++) {
 			assertThat(frames.offer(new byte[] { i })).isTrue();
 		}
-		assertThat(frames.offerAnswer(new byte[] { 8 })).isTrue();
-		assertThat(frames.offerAnswer(new byte[] { 9 })).as("one eighth more").isFalse();
+		assertThat(frames.offerReply(new byte[] { 8 })).isTrue();
+		assertThat(frames.offerReply(new byte[] { 9 })).as("one eighth more").isFalse();
 		assertThat(frames.offer(new byte[1])).isFalse();
 		for (byte i = 0; i < 9; i++) {
 			assertThat(frames.poll(0)).containsExactly(i);
@@ -94,8 +94,8 @@ class OutgoingFramesTests {
 	void whenAnswersAreFullShouldHaveRoomForControl() {
 		OutgoingFrames frames = new OutgoingFrames(8, 768, new ByteBudget(5000).account(), this.control.account());
 		assertThat(frames.offer(new byte[768])).isTrue();
-		assertThat(frames.offerAnswer(new byte[50 - FRAME + 1])).isFalse();
-		assertThat(frames.offerAnswer(new byte[50 - FRAME])).isTrue();
+		assertThat(frames.offerReply(new byte[50 - FRAME + 1])).isFalse();
+		assertThat(frames.offerReply(new byte[50 - FRAME])).isTrue();
 		assertThat(frames.offerControl(new byte[50 - FRAME])).isTrue();
 		assertThat(frames.offerControl(new byte[0])).isFalse();
 	}
@@ -194,12 +194,12 @@ class OutgoingFramesTests {
 		OutgoingFrames frames = new OutgoingFrames(2, 200, this.memory.account(), this.control.account());
 		FrameWriter writer = new FrameWriter(frames, OutputStream.nullOutputStream(), LONG, false);
 		for (int i = 0; i < 1000; i++) {
-			writer.answerTick();
+			writer.replyToTick();
 		}
 		assertThat(frames.poll(0)).isEmpty();
 		assertThat(frames.poll(0)).isNull();
 		frames.offer(new byte[] { 1 });
-		writer.answerTick();
+		writer.replyToTick();
 		assertThat(frames.poll(0)).as("what waits is sign of life enough").containsExactly(1);
 		assertThat(frames.poll(0)).isNull();
 	}

@@ -37,13 +37,13 @@ class ProgressTrackingOutputTests {
 
 		};
 		ProgressTrackingOutput output = new ProgressTrackingOutput(all, 0, this.moved::incrementAndGet);
-		byte[] bytes = new byte[2 * ProgressTrackingOutput.PIECE + 3];
-		bytes[ProgressTrackingOutput.PIECE] = 1;
+		byte[] bytes = new byte[2 * ProgressTrackingOutput.CHUNK_BYTES + 3];
+		bytes[ProgressTrackingOutput.CHUNK_BYTES] = 1;
 		output.write(bytes, 1, bytes.length - 1);
 		output.write(7);
-		assertThat(sizes).containsExactly(ProgressTrackingOutput.PIECE, ProgressTrackingOutput.PIECE, 2, 1);
+		assertThat(sizes).containsExactly(ProgressTrackingOutput.CHUNK_BYTES, ProgressTrackingOutput.CHUNK_BYTES, 2, 1);
 		assertThat(all.toByteArray()).hasSize(bytes.length).endsWith(0, 0, 7);
-		assertThat(all.toByteArray()[ProgressTrackingOutput.PIECE - 1]).isEqualTo((byte) 1);
+		assertThat(all.toByteArray()[ProgressTrackingOutput.CHUNK_BYTES - 1]).isEqualTo((byte) 1);
 	}
 
 	@Test
@@ -67,7 +67,7 @@ class ProgressTrackingOutputTests {
 		assertThat(output.stalls()).isZero();
 		Thread writer = new Thread(() -> {
 			try {
-				output.write(new byte[2 * ProgressTrackingOutput.PIECE]);
+				output.write(new byte[2 * ProgressTrackingOutput.CHUNK_BYTES]);
 			}
 			catch (IOException ex) {
 				throw new IllegalStateException(ex);
@@ -111,7 +111,7 @@ class ProgressTrackingOutputTests {
 			}
 
 		}, 0, this.moved::incrementAndGet);
-		byte[] piece = new byte[ProgressTrackingOutput.PIECE];
+		byte[] piece = new byte[ProgressTrackingOutput.CHUNK_BYTES];
 		output.write(piece);
 		assertThat(this.moved).hasValue(0);
 		output.write(new byte[1]);

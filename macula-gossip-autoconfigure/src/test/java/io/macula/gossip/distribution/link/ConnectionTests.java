@@ -23,8 +23,8 @@ class ConnectionTests {
 		try (ServerSocket server = new ServerSocket(0, 1, alias);
 				Socket client = new Socket(alias, server.getLocalPort());
 				Connection connection = Connection.accepted(server.accept(), null)) {
-			assertThat(connection.isCutOff()).isFalse();
-			connection.endOutput();
+			assertThat(connection.hasLostLocalAddress()).isFalse();
+			connection.shutdownOutput();
 			assertThat(connection.isClosed()).as("it is read from until the other side closes it").isFalse();
 			assertThat(client.getInputStream().read()).isEqualTo(-1);
 		}

@@ -24,7 +24,7 @@ class DialTests {
 		Dial dial = new Dial(NodeName.of("a@host"), null);
 		dial.end();
 		try (Socket next = new Socket()) {
-			dial.use(next);
+			dial.setSocket(next);
 			assertThat(next.isClosed()).isTrue();
 		}
 	}
@@ -39,7 +39,7 @@ class DialTests {
 				Socket socket = new Socket(server.getInetAddress(), server.getLocalPort());
 				Socket there = server.accept()) {
 			Dial dial = new Dial(NodeName.of("a@host"), null);
-			dial.use(socket);
+			dial.setSocket(socket);
 			dial.begin(0);
 			dial.end();
 			InputStream input = there.getInputStream();

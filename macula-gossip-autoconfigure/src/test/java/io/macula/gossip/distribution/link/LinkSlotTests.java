@@ -32,7 +32,7 @@ class LinkSlotTests {
 
 	@BeforeEach
 	void begin() {
-		assertThat(this.slot.arrive(this.slow, SELF, 0)).isEqualTo(HandshakeStatus.OK);
+		assertThat(this.slot.registerIncoming(this.slow, SELF, 0)).isEqualTo(HandshakeStatus.OK);
 		this.slot.dial = this.dial;
 		assertThat(this.slot.begin(this.dial, 0)).isTrue();
 	}
@@ -45,19 +45,19 @@ class LinkSlotTests {
 	@Test
 	void thatOfAJavaNodeMayUntilOursIsAboutTo() {
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, 0)).isTrue();
-		assertThat(this.dial.prove(0)).isTrue();
+		assertThat(this.dial.beginAuthentication(0)).isTrue();
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, 0)).isFalse();
 	}
 
 	@Test
 	void thatOfTheGreaterMayInAnyCase() {
-		this.dial.prove(0);
+		this.dial.beginAuthentication(0);
 		assertThat(this.slot.isFreeFor(this.slow, GREATER, SELF, 0)).isTrue();
 	}
 
 	@Test
 	void itMayOnceOursHasGivenWay() {
-		this.dial.giveWay();
+		this.dial.yieldToPeer();
 		assertThat(this.slot.isFreeFor(this.slow, LESSER, SELF, 0)).isTrue();
 	}
 
@@ -69,27 +69,27 @@ class LinkSlotTests {
 
 	@Test
 	void itMayOnceOursWaitsForItsLastAnswerInVain() {
-		this.dial.prove(0);
+		this.dial.beginAuthentication(0);
 		long second = TimeUnit.SECONDS.toNanos(1);
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, second)).isFalse();
-		assertThat(this.slot.arrive(new IncomingHandshake(LESSER.name()), SELF, second)).isEqualTo(HandshakeStatus.NOK);
+		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, second)).isEqualTo(HandshakeStatus.NOK);
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, second + 1)).isTrue();
-		assertThat(this.slot.arrive(new IncomingHandshake(LESSER.name()), SELF, second + 1))
+		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, second + 1))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 	}
 
 	@Test
 	void oursWaitsNoLongerForTheOneThatItHasWaitedForInVain() {
-		assertThat(this.slot.isHeldUp(this.dial)).isFalse();
+		assertThat(this.slot.isBlocked(this.dial)).isFalse();
 	}
 
 	@Test
 	void oursWaitsForOneOfAJavaNodeThatComesLaterWhereItsOwnIsTheGreaterName() {
-		assertThat(this.slot.arrive(new IncomingHandshake(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
+		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
-		assertThat(this.slot.mayNotProve(this.dial, LESSER_OF_OURS, SELF)).isTrue();
-		assertThat(this.slot.mayNotProve(this.dial, LESSER, SELF)).as("a BEAM node has given up its own").isFalse();
-		assertThat(this.slot.mayNotProve(this.dial, LESSER_OF_OURS, NodeName.of("A@host"))).isFalse();
+		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_OF_OURS, SELF)).isTrue();
+		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER, SELF)).as("a BEAM node has given up its own").isFalse();
+		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_OF_OURS, NodeName.of("A@host"))).isFalse();
 	}
 
 }

@@ -67,18 +67,18 @@ class LinkTableTests {
 	void whenThereIsALinkShouldWantNoAttempt() throws Exception {
 		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		assertThat(this.table.offer(new Dial(LESSER, null))).isFalse();
-		assertThat(this.table.arrive(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.ALIVE);
+		assertThat(this.table.registerIncoming(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.ALIVE);
 	}
 
 	@Test
 	void whenNodeWithTheLesserNameConnectsAtOnceShouldGoOnWithOurs() throws Exception {
 		Dial dial = begun(LESSER);
-		assertThat(this.table.arrive(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.NOK);
+		assertThat(this.table.registerIncoming(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.NOK);
 		assertThat(dial.isCancelled()).isFalse();
-		this.table.prove(dial, node(dial.peer()));
+		this.table.beginAuthentication(dial, node(dial.peer()));
 		Link link = link(LESSER);
 		this.table.claim(link, dial);
-		this.table.announce(link);
+		this.table.reportUp(link);
 		assertThat(this.events.next()).isEqualTo("up a@host hidden");
 	}
 
@@ -87,14 +87,14 @@ class LinkTableTests {
 		Dial dial = begun(LESSER);
 		this.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(501));
 		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
-		assertThat(this.table.arrive(acceptance)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
+		assertThat(this.table.registerIncoming(acceptance)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		assertThat(dial.isCancelled()).as("until that has come through").isFalse();
 		Link link = link(LESSER);
 		this.table.claim(link, acceptance);
 		assertThat(dial.isCancelled()).isTrue();
-		assertThatFails(() -> this.table.prove(dial, node(dial.peer())), Reason.ALREADY_CONNECTED);
-		this.table.leave(acceptance);
-		this.table.announce(link);
+		assertThatFails(() -> this.table.beginAuthentication(dial, node(dial.peer())), Reason.ALREADY_CONNECTED);
+		this.table.unregisterIncoming(acceptance);
+		this.table.reportUp(link);
 		assertThat(this.events.next()).isEqualTo("up a@host hidden");
 	}
 
@@ -103,8 +103,8 @@ class LinkTableTests {
 		Dial dial = begun(LESSER);
 		this.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(501));
 		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
-		this.table.arrive(acceptance);
-		this.table.prove(dial, node(dial.peer()));
+		this.table.registerIncoming(acceptance);
+		this.table.beginAuthentication(dial, node(dial.peer()));
 		assertThatFails(() -> this.table.claim(link(LESSER), acceptance), Reason.ALREADY_CONNECTED);
 		this.table.claim(link(LESSER), dial);
 	}
@@ -113,15 +113,15 @@ class LinkTableTests {
 	void whenNodeWithTheGreaterNameConnectsAtOnceShouldMakeItsConnectionTheLink() throws Exception {
 		Dial dial = begun(GREATER);
 		IncomingHandshake acceptance = new IncomingHandshake(GREATER);
-		assertThat(this.table.arrive(acceptance)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
+		assertThat(this.table.registerIncoming(acceptance)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		this.table.yield(dial);
 		assertThat(dial.isCancelled()).isTrue();
 		this.table.fail(dial, "its connection was closed");
 		assertThatFails(() -> this.table.claim(link(GREATER), dial), Reason.ALREADY_CONNECTED);
 		Link link = link(GREATER);
 		this.table.claim(link, new IncomingHandshake(link.name()));
-		this.table.leave(acceptance);
-		this.table.announce(link);
+		this.table.unregisterIncoming(acceptance);
+		this.table.reportUp(link);
 		assertThat(this.events.next()).isEqualTo("up z@host hidden");
 	}
 
@@ -129,9 +129,9 @@ class LinkTableTests {
 	void whenItGivesWayItselfShouldGoOnWithOurs() throws Exception {
 		Dial dial = begun(GREATER);
 		IncomingHandshake acceptance = new IncomingHandshake(GREATER);
-		this.table.arrive(acceptance);
-		this.table.prove(dial, node(dial.peer()));
-		this.table.leave(acceptance);
+		this.table.registerIncoming(acceptance);
+		this.table.beginAuthentication(dial, node(dial.peer()));
+		this.table.unregisterIncoming(acceptance);
 		this.table.claim(link(GREATER), dial);
 	}
 
@@ -148,13 +148,13 @@ class LinkTableTests {
 		Dial dial = new Dial(LESSER, null);
 		this.table.offer(dial);
 		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
-		assertThat(this.table.arrive(acceptance)).isEqualTo(HandshakeStatus.OK);
+		assertThat(this.table.registerIncoming(acceptance)).isEqualTo(HandshakeStatus.OK);
 		AtomicBoolean over = new AtomicBoolean();
 		Thread thread = new Thread(() -> {
 			// So that the attempt has begun to wait, or has not waited
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
 			over.set(true);
-			this.table.leave(acceptance);
+			this.table.unregisterIncoming(acceptance);
 		});
 		thread.start();
 		assertThat(this.table.begin(dial)).isTrue();
@@ -167,7 +167,7 @@ class LinkTableTests {
 		Dial dial = new Dial(LESSER, null);
 		this.table.offer(dial);
 		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
-		this.table.arrive(acceptance);
+		this.table.registerIncoming(acceptance);
 		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		assertThat(this.table.begin(dial)).isFalse();
 		assertThat(dial.isCancelled()).isTrue();
@@ -188,15 +188,15 @@ class LinkTableTests {
 	@Test
 	void whenANodeTellsOfItselfWithoutEndShouldTakeOnePlaceWithTheNewest() throws Exception {
 		CountDownLatch busy = new CountDownLatch(1);
-		this.listener.tell((listener) -> awaitUninterruptibly(busy));
+		this.listener.submit((listener) -> awaitUninterruptibly(busy));
 		Link link = linked(LESSER);
 		for (int i = 1; i <= 1000; i++) {
-			this.table.introduce(link, AtomTerm.of("number" + i));
+			this.table.reportMetadata(link, AtomTerm.of("number" + i));
 		}
 		busy.countDown();
 		assertThat(this.events.next()).isEqualTo("up a@host hidden");
 		assertThat(this.events.next()).isEqualTo("told a@host: number1000");
-		this.table.introduce(link, AtomTerm.of("more"));
+		this.table.reportMetadata(link, AtomTerm.of("more"));
 		assertThat(this.events.next()).isEqualTo("told a@host: more");
 		this.listener.close();
 		assertThat(this.events.isEmpty()).isTrue();
@@ -205,14 +205,14 @@ class LinkTableTests {
 	@Test
 	void whenALinkHasEndedShouldNotTakeWhatCameOverItForTheNextOnes() throws Exception {
 		CountDownLatch busy = new CountDownLatch(1);
-		this.listener.tell((listener) -> awaitUninterruptibly(busy));
+		this.listener.submit((listener) -> awaitUninterruptibly(busy));
 		Link first = linked(LESSER);
-		this.table.introduce(first, AtomTerm.of("first"));
+		this.table.reportMetadata(first, AtomTerm.of("first"));
 		this.table.remove(first, "closed");
-		this.table.introduce(first, AtomTerm.of("late"));
+		this.table.reportMetadata(first, AtomTerm.of("late"));
 		Link second = linked(LESSER);
-		this.table.introduce(first, AtomTerm.of("later"));
-		this.table.introduce(second, AtomTerm.of("second"));
+		this.table.reportMetadata(first, AtomTerm.of("later"));
+		this.table.reportMetadata(second, AtomTerm.of("second"));
 		busy.countDown();
 		this.listener.close();
 		assertThat(this.events.all("")).containsExactly("up a@host hidden", "told a@host: first", "down a@host: closed",
@@ -226,7 +226,7 @@ class LinkTableTests {
 	private Link linked(NodeName peer) throws Exception {
 		Link link = link(peer);
 		this.table.claim(link, new IncomingHandshake(peer));
-		this.table.announce(link);
+		this.table.reportUp(link);
 		return link;
 	}
 
@@ -242,7 +242,7 @@ class LinkTableTests {
 	@Test
 	void whenAttemptHasLedToALinkShouldNotEndItsConnection() throws Exception {
 		Dial dial = begun(LESSER);
-		this.table.prove(dial, node(dial.peer()));
+		this.table.beginAuthentication(dial, node(dial.peer()));
 		this.table.claim(link(LESSER), dial);
 		this.table.expire(dial, "too slow");
 		assertThat(dial.isCancelled()).isFalse();
@@ -252,16 +252,16 @@ class LinkTableTests {
 	void whenReplacedShouldTellOfTheEndBeforeTheStartAndOfNoAnswerByTheFormerLink() throws Exception {
 		Link old = link(LESSER);
 		this.table.claim(old, new IncomingHandshake(LESSER));
-		this.table.announce(old);
+		this.table.reportUp(old);
 		assertThatFails(() -> this.table.claim(link(LESSER), new IncomingHandshake(LESSER)), Reason.ALREADY_CONNECTED);
 		Link link = link(LESSER);
 		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
-		assertThat(this.table.arrive(acceptance)).isEqualTo(HandshakeStatus.ALIVE);
+		assertThat(this.table.registerIncoming(acceptance)).isEqualTo(HandshakeStatus.ALIVE);
 		this.table.claim(link, acceptance);
 		this.table.remove(old, "closed");
-		this.table.announce(link);
-		this.table.answered(old);
-		this.table.answered(link);
+		this.table.reportUp(link);
+		this.table.reportProbeAnswered(old);
+		this.table.reportProbeAnswered(link);
 		assertThat(old.isOpen()).isFalse();
 		this.listener.close();
 		assertThat(this.events.all("")).satisfiesExactly((event) -> assertThat(event).isEqualTo("up a@host hidden"),
@@ -275,7 +275,7 @@ class LinkTableTests {
 		Link link = link(LESSER);
 		this.table.claim(link, new IncomingHandshake(link.name()));
 		this.table.remove(link, "closed");
-		this.table.announce(link);
+		this.table.reportUp(link);
 		this.listener.close();
 		assertThat(this.events.isEmpty()).isTrue();
 	}
@@ -283,10 +283,10 @@ class LinkTableTests {
 	@Test
 	void whenThereAreAsManyLinksAsMayBeShouldBeFullForOthers() throws Exception {
 		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
-		assertThat(this.table.objection(GREATER)).isNull();
+		assertThat(this.table.rejectionReason(GREATER)).isNull();
 		this.table.claim(link(OTHER), new IncomingHandshake(OTHER));
-		assertThat(this.table.objection(GREATER)).contains("limit of 2 links");
-		assertThat(this.table.objection(LESSER)).isNull();
+		assertThat(this.table.rejectionReason(GREATER)).contains("limit of 2 links");
+		assertThat(this.table.rejectionReason(LESSER)).isNull();
 	}
 
 	@Test
@@ -294,8 +294,8 @@ class LinkTableTests {
 		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		Dial dial = begun(GREATER);
 		IncomingHandshake acceptance = new IncomingHandshake(OTHER);
-		this.table.arrive(acceptance);
-		assertThat(this.table.objection(GREATER)).isNull();
+		this.table.registerIncoming(acceptance);
+		assertThat(this.table.rejectionReason(GREATER)).isNull();
 		this.table.claim(link(OTHER), acceptance);
 		assertThatFails(() -> this.table.claim(link(GREATER), dial), Reason.NOT_ALLOWED);
 		assertThat(this.table.link(GREATER)).isNull();
@@ -303,14 +303,14 @@ class LinkTableTests {
 
 	@Test
 	void whenNodeHasOurNameShouldObject() {
-		assertThat(this.table.objection(SELF)).contains("same name", "m@host");
+		assertThat(this.table.rejectionReason(SELF)).contains("same name", "m@host");
 	}
 
 	@Test
 	void whenAConnectIsAskedForWhileTheLinkIsClosingShouldAnswerIt() throws Exception {
 		Link link = link(LESSER, () -> assertThat(this.table.offer(new Dial(LESSER, null))).isFalse());
 		this.table.claim(link, new IncomingHandshake(LESSER));
-		this.table.announce(link);
+		this.table.reportUp(link);
 		link.close("it broke");
 		assertThat(this.events.next()).isEqualTo("up a@host hidden");
 		assertThat(this.events.next()).isEqualTo("down a@host: it broke");

@@ -45,7 +45,7 @@ public final class SilentLink {
 			}
 
 			@Override
-			public void received(Link link, ByteBuffer frame, ByteBudget.Share share) {
+			public void received(Link link, ByteBuffer frame, ByteBudget.Reservation share) {
 			}
 
 			@Override

@@ -133,7 +133,7 @@ class BeamMessageTests {
 				GenCall call = (message.payload() != null) ? GenCall.read(message.message(new TermDecoder())) : null;
 				if (call != null) {
 					back = call;
-					link.write(call.answer(pid, Term.of("answer"),
+					link.write(call.replyFrame(pid, Term.of("answer"),
 							MemoryPeer.node(BEAM.value(), link.peer().flags() & flags, 1)));
 				}
 			}

@@ -230,7 +230,7 @@ class LinkMemoryTests {
 		assertThatExceptionOfType(EOFException.class).isThrownBy(() -> frames.next(() -> {
 		}, (message, share) -> {
 		}));
-		assertThat(array.get().get()).hasSizeGreaterThan(IncomingFrames.OWN_BYTES);
+		assertThat(array.get().get()).hasSizeGreaterThan(IncomingFrames.PER_LINK_BYTES);
 		frames.close();
 		assertThat(memory.held()).isZero();
 		Awaitility.await("who has the reader does not have the array").until(() -> {

@@ -49,9 +49,9 @@ class MemoryShortageTests {
 		ended.end();
 		Dial overdue = new Dial(PEER, null);
 		assertThat(this.table.offer(overdue)).isTrue();
-		overdue.limit(new CompletableFuture<>());
+		overdue.setTimeout(new CompletableFuture<>());
 		assertThat(this.table.offer(new Dial(PEER, null))).isFalse();
-		overdue.limit(CompletableFuture.completedFuture(null));
+		overdue.setTimeout(CompletableFuture.completedFuture(null));
 		assertThat(this.table.offer(new Dial(PEER, null))).isTrue();
 		assertThat(overdue.isCancelled()).isTrue();
 		this.table.fail(overdue, "late");
@@ -70,7 +70,7 @@ class MemoryShortageTests {
 			this.table.remove(ended, reason);
 		});
 		this.table.claim(link, new IncomingHandshake(PEER));
-		this.table.announce(link);
+		this.table.reportUp(link);
 		link.start(new LinkThreads(Thread::new));
 		assertThat(this.events.next()).isEqualTo("up a@host hidden");
 		assertThat(this.events.next()).startsWith("down a@host: ");

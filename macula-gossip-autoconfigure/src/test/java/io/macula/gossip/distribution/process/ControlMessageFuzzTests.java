@@ -100,10 +100,10 @@ class ControlMessageFuzzTests {
 				call.monitor();
 				for (long flags : new long[] { MemoryPeer.OTP_28_FLAGS, MemoryPeer.OTP_25_FLAGS,
 						MemoryPeer.LIBEI_FLAGS }) {
-					assertThat(call.answer(call.from(), SELF, MemoryPeer.node("b@h", flags, 1))).isNotEmpty();
+					assertThat(call.replyFrame(call.from(), SELF, MemoryPeer.node("b@h", flags, 1))).isNotEmpty();
 				}
 			}
-			GlobalNames.answer(payload, SELF);
+			GlobalNames.replyTo(payload, SELF);
 		}
 	}
 
