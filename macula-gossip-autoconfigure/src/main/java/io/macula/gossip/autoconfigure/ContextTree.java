@@ -48,7 +48,7 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 
 	private final ObjectProvider<GossipListener> listeners;
 
-	private final List<ApplicationContext> below = new CopyOnWriteArrayList<>();
+	private final List<ApplicationContext> descendants = new CopyOnWriteArrayList<>();
 
 	/**
 	 * Completes with whether to deliver the events of a service that started before the
@@ -68,11 +68,11 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	@Override
 	public void onApplicationEvent(ApplicationContextEvent event) {
 		ApplicationContext source = event.getApplicationContext();
-		if (event instanceof ContextRefreshedEvent && isBelow(source) && !this.below.contains(source)) {
-			this.below.add(source);
+		if (event instanceof ContextRefreshedEvent && isDescendant(source) && !this.descendants.contains(source)) {
+			this.descendants.add(source);
 		}
 		else if (event instanceof ContextClosedEvent) {
-			this.below.remove(source);
+			this.descendants.remove(source);
 		}
 	}
 
@@ -103,7 +103,7 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	 */
 	private void publishNow(Object event) {
 		this.context.publishEvent(event);
-		for (ApplicationContext child : this.below) {
+		for (ApplicationContext child : this.descendants) {
 			// The child's publishEvent would notify the parents a second time
 			child
 				.getBean(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
@@ -125,7 +125,7 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 		if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, GossipListener.class).length > 0) {
 			found.addAll(this.listeners.orderedStream().toList());
 		}
-		for (ApplicationContext child : this.below) {
+		for (ApplicationContext child : this.descendants) {
 			List<GossipListener> own = new ArrayList<>();
 			for (String name : child.getBeanNamesForType(GossipListener.class)) {
 				// Skip a scoped target, because its proxy is also a listener
@@ -139,7 +139,7 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 		return found;
 	}
 
-	private boolean isBelow(ApplicationContext candidate) {
+	private boolean isDescendant(ApplicationContext candidate) {
 		@Nullable ApplicationContext parent = candidate.getParent();
 		while (parent != null && parent != this.context) {
 			parent = parent.getParent();

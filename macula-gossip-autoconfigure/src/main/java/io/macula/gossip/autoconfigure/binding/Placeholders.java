@@ -36,7 +36,7 @@ final class Placeholders {
 	 */
 	@Nullable String findUnresolved(Setting setting) {
 		String raw = setting.property().getValue().toString();
-		variables(raw).forEach((name) -> this.referenced.add(uniform(name)));
+		variables(raw).forEach((name) -> this.referenced.add(normalize(name)));
 		try {
 			this.environment.resolveRequiredPlaceholders(raw);
 			return null;
@@ -52,7 +52,7 @@ final class Placeholders {
 	 * environment variable.
 	 */
 	boolean isReferenced(ConfigurationPropertyName name) {
-		return this.referenced.contains(uniform(name.toString()));
+		return this.referenced.contains(normalize(name.toString()));
 	}
 
 	/**
@@ -67,7 +67,7 @@ final class Placeholders {
 	/**
 	 * Only the system environment turns underscores into dots. Other sources drop them.
 	 */
-	private static String uniform(String name) {
+	private static String normalize(String name) {
 		return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
 	}
 

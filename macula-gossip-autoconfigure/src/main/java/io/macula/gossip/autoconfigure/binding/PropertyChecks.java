@@ -58,7 +58,7 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 
 		private final Placeholders placeholders = new Placeholders(PropertyChecks.this.environment);
 
-		private boolean ours;
+		private boolean gossipProperties;
 
 		private Handler(BindHandler parent) {
 			super(parent);
@@ -68,7 +68,7 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 		public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target,
 				BindContext context) {
 			if (context.getDepth() == 0) {
-				this.ours = name.equals(Setting.PREFIX)
+				this.gossipProperties = name.equals(Setting.PREFIX)
 						&& PropertyChecks.this.propertiesType.isAssignableFrom(target.getType().toClass());
 			}
 			return super.onStart(name, target, context);
@@ -77,7 +77,7 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 		@Override
 		public @Nullable Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 				Object result) {
-			if (!this.ours) {
+			if (!this.gossipProperties) {
 				return super.onSuccess(name, target, context, result);
 			}
 			Setting setting = Setting.of(name, target, context);
@@ -96,7 +96,7 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 		@Override
 		public @Nullable Object onFailure(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 				Exception error) throws Exception {
-			Setting setting = (this.ours && error instanceof ConversionFailedException)
+			Setting setting = (this.gossipProperties && error instanceof ConversionFailedException)
 					? Setting.of(name, target, context) : null;
 			if (setting != null) {
 				checkPlaceholders(setting);
@@ -114,7 +114,7 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 		@Override
 		public void onFinish(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 				@Nullable Object result) throws Exception {
-			if (this.ours && context.getDepth() == 0) {
+			if (this.gossipProperties && context.getDepth() == 0) {
 				new UnknownProperties(PropertyChecks.this.propertiesType)
 					.find(context.getSources(), this.placeholders::isReferenced)
 					.forEach(logger::warn);

@@ -74,7 +74,7 @@ final class UnknownProperties {
 			if (source instanceof IterableConfigurationPropertySource names) {
 				boolean variables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
 				names.stream()
-					.filter((name) -> isMeantForUs(name, variables) && !isKnown(name, variables)
+					.filter((name) -> isIntendedForGossip(name, variables) && !isKnown(name, variables)
 							&& !referenced.test(name))
 					.forEach(
 							(name) -> warnings.putIfAbsent(name, warning(name, source.getConfigurationProperty(name))));
@@ -88,7 +88,7 @@ final class UnknownProperties {
 	 * prefix counts. Erlang's macula has variables such as {@code MACULA_PORT} of its
 	 * own.
 	 */
-	private boolean isMeantForUs(ConfigurationPropertyName name, boolean variables) {
+	private boolean isIntendedForGossip(ConfigurationPropertyName name, boolean variables) {
 		if (Setting.PREFIX.isAncestorOf(name)) {
 			return true;
 		}

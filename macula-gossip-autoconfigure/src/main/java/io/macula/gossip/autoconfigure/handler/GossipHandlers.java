@@ -38,7 +38,7 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 	 * Actions that unregister the handlers. Without them, a service in a parent context
 	 * would keep the handlers of a closed child context.
 	 */
-	private final List<Runnable> registrations = new ArrayList<>();
+	private final List<Runnable> unregisterActions = new ArrayList<>();
 
 	public GossipHandlers(ConfigurableListableBeanFactory beans) {
 		this.beans = beans;
@@ -149,7 +149,7 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 		}
 		try {
 			messenger.register(name, handler.method());
-			this.registrations.add(() -> messenger.unregister(name));
+			this.unregisterActions.add(() -> messenger.unregister(name));
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidGossipHandlerException("The method %s cannot handle messages to '%s': %s."
@@ -182,7 +182,7 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 
 	@Override
 	public void destroy() {
-		this.registrations.forEach(Runnable::run);
+		this.unregisterActions.forEach(Runnable::run);
 	}
 
 	/**

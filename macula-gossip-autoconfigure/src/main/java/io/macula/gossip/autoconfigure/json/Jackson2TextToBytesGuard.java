@@ -24,24 +24,24 @@ class Jackson2TextToBytesGuard extends BeanDeserializerModifier {
 	@Override
 	public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription description,
 			JsonDeserializer<?> deserializer) {
-		return BYTES.contains(description.getBeanClass()) ? new TextRefusing(deserializer) : deserializer;
+		return BYTES.contains(description.getBeanClass()) ? new TextRejectingDeserializer(deserializer) : deserializer;
 	}
 
 	@Override
 	public JsonDeserializer<?> modifyArrayDeserializer(DeserializationConfig config, ArrayType type,
 			BeanDescription description, JsonDeserializer<?> deserializer) {
-		return BYTES.contains(type.getRawClass()) ? new TextRefusing(deserializer) : deserializer;
+		return BYTES.contains(type.getRawClass()) ? new TextRejectingDeserializer(deserializer) : deserializer;
 	}
 
-	private static final class TextRefusing extends DelegatingDeserializer {
+	private static final class TextRejectingDeserializer extends DelegatingDeserializer {
 
-		private TextRefusing(JsonDeserializer<?> delegate) {
+		private TextRejectingDeserializer(JsonDeserializer<?> delegate) {
 			super(delegate);
 		}
 
 		@Override
 		protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> delegate) {
-			return new TextRefusing(delegate);
+			return new TextRejectingDeserializer(delegate);
 		}
 
 		@Override

@@ -23,24 +23,24 @@ class TextToBytesGuard extends ValueDeserializerModifier {
 	@Override
 	public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier description,
 			ValueDeserializer<?> deserializer) {
-		return (BYTES.contains(description.getBeanClass())) ? new TextRefusing(deserializer) : deserializer;
+		return (BYTES.contains(description.getBeanClass())) ? new TextRejectingDeserializer(deserializer) : deserializer;
 	}
 
 	@Override
 	public ValueDeserializer<?> modifyArrayDeserializer(DeserializationConfig config, ArrayType type,
 			BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
-		return (BYTES.contains(type.getRawClass())) ? new TextRefusing(deserializer) : deserializer;
+		return (BYTES.contains(type.getRawClass())) ? new TextRejectingDeserializer(deserializer) : deserializer;
 	}
 
-	private static final class TextRefusing extends DelegatingDeserializer {
+	private static final class TextRejectingDeserializer extends DelegatingDeserializer {
 
-		private TextRefusing(ValueDeserializer<?> delegate) {
+		private TextRejectingDeserializer(ValueDeserializer<?> delegate) {
 			super(delegate);
 		}
 
 		@Override
 		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> delegate) {
-			return new TextRefusing(delegate);
+			return new TextRejectingDeserializer(delegate);
 		}
 
 		@Override

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 record EpmdAnswer(ByteBuffer bytes, @Nullable String registeredName) {
 
-	static EpmdAnswer last(ByteBuffer bytes) {
+	static EpmdAnswer thenClose(ByteBuffer bytes) {
 		return new EpmdAnswer(bytes, null);
 	}
 

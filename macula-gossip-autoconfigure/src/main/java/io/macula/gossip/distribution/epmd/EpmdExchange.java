@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EpmdExchange implements AutoCloseable {
 
-	private static final int FIRST_BYTES = 1024;
+	private static final int INITIAL_CAPACITY = 1024;
 
 	private final String peer;
 
@@ -61,7 +61,7 @@ final class EpmdExchange implements AutoCloseable {
 	}
 
 	private static Socket connect(InetSocketAddress address, Duration timeout) throws IOException {
-		Socket socket = Sockets.connect(address, (int) timeout.toMillis(), (made) -> {
+		Socket socket = Sockets.connect(address, (int) timeout.toMillis(), (created) -> {
 		});
 		// Where nothing listens on a port of the ephemeral range, TCP may connect a
 		// socket to itself
@@ -117,20 +117,20 @@ final class EpmdExchange implements AutoCloseable {
 
 	/**
 	 * Read the rest of the response, until the connection closes.
-	 * @param most the maximum number of bytes to read
+	 * @param maxBytes the maximum number of bytes to read
 	 * @return the bytes
 	 * @throws EpmdException if the read times out
 	 */
-	byte[] readToEnd(int most) throws EpmdException {
-		byte[] bytes = new byte[Math.min(FIRST_BYTES, most)];
+	byte[] readToEnd(int maxBytes) throws EpmdException {
+		byte[] bytes = new byte[Math.min(INITIAL_CAPACITY, maxBytes)];
 		int count = 0;
 		int read = read(bytes, 0);
 		while (read > 0) {
 			count += read;
 			if (count == bytes.length) {
-				bytes = Arrays.copyOf(bytes, Math.min(2 * count, most));
+				bytes = Arrays.copyOf(bytes, Math.min(2 * count, maxBytes));
 			}
-			read = (count < most) ? read(bytes, count) : 0;
+			read = (count < maxBytes) ? read(bytes, count) : 0;
 		}
 		return Arrays.copyOf(bytes, count);
 	}

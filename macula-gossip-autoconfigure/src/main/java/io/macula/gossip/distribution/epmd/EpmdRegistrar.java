@@ -33,12 +33,12 @@ public final class EpmdRegistrar implements AutoCloseable {
 	 */
 	private static final String LOCALHOST = "127.0.0.1";
 
-	private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
+	private static final Duration INITIAL_BACKOFF = Duration.ofMillis(20);
 
 	/**
 	 * Short enough for all nodes of a host to be registered within 2 s of a take-over.
 	 */
-	private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+	private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
 
 	private static final long CLOSE_MILLIS = 2000;
 
@@ -85,7 +85,7 @@ public final class EpmdRegistrar implements AutoCloseable {
 		this.settings = settings;
 		this.listener = listener;
 		this.clock = clock;
-		this.backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE, random);
+		this.backoff = new Backoff(INITIAL_BACKOFF, MAX_BACKOFF, random);
 		this.client = new EpmdClient(LOCALHOST, settings.port(), settings.connectTimeout(), settings.readTimeout());
 		this.thread = threads.newThread(this::run);
 	}
@@ -194,7 +194,7 @@ public final class EpmdRegistrar implements AutoCloseable {
 				return null;
 			}
 		}
-		EpmdException bindFailure = embed();
+		EpmdException bindFailure = startEmbedded();
 		try {
 			return this.client.register(this.node);
 		}
@@ -209,7 +209,7 @@ public final class EpmdRegistrar implements AutoCloseable {
 	 * @return the failure, most likely because another process bound the port first, or
 	 * {@code null} on success
 	 */
-	private @Nullable EpmdException embed() {
+	private @Nullable EpmdException startEmbedded() {
 		try {
 			this.embedded = EmbeddedEpmd.start(this.settings.port(), this.settings.bindAddresses(),
 					this.settings.scope(), this.settings.limits());
@@ -229,15 +229,15 @@ public final class EpmdRegistrar implements AutoCloseable {
 		this.lastFailure = null;
 		this.closedBefore = false;
 		long since = this.clock.nanoTime();
-		tell((listener) -> listener.registered(registration.creation()));
+		notifyListener((listener) -> listener.registered(registration.creation()));
 		EpmdException loss = registration.awaitEnd();
 		if (loss == null) {
 			return;
 		}
-		tell((listener) -> listener.lost(message(loss)));
+		notifyListener((listener) -> listener.lost(message(loss)));
 		// Back off, or an EPMD that drops registrations immediately would cause a busy
 		// loop
-		if (this.clock.nanoTime() - since < LONGEST_PAUSE.toNanos()) {
+		if (this.clock.nanoTime() - since < MAX_BACKOFF.toNanos()) {
 			this.clock.pause(Duration.ofNanos(this.backoff.nextNanos()), this.closing);
 		}
 		else {
@@ -248,21 +248,21 @@ public final class EpmdRegistrar implements AutoCloseable {
 	private void failed(EpmdException ex) {
 		// A process that is being killed briefly still accepts connections and then
 		// resets them, so the first reset is not reported
-		boolean passing = ex.getReason() == Reason.CLOSED && !this.closedBefore;
+		boolean transientFailure = ex.getReason() == Reason.CLOSED && !this.closedBefore;
 		this.closedBefore = ex.getReason() == Reason.CLOSED;
-		if (passing) {
+		if (transientFailure) {
 			return;
 		}
 		String reason = message(ex);
 		if (!isClosing() && !reason.equals(this.lastFailure)) {
 			this.lastFailure = reason;
-			tell((listener) -> listener.failed(reason, ex.getReason() == Reason.REFUSED));
+			notifyListener((listener) -> listener.failed(reason, ex.getReason() == Reason.REFUSED));
 		}
 	}
 
-	private void tell(Consumer<EpmdListener> news) {
+	private void notifyListener(Consumer<EpmdListener> notification) {
 		try {
-			news.accept(this.listener);
+			notification.accept(this.listener);
 		}
 		catch (RuntimeException ex) {
 			logger.warn("A listener of the EPMD registration of '%s' failed".formatted(this.node.name()), ex);

@@ -45,9 +45,9 @@ final class EpmdRequestHandler {
 		return switch (request.get()) {
 			case EpmdProtocol.ALIVE2_REQ -> (local.getAsBoolean()) ? register(request.slice()) : null;
 			case EpmdProtocol.PORT_PLEASE2_REQ -> lookUp(request);
-			case EpmdProtocol.NAMES_REQ -> EpmdAnswer.last(ByteBuffer.wrap(this.registry.names()));
+			case EpmdProtocol.NAMES_REQ -> EpmdAnswer.thenClose(ByteBuffer.wrap(this.registry.names()));
 			case EpmdProtocol.DUMP_REQ ->
-				(local.getAsBoolean()) ? EpmdAnswer.last(ByteBuffer.wrap(this.registry.dump())) : null;
+				(local.getAsBoolean()) ? EpmdAnswer.thenClose(ByteBuffer.wrap(this.registry.dump())) : null;
 			case EpmdProtocol.KILL_REQ -> (local.getAsBoolean()) ? refuseKill() : null;
 			case EpmdProtocol.STOP_REQ -> (local.getAsBoolean()) ? refuseStop() : null;
 			default -> null;
@@ -57,7 +57,7 @@ final class EpmdRequestHandler {
 	private EpmdAnswer refuseKill() {
 		this.registry.foreign().refused("-kill");
 		// The same response as epmd without -relaxed_command_check
-		return EpmdAnswer.last(ByteBuffer.wrap("NO".getBytes(StandardCharsets.US_ASCII)));
+		return EpmdAnswer.thenClose(ByteBuffer.wrap("NO".getBytes(StandardCharsets.US_ASCII)));
 	}
 
 	private @Nullable EpmdAnswer refuseStop() {
@@ -83,14 +83,14 @@ final class EpmdRequestHandler {
 		String name = EpmdProtocol.decode(request.slice(10, nameLength));
 		if (name == null || !EpmdProtocol.isName(name) || nodePort == 0 || extraLength > EpmdProtocol.MAX_EXTRA_BYTES) {
 			logger.debug("Refused to register a node: invalid name or port, or too much extra data");
-			return EpmdAnswer.last(alive2Response(highestVersion, EpmdProtocol.REFUSED, NO_CREATION));
+			return EpmdAnswer.thenClose(alive2Response(highestVersion, EpmdProtocol.REFUSED, NO_CREATION));
 		}
 		byte[] description = new byte[length];
 		request.get(0, description);
 		OptionalLong creation = this.registry.register(name, nodePort, description);
 		if (creation.isEmpty()) {
 			logger.debug("Refused to register '%s': the name is in use or the registry is full".formatted(name));
-			return EpmdAnswer.last(alive2Response(highestVersion, EpmdProtocol.REFUSED, NO_CREATION));
+			return EpmdAnswer.thenClose(alive2Response(highestVersion, EpmdProtocol.REFUSED, NO_CREATION));
 		}
 		boolean hiddenJvm = request.get(2) == EpmdProtocol.HIDDEN_NODE
 				&& unsigned(request, 6) == EpmdNode.DISTRIBUTION_VERSION;
@@ -122,9 +122,9 @@ final class EpmdRequestHandler {
 		byte[] description = this.registry.describe(name);
 		if (description == null) {
 			return EpmdAnswer
-				.last(ByteBuffer.allocate(2).put(EpmdProtocol.PORT2_RESP).put(EpmdProtocol.REFUSED).flip());
+				.thenClose(ByteBuffer.allocate(2).put(EpmdProtocol.PORT2_RESP).put(EpmdProtocol.REFUSED).flip());
 		}
-		return EpmdAnswer.last(ByteBuffer.allocate(2 + description.length)
+		return EpmdAnswer.thenClose(ByteBuffer.allocate(2 + description.length)
 			.put(EpmdProtocol.PORT2_RESP)
 			.put(EpmdProtocol.OK)
 			.put(description)

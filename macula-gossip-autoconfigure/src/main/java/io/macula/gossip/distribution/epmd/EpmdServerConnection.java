@@ -29,7 +29,7 @@ final class EpmdServerConnection {
 
 	private ByteBuffer input = ByteBuffer.allocate(INITIAL_CAPACITY);
 
-	private @Nullable EpmdAnswer answer;
+	private @Nullable EpmdAnswer response;
 
 	EpmdServerConnection(SocketChannel channel, long deadline) {
 		this.channel = channel;
@@ -45,7 +45,7 @@ final class EpmdServerConnection {
 	 * @return the name, or {@code null} if there is none
 	 */
 	@Nullable String registeredName() {
-		return (this.answer != null) ? this.answer.registeredName() : null;
+		return (this.response != null) ? this.response.registeredName() : null;
 	}
 
 	/**
@@ -53,8 +53,8 @@ final class EpmdServerConnection {
 	 * connection has no timeout.
 	 * @return whether the registration is complete
 	 */
-	boolean isSettled() {
-		return registeredName() != null && this.answer != null && !this.answer.bytes().hasRemaining();
+	boolean isRegistered() {
+		return registeredName() != null && this.response != null && !this.response.bytes().hasRemaining();
 	}
 
 	/**
@@ -65,11 +65,11 @@ final class EpmdServerConnection {
 	 * @throws IOException if the connection failed
 	 */
 	boolean serve(SelectionKey key, EpmdRequestHandler handler) throws IOException {
-		if (this.answer != null && !isSettled()) {
-			return write(key, this.answer);
+		if (this.response != null && !isRegistered()) {
+			return write(key, this.response);
 		}
 		int count = this.channel.read(this.input);
-		if (isSettled()) {
+		if (isRegistered()) {
 			// A registered node sends nothing more; data or end of stream unregisters it
 			return count == 0;
 		}
@@ -80,8 +80,8 @@ final class EpmdServerConnection {
 		if (request == null) {
 			return true;
 		}
-		this.answer = handler.handle(request, this::isLocal);
-		return this.answer != null && write(key, this.answer);
+		this.response = handler.handle(request, this::isLocal);
+		return this.response != null && write(key, this.response);
 	}
 
 	private @Nullable ByteBuffer takeRequest() throws ProtocolException {
@@ -100,15 +100,15 @@ final class EpmdServerConnection {
 		return (received == 2 + length) ? this.input.flip().position(2) : null;
 	}
 
-	private boolean write(SelectionKey key, EpmdAnswer answer) throws IOException {
-		this.channel.write(answer.bytes());
-		if (answer.bytes().hasRemaining()) {
+	private boolean write(SelectionKey key, EpmdAnswer response) throws IOException {
+		this.channel.write(response.bytes());
+		if (response.bytes().hasRemaining()) {
 			key.interestOps(SelectionKey.OP_WRITE);
 			return true;
 		}
 		key.interestOps(SelectionKey.OP_READ);
 		this.input = ByteBuffer.allocate(1);
-		return answer.registeredName() != null;
+		return response.registeredName() != null;
 	}
 
 	private boolean isLocal() {

@@ -38,7 +38,7 @@ final class EpmdServerLoop implements Runnable {
 	 * The pause after a failed accept. The likely cause is a lack of file descriptors,
 	 * during which the listening channel stays ready and the loop would spin.
 	 */
-	private static final long ACCEPT_REST = Duration.ofMillis(200).toNanos();
+	private static final long ACCEPT_PAUSE_NANOS = Duration.ofMillis(200).toNanos();
 
 	private static final long WARNING_INTERVAL = Duration.ofMinutes(1).toNanos();
 
@@ -64,11 +64,11 @@ final class EpmdServerLoop implements Runnable {
 
 	private boolean hasWarned;
 
-	private long warned;
+	private long warnedAt;
 
-	private boolean resting;
+	private boolean acceptPaused;
 
-	private long restingUntil;
+	private long acceptPausedUntil;
 
 	private volatile boolean closed;
 
@@ -151,8 +151,8 @@ final class EpmdServerLoop implements Runnable {
 	private long untilNextDeadline() {
 		long now = System.nanoTime();
 		long wait = Long.MAX_VALUE;
-		if (this.resting) {
-			wait = this.restingUntil - now;
+		if (this.acceptPaused) {
+			wait = this.acceptPausedUntil - now;
 		}
 		if (!this.pending.isEmpty()) {
 			wait = Math.min(wait, this.pending.iterator().next().deadline() - now);
@@ -167,7 +167,7 @@ final class EpmdServerLoop implements Runnable {
 		// Registrations first: one that has ended must release its name before a new
 		// connection requests it
 		for (SelectionKey key : ready) {
-			if (key.attachment() instanceof EpmdServerConnection connection && connection.isSettled()) {
+			if (key.attachment() instanceof EpmdServerConnection connection && connection.isRegistered()) {
 				serve(key, connection);
 			}
 		}
@@ -189,7 +189,7 @@ final class EpmdServerLoop implements Runnable {
 			if (!connection.serve(key, this.handler)) {
 				close(connection);
 			}
-			else if (connection.isSettled()) {
+			else if (connection.isRegistered()) {
 				this.pending.remove(connection);
 			}
 		}
@@ -205,7 +205,7 @@ final class EpmdServerLoop implements Runnable {
 				if (channel == null) {
 					return;
 				}
-				if (isMeant(channel.socket())) {
+				if (isInScope(channel.socket())) {
 					accepted(channel);
 				}
 				else {
@@ -224,11 +224,11 @@ final class EpmdServerLoop implements Runnable {
 			for (int i = 0; i <= half; i++) {
 				closeOldest();
 			}
-			rest(true);
+			setAcceptPaused(true);
 		}
 	}
 
-	private boolean isMeant(Socket socket) {
+	private boolean isInScope(Socket socket) {
 		// The address is null if the client has already closed the connection
 		if (socket.getInetAddress() == null) {
 			return false;
@@ -246,11 +246,11 @@ final class EpmdServerLoop implements Runnable {
 		IOException failure = this.acceptFailure;
 		this.acceptFailure = null;
 		long now = System.nanoTime();
-		if (failure == null || (this.hasWarned && now - this.warned < WARNING_INTERVAL)) {
+		if (failure == null || (this.hasWarned && now - this.warnedAt < WARNING_INTERVAL)) {
 			return;
 		}
 		this.hasWarned = true;
-		this.warned = now;
+		this.warnedAt = now;
 		try {
 			logger.warn("The embedded EPMD failed to accept a connection; check the open file limit", failure);
 		}
@@ -291,16 +291,16 @@ final class EpmdServerLoop implements Runnable {
 		while (!this.pending.isEmpty() && this.pending.iterator().next().deadline() - now <= 0) {
 			closeOldest();
 		}
-		if (this.resting && this.restingUntil - now <= 0) {
-			rest(false);
+		if (this.acceptPaused && this.acceptPausedUntil - now <= 0) {
+			setAcceptPaused(false);
 		}
 	}
 
-	private void rest(boolean resting) {
-		this.resting = resting;
-		this.restingUntil = System.nanoTime() + ACCEPT_REST;
+	private void setAcceptPaused(boolean acceptPaused) {
+		this.acceptPaused = acceptPaused;
+		this.acceptPausedUntil = System.nanoTime() + ACCEPT_PAUSE_NANOS;
 		for (ServerSocketChannel listener : this.listeners) {
-			listener.keyFor(this.selector).interestOps((resting) ? 0 : SelectionKey.OP_ACCEPT);
+			listener.keyFor(this.selector).interestOps((acceptPaused) ? 0 : SelectionKey.OP_ACCEPT);
 		}
 	}
 

@@ -17,7 +17,7 @@ final class Listing {
 	/**
 	 * Maximum number of bytes regenerated per period: about 600 lists of 200 nodes.
 	 */
-	static final int MOST_BYTES = 8 * 1024 * 1024;
+	static final int MAX_BYTES_PER_PERIOD = 8 * 1024 * 1024;
 
 	/**
 	 * The default time that a client has to read its response.
@@ -32,7 +32,7 @@ final class Listing {
 
 	private boolean outdated;
 
-	private long periodSince;
+	private long periodStart;
 
 	private long bytes;
 
@@ -44,7 +44,7 @@ final class Listing {
 	Listing(Supplier<byte[]> writer, LongSupplier clock) {
 		this.writer = writer;
 		this.clock = clock;
-		this.periodSince = clock.getAsLong();
+		this.periodStart = clock.getAsLong();
 	}
 
 	/**
@@ -59,9 +59,9 @@ final class Listing {
 	 * @return a shared array, which must not be modified
 	 */
 	byte[] get() {
-		byte[] known = this.written;
-		if (known != null && (!this.outdated || isSpent())) {
-			return known;
+		byte[] cached = this.written;
+		if (cached != null && (!this.outdated || isBudgetExhausted())) {
+			return cached;
 		}
 		byte[] fresh = this.writer.get();
 		this.bytes += fresh.length;
@@ -70,13 +70,13 @@ final class Listing {
 		return fresh;
 	}
 
-	private boolean isSpent() {
+	private boolean isBudgetExhausted() {
 		long now = this.clock.getAsLong();
-		if (now - this.periodSince >= PERIOD.toNanos()) {
-			this.periodSince = now;
+		if (now - this.periodStart >= PERIOD.toNanos()) {
+			this.periodStart = now;
 			this.bytes = 0;
 		}
-		return this.bytes >= MOST_BYTES;
+		return this.bytes >= MAX_BYTES_PER_PERIOD;
 	}
 
 }

@@ -48,18 +48,18 @@ public final class NodePorts {
 	 * @param name the part of the node name before the {@code @}
 	 * @param since the {@link System#nanoTime()} at which the port was first needed;
 	 * results of earlier requests may be stale
-	 * @param over returns whether the port is no longer needed, in which case no further
+	 * @param cancelled returns whether the port is no longer needed, in which case no further
 	 * request is sent
 	 * @return the port, 1 to 65535
 	 * @throws EpmdException if the response is missing or malformed, or the node is not
 	 * registered
 	 */
-	public int find(InetAddress address, String name, long since, BooleanSupplier over) throws EpmdException {
+	public int find(InetAddress address, String name, long since, BooleanSupplier cancelled) throws EpmdException {
 		String host = address.getHostAddress();
 		EpmdClient client = new EpmdClient(host, this.settings.port(), this.settings.connectTimeout(),
 				this.settings.readTimeout());
-		Integer port = host(host).find(name, since, over, client);
-		if (port == null && !over.getAsBoolean()) {
+		Integer port = host(host).find(name, since, cancelled, client);
+		if (port == null && !cancelled.getAsBoolean()) {
 			port = client.lookUp(name).map(EpmdNode::port).orElse(null);
 		}
 		if (port == null) {
@@ -88,7 +88,7 @@ public final class NodePorts {
 
 		private final ReentrantLock lock = new ReentrantLock();
 
-		private @Nullable Long askedAt;
+		private @Nullable Long requestedAt;
 
 		private @Nullable Long listedAt;
 
@@ -102,14 +102,14 @@ public final class NodePorts {
 		 * Return a node's port from the list, or {@code null} if the node must be looked
 		 * up individually. No list is fetched for a lone caller.
 		 */
-		@Nullable Integer find(String name, long since, BooleanSupplier over, EpmdClient client) throws EpmdException {
+		@Nullable Integer find(String name, long since, BooleanSupplier cancelled, EpmdClient client) throws EpmdException {
 			this.lock.lock();
 			try {
 				long now = System.nanoTime();
 				if (!isSince(this.listedAt, since) || now - this.freshUntil >= 0) {
-					boolean alone = !isSince(this.askedAt, since);
-					this.askedAt = now;
-					if (alone || over.getAsBoolean()) {
+					boolean alone = !isSince(this.requestedAt, since);
+					this.requestedAt = now;
+					if (alone || cancelled.getAsBoolean()) {
 						return null;
 					}
 					list(client);

@@ -35,7 +35,7 @@ class ListingTests {
 			this.listing.changed();
 			held.add(this.listing.get());
 		}
-		assertThat(held).hasSize(Listing.MOST_BYTES / LENGTH);
+		assertThat(held).hasSize(Listing.MAX_BYTES_PER_PERIOD / LENGTH);
 		this.now += Listing.PERIOD.toNanos();
 		assertThat(held.add(this.listing.get())).as("it is another one").isTrue();
 		assertThat(this.listing.get()).as("the newest").isSameAs(this.written.get(this.written.size() - 1));
