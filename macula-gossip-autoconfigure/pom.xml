@@ -465,7 +465,7 @@
 				<excluded.groups>jazzer</excluded.groups>
 				<slow-tests.phase>test</slow-tests.phase>
 				<!-- Jazzer 0.24 breaks the constructors of these two records -->
-				<fuzz.argLine>-Djazzer.instrumentation_excludes=io.macula.gossip.distribution.frame.ControlMessage:io.macula.gossip.distribution.epmd.EpmdAnswer -Dgossip.fuzz.figures=${project.build.directory}/fuzz -Djunit.jupiter.execution.timeout.mode=disabled</fuzz.argLine>
+				<fuzz.argLine>-Djazzer.instrumentation_excludes=io.macula.gossip.distribution.frame.ControlMessage:io.macula.gossip.distribution.epmd.EpmdResponse -Dgossip.fuzz.figures=${project.build.directory}/fuzz -Djunit.jupiter.execution.timeout.mode=disabled</fuzz.argLine>
 				<fork.timeout>7200</fork.timeout>
 			</properties>
 			<build>

@@ -38,9 +38,9 @@ final class EpmdRegistry {
 
 	private final Map<String, Long> formerCreations = new FormerCreations();
 
-	private final Listing names = new Listing(this::writeNames, System::nanoTime);
+	private final CachedListing names = new CachedListing(this::writeNames, System::nanoTime);
 
-	private final Listing dump = new Listing(this::writeDump, System::nanoTime);
+	private final CachedListing dump = new CachedListing(this::writeDump, System::nanoTime);
 
 	/**
 	 * Create an empty registry.

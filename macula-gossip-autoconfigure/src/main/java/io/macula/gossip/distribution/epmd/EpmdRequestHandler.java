@@ -41,31 +41,31 @@ final class EpmdRequestHandler {
 	 * @param local returns whether the client is on this host; evaluated only when needed
 	 * @return the response, or {@code null} if the connection must be closed without one
 	 */
-	@Nullable EpmdAnswer handle(ByteBuffer request, BooleanSupplier local) {
+	@Nullable EpmdResponse handle(ByteBuffer request, BooleanSupplier local) {
 		return switch (request.get()) {
 			case EpmdProtocol.ALIVE2_REQ -> (local.getAsBoolean()) ? register(request.slice()) : null;
 			case EpmdProtocol.PORT_PLEASE2_REQ -> lookUp(request);
-			case EpmdProtocol.NAMES_REQ -> EpmdAnswer.thenClose(ByteBuffer.wrap(this.registry.names()));
+			case EpmdProtocol.NAMES_REQ -> EpmdResponse.thenClose(ByteBuffer.wrap(this.registry.names()));
 			case EpmdProtocol.DUMP_REQ ->
-				(local.getAsBoolean()) ? EpmdAnswer.thenClose(ByteBuffer.wrap(this.registry.dump())) : null;
+				(local.getAsBoolean()) ? EpmdResponse.thenClose(ByteBuffer.wrap(this.registry.dump())) : null;
 			case EpmdProtocol.KILL_REQ -> (local.getAsBoolean()) ? refuseKill() : null;
 			case EpmdProtocol.STOP_REQ -> (local.getAsBoolean()) ? refuseStop() : null;
 			default -> null;
 		};
 	}
 
-	private EpmdAnswer refuseKill() {
+	private EpmdResponse refuseKill() {
 		this.registry.foreign().refused("-kill");
 		// The same response as epmd without -relaxed_command_check
-		return EpmdAnswer.thenClose(ByteBuffer.wrap("NO".getBytes(StandardCharsets.US_ASCII)));
+		return EpmdResponse.thenClose(ByteBuffer.wrap("NO".getBytes(StandardCharsets.US_ASCII)));
 	}
 
-	private @Nullable EpmdAnswer refuseStop() {
+	private @Nullable EpmdResponse refuseStop() {
 		this.registry.foreign().refused("-stop");
 		return null;
 	}
 
-	private @Nullable EpmdAnswer register(ByteBuffer request) {
+	private @Nullable EpmdResponse register(ByteBuffer request) {
 		if (request.remaining() < DESCRIPTION_OVERHEAD) {
 			return null;
 		}
@@ -83,14 +83,14 @@ final class EpmdRequestHandler {
 		String name = EpmdProtocol.decode(request.slice(10, nameLength));
 		if (name == null || !EpmdProtocol.isName(name) || nodePort == 0 || extraLength > EpmdProtocol.MAX_EXTRA_BYTES) {
 			logger.debug("Refused to register a node: invalid name or port, or too much extra data");
-			return EpmdAnswer.thenClose(alive2Response(highestVersion, EpmdProtocol.REFUSED, NO_CREATION));
+			return EpmdResponse.thenClose(alive2Response(highestVersion, EpmdProtocol.REFUSED, NO_CREATION));
 		}
 		byte[] description = new byte[length];
 		request.get(0, description);
 		OptionalLong creation = this.registry.register(name, nodePort, description);
 		if (creation.isEmpty()) {
 			logger.debug("Refused to register '%s': the name is in use or the registry is full".formatted(name));
-			return EpmdAnswer.thenClose(alive2Response(highestVersion, EpmdProtocol.REFUSED, NO_CREATION));
+			return EpmdResponse.thenClose(alive2Response(highestVersion, EpmdProtocol.REFUSED, NO_CREATION));
 		}
 		boolean hiddenJvm = request.get(2) == EpmdProtocol.HIDDEN_NODE
 				&& unsigned(request, 6) == EpmdNode.DISTRIBUTION_VERSION;
@@ -98,7 +98,7 @@ final class EpmdRequestHandler {
 			.equals(EpmdProtocol.decode(request.slice(length - extraLength, extraLength)))) {
 			this.registry.foreign().registered(name);
 		}
-		return new EpmdAnswer(alive2Response(highestVersion, EpmdProtocol.OK, creation.getAsLong()), name);
+		return new EpmdResponse(alive2Response(highestVersion, EpmdProtocol.OK, creation.getAsLong()), name);
 	}
 
 	private static ByteBuffer alive2Response(int highestVersion, byte result, long creation) {
@@ -110,7 +110,7 @@ final class EpmdRequestHandler {
 		return ByteBuffer.allocate(4).put(EpmdProtocol.ALIVE2_RESP).put(result).putShort((short) oldCreation).flip();
 	}
 
-	private @Nullable EpmdAnswer lookUp(ByteBuffer request) {
+	private @Nullable EpmdResponse lookUp(ByteBuffer request) {
 		// Some clients end the name with a NUL
 		if (request.hasRemaining() && request.get(request.limit() - 1) == 0) {
 			request.limit(request.limit() - 1);
@@ -121,10 +121,10 @@ final class EpmdRequestHandler {
 		}
 		byte[] description = this.registry.describe(name);
 		if (description == null) {
-			return EpmdAnswer
+			return EpmdResponse
 				.thenClose(ByteBuffer.allocate(2).put(EpmdProtocol.PORT2_RESP).put(EpmdProtocol.REFUSED).flip());
 		}
-		return EpmdAnswer.thenClose(ByteBuffer.allocate(2 + description.length)
+		return EpmdResponse.thenClose(ByteBuffer.allocate(2 + description.length)
 			.put(EpmdProtocol.PORT2_RESP)
 			.put(EpmdProtocol.OK)
 			.put(description)

@@ -29,7 +29,7 @@ final class EpmdServerConnection {
 
 	private ByteBuffer input = ByteBuffer.allocate(INITIAL_CAPACITY);
 
-	private @Nullable EpmdAnswer response;
+	private @Nullable EpmdResponse response;
 
 	EpmdServerConnection(SocketChannel channel, long deadline) {
 		this.channel = channel;
@@ -100,7 +100,7 @@ final class EpmdServerConnection {
 		return (received == 2 + length) ? this.input.flip().position(2) : null;
 	}
 
-	private boolean write(SelectionKey key, EpmdAnswer response) throws IOException {
+	private boolean write(SelectionKey key, EpmdResponse response) throws IOException {
 		this.channel.write(response.bytes());
 		if (response.bytes().hasRemaining()) {
 			key.interestOps(SelectionKey.OP_WRITE);

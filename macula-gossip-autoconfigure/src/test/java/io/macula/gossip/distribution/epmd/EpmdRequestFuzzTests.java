@@ -27,12 +27,12 @@ class EpmdRequestFuzzTests {
 		});
 		EpmdRegistry registry = registry();
 		EpmdRequestHandler handler = new EpmdRequestHandler(registry);
-		EpmdAnswer far = handler.handle(ByteBuffer.wrap(bytes), () -> false);
+		EpmdResponse far = handler.handle(ByteBuffer.wrap(bytes), () -> false);
 		assertThat(registered(far)).isNull();
 		String name = registered(handler.handle(ByteBuffer.wrap(bytes), () -> true));
 		if (name != null) {
 			byte[] request = EpmdProtocol.request(EpmdProtocol.PORT_PLEASE2_REQ, EpmdProtocol.encode(name));
-			EpmdAnswer found = handler.handle(ByteBuffer.wrap(request, 2, request.length - 2), () -> false);
+			EpmdResponse found = handler.handle(ByteBuffer.wrap(request, 2, request.length - 2), () -> false);
 			assertThat(found).isNotNull();
 			assertThat(found.bytes().get(1)).isEqualTo(EpmdProtocol.OK);
 			assertThat(found.bytes().slice(2, found.bytes().limit() - 2))
@@ -45,7 +45,7 @@ class EpmdRequestFuzzTests {
 		return new EpmdRegistry(4369, 2, () -> 0xFFFFFFFEL);
 	}
 
-	private static @Nullable String registered(@Nullable EpmdAnswer answer) {
+	private static @Nullable String registered(@Nullable EpmdResponse answer) {
 		return (answer != null) ? answer.registeredName() : null;
 	}
 

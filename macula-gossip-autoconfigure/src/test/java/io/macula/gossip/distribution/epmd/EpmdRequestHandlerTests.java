@@ -49,7 +49,7 @@ class EpmdRequestHandlerTests {
 
 	@Test
 	void whenRegisteredShouldStayAndNameTheName() {
-		EpmdAnswer answer = this.handler.handle(bytes("7804d24d00000600050001610000"), () -> true);
+		EpmdResponse answer = this.handler.handle(bytes("7804d24d00000600050001610000"), () -> true);
 		assertThat(answer).isNotNull();
 		assertThat(answer.registeredName()).isEqualTo("a");
 	}
@@ -57,7 +57,7 @@ class EpmdRequestHandlerTests {
 	@Test
 	void whenRefusedShouldEndTheConnection() {
 		local("7804d24d00000600050001610000");
-		EpmdAnswer answer = this.handler.handle(bytes("7804d24d00000600050001610000"), () -> true);
+		EpmdResponse answer = this.handler.handle(bytes("7804d24d00000600050001610000"), () -> true);
 		assertThat(answer).isNotNull();
 		assertThat(answer.registeredName()).isNull();
 	}
@@ -187,7 +187,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	private String handle(String hex, boolean local) {
-		EpmdAnswer answer = this.handler.handle(bytes(hex), () -> local);
+		EpmdResponse answer = this.handler.handle(bytes(hex), () -> local);
 		return (answer != null) ? HexFormat.of().formatHex(answer.bytes().array()) : CLOSED;
 	}
 

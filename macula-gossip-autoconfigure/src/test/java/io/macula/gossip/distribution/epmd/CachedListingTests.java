@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class ListingTests {
+class CachedListingTests {
 
 	private static final int LENGTH = 1024 * 1024;
 
@@ -18,7 +18,7 @@ class ListingTests {
 
 	private long now = Long.MAX_VALUE - 1;
 
-	private final Listing listing = new Listing(this::write, () -> this.now);
+	private final CachedListing listing = new CachedListing(this::write, () -> this.now);
 
 	@Test
 	void allWhoAskGetOneArrayUntilSomethingChanges() {
@@ -35,8 +35,8 @@ class ListingTests {
 			this.listing.changed();
 			held.add(this.listing.get());
 		}
-		assertThat(held).hasSize(Listing.MAX_BYTES_PER_PERIOD / LENGTH);
-		this.now += Listing.PERIOD.toNanos();
+		assertThat(held).hasSize(CachedListing.MAX_BYTES_PER_PERIOD / LENGTH);
+		this.now += CachedListing.PERIOD.toNanos();
 		assertThat(held.add(this.listing.get())).as("it is another one").isTrue();
 		assertThat(this.listing.get()).as("the newest").isSameAs(this.written.get(this.written.size() - 1));
 	}

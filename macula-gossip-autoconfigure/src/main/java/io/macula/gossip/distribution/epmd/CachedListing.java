@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * changes constantly, clients get a stale copy, which bounds the memory held for them.
  * Not thread-safe.
  */
-final class Listing {
+final class CachedListing {
 
 	/**
 	 * Maximum number of bytes regenerated per period: about 600 lists of 200 nodes.
@@ -41,7 +41,7 @@ final class Listing {
 	 * @param writer generates the response
 	 * @param clock a monotonic clock, in nanoseconds
 	 */
-	Listing(Supplier<byte[]> writer, LongSupplier clock) {
+	CachedListing(Supplier<byte[]> writer, LongSupplier clock) {
 		this.writer = writer;
 		this.clock = clock;
 		this.periodStart = clock.getAsLong();

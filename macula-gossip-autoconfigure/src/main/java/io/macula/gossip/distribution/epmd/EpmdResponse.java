@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param registeredName the name that stays registered while the connection is open, or
  * {@code null} if the connection must be closed after the response
  */
-record EpmdAnswer(ByteBuffer bytes, @Nullable String registeredName) {
+record EpmdResponse(ByteBuffer bytes, @Nullable String registeredName) {
 
-	static EpmdAnswer thenClose(ByteBuffer bytes) {
-		return new EpmdAnswer(bytes, null);
+	static EpmdResponse thenClose(ByteBuffer bytes) {
+		return new EpmdResponse(bytes, null);
 	}
 
 }

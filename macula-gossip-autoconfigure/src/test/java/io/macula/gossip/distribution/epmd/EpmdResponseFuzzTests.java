@@ -16,9 +16,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Whatever answers where an EPMD is asked is a node of the name that was asked for, none,
  * a creation, or a refusal in words.
  */
-class EpmdAnswerFuzzTests {
+class EpmdResponseFuzzTests {
 
-	private static final ParserCost COST = new ParserCost(EpmdAnswerFuzzTests.class, 64);
+	private static final ParserCost COST = new ParserCost(EpmdResponseFuzzTests.class, 64);
 
 	private static final String NAME = "orders";
 
