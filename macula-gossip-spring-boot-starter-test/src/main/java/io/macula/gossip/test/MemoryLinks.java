@@ -22,6 +22,7 @@ import io.macula.gossip.distribution.MessageHandler;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.Payload;
 import io.macula.gossip.distribution.ResponseReader;
+import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
@@ -219,7 +220,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 
 	@Override
 	public CompletableFuture<Term> receive(String process, Message message) {
-		if (process.equals(INTRODUCTIONS) && message.kind() != Message.Kind.CALL) {
+		if (process.equals(ReservedNames.METADATA) && message.kind() != Message.Kind.CALL) {
 			this.table.introduce(this, message.node(), () -> this.listener.metadataReceived(message.node(), message.body()));
 			return CompletableFuture.completedFuture(AtomTerm.UNDEFINED);
 		}
