@@ -3,12 +3,11 @@ package io.macula.gossip.distribution.frame;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Writes one link's queued frames, and sends ticks while the link is idle. If fragments
- * were negotiated, priority frames are written between the fragments of a large message.
- * Runs on a single thread.
+ * Writes one link's queued frames and its ticks. If fragments were negotiated, priority frames are written between the fragments of a large message. No thread runs it while the link is idle; {@link #claim()} ensures that at most one does.
  */
 public final class FrameWriter {
 
@@ -25,6 +24,8 @@ public final class FrameWriter {
 	private final long tickAfter;
 
 	private final boolean fragments;
+
+	private final AtomicBoolean claimed = new AtomicBoolean();
 
 	private long sequence;
 
@@ -50,16 +51,38 @@ public final class FrameWriter {
 	}
 
 	/**
-	 * Write frames until the link closes.
+	 * Reserve the writer, if frames are queued and no thread is writing.
+	 * @return whether the caller must now {@link #run} or {@link #release} it
+	 */
+	public boolean claim() {
+		return !this.claimed.get() && !this.frames.isEmpty() && this.claimed.compareAndSet(false, true);
+	}
+
+	public void release() {
+		this.claimed.set(false);
+	}
+
+	/**
+	 * Write frames until the link is idle or closed, and release the writer.
 	 * @param open whether the link is still open
+	 * @param lingerNanos how long to wait for a further frame
 	 * @throws IOException if the connection breaks
 	 * @throws InterruptedException if the thread is interrupted
 	 */
-	public void run(BooleanSupplier open) throws IOException, InterruptedException {
+	public void run(BooleanSupplier open, long lingerNanos) throws IOException, InterruptedException {
+		// The sender of a frame that arrived just before the release could not claim
+		do {
+			writeUntilIdle(open, lingerNanos);
+			release();
+		}
+		while (open.getAsBoolean() && claim());
+	}
+
+	private void writeUntilIdle(BooleanSupplier open, long lingerNanos) throws IOException, InterruptedException {
 		while (open.getAsBoolean()) {
-			byte[] frame = this.frames.poll(this.tickAfter);
-			if (frame == null && open.getAsBoolean()) {
-				writeWhole(TICK);
+			byte[] frame = this.frames.poll(lingerNanos);
+			if (frame == null) {
+				return;
 			}
 			this.written = false;
 			while (frame != null) {
@@ -129,6 +152,15 @@ public final class FrameWriter {
 	 */
 	public void replyToTick() {
 		if (System.nanoTime() - this.lastWritten >= QUIET_NANOS) {
+			this.frames.offerIfEmpty(TICK);
+		}
+	}
+
+	/**
+	 * Queue a tick if nothing has been written for too long.
+	 */
+	public void tickIfDue() {
+		if (System.nanoTime() - this.lastWritten >= this.tickAfter) {
 			this.frames.offerIfEmpty(TICK);
 		}
 	}

@@ -172,8 +172,41 @@ public final class OutgoingFrames {
 	 * @return {@code false} if the queue is closed or full
 	 */
 	public boolean offerControl(byte[] frame) {
-		return locked(() -> !this.closed && this.bytes + cost(frame) <= this.maxBytes + this.maxBytes / CONTROL_DIVISOR
-				&& resizeControl(cost(frame)) && add(this.control, frame));
+		return locked(() -> reserveControl(frame) && add(this.control, frame));
+	}
+
+	/**
+	 * Queue a control frame without waking the writer, so that it shares a packet with the
+	 * next frame. Does not block.
+	 * @param frame the frame
+	 * @return whether it was queued
+	 */
+	public boolean offerDeferred(byte[] frame) {
+		return locked(() -> {
+			if (!reserveControl(frame)) {
+				return false;
+			}
+			this.bytes += cost(frame);
+			return this.control.add(frame);
+		});
+	}
+
+	/**
+	 * Wake the writer for any deferred frames.
+	 */
+	public void wakeWriter() {
+		this.lock.lock();
+		try {
+			this.changed.signal();
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private boolean reserveControl(byte[] frame) {
+		return !this.closed && this.bytes + cost(frame) <= this.maxBytes + this.maxBytes / CONTROL_DIVISOR
+				&& resizeControl(cost(frame));
 	}
 
 	/**

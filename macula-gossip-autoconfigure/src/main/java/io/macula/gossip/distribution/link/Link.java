@@ -8,6 +8,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.macula.gossip.MessageTooLargeException;
@@ -18,9 +19,9 @@ import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.frame.FrameWriter;
+import io.macula.gossip.distribution.frame.IdleTimeoutInput;
 import io.macula.gossip.distribution.frame.IncomingFrames;
 import io.macula.gossip.distribution.frame.OutgoingFrames;
-import io.macula.gossip.distribution.frame.IdleTimeoutInput;
 import io.macula.gossip.distribution.frame.ProgressTrackingOutput;
 import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
@@ -30,20 +31,20 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An established connection to another node. Messages travel in frames with a four-byte
- * length prefix, and an empty frame is a tick.
+ * An established connection to another node. It carries frames with a four-byte length; an empty frame is a tick.
  * <p>
- * Each link has a reader thread and a writer thread. The writer sends a tick after being
- * idle for a quarter of the tick time, or in reply to a tick. The reader closes the link
- * when nothing arrives, or a write makes no progress, for the whole tick time.
- * Thread-safe; only sending with a timeout blocks.
+ * One thread reads. It also triggers the ticks, and closes the link when nothing has arrived, or a write has made no progress, for the whole tick time. A second thread exists only while there is something to write. Thread-safe; only sending with a timeout blocks.
  * <p>
- * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected
- * Nodes".
+ * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected Nodes".
  */
 public final class Link {
 
 	private static final Log logger = LogFactory.getLog(Link.class);
+
+	/**
+	 * How long a writer thread waits for further frames before it exits.
+	 */
+	private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	private final HandshakeNode peer;
 
@@ -69,6 +70,10 @@ public final class Link {
 
 	private final RemoteMonitors remoteMonitors = new RemoteMonitors();
 
+	private volatile @Nullable LinkThreads threads;
+
+	private volatile boolean writerUnavailable;
+
 	private volatile long receivedAt = System.nanoTime();
 
 	private final AtomicReference<@Nullable String> closeReason = new AtomicReference<>();
@@ -93,7 +98,8 @@ public final class Link {
 				receiver.memory().outgoing().account(), receiver.memory().control().account());
 		long quarter = this.tickTime.toNanos() / IdleTimeoutInput.QUARTERS;
 		this.output = new ProgressTrackingOutput(connection.output(), quarter, this::onActivity);
-		this.writer = new FrameWriter(this.outgoing, this.output, quarter, peer.supportsFragments());
+		// The reader checks at least once per quarter, so ticks are at most 1.5 quarters apart
+		this.writer = new FrameWriter(this.outgoing, this.output, quarter / 2, peer.supportsFragments());
 		this.incoming = new IncomingFrames(new IdleTimeoutInput(connection.input(), this::onReceived, this::checkProgress),
 				this.limits.frameBytes(), this.tickTime, receiver.memory().incoming(),
 				(beginning, reason) -> receiver.dropped(this, beginning, reason), peer.supportsFragments());
@@ -132,20 +138,20 @@ public final class Link {
 	}
 
 	/**
-	 * Start the reader and writer threads, or close the link if that fails.
+	 * Start the reader thread, or close the link if that fails.
 	 */
 	public void start(LinkThreads threads) {
-		String name = "gossip-link-" + this.peer.name();
+		this.threads = threads;
 		Runnable end = this::readerEnded;
 		boolean started = false;
 		try {
-			threads.start(name, this::read, end);
-			threads.start(name, this::write, () -> close("the link's writer thread ended"));
+			threads.start(threadName(), this::read, end);
 			started = true;
+			startWriter();
 		}
 		finally {
 			if (!started) {
-				this.closeReason.compareAndSet(null, "the link's threads could not be started");
+				this.closeReason.compareAndSet(null, "the link's thread could not be started");
 				ThreadFaults.runUntilDone(end);
 			}
 		}
@@ -159,7 +165,7 @@ public final class Link {
 	 */
 	public boolean send(byte[] frame) {
 		requireFits(frame);
-		return isOpen() && this.outgoing.offer(frame);
+		return isOpen() && queued(this.outgoing.offer(frame));
 	}
 
 	/**
@@ -171,7 +177,7 @@ public final class Link {
 	 */
 	public boolean sendReply(byte[] frame) {
 		requireFits(frame);
-		return isOpen() && this.outgoing.offerReply(frame);
+		return isOpen() && queued(this.outgoing.offerReply(frame));
 	}
 
 	public boolean isFullFor(byte[] frame) {
@@ -187,7 +193,7 @@ public final class Link {
 	 */
 	public boolean send(byte[] frame, long nanos) throws InterruptedException {
 		requireFits(frame);
-		return isOpen() && this.outgoing.offer(frame, nanos);
+		return isOpen() && queued(this.outgoing.offer(frame, nanos));
 	}
 
 	/**
@@ -197,10 +203,21 @@ public final class Link {
 	 * @return whether the link is still open
 	 */
 	public boolean sendControl(byte[] frame) {
-		if (isOpen() && !this.outgoing.offerControl(frame)) {
+		if (isOpen() && !queued(this.outgoing.offerControl(frame))) {
 			abort("the send queue is full: the other node is not reading the responses to its requests");
 		}
 		return isOpen();
+	}
+
+	/**
+	 * Queue a control frame that nobody waits for. It is written with the next frame, or
+	 * within half a second.
+	 * @param frame the frame without its length
+	 */
+	public void sendDeferred(byte[] frame) {
+		if (!queued(this.outgoing.offerDeferred(frame))) {
+			sendControl(frame);
+		}
 	}
 
 	/**
@@ -213,7 +230,7 @@ public final class Link {
 	 */
 	public boolean sendState(String process, byte[] frame) {
 		requireFits(frame);
-		return isOpen() && this.outgoing.offerState(process, frame);
+		return isOpen() && queued(this.outgoing.offerState(process, frame));
 	}
 
 	/**
@@ -260,6 +277,7 @@ public final class Link {
 	 * Return whether the link has nothing left to write.
 	 */
 	boolean isFlushed() {
+		this.outgoing.wakeWriter();
 		return !isOpen() || this.writer.isIdle();
 	}
 
@@ -322,6 +340,7 @@ public final class Link {
 						this.receiver.received(this, message, reservation);
 					}
 				});
+				ensureWritten();
 			}
 			this.incoming.skipRest();
 		}
@@ -365,11 +384,60 @@ public final class Link {
 			abort("the other node read no data for %d ms".formatted(this.tickTime.toMillis()));
 		}
 		this.incoming.dropSlowFrames();
+		this.writer.tickIfDue();
+		ensureWritten();
 	}
 
-	private void write() {
+	private String threadName() {
+		return "gossip-link-" + this.peer.name();
+	}
+
+	private boolean queued(boolean queued) {
+		startWriter();
+		return queued;
+	}
+
+	private void startWriter() {
+		LinkThreads threads = this.threads;
+		if (threads != null && isOpen() && this.writer.claim()) {
+			try {
+				threads.start(threadName(), () -> write(LINGER_NANOS));
+			}
+			catch (RuntimeException | OutOfMemoryError ex) {
+				this.writerUnavailable = true;
+				this.writer.release();
+				ThreadFaults.recordIfError(ex);
+			}
+		}
+	}
+
+	/**
+	 * When the process can start no more threads, the reader writes, so that probes are
+	 * still answered.
+	 */
+	private void ensureWritten() {
+		startWriter();
+		if (this.writerUnavailable) {
+			this.writerUnavailable = false;
+			if (this.writer.claim()) {
+				write(0);
+			}
+		}
+	}
+
+	private void write(long lingerNanos) {
 		try {
-			this.writer.run(this::isOpen);
+			writeOrClose(lingerNanos);
+		}
+		catch (OutOfMemoryError ex) {
+			// The writer is still claimed, so the link must not stay open
+			ThreadFaults.runUntilDone(() -> close("the link's writer thread ended"));
+		}
+	}
+
+	private void writeOrClose(long lingerNanos) {
+		try {
+			this.writer.run(this::isOpen, lingerNanos);
 		}
 		catch (IOException ex) {
 			close("the connection failed: " + ex.getMessage());

@@ -79,9 +79,8 @@ class FrameWriterTests {
 	 * Write what waits, on a thread that holds nothing else.
 	 */
 	private void write(boolean fragments) throws Exception {
-		int before = this.packets.sizes.size();
 		FutureTask<Void> task = new FutureTask<>(() -> {
-			new FrameWriter(this.frames, this.packets, 0, fragments).run(() -> this.packets.sizes.size() == before);
+			new FrameWriter(this.frames, this.packets, 0, fragments).run(() -> true, 0);
 			return null;
 		});
 		new Thread(task).start();
