@@ -60,6 +60,14 @@ public final class BatchFormat {
 				events.stream().map(this::entry).toList());
 	}
 
+	/**
+	 * Read a batch if that needs no JSON converter, which may run the application's code.
+	 */
+	@Nullable Batch readFromJvm(@Nullable Term term) {
+		return (term instanceof MapTerm map && get(map, "events") instanceof ListTerm list
+				&& list.elements().stream().allMatch(TupleTerm.class::isInstance)) ? read(term) : null;
+	}
+
 	private Batch.Entry entry(Term term) {
 		if (term instanceof TupleTerm tuple && tuple.size() >= 4 && tuple.get(2) instanceof BinaryTerm payload) {
 			return new Batch.Entry(number(tuple.get(0)),

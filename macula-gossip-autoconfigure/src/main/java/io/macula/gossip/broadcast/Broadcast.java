@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipEvent;
-import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.GossipStatus;
@@ -19,7 +18,6 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -79,7 +77,7 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 		this.maxPayloadBytes = (int) Math.min(MAX_PAYLOAD_BYTES, maxMessageSize.toBytes() - ENVELOPE_BYTES);
 		this.format = new BatchFormat(converter);
 		this.destinations = new Destinations(cluster,
-				(node) -> new Outbox(node, cluster.getMessenger(), channel.process(), this.format),
+				(node) -> new Outbox(node, cluster.getMessenger(), channel.process(), this.format, () -> Outbox.window(cluster.getTrustedNodes().size())),
 				channel == Channel.CACHES);
 		this.trust = new SenderTrust(cluster);
 		this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(),
@@ -98,7 +96,7 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 			Inbox inbox = new Inbox(receiver, this.thread, this.statistics);
 			this.receiver = receiver;
 			this.inbox = inbox;
-			messenger.register(this.channel.process(), (message) -> BatchFormat.response(receive(message, inbox)));
+			messenger.register(this.channel.process(), new BatchHandler(this.channel, this.format, this.trust, inbox, this.statistics, () -> this.refusing));
 		}
 	}
 
@@ -195,31 +193,6 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 			inbox.awaitIdle(deadline);
 			receiver.awaitIdle(deadline);
 		}
-	}
-
-	private int receive(GossipMessage message, Inbox inbox) throws InterruptedException {
-		NodeName sender = message.node();
-		if (!this.trust.includes(sender)) {
-			this.statistics.discarded(Statistics.Result.REFUSED, sender.value(),
-					"Refusing the %s of %s, because the cluster is open and the node is not on this machine. Set macula.gossip.secret on every node."
-						.formatted(this.channel.label(), sender));
-			return 0;
-		}
-		if (this.refusing) {
-			// The sender reports them as unreachable, because no listener would get them
-			return 0;
-		}
-		Batch batch;
-		try {
-			batch = this.format.read(message.body(Term.class));
-		}
-		catch (RuntimeException ex) {
-			this.statistics.discarded(Statistics.Result.UNREADABLE, sender.value(),
-					"Ignoring a message from %s to '%s': %s".formatted(sender, this.channel.process(),
-							Statistics.quote(ex.getMessage())));
-			return 0;
-		}
-		return inbox.accept(sender, batch);
 	}
 
 	@Override

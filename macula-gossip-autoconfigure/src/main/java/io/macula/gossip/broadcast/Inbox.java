@@ -77,18 +77,39 @@ final class Inbox {
 				missed(node, sender, (batch.stream() == 0) ? batch.entries().size() - accepted : 0);
 				break;
 			}
-			if (batch.stream() != 0) {
-				missed(node, sender, entry.sequence() - sender.last - 1);
-				sender.last = Math.max(sender.last, entry.sequence());
-			}
-			sender.gap = null;
-			add(item.size(), () -> this.receiver.received(node, item));
+			add(node, sender, entry);
 			accepted++;
 		}
+		finish(node, sender, batch, accepted);
+		return accepted;
+	}
+
+	/**
+	 * Queue a batch if all of it fits.
+	 */
+	synchronized boolean tryAccept(NodeName node, Batch batch) {
+		if (this.bytes + batch.entries().stream().mapToLong((entry) -> entry.item().size()).sum() > MAX_BYTES) {
+			return false;
+		}
+		Sender sender = sender(node, batch);
+		batch.entries().forEach((entry) -> add(node, sender, entry));
+		finish(node, sender, batch, batch.entries().size());
+		return true;
+	}
+
+	private void add(NodeName node, Sender sender, Batch.Entry entry) {
+		if (sender.stream != 0) {
+			missed(node, sender, entry.sequence() - sender.last - 1);
+			sender.last = Math.max(sender.last, entry.sequence());
+		}
+		sender.gap = null;
+		add(entry.item().size(), () -> this.receiver.received(node, entry.item()));
+	}
+
+	private void finish(NodeName node, Sender sender, Batch batch, int accepted) {
 		missed(node, sender, batch.last() - sender.last);
 		sender.last = Math.max(sender.last, batch.last());
 		this.statistics.count(Statistics.Result.RECEIVED, accepted);
-		return accepted;
 	}
 
 	/**

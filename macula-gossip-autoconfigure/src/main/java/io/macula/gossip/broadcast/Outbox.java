@@ -5,8 +5,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipMessenger;
@@ -15,9 +17,7 @@ import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The items that wait for one node. One call is in flight at a time, and what is
- * published meanwhile forms the next batch, so a burst cannot overflow the node's
- * mailbox. Thread-safe.
+ * The items that wait for one node. A few calls are in flight at a time, and what is published meanwhile forms the next batch, so a burst cannot overflow the node's mailbox. Thread-safe.
  */
 final class Outbox {
 
@@ -30,6 +30,13 @@ final class Outbox {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+	private static final int MAX_WINDOW = 4;
+
+	/**
+	 * How many batches all senders may have in flight to one node: half of its mailbox.
+	 */
+	private static final int SHARED_WINDOW = 500;
+
 	private final NodeName node;
 
 	private final GossipMessenger messenger;
@@ -37,6 +44,8 @@ final class Outbox {
 	private final String process;
 
 	private final BatchFormat format;
+
+	private final IntSupplier window;
 
 	private final long stream = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
 
@@ -48,7 +57,17 @@ final class Outbox {
 
 	private long confirmed;
 
-	private boolean inFlight;
+	/**
+	 * The highest number that a confirmed or pending batch covers.
+	 */
+	private long covered;
+
+	private int inFlight;
+
+	/**
+	 * Whether a thread is making calls. Only one does, which keeps the batches in order.
+	 */
+	private boolean sending;
 
 	/**
 	 * Whether the node is a JVM node; {@code null} until it has responded to an empty
@@ -56,11 +75,19 @@ final class Outbox {
 	 */
 	private @Nullable Boolean jvm;
 
-	Outbox(NodeName node, GossipMessenger messenger, String process, BatchFormat format) {
+	Outbox(NodeName node, GossipMessenger messenger, String process, BatchFormat format, IntSupplier window) {
+		this.window = window;
 		this.node = node;
 		this.messenger = messenger;
 		this.process = process;
 		this.format = format;
+	}
+
+	/**
+	 * Return how many calls may be in flight to each node of a cluster.
+	 */
+	static int window(int nodes) {
+		return Math.max(1, Math.min(MAX_WINDOW, SHARED_WINDOW / Math.max(1, nodes)));
 	}
 
 	/**
@@ -86,26 +113,63 @@ final class Outbox {
 	}
 
 	/**
-	 * Send the next batch unless one is in flight. An empty one reports a gap at the end.
+	 * Send as many batches as the window allows. An empty one reports a gap at the end.
 	 */
 	void send() {
+		synchronized (this) {
+			if (this.sending || !canSend()) {
+				return;
+			}
+			this.sending = true;
+		}
+		List<Runnable> outcomes = new ArrayList<>(1);
+		boolean more = true;
+		try {
+			while (more) {
+				more = sendNext(outcomes);
+			}
+		}
+		finally {
+			if (more) {
+				synchronized (this) {
+					this.sending = false;
+				}
+			}
+			// A call may have ended already, and a publisher's callback may block
+			outcomes.forEach(Runnable::run);
+		}
+	}
+
+	private boolean canSend() {
+		return (this.covered < this.last || !this.queue.isEmpty())
+				&& (this.inFlight == 0 || (Boolean.TRUE.equals(this.jvm) && this.inFlight < this.window.getAsInt()));
+	}
+
+	private boolean sendNext(List<Runnable> outcomes) {
 		List<Waiting> sent = new ArrayList<>();
 		Batch batch;
 		boolean forJvm;
 		synchronized (this) {
-			if (this.inFlight || this.confirmed == this.last) {
-				return;
+			this.sending = canSend();
+			if (!this.sending) {
+				return false;
 			}
-			this.inFlight = true;
 			forJvm = Boolean.TRUE.equals(this.jvm);
 			batch = take(sent);
+			this.covered = batch.last();
+			this.inFlight++;
 		}
+		CompletableFuture<@Nullable Term> call = call(batch, forJvm);
+		outcomes.add(() -> call.whenComplete((response, failure) -> completed(batch, sent, response, failure)));
+		return true;
+	}
+
+	private CompletableFuture<@Nullable Term> call(Batch batch, boolean forJvm) {
 		try {
-			this.messenger.call(this.node, this.process, this.format.write(batch, forJvm), Term.class, TIMEOUT)
-				.whenComplete((response, failure) -> completed(batch, sent, response, failure));
+			return this.messenger.call(this.node, this.process, this.format.write(batch, forJvm), Term.class, TIMEOUT);
 		}
 		catch (RuntimeException ex) {
-			completed(batch, sent, null, ex);
+			return CompletableFuture.failedFuture(ex);
 		}
 	}
 
@@ -127,13 +191,14 @@ final class Outbox {
 	private void completed(Batch batch, List<Waiting> sent, @Nullable Term response, @Nullable Throwable failure) {
 		long accepted = (failure != null) ? 0 : BatchFormat.accepted(response);
 		synchronized (this) {
-			this.inFlight = false;
+			this.inFlight--;
 			if (failure == null) {
-				this.confirmed = batch.last();
+				this.confirmed = Math.max(this.confirmed, batch.last());
 				this.jvm = accepted >= 0;
 			}
 			else {
 				this.jvm = null;
+				this.covered = this.confirmed;
 				sent.addAll(this.queue);
 				this.queue.clear();
 				this.bytes = 0;
@@ -159,10 +224,10 @@ final class Outbox {
 	 * @return whether that happened in time
 	 */
 	synchronized boolean awaitEmpty(long deadline) throws InterruptedException {
-		while ((this.inFlight || !this.queue.isEmpty()) && deadline - System.nanoTime() > 0) {
+		while ((this.inFlight > 0 || !this.queue.isEmpty()) && deadline - System.nanoTime() > 0) {
 			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
 		}
-		return !this.inFlight && this.queue.isEmpty();
+		return this.inFlight == 0 && this.queue.isEmpty();
 	}
 
 	private record Waiting(Batch.Entry entry, Receipt receipt) {

@@ -43,13 +43,21 @@ public final class SenderTrust {
 			return true;
 		}
 		long deadline = System.nanoTime() + LISTING_TIMEOUT.toNanos();
-		while (this.cluster.getTrustedNodes().stream().noneMatch((node) -> node.name().equals(sender))) {
+		while (!includesNow(sender)) {
 			if (!isConnecting(sender) || System.nanoTime() - deadline >= 0) {
 				return false;
 			}
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
 		}
 		return true;
+	}
+
+	/**
+	 * Return whether a sender is trusted, without waiting for it to be listed.
+	 */
+	public boolean includesNow(NodeName sender) {
+		return !isOpenCluster()
+				|| this.cluster.getTrustedNodes().stream().anyMatch((node) -> node.name().equals(sender));
 	}
 
 	private boolean isConnecting(NodeName sender) {

@@ -21,6 +21,16 @@ public interface MessageHandler {
 	@Nullable Term handle(Message message) throws Exception;
 
 	/**
+	 * Handle a message on the link's reader thread, if that is possible without blocking.
+	 * Called only while no earlier message is queued, and concurrently for different links.
+	 * @param message the message
+	 * @return the response, or {@code null} to have the message queued
+	 */
+	default @Nullable Term tryHandle(Message message) {
+		return null;
+	}
+
+	/**
 	 * Return whether this handler has stopped. Callers are then notified that the process
 	 * has ended.
 	 * @return whether it has stopped

@@ -69,12 +69,17 @@ public final class Delivery {
 			this.table.reportMetadata(link, message(link, message, null, true).body());
 			return;
 		}
+		if (mailbox.isIdle() && handle(link, mailbox, message, call, true)) {
+			return;
+		}
 		ByteBudget.Reservation held = reservation.handOver();
 		mailbox.post(link.name(), new Mailbox.Delivery() {
 
 			@Override
 			public void deliver() {
-				handle(link, mailbox, message, call, held);
+				try (held) {
+ handle(link, mailbox, message, call, false);
+}
 			}
 
 			@Override
@@ -88,17 +93,24 @@ public final class Delivery {
 		});
 	}
 
-	private void handle(Link link, Mailbox mailbox, Term message, @Nullable GenCall call, ByteBudget.Reservation reservation) {
-		try (reservation) {
+	/**
+	 * Run the handler and send its response.
+	 * @return {@code false} if the handler cannot take the message inline
+	 */
+	private boolean handle(Link link, Mailbox mailbox, Term term, @Nullable GenCall call, boolean inline) {
+		try {
 			if (mailbox.handler().isStopped()) {
 				if (call != null) {
 					refuse(link, call, SHUTDOWN);
 				}
-				return;
+				return true;
 			}
 			Link replyLink = (call != null) ? linkTo(call, link) : link;
-			Term reply = mailbox.handler()
-				.handle(message(link, message, call, replyLink != null && replyLink.peer().supportsTypedMessages()));
+			Message message = message(link, term, call, replyLink != null && replyLink.peer().supportsTypedMessages());
+			Term reply = inline ? mailbox.handler().tryHandle(message) : mailbox.handler().handle(message);
+			if (inline && reply == null) {
+				return false;
+			}
 			if (call != null && replyLink != null) {
 				PidTerm self = this.identifiers.pid(mailbox.process());
 				if (!replyLink.sendReply(call.replyFrame(self, (reply != null) ? reply : AtomTerm.UNDEFINED, replyLink.peer()))) {
@@ -112,6 +124,7 @@ public final class Delivery {
 			}
 			mailbox.failures().add(link.name(), ex);
 		}
+		return true;
 	}
 
 	/**

@@ -8,9 +8,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Logs the exceptions of one handler. Remote nodes control how often it throws and, by
- * nesting terms, how deep the stack is. So at most one exception per second is logged,
- * and it is truncated. Not thread-safe.
+ * Logs the exceptions of one handler. Other nodes can provoke them with every message, and at any nesting depth, so at most one is logged per second, with a truncated stack trace. Thread-safe.
  */
 final class HandlerFailures {
 
@@ -30,7 +28,7 @@ final class HandlerFailures {
 		this.name = name;
 	}
 
-	void add(NodeName from, Throwable failure) {
+	synchronized void add(NodeName from, Throwable failure) {
 		long now = System.nanoTime();
 		if (!this.throttle.allows(now)) {
 			this.throttle.suppress();

@@ -72,7 +72,7 @@ public final class Mailbox {
 
 	/**
 	 * Return the log for the handler's failures.
-	 * @return the log, to be used only on the handler's thread
+	 * @return the log
 	 */
 	HandlerFailures failures() {
 		return this.failures;
@@ -99,6 +99,15 @@ public final class Mailbox {
 		}
 		else if (start) {
 			start(from);
+		}
+	}
+
+	/**
+	 * Return whether no message is queued or being handled.
+	 */
+	boolean isIdle() {
+		synchronized (this.deliveries) {
+			return !this.running;
 		}
 	}
 

@@ -8,6 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipMessageHandler;
+import io.macula.gossip.InlineMessageHandler;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.MessageHandler;
 import io.macula.gossip.etf.Term;
@@ -114,6 +115,16 @@ public final class RegisteredHandler implements MessageHandler {
 		finally {
 			this.lock.release(taken);
 		}
+	}
+
+	@Override
+	public @Nullable Term tryHandle(Message message) {
+		if (!(this.handler instanceof InlineMessageHandler inline)) {
+			return null;
+		}
+		Object response = inline
+			.tryHandle(this.codec.received(message.node(), message.kind() == Message.Kind.CALL, message.body()));
+		return (response != null) ? this.codec.write(response, message.typed()) : null;
 	}
 
 	@Override

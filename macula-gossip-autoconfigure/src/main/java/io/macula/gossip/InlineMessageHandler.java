@@ -1,0 +1,21 @@
+package io.macula.gossip;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A handler of this library that can take some messages on the link's reader thread,
+ * which saves a hand-off. Such messages keep their order for each node, but those of
+ * different nodes are handled concurrently.
+ */
+@Internal
+public interface InlineMessageHandler extends GossipMessageHandler {
+
+	/**
+	 * Handle a message if that needs neither waiting nor the application's code.
+	 * @param message the message
+	 * @return the response, or {@code null} to have the message queued for
+	 * {@link #handle}
+	 */
+	@Nullable Object tryHandle(GossipMessage message);
+
+}

@@ -1,0 +1,86 @@
+package io.macula.gossip.broadcast;
+
+import java.util.function.BooleanSupplier;
+
+import io.macula.gossip.GossipMessage;
+import io.macula.gossip.InlineMessageHandler;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.etf.Term;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the batches that other nodes send, and queues them in the {@link Inbox}.
+ * Thread-safe.
+ */
+final class BatchHandler implements InlineMessageHandler {
+
+	private final Channel channel;
+
+	private final BatchFormat format;
+
+	private final SenderTrust trust;
+
+	private final Inbox inbox;
+
+	private final Statistics statistics;
+
+	private final BooleanSupplier refusing;
+
+	BatchHandler(Channel channel, BatchFormat format, SenderTrust trust, Inbox inbox, Statistics statistics,
+			BooleanSupplier refusing) {
+		this.channel = channel;
+		this.format = format;
+		this.trust = trust;
+		this.inbox = inbox;
+		this.statistics = statistics;
+		this.refusing = refusing;
+	}
+
+	@Override
+	public @Nullable Object tryHandle(GossipMessage message) {
+		if (this.refusing.getAsBoolean() || !this.trust.includesNow(message.node())) {
+			return null;
+		}
+		Batch batch;
+		try {
+			batch = this.format.readFromJvm(message.body(Term.class));
+		}
+		catch (RuntimeException ex) {
+			// Reported when it is handled from the queue
+			return null;
+		}
+		return (batch != null && this.inbox.tryAccept(message.node(), batch))
+				? BatchFormat.response(batch.entries().size()) : null;
+	}
+
+	@Override
+	public Object handle(GossipMessage message) throws InterruptedException {
+		return BatchFormat.response(receive(message));
+	}
+
+	private int receive(GossipMessage message) throws InterruptedException {
+		NodeName sender = message.node();
+		if (!this.trust.includes(sender)) {
+			this.statistics.discarded(Statistics.Result.REFUSED, sender.value(),
+					"Refusing the %s of %s, because the cluster is open and the node is not on this machine. Set macula.gossip.secret on every node."
+						.formatted(this.channel.label(), sender));
+			return 0;
+		}
+		if (this.refusing.getAsBoolean()) {
+			// The sender reports them as unreachable, because no listener would get them
+			return 0;
+		}
+		Batch batch;
+		try {
+			batch = this.format.read(message.body(Term.class));
+		}
+		catch (RuntimeException ex) {
+			this.statistics.discarded(Statistics.Result.UNREADABLE, sender.value(),
+					"Ignoring a message from %s to '%s': %s".formatted(sender, this.channel.process(),
+							Statistics.quote(ex.getMessage())));
+			return 0;
+		}
+		return this.inbox.accept(sender, batch);
+	}
+
+}
