@@ -199,6 +199,15 @@ public interface LinkLayer extends AutoCloseable {
 	 */
 	List<NodeLink> links();
 
+	/**
+	 * Return the link to one node.
+	 * @param node the node
+	 * @return the link, or {@code null} if there is none
+	 */
+	default @Nullable NodeLink link(NodeName node) {
+		return links().stream().filter((link) -> link.node().equals(node)).findFirst().orElse(null);
+	}
+
 	@Override
 	void close();
 

@@ -326,6 +326,12 @@ public final class DistributionNode implements LinkLayer {
 		return this.table.links().stream().map(Link::toNodeLink).toList();
 	}
 
+	@Override
+	public @Nullable NodeLink link(NodeName node) {
+		Link link = this.table.link(node);
+		return (link != null) ? link.toNodeLink() : null;
+	}
+
 	LinkMemory memory() {
 		return this.incoming.memory();
 	}

@@ -5,13 +5,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
@@ -29,11 +30,15 @@ import io.macula.gossip.service.peers.MemberAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends linked JVM nodes the addresses of this node's members, and learns theirs. A node
- * gets the list when it comes up and when the list has changed. An address is only a
- * place to announce to: {@link DialRule} still decides what is dialled. Thread-safe.
+ * Exchanges the addresses of members with linked JVM nodes. A node gets a {@link PeerSummary} when it comes up and when the members change, and requests the list only if its own members differ. Nodes of releases without summaries always get the list. An address is only a place to announce to: {@link DialRule} still decides what is dialled. Thread-safe.
  */
 final class PeerExchange {
+
+	/**
+	 * How many lists are requested between two reviews. After a change, every summary
+	 * differs for a moment, and the lists would nearly all be the same.
+	 */
+	private static final int REQUESTS_PER_REVIEW = 3;
 
 	private final GossipSettings settings;
 
@@ -45,12 +50,22 @@ final class PeerExchange {
 
 	private final Runnable announceSoon;
 
+	private final Map<NodeName, Remote> remotes = new HashMap<>();
+
 	/**
-	 * The host and port that each linked node gave for itself.
+	 * This node's digest, as the nodes of each environment see it.
 	 */
-	private final Map<NodeName, PeerList> advertised = new ConcurrentHashMap<>();
+	private final Map<Optional<String>, Long> digests = new HashMap<>();
 
 	private Map<NodeName, InetSocketAddress> published = Map.of();
+
+	private Collection<Member> members = List.of();
+
+	private long serial;
+
+	private long requests;
+
+	private int requestsLeft = REQUESTS_PER_REVIEW;
 
 	PeerExchange(GossipSettings settings, NodeName self, LinkLayer node, LearnedPeers learned, Runnable announceSoon) {
 		this.settings = settings;
@@ -64,11 +79,12 @@ final class PeerExchange {
 		});
 	}
 
-	void up(NodeName node, Collection<Member> members) {
-		Map<NodeName, NodeLink> links = links();
-		NodeLink link = links.get(node);
+	synchronized void up(NodeName node, Collection<Member> members) {
+		this.members = members;
+		this.digests.clear();
+		NodeLink link = link(node);
 		if (link != null && link.sendsMetadata()) {
-			this.node.sendState(node, ReservedNames.PEERS, message(addresses(members, links), links, link.environment()));
+			publish(link);
 		}
 	}
 
@@ -81,42 +97,82 @@ final class PeerExchange {
 	 */
 	synchronized void review(Collection<Member> members, long now) {
 		Map<NodeName, NodeLink> links = links();
-		this.advertised.keySet().retainAll(links.keySet());
-		List<MemberAddress> addresses = addresses(members, links);
+		this.members = members;
+		this.digests.clear();
+		this.remotes.keySet().retainAll(links.keySet());
+		List<MemberAddress> addresses = addresses(links);
 		this.learned.review(addresses, links.keySet(), now);
 		// Without the source port, which alternates between a node's sockets
 		Map<NodeName, InetSocketAddress> current = addresses.stream()
 			.collect(Collectors.toMap(MemberAddress::node, MemberAddress::address));
 		if (!current.equals(this.published)) {
 			this.published = current;
-			Map<Optional<String>, Term> messages = new HashMap<>();
-			links.values()
-				.stream()
-				.filter(NodeLink::sendsMetadata)
-				.forEach((link) -> this.node.sendState(link.node(), ReservedNames.PEERS,
-						messages.computeIfAbsent(Optional.ofNullable(link.environment()),
-								(key) -> message(addresses, links, link.environment()))));
+			this.serial++;
+			links.values().stream().filter(NodeLink::sendsMetadata).forEach(this::publish);
 		}
+		this.requestsLeft = REQUESTS_PER_REVIEW;
+		// The nodes that were asked longest ago come first, so that none is starved
+		this.remotes.entrySet()
+			.stream()
+			.sorted(Comparator.comparingLong((entry) -> entry.getValue().lastRequest))
+			.forEach((entry) -> compare(Objects.requireNonNull(links.get(entry.getKey())), entry.getValue()));
+	}
+
+	private void publish(NodeLink link) {
+		Remote remote = this.remotes.get(link.node());
+		boolean needsList = remote != null && remote.incarnation == link.incarnation() && remote.summary == null;
+		this.node.sendState(link.node(), ReservedNames.PEERS, needsList ? list(membersFor(link)).toTerm()
+				: new PeerSummary(digestFor(link), this.serial).appendTo(list(List.of())));
+	}
+
+	/**
+	 * Request a node's list if it may have members that this node lacks.
+	 */
+	private void compare(NodeLink link, Remote remote) {
+		PeerSummary summary = remote.summary;
+		if (summary == null) {
+			return;
+		}
+		if (summary.digest() == digestFor(link)) {
+			if (remote.listed != null) {
+				remote.listed = null;
+				this.learned.reported(link.node(), List.of(), this.settings.transport().nanoTime());
+			}
+		}
+		else if (!summary.equals(remote.listed) && this.requestsLeft > 0) {
+			this.requestsLeft--;
+			remote.lastRequest = ++this.requests;
+			remote.requested = summary;
+			this.node.send(link.node(), ReservedNames.PEERS, PeerSummary.REQUEST);
+		}
+	}
+
+	private long digestFor(NodeLink link) {
+		return this.digests.computeIfAbsent(Optional.ofNullable(link.environment()), (key) -> PeerSummary
+			.digest(Stream.concat(Stream.of(this.self), membersFor(link).stream().map(MemberAddress::node))));
 	}
 
 	/**
 	 * A node without an environment may be linked with several, and reports to each only
 	 * its own.
 	 */
-	private Term message(List<MemberAddress> all, Map<NodeName, NodeLink> links, @Nullable String environment) {
-		List<MemberAddress> members = all.stream()
-			.filter((member) -> Objects.requireNonNull(links.get(member.node())).belongsTo(environment))
-			.toList();
-		AdvertisedAddress own = this.settings.advertised();
-		return new PeerList(own.address(), Objects.requireNonNullElse(own.port(), this.settings.group().getPort()),
-				members)
-			.toTerm();
+	private List<MemberAddress> membersFor(NodeLink link) {
+		Map<NodeName, NodeLink> links = links();
+		links.values().removeIf((other) -> !other.belongsTo(link.environment()));
+		return addresses(links);
 	}
 
-	private List<MemberAddress> addresses(Collection<Member> members, Map<NodeName, NodeLink> links) {
+	private PeerList list(List<MemberAddress> members) {
+		AdvertisedAddress own = this.settings.advertised();
+		return new PeerList(own.address(), Objects.requireNonNullElse(own.port(), this.settings.group().getPort()),
+				members);
+	}
+
+	private List<MemberAddress> addresses(Map<NodeName, NodeLink> links) {
 		List<MemberAddress> addresses = new ArrayList<>();
-		for (Member member : members) {
-			PeerList own = this.advertised.get(member.name());
+		for (Member member : this.members) {
+			Remote remote = this.remotes.get(member.name());
+			PeerList own = (remote != null) ? remote.advertised : null;
 			// A remote shell is linked, but has no port for announcements
 			if (member.state() != NodeState.DISCOVERED && links.containsKey(member.name())
 					&& (own != null || member.port() != 0)) {
@@ -130,12 +186,39 @@ final class PeerExchange {
 	}
 
 	private void received(NodeName sender, Term body) {
-		PeerList list = PeerList.read(body, this.settings.membership().maxNodes());
-		NodeLink link = links().get(sender);
-		if (list == null || link == null) {
-			return;
+		if (receive(sender, body)) {
+			this.announceSoon.run();
 		}
-		this.advertised.put(sender, new PeerList(list.host(), list.port(), List.of()));
+	}
+
+	/**
+	 * Handle a summary, a request or a list.
+	 * @return whether there are new peers
+	 */
+	private synchronized boolean receive(NodeName sender, Term body) {
+		NodeLink link = link(sender);
+		if (link != null && PeerSummary.REQUEST.equals(body)) {
+			this.node.send(sender, ReservedNames.PEERS, list(membersFor(link)).toTerm());
+		}
+		PeerList list = PeerList.read(body, this.settings.membership().maxNodes());
+		if (list == null || link == null) {
+			return false;
+		}
+		Remote known = this.remotes.get(sender);
+		Remote remote = (known != null && known.incarnation == link.incarnation()) ? known
+				: new Remote(link.incarnation());
+		this.remotes.put(sender, remote);
+		remote.advertised = new PeerList(list.host(), list.port(), List.of());
+		PeerSummary summary = PeerSummary.read(body);
+		if (summary != null) {
+			remote.summary = summary;
+			compare(link, remote);
+			return false;
+		}
+		if (remote != known) {
+			publish(link);
+		}
+		remote.listed = remote.requested;
 		List<MemberAddress> members = list.members()
 			.stream()
 			.filter((member) -> !member.node().equals(this.self))
@@ -144,9 +227,7 @@ final class PeerExchange {
 							member.address().getPort()),
 					member.sourcePort()))
 			.toList();
-		if (this.learned.reported(sender, members, this.settings.transport().nanoTime())) {
-			this.announceSoon.run();
-		}
+		return this.learned.reported(sender, members, this.settings.transport().nanoTime());
 	}
 
 	/**
@@ -168,7 +249,44 @@ final class PeerExchange {
 		return this.node.links()
 			.stream()
 			.filter((link) -> link.belongsTo(this.settings.environment()))
-			.collect(Collectors.toMap(NodeLink::node, (link) -> link));
+			.collect(Collectors.toMap(NodeLink::node, (link) -> link, (first, second) -> second, HashMap::new));
+	}
+
+	private @Nullable NodeLink link(NodeName name) {
+		NodeLink link = this.node.link(name);
+		return (link != null && link.belongsTo(this.settings.environment())) ? link : null;
+	}
+
+	/**
+	 * What one linked node has sent, and was asked for.
+	 */
+	private static final class Remote {
+
+		private final long incarnation;
+
+		/**
+		 * The host and port that it gave for itself.
+		 */
+		private @Nullable PeerList advertised;
+
+		/**
+		 * Its latest summary; {@code null} if it sends only lists.
+		 */
+		private @Nullable PeerSummary summary;
+
+		private @Nullable PeerSummary requested;
+
+		/**
+		 * The summary of the list that this node holds.
+		 */
+		private @Nullable PeerSummary listed;
+
+		private long lastRequest;
+
+		Remote(long incarnation) {
+			this.incarnation = incarnation;
+		}
+
 	}
 
 }
