@@ -142,7 +142,15 @@ final class Outbox {
 
 	private boolean canSend() {
 		return (this.covered < this.last || !this.queue.isEmpty())
-				&& (this.inFlight == 0 || (Boolean.TRUE.equals(this.jvm) && this.inFlight < this.window.getAsInt()));
+				&& (this.inFlight == 0 || mayPipeline());
+	}
+
+	/**
+	 * As in Nagle's algorithm, only a full batch follows an unconfirmed one. Small ones
+	 * would cost the publisher a call each.
+	 */
+	private boolean mayPipeline() {
+		return this.bytes >= BATCH_BYTES && Boolean.TRUE.equals(this.jvm) && this.inFlight < this.window.getAsInt();
 	}
 
 	private boolean sendNext(List<Runnable> outcomes) {

@@ -1,14 +1,20 @@
 package io.macula.gossip.autoconfigure.json;
 
 import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.function.Supplier;
 
 import io.macula.gossip.GossipMessageConverter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
+
+import org.springframework.util.ConcurrentReferenceHashMap;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Converts messages to and from JSON with Jackson 3. It uses the application's mapper
@@ -18,52 +24,59 @@ public class JacksonMessageConverter implements GossipMessageConverter {
 
 	private final NamingModule naming = new NamingModule();
 
-	private final JsonMapper mapper;
+	private final Supplier<JsonMapper> mapper;
 
 	/**
 	 * Reads values that did not arrive as JSON. Their types are exact, so text is not
 	 * coerced to bytes or numbers, nor numbers to enum constants.
 	 */
-	private final JsonMapper valueMapper;
+	private final Supplier<JsonMapper> valueMapper;
+
+	private final Map<Type, ObjectReader> lenientReaders = new ConcurrentReferenceHashMap<>();
 
 	public JacksonMessageConverter(JsonMapper mapper) {
-		this.mapper = mapper.rebuild()
+		// An application that sends no JSON need not build them
+		this.mapper = SingletonSupplier.of(() -> mapper.rebuild()
 			// Default typing would let a message choose which classes to instantiate
 			.deactivateDefaultTyping()
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			.addModule(this.naming)
-			.build();
-		this.valueMapper = this.mapper.rebuild()
+			.build());
+		this.valueMapper = SingletonSupplier.of(() -> this.mapper.get().rebuild()
 			.disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
 			.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
 			.addModule(new SimpleModule("macula-gossip").setDeserializerModifier(new TextToBytesGuard()))
-			.build();
+			.build());
 	}
 
 	@Override
 	public byte[] write(Object value) {
-		return this.mapper.writeValueAsBytes(value);
+		return this.mapper.get().writeValueAsBytes(value);
 	}
 
 	@Override
 	public @Nullable Object read(byte[] json, Type type) {
-		return read(this.mapper, json, type);
+		return read(this.mapper.get(), json, type);
 	}
 
 	@Override
 	public @Nullable Object readLeniently(byte[] json, Type type) {
-		Object value = this.mapper.readerFor(this.mapper.constructType(type))
+		Object value = this.lenientReaders.computeIfAbsent(type, this::lenientReader).readValue(json);
+		return this.naming.checked(value, json, this.mapper.get());
+	}
+
+	private ObjectReader lenientReader(Type type) {
+		JsonMapper mapper = this.mapper.get();
+		return mapper.readerFor(mapper.constructType(type))
 			.withoutFeatures(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
 					DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
-					DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-			.readValue(json);
-		return this.naming.checked(value, json, this.mapper);
+					DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 	}
 
 	@Override
 	public @Nullable Object convert(Object value, Type type) {
-		return read(this.valueMapper, write(value), type);
+		return read(this.valueMapper.get(), write(value), type);
 	}
 
 	private @Nullable Object read(JsonMapper mapper, byte[] json, Type type) {
