@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Compares cluster events with Redis pub/sub and Hazelcast's topic, and measures leader failover and
-# the forming of a Hazelcast cluster. Needs redis-server on the PATH. All processes run in a network
-# namespace that has only the loopback interface. An unknown option prints the usage.
+# Compares cluster events with Redis pub/sub and Hazelcast's topic, and measures leader failover, the
+# forming of a Hazelcast cluster and the cost of 300 nodes. Needs redis-server on the PATH. All
+# processes run in a network namespace that has only the loopback interface.
+# An unknown option prints the usage.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # Maven does not remove the jars of earlier dependency versions

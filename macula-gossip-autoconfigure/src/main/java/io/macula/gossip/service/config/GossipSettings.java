@@ -20,14 +20,13 @@ import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.membership.MembershipSettings;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
-import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * The validated settings from a {@link GossipClusterBuilder}. The cookies are
+ * The validated settings from a {@code GossipClusterBuilder}. The cookies are
  * {@code null} if nodes do not link.
  */
 public record GossipSettings(String cluster, boolean autoStartup, @Nullable NodeName nodeName,

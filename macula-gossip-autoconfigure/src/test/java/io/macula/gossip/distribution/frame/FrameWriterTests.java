@@ -65,6 +65,7 @@ class FrameWriterTests {
 
 	@Test
 	void whereNothingWaitsShouldTick() throws Exception {
+		new FrameWriter(this.frames, this.packets, 0, true).tickIfDue();
 		write(true);
 		assertThat(this.packets.frames()).containsExactly(0);
 	}

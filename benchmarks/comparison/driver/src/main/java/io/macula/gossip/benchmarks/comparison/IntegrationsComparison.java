@@ -11,12 +11,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Measures cluster events beside Redis and Hazelcast, leader failover, and how long
- * Hazelcast members take to form a cluster.
+ * Measures cluster events beside Redis and Hazelcast, leader failover, how long
+ * Hazelcast members take to form a cluster, and the cost of a large cluster.
  */
 public final class IntegrationsComparison {
 
-	private static final List<String> PARTS = List.of("events", "leader", "hazelcast");
+	private static final List<String> PARTS = List.of("events", "leader", "hazelcast", "size");
 
 	private static final int NODES = 5;
 
@@ -38,7 +38,7 @@ public final class IntegrationsComparison {
 	public static void main(String[] args) throws Exception {
 		List<String> parts = Stream.of(args).filter((argument) -> !argument.equals("--short")).toList();
 		if (!PARTS.containsAll(parts)) {
-			System.err.println("Usage: integrations.sh [--short] [events] [leader] [hazelcast]");
+			System.err.println("Usage: integrations.sh [--short] [events] [leader] [hazelcast] [size]");
 			System.exit(2);
 		}
 		if (!NetworkNamespace.here()) {
@@ -50,6 +50,7 @@ public final class IntegrationsComparison {
 			switch (part) {
 				case "events" -> comparison.events();
 				case "leader" -> comparison.leader();
+				case "size" -> new ClusterSize(comparison.brief).measure();
 				default -> comparison.hazelcast();
 			}
 		}
@@ -59,7 +60,7 @@ public final class IntegrationsComparison {
 	private void events() throws IOException, InterruptedException {
 		int count = this.brief ? 2000 : 200_000;
 		Table table = new Table("System", "Median latency (us)", "Events/s", "Largest heap (MB)",
-				"After ten times the events (MB)");
+				"After six times the events (MB)");
 		for (String system : List.of("ours", "redis", "hazelcast")) {
 			if (system.equals("redis")) {
 				start("redis", List.of("redis-server", "--bind", "127.0.0.1", "--save", "")).awaitPort(6379,
@@ -73,12 +74,12 @@ public final class IntegrationsComparison {
 			// The first run warms up the JVMs
 			publisher.ask("rate " + count);
 			double heap = largestHeap(nodes);
-			double[] rates = new double[this.brief ? 1 : 9];
+			double[] rates = new double[this.brief ? 1 : 5];
 			for (int i = 0; i < rates.length; i++) {
 				rates[i] = Double.parseDouble(publisher.ask("rate " + count));
 			}
 			double laterHeap = largestHeap(nodes);
-			publisher.ask("pace " + (this.brief ? 1000 : 10_000));
+			publisher.ask("pace " + (this.brief ? 1000 : 5000));
 			DoubleStream.Builder latencies = DoubleStream.builder();
 			for (NodeProcess receiver : nodes.subList(1, NODES)) {
 				Stream.of(receiver.ask("latencies").split(","))

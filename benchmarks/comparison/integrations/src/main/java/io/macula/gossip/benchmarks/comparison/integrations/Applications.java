@@ -14,13 +14,15 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 final class Applications {
 
+	static final String SECRET = "a long random text";
+
 	private Applications() {
 	}
 
 	static ConfigurableApplicationContext start(Class<?> source, String... properties) {
 		System.setProperty("hazelcast.phone.home.enabled", "false");
 		return new SpringApplicationBuilder(source)
-			.properties("spring.application.name=orders", "macula.gossip.secret=a long random text",
+			.properties("spring.application.name=orders", "macula.gossip.secret=" + SECRET,
 					"spring.main.keep-alive=true")
 			.properties(properties)
 			.run();

@@ -1,0 +1,139 @@
+package io.macula.gossip.benchmarks.comparison.integrations;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+import io.macula.gossip.LinkSettings;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.announcement.MaculaFormat;
+import io.macula.gossip.announcement.Secret;
+import io.macula.gossip.broadcast.BatchFormat;
+import io.macula.gossip.broadcast.Channel;
+import io.macula.gossip.distribution.Cookies;
+import io.macula.gossip.distribution.Destination;
+import io.macula.gossip.distribution.DistributionLimits;
+import io.macula.gossip.distribution.DistributionListener;
+import io.macula.gossip.distribution.DistributionSettings;
+import io.macula.gossip.distribution.NodeLink;
+import io.macula.gossip.distribution.frame.ReservedNames;
+import io.macula.gossip.distribution.node.DistributionNode;
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.IntegerTerm;
+import io.macula.gossip.etf.ListTerm;
+import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.membership.PublishedMetadata;
+import io.macula.gossip.membership.Readiness;
+import io.macula.gossip.service.config.CookieChoice;
+import io.macula.gossip.service.config.Metadata;
+
+/**
+ * A node that links only with the {@link HubNode}, so that hundreds fit in one process.
+ * It uses the real handshake and link, and sends signed announcements, metadata, peer
+ * summaries and confirmations. It always dials, so it is not challenged, and it claims to
+ * have the same members as the hub.
+ */
+final class LightPeer implements DistributionListener, AutoCloseable {
+
+	static final NodeName HUB = NodeName.of("hub@127.0.0.1");
+
+	private static final ExecutorService HANDLERS = Executors.newFixedThreadPool(2);
+
+	private final DatagramChannel socket = DatagramChannel.open(StandardProtocolFamily.INET);
+
+	private final NodeName name;
+
+	private final int hubPort;
+
+	private final int port;
+
+	private final DistributionNode node;
+
+	private final byte[] announcement;
+
+	private final InetSocketAddress target;
+
+	private volatile boolean linked;
+
+	LightPeer(int number, int hubPort, boolean multicast) throws IOException {
+		this.name = NodeName.of("orders-" + number + "@127.0.0.1");
+		this.hubPort = hubPort;
+		this.socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+		this.port = this.socket.socket().getLocalPort();
+		this.target = new InetSocketAddress(multicast ? "230.1.1.251" : "127.0.0.1", hubPort);
+		this.announcement = new MaculaFormat(List.of(Secret.of(Applications.SECRET)), 1).announcement(this.name);
+		LinkSettings links = new LinkSettings();
+		links.setEpmdPort(hubPort + 2);
+		links.setEmbeddedEpmd(number == 0);
+		Cookies cookies = CookieChoice
+			.choose(null, List.of(), Applications.SECRET, List.of(), (variable) -> null, Path.of(""))
+			.cookies();
+		this.node = new DistributionNode(
+				new DistributionSettings(this.name, cookies, links, DistributionLimits.defaults(), HANDLERS), this);
+		this.node.register(ReservedNames.METADATA, (message) -> null);
+		this.node.register(Channel.EVENTS.process(), (message) -> BatchFormat.response(Integer.MAX_VALUE));
+		this.node.register(ReservedNames.PEERS, (message) -> {
+			if (message.body() instanceof TupleTerm summary && summary.size() > 4) {
+				this.node.sendState(HUB, ReservedNames.PEERS, TupleTerm.of(summary.get(0), AtomTerm.UNDEFINED,
+						IntegerTerm.of(this.port), ListTerm.EMPTY, summary.get(4)));
+			}
+			return null;
+		});
+		this.node.start();
+	}
+
+	void connect() {
+		this.node.connect(HUB, Destination.at(InetAddress.getLoopbackAddress(), this.hubPort, 0));
+	}
+
+	void announce() {
+		try {
+			if (this.linked) {
+				this.socket.send(ByteBuffer.wrap(this.announcement), this.target);
+			}
+		}
+		catch (IOException ex) {
+			// It was closed for a restart
+		}
+	}
+
+	@Override
+	public void linkUp(NodeLink link) {
+		this.node.sendState(HUB, ReservedNames.METADATA, Metadata.message(this.name,
+				new PublishedMetadata("orders", Map.of("http.port", "8080")), new Readiness(true, 1)));
+		this.linked = true;
+		announce();
+	}
+
+	@Override
+	public void linkDown(NodeName node, String reason) {
+		this.linked = false;
+	}
+
+	@Override
+	public void connectFailed(NodeName node, String reason) {
+		CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(this::connect);
+	}
+
+	@Override
+	public void probeAnswered(NodeName node) {
+	}
+
+	@Override
+	public void close() throws IOException {
+		this.node.sendState(HUB, ReservedNames.METADATA, Metadata.leaveMessage());
+		this.node.close();
+		this.socket.close();
+	}
+
+}
