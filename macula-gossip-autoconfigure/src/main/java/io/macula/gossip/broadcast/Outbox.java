@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 
 import io.macula.gossip.CallException;
@@ -36,6 +37,8 @@ final class Outbox {
 	 * How many batches all senders may have in flight to one node: half of its mailbox.
 	 */
 	private static final int SHARED_WINDOW = 500;
+
+	private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
 	private final NodeName node;
 
@@ -168,8 +171,23 @@ final class Outbox {
 			this.inFlight++;
 		}
 		CompletableFuture<@Nullable Term> call = call(batch, forJvm);
-		outcomes.add(() -> call.whenComplete((response, failure) -> completed(batch, sent, response, failure)));
+		Thread caller = Thread.currentThread();
+		outcomes.add(() -> call.whenComplete((response, failure) -> {
+			// The caller may be a publisher, which must not wait
+			if (failure == null && Thread.currentThread() != caller && isInBurst(batch)) {
+				LockSupport.parkNanos(LINGER_NANOS);
+			}
+			completed(batch, sent, response, failure);
+		}));
 		return true;
+	}
+
+	/**
+	 * Return whether items keep arriving, but too few to fill a batch. A fast receiver would
+	 * then cause a call for every few items, so the next batch is given time to grow.
+	 */
+	private synchronized boolean isInBurst(Batch confirmed) {
+		return this.inFlight == 1 && this.bytes < BATCH_BYTES && this.queue.size() + confirmed.entries().size() > 2;
 	}
 
 	private CompletableFuture<@Nullable Term> call(Batch batch, boolean forJvm) {

@@ -1,0 +1,95 @@
+package io.macula.gossip.service.linking;
+
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.LinkLayer;
+import io.macula.gossip.distribution.Message;
+import io.macula.gossip.distribution.MessageHandler;
+import io.macula.gossip.distribution.NodeLink;
+import io.macula.gossip.distribution.frame.ReservedNames;
+import io.macula.gossip.distribution.handshake.Cookie;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.service.TestSettings;
+import io.macula.gossip.service.peers.LearnedPeers;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.mockito.ArgumentCaptor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.times;
+
+/**
+ * Tests for when {@link PeerExchange} sends and requests lists.
+ */
+class PeerRequestTests {
+
+	private static final NodeName SELF = NodeName.of("self@host");
+
+	private static final PeerList EMPTY = new PeerList(null, 1, List.of());
+
+	private final List<NodeLink> links = IntStream.range(0, 10)
+		.mapToObj((i) -> new NodeLink(NodeName.of("n" + i + "@host"), 1, InetAddress.getLoopbackAddress(), true, true,
+				true, Cookie.of("x"), null))
+		.toList();
+
+	private final LinkLayer node = mock(LinkLayer.class);
+
+	private PeerExchange exchange;
+
+	private MessageHandler handler;
+
+	@BeforeEach
+	void link() {
+		given(this.node.links()).willReturn(this.links);
+		this.links.forEach((link) -> given(this.node.link(link.node())).willReturn(link));
+		this.exchange = new PeerExchange(TestSettings.of("230.1.1.251", SELF), SELF, this.node,
+				new LearnedPeers(100, Duration.ofMinutes(1)), () -> {
+				});
+		ArgumentCaptor<MessageHandler> handler = ArgumentCaptor.forClass(MessageHandler.class);
+		then(this.node).should().register(eq(ReservedNames.PEERS), handler.capture());
+		this.handler = handler.getValue();
+	}
+
+	@Test
+	void whenTheDigestsAgreeShouldRequestNothing() throws Exception {
+		receiveFromAll(new PeerSummary(PeerSummary.digest(Stream.of(SELF)), 1).appendTo(EMPTY));
+		this.exchange.review(List.of(), 0);
+		then(this.node).should(never()).send(any(), any(), any(Term.class));
+	}
+
+	@Test
+	void whenTheDigestsDifferShouldAskEachNodeInTurn() throws Exception {
+		receiveFromAll(new PeerSummary(7, 1).appendTo(EMPTY));
+		then(this.node).should(times(3)).send(any(), any(), eq(PeerSummary.REQUEST));
+		this.exchange.review(List.of(), 0);
+		this.exchange.review(List.of(), 0);
+		ArgumentCaptor<NodeName> asked = ArgumentCaptor.forClass(NodeName.class);
+		then(this.node).should(times(9)).send(asked.capture(), any(), eq(PeerSummary.REQUEST));
+		assertThat(asked.getAllValues()).doesNotHaveDuplicates();
+	}
+
+	@Test
+	void whenANodeSendsNoDigestShouldSendItTheList() throws Exception {
+		receiveFromAll(EMPTY.toTerm());
+		then(this.node).should()
+			.sendState(this.links.get(0).node(), ReservedNames.PEERS, new PeerList(null, TestSettings.PORT, List.of()).toTerm());
+	}
+
+	private void receiveFromAll(Term message) throws Exception {
+		for (NodeLink link : this.links) {
+			this.handler.handle(new Message(link.node(), Message.Kind.PLAIN, message, true));
+		}
+	}
+
+}
