@@ -73,6 +73,18 @@ public interface GossipMessenger {
 	}
 
 	/**
+	 * Send a message as {@code GenServer.cast} does, without blocking. A handler on a JVM
+	 * node receives it like a message from {@link #send(NodeName, String, Object) send}.
+	 * @param node the node
+	 * @param process the registered name, 1 to 255 characters
+	 * @param message the message
+	 * @return whether it was queued
+	 */
+	default boolean cast(NodeName node, String process, @Nullable Object message) {
+		return send(node, process, message);
+	}
+
+	/**
 	 * Call a {@code gen_server} by its registered name, or a handler of another JVM node.
 	 * @param node the node
 	 * @param process the registered name, 1 to 255 characters

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.etf.PidTerm;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
@@ -171,6 +172,13 @@ public interface LinkLayer extends AutoCloseable {
 	 * @param handler handles its messages
 	 */
 	void register(String name, MessageHandler handler);
+
+	/**
+	 * Return the pid of a local process.
+	 * @param name its registered name
+	 * @return the pid, or {@code null} if the name is not registered
+	 */
+	@Nullable PidTerm pid(String name);
 
 	/**
 	 * Unregister and end a local process.

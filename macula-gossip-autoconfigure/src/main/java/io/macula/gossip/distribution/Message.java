@@ -1,6 +1,7 @@
 package io.macula.gossip.distribution;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 
 /**
@@ -13,6 +14,11 @@ import io.macula.gossip.etf.Term;
  * response
  */
 public record Message(NodeName node, Kind kind, Term body, boolean typed) {
+
+	/**
+	 * The tag of a cast's envelope.
+	 */
+	public static final AtomTerm CAST = AtomTerm.of("$gen_cast");
 
 	/**
 	 * How a message was sent.

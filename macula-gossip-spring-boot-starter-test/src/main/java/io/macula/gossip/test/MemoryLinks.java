@@ -24,7 +24,9 @@ import io.macula.gossip.distribution.Payload;
 import io.macula.gossip.distribution.ResponseReader;
 import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.PidTerm;
 import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TupleTerm;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +115,10 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 		if (peer == null) {
 			return false;
 		}
-		peer.receive(name, new Message(name(), Message.Kind.PLAIN, Wire.carry(message.encode(true)), true));
+		Term term = Wire.carry(message.encode(true));
+		peer.receive(name, (term instanceof TupleTerm cast && cast.size() == 2 && cast.get(0).equals(Message.CAST))
+				? new Message(name(), Message.Kind.CAST, cast.get(1), true)
+				: new Message(name(), Message.Kind.PLAIN, term, true));
 		return true;
 	}
 
@@ -165,6 +170,12 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 		if (removed != null) {
 			removed.end(CallException.Reason.PROCESS_ENDED, "the process '%s' has ended".formatted(name));
 		}
+	}
+
+	@Override
+	public @Nullable PidTerm pid(String name) {
+		return this.mailboxes.containsKey(name)
+				? new PidTerm(AtomTerm.of(name().value()), Integer.toUnsignedLong(name.hashCode()), 0, 1) : null;
 	}
 
 	@Override

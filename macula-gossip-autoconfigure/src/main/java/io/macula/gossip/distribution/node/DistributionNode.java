@@ -41,6 +41,7 @@ import io.macula.gossip.distribution.process.Mailbox;
 import io.macula.gossip.distribution.process.Prober;
 import io.macula.gossip.distribution.process.RegisteredProcesses;
 import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.PidTerm;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
@@ -330,6 +331,11 @@ public final class DistributionNode implements LinkLayer {
 	public @Nullable NodeLink link(NodeName node) {
 		Link link = this.table.link(node);
 		return (link != null) ? link.toNodeLink() : null;
+	}
+
+	@Override
+	public @Nullable PidTerm pid(String name) {
+		return this.processes.pid(name);
 	}
 
 	LinkMemory memory() {

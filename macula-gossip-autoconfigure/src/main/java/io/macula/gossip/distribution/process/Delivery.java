@@ -40,8 +40,6 @@ public final class Delivery {
 	 */
 	private static final AtomTerm SHUTDOWN = AtomTerm.of("shutdown");
 
-	private static final AtomTerm CAST = AtomTerm.of("$gen_cast");
-
 	private final Identifiers identifiers;
 
 	private final LinkTable table;
@@ -143,7 +141,7 @@ public final class Delivery {
 		if (call != null) {
 			return new Message(link.name(), Message.Kind.CALL, call.request(), typed);
 		}
-		if (message instanceof TupleTerm tuple && tuple.size() == 2 && tuple.get(0).equals(CAST)) {
+		if (message instanceof TupleTerm tuple && tuple.size() == 2 && tuple.get(0).equals(Message.CAST)) {
 			return new Message(link.name(), Message.Kind.CAST, tuple.get(1), typed);
 		}
 		return new Message(link.name(), Message.Kind.PLAIN, message, typed);

@@ -49,6 +49,11 @@ public final class RegisteredProcesses {
 		}
 	}
 
+	public @Nullable PidTerm pid(String name) {
+		Mailbox mailbox = this.mailboxes.get(name);
+		return (mailbox != null) ? this.identifiers.pid(mailbox.process()) : null;
+	}
+
 	public @Nullable Mailbox remove(String name) {
 		return this.mailboxes.remove(name);
 	}

@@ -12,9 +12,13 @@ import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.MessageStatistics;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.ProcessDirectory;
 import io.macula.gossip.distribution.LinkLayer;
+import io.macula.gossip.distribution.Message;
+import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.Payload;
 import io.macula.gossip.distribution.frame.ReservedNames;
+import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +29,7 @@ import org.springframework.core.ParameterizedTypeReference;
  * Sends messages over the links of the current session, and keeps handlers registered
  * across sessions. Thread-safe.
  */
-public final class Messenger implements GossipMessenger {
+public final class Messenger implements GossipMessenger, ProcessDirectory {
 
 	private final String cluster;
 
@@ -62,6 +66,26 @@ public final class Messenger implements GossipMessenger {
 			throws InterruptedException {
 		LinkLayer links = this.links;
 		return links != null && links.send(node, process, payload(process, message), timeout);
+	}
+
+	@Override
+	public boolean cast(NodeName node, String process, @Nullable Object message) {
+		LinkLayer links = this.links;
+		Payload payload = payload(process, message);
+		return links != null && links.send(node, process, (typed) -> TupleTerm.of(Message.CAST, payload.encode(typed)));
+	}
+
+	@Override
+	public @Nullable Object pid(String process) {
+		LinkLayer links = this.links;
+		return (links != null) ? links.pid(process) : null;
+	}
+
+	@Override
+	public boolean isBeamNode(NodeName node) {
+		LinkLayer links = this.links;
+		NodeLink link = (links != null) ? links.link(node) : null;
+		return link != null && !link.sendsMetadata();
 	}
 
 	/**

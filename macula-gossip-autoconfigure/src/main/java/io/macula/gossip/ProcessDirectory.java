@@ -1,0 +1,26 @@
+package io.macula.gossip;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What protocols of OTP need to know beyond a {@link GossipMessenger}. The library's
+ * messenger implements it.
+ */
+@Internal
+public interface ProcessDirectory {
+
+	/**
+	 * Return the pid of a registered handler.
+	 * @param process the handler's name
+	 * @return the pid as a term, or {@code null} if this node is not running
+	 */
+	@Nullable Object pid(String process);
+
+	/**
+	 * Return whether a node is linked, and is an Erlang or Elixir node.
+	 * @param node the node
+	 * @return whether it is
+	 */
+	boolean isBeamNode(NodeName node);
+
+}
