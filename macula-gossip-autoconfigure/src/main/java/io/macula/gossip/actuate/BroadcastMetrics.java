@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Statistics;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -23,16 +24,27 @@ public class BroadcastMetrics implements MeterBinder {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
-		this.broadcasts.get().filter((broadcast) -> !Mocks.isUntold(broadcast.cluster())).forEach((broadcast) -> {
-			for (Statistics.Result result : Statistics.Result.values()) {
-				FunctionCounter
-					.builder("macula.gossip.broadcasts", broadcast.statistics(), (statistics) -> statistics.get(result))
-					.description("Cluster events, cache evictions and bus events, by result")
-					.tags("cluster", broadcast.cluster().getCluster(), "channel", broadcast.channel().label(), "result",
-							result.name().toLowerCase(Locale.ROOT))
-					.register(registry);
-			}
-		});
+		this.broadcasts.get()
+			.forEach((broadcast) -> bind(registry, broadcast.cluster(), broadcast.channel().label(), broadcast.statistics()));
+	}
+
+	/**
+	 * Bind the counters of one channel.
+	 * @param registry the registry
+	 * @param cluster the channel's cluster
+	 * @param channel the channel's name
+	 * @param statistics its counts
+	 */
+	public static void bind(MeterRegistry registry, GossipClusterService cluster, String channel, Statistics statistics) {
+		if (Mocks.isUntold(cluster)) {
+			return;
+		}
+		for (Statistics.Result result : Statistics.Result.values()) {
+			FunctionCounter.builder("macula.gossip.broadcasts", statistics, (counts) -> counts.get(result))
+				.description("Cluster events, cache evictions, bus events and Phoenix broadcasts, by result")
+				.tags("cluster", cluster.getCluster(), "channel", channel, "result", result.name().toLowerCase(Locale.ROOT))
+				.register(registry);
+		}
 	}
 
 }

@@ -39,6 +39,8 @@ public class GossipEndpoint {
 
 	private final Function<GossipClusterService, List<CacheCoverage>> caches;
 
+	private final Function<GossipClusterService, List<String>> warnings;
+
 	/**
 	 * Create an endpoint.
 	 * @param services the services to expose
@@ -55,18 +57,20 @@ public class GossipEndpoint {
 	 */
 	public GossipEndpoint(Collection<GossipClusterService> services,
 			Function<GossipClusterService, Optional<NodeName>> leaders) {
-		this(services, leaders, (service) -> List.of());
+		this(services, leaders, (service) -> List.of(), (service) -> List.of());
 	}
 
 	/**
-	 * Create an endpoint that also shows the leader and the caches.
+	 * Create an endpoint that also shows the leader, the caches and warnings.
 	 * @param services the clusters
 	 * @param leaders returns this application's leader in a cluster
 	 * @param caches returns the caches whose evictions travel in a cluster
+	 * @param warnings returns the settings that differ from those of other nodes
 	 */
 	public GossipEndpoint(Collection<GossipClusterService> services,
 			Function<GossipClusterService, Optional<NodeName>> leaders,
-			Function<GossipClusterService, List<CacheCoverage>> caches) {
+			Function<GossipClusterService, List<CacheCoverage>> caches, Function<GossipClusterService, List<String>> warnings) {
+		this.warnings = warnings;
 		this.leaders = leaders;
 		this.caches = caches;
 		for (GossipClusterService service : services) {
@@ -105,7 +109,7 @@ public class GossipEndpoint {
 
 	private ClusterDescriptor describe(GossipClusterService service) {
 		return ClusterDescriptor.of(service, this.leaders.apply(service).map(NodeName::value).orElse(null),
-				this.caches.apply(service));
+				this.caches.apply(service), this.warnings.apply(service));
 	}
 
 	/**
@@ -184,12 +188,13 @@ public class GossipEndpoint {
 	 * unicast
 	 * @param leader node name of this application's leader; {@code null} if there is none
 	 * @param caches the application's caches, if cache eviction is enabled
+	 * @param warnings settings that differ from those of other nodes; they do not affect health
 	 */
 	public record ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 			boolean running, String lifecycle, boolean authenticated, boolean open,
 			List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
 			List<String> problems, List<MemberDescriptor> members, boolean ready, List<PeerDescriptor> learnedPeers,
-			@Nullable String leader, List<CacheDescriptor> caches) implements OperationResponseBody {
+			@Nullable String leader, List<CacheDescriptor> caches, List<String> warnings) implements OperationResponseBody {
 
 		public ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 				boolean running, String lifecycle, boolean authenticated, boolean open,
@@ -197,7 +202,7 @@ public class GossipEndpoint {
 				List<String> problems, List<MemberDescriptor> members, boolean ready, List<PeerDescriptor> learnedPeers,
 				@Nullable String leader) {
 			this(node, group, protocol, connectionMode, running, lifecycle, authenticated, open, interfaces, peers,
-					refused, problems, members, ready, learnedPeers, leader, List.of());
+					refused, problems, members, ready, learnedPeers, leader, List.of(), List.of());
 		}
 
 		public ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
@@ -208,7 +213,7 @@ public class GossipEndpoint {
 					refused, problems, members, running, List.of(), null);
 		}
 
-		static ClusterDescriptor of(GossipClusterService service, @Nullable String leader, List<CacheCoverage> caches) {
+		static ClusterDescriptor of(GossipClusterService service, @Nullable String leader, List<CacheCoverage> caches, List<String> warnings) {
 			GossipStatus status = service.getStatus();
 			NodeName node = service.getNodeName();
 			return new ClusterDescriptor((node != null) ? node.value() : null, describe(status.group()),
@@ -219,7 +224,7 @@ public class GossipEndpoint {
 					status.refusals().stream().map(RefusalDescriptor::of).toList(), status.problems(),
 					service.getNodes().stream().map(MemberDescriptor::of).toList(), service.isReady(),
 					service.getLearnedPeers().stream().map(PeerDescriptor::of).toList(), leader,
-					caches.stream().map(CacheDescriptor::of).toList());
+					caches.stream().map(CacheDescriptor::of).toList(), warnings);
 		}
 
 	}

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.GossipEndpoint;
+import io.macula.gossip.beam.GossipPhoenixPubSub;
 import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.leader.Leadership;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,7 @@ public final class GossipEndpointAutoConfiguration {
 	@ConditionalOnAvailableEndpoint(GossipEndpoint.class)
 	@ConditionalOnMissingBean
 	GossipEndpoint gossipEndpoint(ConfigurableListableBeanFactory beanFactory, ObjectProvider<Leadership> leadership,
-			ObjectProvider<BroadcastCaches> caches, ObjectProvider<GossipClusterService> primary) {
+			ObjectProvider<BroadcastCaches> caches, ObjectProvider<GossipPhoenixPubSub> phoenix, ObjectProvider<GossipClusterService> primary) {
 		return new GossipEndpoint(
 				SimpleAutowireCandidateResolver.resolveAutowireCandidates(beanFactory, GossipClusterService.class)
 					.values(),
@@ -88,7 +89,8 @@ public final class GossipEndpointAutoConfiguration {
 				(service) -> Optional.ofNullable(caches.getIfUnique())
 					.filter((found) -> service == primary.getIfUnique())
 					.map(BroadcastCaches::coverage)
-					.orElseGet(List::of));
+					.orElseGet(List::of),
+(service) -> phoenix.stream().filter((found) -> found.cluster() == service).flatMap((found) -> found.warnings().stream()).toList());
 	}
 
 }

@@ -156,6 +156,9 @@ public class GossipProperties {
 	private final LeaderProperties leader = new LeaderProperties();
 
 	@NestedConfigurationProperty
+	private final PhoenixProperties phoenix = new PhoenixProperties();
+
+	@NestedConfigurationProperty
 	private final HazelcastDiscoveryProperties hazelcast = new HazelcastDiscoveryProperties();
 
 	private final Health health = new Health();
@@ -326,6 +329,10 @@ public class GossipProperties {
 
 	public CacheEvictionProperties getCache() {
 		return this.cache;
+	}
+
+	public PhoenixProperties getPhoenix() {
+		return this.phoenix;
 	}
 
 	public LeaderProperties getLeader() {

@@ -25,7 +25,7 @@ public final class Statistics {
 
 	private final Map<String, WarningLimiter> limiters = new HashMap<>();
 
-	Statistics() {
+	public Statistics() {
 		Stream.of(Result.values()).forEach((result) -> this.counts.put(result, new LongAdder()));
 	}
 
@@ -33,7 +33,7 @@ public final class Statistics {
 		return adder(result).sum();
 	}
 
-	void count(Result result, long count) {
+	public void count(Result result, long count) {
 		adder(result).add(count);
 	}
 

@@ -125,6 +125,8 @@ class PropertyBindingTests {
 		names.remove("discovery.health-interval");
 		// In the module integration-tests
 		names.removeIf((name) -> name.matches("(cache|leader|hazelcast)\\..*"));
+		// In PhoenixPubSubTests
+		names.removeIf((name) -> name.startsWith("phoenix."));
 		assertThat(this.bound.keySet()).containsExactlyInAnyOrderElementsOf(names);
 		this.contextRunner.withPropertyValues(this.bound.values().stream().map(Bound::pair).toArray(String[]::new))
 			.run((context) -> {

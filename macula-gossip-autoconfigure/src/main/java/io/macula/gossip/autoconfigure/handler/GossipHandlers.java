@@ -10,20 +10,15 @@ import java.util.Map;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipHandler;
 import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.autoconfigure.scan.AnnotatedMethods;
 import io.macula.gossip.etf.AtomTerm;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
-import org.springframework.aop.scope.ScopedObject;
-import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.SimpleAutowireCandidateResolver;
-import org.springframework.core.MethodIntrospector;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 
 /**
  * Registers {@link GossipHandler} methods after all singletons are created and before a
@@ -47,47 +42,13 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 	@Override
 	public void afterSingletonsInstantiated() {
 		List<Handler> handlers = new ArrayList<>();
-		for (String bean : this.beans.getBeanNamesForType(Object.class)) {
-			Class<?> type = ScopedProxyUtils.isScopedTarget(bean) ? null : targetClass(bean);
-			if (type != null && !type.getName().startsWith("org.springframework.")
-					&& AnnotationUtils.isCandidateClass(type, GossipHandler.class)) {
-				find(bean, type, handlers);
-			}
+		for (AnnotatedMethods.Found<GossipHandler> found : new AnnotatedMethods(this.beans).with(GossipHandler.class)) {
+			handlers.add(new Handler(resolve(found.annotation().value()), resolve(found.annotation().cluster()),
+					HandlerMethod.of(this.beans, found.bean(), found.type(), invocable(found.bean(), found.method()))));
 		}
 		if (!handlers.isEmpty()) {
 			register(handlers);
 		}
-	}
-
-	private @Nullable Class<?> targetClass(String bean) {
-		try {
-			Class<?> type = AutoProxyUtils.determineTargetClass(this.beans, bean);
-			if (type != null && ScopedObject.class.isAssignableFrom(type)) {
-				Class<?> scoped = AutoProxyUtils.determineTargetClass(this.beans,
-						ScopedProxyUtils.getTargetBeanName(bean));
-				return (scoped != null) ? scoped : type;
-			}
-			return type;
-		}
-		catch (RuntimeException ex) {
-			// The bean's class cannot be resolved, so its methods cannot be inspected
-			return null;
-		}
-	}
-
-	private void find(String bean, Class<?> type, List<Handler> handlers) {
-		Map<Method, GossipHandler> methods;
-		try {
-			methods = MethodIntrospector.selectMethods(type,
-					(MethodIntrospector.MetadataLookup<GossipHandler>) (method) -> AnnotatedElementUtils
-						.findMergedAnnotation(method, GossipHandler.class));
-		}
-		catch (NoClassDefFoundError ex) {
-			// For example, a bean whose optional dependency is missing
-			return;
-		}
-		methods.forEach((method, annotation) -> handlers.add(new Handler(resolve(annotation.value()),
-				resolve(annotation.cluster()), HandlerMethod.of(this.beans, bean, type, invocable(bean, method)))));
 	}
 
 	private Method invocable(String bean, Method method) {

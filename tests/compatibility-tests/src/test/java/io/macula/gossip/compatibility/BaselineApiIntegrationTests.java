@@ -37,7 +37,7 @@ class BaselineApiIntegrationTests {
 	private static final String TEST_STARTER = "macula-gossip-spring-boot-starter-test";
 
 	private static final Pattern API = Pattern
-		.compile("io\\.macula\\.gossip\\.((cache|etf|event|leader|service|test)\\.)?[A-Z].*");
+		.compile("io\\.macula\\.gossip\\.((beam|cache|etf|event|leader|service|test)\\.)?[A-Z].*");
 
 	static List<Build> releases() {
 		return List.of(Build.BASELINE, Build.OLDER);

@@ -1,0 +1,36 @@
+package io.macula.gossip.autoconfigure;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Configuration properties for Phoenix.PubSub.
+ */
+public class PhoenixProperties {
+
+	/**
+	 * Name of the Phoenix.PubSub to join, such as "MyApp.PubSub".
+	 */
+	private @Nullable String pubsub;
+
+	/**
+	 * Pool size of that PubSub on the Elixir nodes.
+	 */
+	private int poolSize = 1;
+
+	public @Nullable String getPubsub() {
+		return this.pubsub;
+	}
+
+	public void setPubsub(@Nullable String pubsub) {
+		this.pubsub = pubsub;
+	}
+
+	public int getPoolSize() {
+		return this.poolSize;
+	}
+
+	public void setPoolSize(int poolSize) {
+		this.poolSize = poolSize;
+	}
+
+}

@@ -1,0 +1,73 @@
+package io.macula.gossip.autoconfigure.beam;
+
+import java.util.Objects;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.actuate.BroadcastMetrics;
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.beam.ErlangRpc;
+import io.macula.gossip.beam.GossipErlangRpc;
+import io.macula.gossip.beam.GossipPhoenixPubSub;
+import io.macula.gossip.beam.PhoenixPubSub;
+import io.micrometer.core.instrument.binder.MeterBinder;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for Phoenix.PubSub and for calls of
+ * Erlang and Elixir functions.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@ConditionalOnSingleCandidate(GossipClusterService.class)
+@EnableConfigurationProperties(GossipProperties.class)
+public final class GossipBeamAutoConfiguration {
+
+	@Bean
+	@Lazy
+	@ConditionalOnMissingBean
+	ErlangRpc gossipErlangRpc(GossipClusterService cluster, ObjectProvider<GossipMessageConverter> converter) {
+		return new GossipErlangRpc(cluster, converter.getIfUnique());
+	}
+
+	@Bean
+	@ConditionalOnProperty("macula.gossip.phoenix.pubsub")
+	@ConditionalOnMissingBean(PhoenixPubSub.class)
+	GossipPhoenixPubSub gossipPhoenixPubSub(GossipClusterService cluster, GossipProperties properties,
+			ObjectProvider<GossipMessageConverter> converter) {
+		properties.requireLinks("phoenix.pubsub");
+		return new GossipPhoenixPubSub(cluster, Objects.requireNonNullElse(properties.getPhoenix().getPubsub(), ""),
+				properties.getPhoenix().getPoolSize(), converter.getIfUnique());
+	}
+
+	@Bean
+	static PhoenixListenerRegistrar gossipPhoenixListenerRegistrar(ConfigurableListableBeanFactory beans) {
+		return new PhoenixListenerRegistrar(beans);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnProperty("macula.gossip.phoenix.pubsub")
+	@ConditionalOnClass(MeterBinder.class)
+	static class MetricsConfiguration {
+
+		@Bean
+		MeterBinder gossipPhoenixMetrics(ObjectProvider<GossipPhoenixPubSub> pubSub) {
+			return (registry) -> pubSub
+				.ifAvailable((found) -> BroadcastMetrics.bind(registry, found.cluster(), "phoenix", found.statistics()));
+		}
+
+	}
+
+}

@@ -1,0 +1,67 @@
+package io.macula.gossip.autoconfigure.beam;
+
+import java.lang.reflect.Method;
+import java.util.Objects;
+
+import io.macula.gossip.autoconfigure.scan.AnnotatedMethods;
+import io.macula.gossip.beam.GossipPhoenixPubSub;
+import io.macula.gossip.beam.PhoenixListener;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.Assert;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Subscribes the {@link PhoenixListener} methods, or warns if no PubSub is configured.
+ */
+class PhoenixListenerRegistrar implements SmartInitializingSingleton {
+
+	private static final Log logger = LogFactory.getLog(PhoenixListener.class);
+
+	private final ConfigurableListableBeanFactory beans;
+
+	PhoenixListenerRegistrar(ConfigurableListableBeanFactory beans) {
+		this.beans = beans;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		for (AnnotatedMethods.Found<PhoenixListener> found : new AnnotatedMethods(this.beans).with(PhoenixListener.class)) {
+			GossipPhoenixPubSub pubSub = this.beans.getBeanProvider(GossipPhoenixPubSub.class).getIfAvailable();
+			if (pubSub != null) {
+				subscribe(pubSub, found);
+			}
+			else {
+				logger.warn("The @PhoenixListener '%s' of the bean '%s' receives nothing. Set macula.gossip.phoenix.pubsub, for example to MyApp.PubSub."
+					.formatted(found.method().getName(), found.bean()));
+			}
+		}
+	}
+
+	private void subscribe(GossipPhoenixPubSub pubSub, AnnotatedMethods.Found<PhoenixListener> found) {
+		Method declared = found.method();
+		String topic = resolve(found.annotation().value());
+		Assert.state(declared.getParameterCount() == 1 && declared.getReturnType() == void.class,
+				() -> "The @PhoenixListener %s must have one parameter and return void. To get the topic too, declare a PhoenixMessage."
+					.formatted(declared));
+		Assert.state(topic.matches("(?s)[^*]+\\*?|\\*"),
+				() -> "The @PhoenixListener %s has the topic '%s'. Use a topic, or its beginning followed by *."
+					.formatted(declared, topic));
+		Method method = AopUtils.selectInvocableMethod(declared, this.beans.getType(found.bean()));
+		ReflectionUtils.makeAccessible(method);
+		pubSub.subscribe(topic, resolve(found.annotation().event()),
+				ResolvableType.forType(GenericTypeResolver.resolveType(declared.getGenericParameterTypes()[0], found.type())),
+				(argument) -> ReflectionUtils.invokeMethod(method, this.beans.getBean(found.bean()), argument));
+	}
+
+	private String resolve(String value) {
+		return Objects.requireNonNullElse(this.beans.resolveEmbeddedValue(value), "");
+	}
+
+}

@@ -1,0 +1,82 @@
+package io.macula.gossip.beam;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import io.macula.gossip.NodeName;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.ParameterizedTypeReference;
+
+/**
+ * Calls functions on Erlang and Elixir nodes. Module and function names become atoms on
+ * the other node, so do not take them from a user's input. Thread-safe.
+ */
+public interface ErlangRpc {
+
+	/**
+	 * Call a function.
+	 * @param <T> the result type
+	 * @param node a trusted Erlang or Elixir node
+	 * @param module an Elixir module such as {@code MyApp.Pricing}, or an Erlang module
+	 * such as {@code lists}
+	 * @param function the function's name
+	 * @param arguments the arguments, which may contain {@code null}
+	 * @param type the result type
+	 * @param timeout the maximum time to wait
+	 * @return a future that fails with an {@link RpcException}
+	 * @throws IllegalArgumentException if an argument cannot be converted to a term
+	 */
+	default <T> CompletableFuture<@Nullable T> call(NodeName node, String module, String function, List<?> arguments, Class<T> type, Duration timeout) {
+return call(node, module, function, arguments, ParameterizedTypeReference.<T>forType(type), timeout);
+}
+
+	/**
+	 * Call a function whose result has a generic type.
+	 * @param <T> the result type
+	 * @param node a trusted Erlang or Elixir node
+	 * @param module an Elixir module such as {@code MyApp.Pricing}, or an Erlang module
+	 * such as {@code lists}
+	 * @param function the function's name
+	 * @param arguments the arguments, which may contain {@code null}
+	 * @param type the result type
+	 * @param timeout the maximum time to wait
+	 * @return a future that fails with an {@link RpcException}
+	 * @throws IllegalArgumentException if an argument cannot be converted to a term
+	 */
+	<T> CompletableFuture<@Nullable T> call(NodeName node, String module, String function, List<?> arguments, ParameterizedTypeReference<T> type, Duration timeout);
+
+	/**
+	 * Call a function that returns <code>{:ok, value}</code>, {@code :ok}, <code>{:error, reason}</code> or {@code :error}. The future has the value, or {@code null} for {@code :ok}.
+	 * @param <T> the result type
+	 * @param node a trusted Erlang or Elixir node
+	 * @param module an Elixir module such as {@code MyApp.Pricing}, or an Erlang module
+	 * such as {@code lists}
+	 * @param function the function's name
+	 * @param arguments the arguments, which may contain {@code null}
+	 * @param type the result type
+	 * @param timeout the maximum time to wait
+	 * @return a future that fails with an {@link RpcException}
+	 * @throws IllegalArgumentException if an argument cannot be converted to a term
+	 */
+	default <T> CompletableFuture<@Nullable T> callOk(NodeName node, String module, String function, List<?> arguments, Class<T> type, Duration timeout) {
+return callOk(node, module, function, arguments, ParameterizedTypeReference.<T>forType(type), timeout);
+}
+
+	/**
+	 * Call a function that returns <code>{:ok, value}</code> with a value of a generic type.
+	 * @param <T> the result type
+	 * @param node a trusted Erlang or Elixir node
+	 * @param module an Elixir module such as {@code MyApp.Pricing}, or an Erlang module
+	 * such as {@code lists}
+	 * @param function the function's name
+	 * @param arguments the arguments, which may contain {@code null}
+	 * @param type the result type
+	 * @param timeout the maximum time to wait
+	 * @return a future that fails with an {@link RpcException}
+	 * @throws IllegalArgumentException if an argument cannot be converted to a term
+	 */
+	<T> CompletableFuture<@Nullable T> callOk(NodeName node, String module, String function, List<?> arguments, ParameterizedTypeReference<T> type, Duration timeout);
+
+}

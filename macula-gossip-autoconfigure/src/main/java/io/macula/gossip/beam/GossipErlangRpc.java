@@ -1,0 +1,163 @@
+package io.macula.gossip.beam;
+
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import io.macula.gossip.CallException;
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.Internal;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.beam.RpcException.Reason;
+import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.ListTerm;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TupleTerm;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.util.Assert;
+
+/**
+ * Calls functions through OTP's {@code rex} server. That server reports a thrown value
+ * like a returned one, so it is asked to run {@code erpc:multicall} on its own node,
+ * which tags every outcome.
+ */
+@Internal
+public final class GossipErlangRpc implements ErlangRpc {
+
+	private static final AtomTerm OK = AtomTerm.of("ok");
+
+	private static final AtomTerm ERROR = AtomTerm.of("error");
+
+	private static final AtomTerm EXCEPTION = AtomTerm.of("exception");
+
+	private static final int REASON_LENGTH = 300;
+
+	private final GossipClusterService cluster;
+
+	private final ElixirValues values;
+
+	public GossipErlangRpc(GossipClusterService cluster, @Nullable GossipMessageConverter converter) {
+		this.cluster = cluster;
+		this.values = new ElixirValues(converter);
+	}
+
+	@Override
+	public <T> CompletableFuture<@Nullable T> call(NodeName node, String module, String function, List<?> arguments,
+			ParameterizedTypeReference<T> type, Duration timeout) {
+		Call call = call(node, module, function, arguments);
+		return send(call, timeout).thenApply((result) -> read(call, result, type.getType()));
+	}
+
+	@Override
+	public <T> CompletableFuture<@Nullable T> callOk(NodeName node, String module, String function, List<?> arguments,
+			ParameterizedTypeReference<T> type, Duration timeout) {
+		Call call = call(node, module, function, arguments);
+		return send(call, timeout)
+			.thenApply((result) -> result.equals(OK) ? null : read(call, unwrap(call, result), type.getType()));
+	}
+
+	private Call call(NodeName node, String module, String function, List<?> arguments) {
+		Assert.hasText(module, "'module' must not be empty");
+		boolean elixir = Character.isUpperCase(module.charAt(0));
+		String name = (elixir && !module.startsWith("Elixir.")) ? "Elixir." + module : module.replaceFirst("^:", "");
+		return new Call(node, AtomTerm.of(name), AtomTerm.of(function),
+				(ListTerm) this.values.write(arguments, elixir ? ElixirValues.NIL : AtomTerm.UNDEFINED));
+	}
+
+	private CompletableFuture<Term> send(Call call, Duration timeout) {
+		if (this.cluster.getTrustedNodes().stream().noneMatch((node) -> node.name().equals(call.node()))) {
+			return CompletableFuture.failedFuture(call.failure(Reason.UNREACHABLE,
+					"the node is not connected, or not trusted because no secret or cookie is set", null, null));
+		}
+		Term request = TupleTerm.of(AtomTerm.of("call"), AtomTerm.of("erpc"), AtomTerm.of("multicall"),
+				ListTerm.of(ListTerm.of(AtomTerm.of(call.node().value())), call.module(), call.function(),
+						call.arguments()),
+				AtomTerm.of("user"));
+		return this.cluster.getMessenger()
+			.call(call.node(), "rex", request, Term.class, timeout)
+			.handle((response, failure) -> {
+				if (failure != null) {
+					throw call.failure(reasonOf(failure), String.valueOf(failure.getMessage()), null, failure);
+				}
+				return result(call, response);
+			});
+	}
+
+	private static Reason reasonOf(Throwable failure) {
+		CallException.Reason reason = (failure instanceof CallException ex) ? ex.getReason() : null;
+		if (reason == CallException.Reason.ANSWER_UNREADABLE) {
+			return Reason.UNREADABLE_RESULT;
+		}
+		return (reason == CallException.Reason.TIMED_OUT) ? Reason.TIMED_OUT : Reason.UNREACHABLE;
+	}
+
+	private static Term result(Call call, @Nullable Term response) {
+		if (!(response instanceof ListTerm list && list.elements().size() == 1
+				&& list.elements().get(0) instanceof TupleTerm outcome && outcome.size() == 2)) {
+			throw call.failure(Reason.EXCEPTION, "its process ended", response, null);
+		}
+		Term value = outcome.get(1);
+		if (outcome.get(0).equals(OK)) {
+			return value;
+		}
+		if (!outcome.get(0).equals(AtomTerm.of("throw")) && value instanceof TupleTerm wrapped && wrapped.size() >= 2
+				&& wrapped.get(0).equals(EXCEPTION)) {
+			if (wrapped.size() == 3 && wrapped.get(1).equals(AtomTerm.of("undef")) && call.isOnTopOf(wrapped.get(2))) {
+				throw call.failure(Reason.UNDEFINED_FUNCTION, "there is no such function", wrapped.get(1), null);
+			}
+			value = wrapped.get(1);
+		}
+		throw call.failure(Reason.EXCEPTION, "it ended with " + outcome.get(0), value, null);
+	}
+
+	private static Term unwrap(Call call, Term result) {
+		boolean pair = result instanceof TupleTerm tuple && tuple.size() == 2;
+		Term tag = pair ? ((TupleTerm) result).get(0) : result;
+		Term value = pair ? ((TupleTerm) result).get(1) : result;
+		if (tag.equals(ERROR)) {
+			throw call.failure(Reason.ERROR_RESULT, "it returned an error", value, null);
+		}
+		if (!tag.equals(OK)) {
+			throw call.failure(Reason.UNREADABLE_RESULT, "it returned neither ok nor error", result, null);
+		}
+		return value;
+	}
+
+	@SuppressWarnings("unchecked")
+	private <T> @Nullable T read(Call call, Term result, Type type) {
+		try {
+			return (T) this.values.read(result, type);
+		}
+		catch (RuntimeException | StackOverflowError ex) {
+			throw call.failure(Reason.UNREADABLE_RESULT, "its result is not a " + type.getTypeName(), result, ex);
+		}
+	}
+
+	private record Call(NodeName node, AtomTerm module, AtomTerm function, ListTerm arguments) {
+
+		/**
+		 * Otherwise the function exists, and called one that does not.
+		 */
+		boolean isOnTopOf(Term stack) {
+			return stack instanceof ListTerm frames && !frames.elements().isEmpty()
+					&& frames.elements().get(0) instanceof TupleTerm top && top.size() >= 3
+					&& top.get(0).equals(this.module) && top.get(1).equals(this.function)
+					&& top.get(2).equals(this.arguments);
+		}
+
+		RpcException failure(Reason reason, String problem, @Nullable Term remote, @Nullable Throwable cause) {
+			return new RpcException(reason,
+					"Call of %s.%s/%d on %s failed: %s%s".formatted(this.module.name().replaceFirst("^Elixir\\.", ""),
+							this.function.name(), this.arguments.elements().size(), this.node, problem,
+							(remote != null) ? ": " + Statistics.quote(remote.toString(REASON_LENGTH)) : ""),
+					remote, cause);
+		}
+
+	}
+
+}

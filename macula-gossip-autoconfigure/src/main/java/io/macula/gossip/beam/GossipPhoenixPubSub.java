@@ -1,0 +1,266 @@
+package io.macula.gossip.beam;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.Internal;
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.broadcast.SenderTrust;
+import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.BinaryTerm;
+import io.macula.gossip.etf.MapTerm;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TupleTerm;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.ResolvableType;
+import org.springframework.scheduling.support.TaskUtils;
+import org.springframework.util.Assert;
+
+/**
+ * Takes part in a Phoenix.PubSub with the default adapter, as one more node. Thread-safe.
+ */
+@Internal
+public final class GossipPhoenixPubSub implements PhoenixPubSub, SmartLifecycle, SmartApplicationListener, DisposableBean {
+
+	private static final AtomTerm DISPATCHER = AtomTerm.of("Elixir.Phoenix.PubSub");
+
+	private static final AtomTerm CHANNEL_DISPATCHER = AtomTerm.of("Elixir.Phoenix.Channel.Server");
+
+	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
+
+	private final GossipClusterService cluster;
+
+	private final PubSubName name;
+
+	private final ElixirValues values;
+
+	private final Statistics statistics = new Statistics();
+
+	private final Subscriptions subscriptions;
+
+	private final PgScope scope;
+
+	private final OwnedThreads threads = new OwnedThreads();
+
+	private volatile @Nullable ScheduledExecutorService timer;
+
+	private volatile Consumer<PhoenixMessage<Object>> recorder = (message) -> {
+	};
+
+	/**
+	 * Used by the timer's thread.
+	 */
+	private List<String> previousWarnings = List.of();
+
+	public GossipPhoenixPubSub(GossipClusterService cluster, String name, int poolSize,
+			@Nullable GossipMessageConverter converter) {
+		SenderTrust trust = new SenderTrust(cluster);
+		this.cluster = cluster;
+		this.name = new PubSubName(name, poolSize);
+		this.values = new ElixirValues(converter);
+		this.subscriptions = new Subscriptions(trust, this.statistics);
+		this.scope = new PgScope(cluster, trust, this.name.groups());
+	}
+
+	public void subscribe(String topic, String event, ResolvableType parameter, Consumer<@Nullable Object> listener) {
+		this.subscriptions.add(new Subscription(topic, event, parameter, listener, this.values, this.statistics));
+	}
+
+	@Override
+	public List<NodeName> broadcast(String topic, @Nullable Object payload) {
+		return send(new PhoenixMessage<>(topic, null, payload), message(null, payload), DISPATCHER);
+	}
+
+	@Override
+	public List<NodeName> broadcast(String topic, String tag, @Nullable Object payload) {
+		return send(new PhoenixMessage<>(topic, tag, payload), message(tag, payload), DISPATCHER);
+	}
+
+	@Override
+	public List<NodeName> broadcastToChannel(String topic, String event, Object payload) {
+		Term map = message(null, payload);
+		Assert.isTrue(map instanceof MapTerm, "The payload for a Phoenix channel must be a record or a map");
+		return send(new PhoenixMessage<>(topic, event, payload), Envelope.forChannel(topic, event, map),
+				CHANNEL_DISPATCHER);
+	}
+
+	private Term message(@Nullable String tag, @Nullable Object payload) {
+		Term term = this.values.write(payload, ElixirValues.NIL);
+		return (tag != null) ? TupleTerm.of(AtomTerm.of(tag), term) : term;
+	}
+
+	/**
+	 * Every pool has the first group, and using one group keeps the order.
+	 */
+	private List<NodeName> send(PhoenixMessage<Object> original, Term message, AtomTerm dispatcher) {
+		this.recorder.accept(original);
+		this.statistics.count(Statistics.Result.PUBLISHED, 1);
+		if (!this.cluster.isRunning() && this.cluster.isAutoStartup()) {
+			this.statistics.warn("stopped", original.topic(),
+					"A Phoenix broadcast on '%s' was not sent, because this node is not in the cluster. Broadcast only between start-up and shutdown."
+						.formatted(Statistics.quote(original.topic())));
+		}
+		String group = this.name.group(1);
+		Term forwarded = TupleTerm.of(Subscriptions.FORWARD, BinaryTerm.ofUtf8(original.topic()), message, dispatcher);
+		List<NodeName> queued = new ArrayList<>();
+		for (NodeName node : this.scope.otherNodes()) {
+			if (!this.scope.groupsOf(node).contains(group)) {
+				continue;
+			}
+			if (this.cluster.getMessenger().send(node, group, forwarded)) {
+				queued.add(node);
+			}
+			else {
+				this.statistics.discarded(Statistics.Result.UNREACHABLE, node.value(),
+						"Dropping Phoenix broadcasts to %s, because its link is closed or its send queue is full."
+							.formatted(node));
+			}
+		}
+		return List.copyOf(queued);
+	}
+
+	/**
+	 * Explain where the settings differ from what the BEAM nodes run.
+	 * @return one sentence or two for each difference
+	 */
+	public List<String> warnings() {
+		Map<NodeName, Set<String>> remote = new LinkedHashMap<>();
+		this.scope.otherNodes().stream().filter(this.scope::isBeamNode).forEach((node) -> remote.put(node, this.scope.groupsOf(node)));
+		return this.name.compare(remote);
+	}
+
+	public Statistics statistics() {
+		return this.statistics;
+	}
+
+	public GossipClusterService cluster() {
+		return this.cluster;
+	}
+
+	/**
+	 * Pass each broadcast to the test network.
+	 * @param recorder takes the broadcasts
+	 */
+	public void recordWith(Consumer<PhoenixMessage<Object>> recorder) {
+		this.recorder = recorder;
+	}
+
+	/**
+	 * Deliver a broadcast for the test network, and wait for the listeners.
+	 * @param message the broadcast
+	 * @param timeout the maximum time to wait
+	 * @throws InterruptedException if the thread is interrupted
+	 */
+	public void deliver(PhoenixMessage<?> message, Duration timeout) throws InterruptedException {
+		this.subscriptions.dispatch(message.topic(), message(message.event(), message.payload()));
+		this.subscriptions.awaitIdle(timeout);
+	}
+
+	@Override
+	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+		return type == NodeUpEvent.class || type == NodeDownEvent.class;
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		if (event.getSource() == this.cluster && event instanceof NodeUpEvent up) {
+			this.scope.discover(up.getNode().name());
+		}
+		else if (event.getSource() == this.cluster && event instanceof NodeDownEvent down) {
+			this.scope.forget(down.getNode().name());
+		}
+	}
+
+	/**
+	 * A listener of {@code NodeUpEvent} may block, so this one comes first.
+	 */
+	@Override
+	public int getOrder() {
+		return Ordered.HIGHEST_PRECEDENCE;
+	}
+
+	@Override
+	public void start() {
+		@Nullable GossipMessenger messenger = this.cluster.getMessenger();
+		// A mock has none
+		if (messenger == null || isRunning()) {
+			return;
+		}
+		this.name.groups().forEach((group) -> messenger.register(group, this.subscriptions));
+		messenger.register(PgScope.NAME, this.scope);
+		this.scope.otherNodes().forEach(this.scope::discover);
+		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(this.threads.daemons("gossip-phoenix-"));
+		timer.scheduleWithFixedDelay(TaskUtils.decorateTaskWithErrorHandler(this::round, null, true), 1, 1, TimeUnit.SECONDS);
+		this.timer = timer;
+	}
+
+	/**
+	 * A node that is starting joins its groups one by one, so a difference is logged only
+	 * when it has lasted for a round.
+	 */
+	private void round() {
+		List<String> warnings = warnings();
+		warnings.stream().filter(this.previousWarnings::contains).forEach((warning) -> this.statistics.warn("settings", warning, warning));
+		this.previousWarnings = warnings;
+		this.scope.round();
+	}
+
+	@Override
+	public void stop() {
+		ScheduledExecutorService timer = this.timer;
+		if (timer == null) {
+			return;
+		}
+		this.timer = null;
+		this.threads.shutDown(timer);
+		this.cluster.getMessenger().unregister(PgScope.NAME);
+		this.name.groups().forEach(this.cluster.getMessenger()::unregister);
+		try {
+			this.subscriptions.awaitIdle(STOP_TIMEOUT);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.timer != null;
+	}
+
+	/**
+	 * Start just before the node joins, so that its first greeting is answered.
+	 */
+	@Override
+	public int getPhase() {
+		return this.cluster.getPhase() - 1;
+	}
+
+	@Override
+	public void destroy() {
+		stop();
+		this.subscriptions.close();
+	}
+
+}

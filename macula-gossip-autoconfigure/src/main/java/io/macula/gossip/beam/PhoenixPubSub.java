@@ -1,0 +1,44 @@
+package io.macula.gossip.beam;
+
+import java.util.List;
+
+import io.macula.gossip.NodeName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Broadcasts to the subscribers of Phoenix.PubSub, and to the {@link PhoenixListener
+ * listeners} of other JVM nodes. As in Phoenix, delivery is not confirmed. A record
+ * becomes a map with atom keys in snake case. Thread-safe; no method blocks.
+ */
+public interface PhoenixPubSub {
+
+	/**
+	 * Broadcast a payload.
+	 * @param topic the topic
+	 * @param payload the payload
+	 * @return the nodes for which it was queued
+	 * @throws IllegalArgumentException if the payload cannot be converted or is too large
+	 */
+	List<NodeName> broadcast(String topic, @Nullable Object payload);
+
+	/**
+	 * Broadcast the tuple <code>{tag, payload}</code>.
+	 * @param topic the topic
+	 * @param tag a constant, which becomes an atom
+	 * @param payload the payload
+	 * @return the nodes for which it was queued
+	 * @throws IllegalArgumentException if the payload cannot be converted or is too large
+	 */
+	List<NodeName> broadcast(String topic, String tag, @Nullable Object payload);
+
+	/**
+	 * Push to the clients of a channel, as {@code Endpoint.broadcast} does.
+	 * @param topic the channel's topic
+	 * @param event the event
+	 * @param payload a record or map
+	 * @return the nodes for which it was queued
+	 * @throws IllegalArgumentException if the payload cannot be converted or is too large
+	 */
+	List<NodeName> broadcastToChannel(String topic, String event, Object payload);
+
+}

@@ -1,0 +1,164 @@
+package io.macula.gossip.beam;
+
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.concurrent.LogThrottle;
+import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.etf.Term;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.ResolvableType;
+import org.springframework.util.Assert;
+
+/**
+ * One listener, with a bounded queue and a thread of its own, so that a slow listener
+ * delays no other. Thread-safe.
+ */
+final class Subscription {
+
+	private static final Log logger = LogFactory.getLog(PhoenixPubSub.class);
+
+	private static final long MAX_BYTES = 8 * 1024 * 1024;
+
+	private final String pattern;
+
+	private final String event;
+
+	private final ResolvableType parameter;
+
+	private final Consumer<@Nullable Object> listener;
+
+	private final ElixirValues values;
+
+	private final Statistics statistics;
+
+	private final OwnedThreads threads = new OwnedThreads();
+
+	private final ThreadPoolExecutor thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES,
+			new LinkedBlockingQueue<>(), this.threads.daemons("gossip-phoenix-listener-"),
+			new ThreadPoolExecutor.DiscardPolicy());
+
+	private final LogThrottle failures = new LogThrottle(10, Duration.ofSeconds(1), System.nanoTime());
+
+	private long bytes;
+
+	Subscription(String pattern, String event, ResolvableType parameter, Consumer<@Nullable Object> listener,
+			ElixirValues values, Statistics statistics) {
+		this.pattern = pattern;
+		this.event = event;
+		this.parameter = parameter;
+		this.listener = listener;
+		this.values = values;
+		this.statistics = statistics;
+		this.thread.allowCoreThreadTimeOut(true);
+	}
+
+	boolean matches(String topic) {
+		return this.pattern.endsWith("*") ? topic.regionMatches(0, this.pattern, 0, this.pattern.length() - 1)
+				: topic.equals(this.pattern);
+	}
+
+	/**
+	 * Queue a message unless it has another event. Does not block.
+	 */
+	void offer(String topic, Envelope envelope) {
+		if (!this.event.isEmpty() && !this.event.equals(envelope.event())) {
+			return;
+		}
+		long size = topic.length() + envelope.size();
+		if (!reserve(size)) {
+			this.statistics.discarded(Statistics.Result.MISSED, this.pattern,
+					"Dropping Phoenix broadcasts on '%s', because the listener's queue is full. The meter macula.gossip.broadcasts counts them. Move slow work out of the listener."
+						.formatted(this.pattern));
+			return;
+		}
+		this.statistics.count(Statistics.Result.RECEIVED, 1);
+		this.thread.execute(() -> {
+			try {
+				deliver(topic, envelope);
+			}
+			finally {
+				release(size);
+			}
+		});
+	}
+
+	private synchronized boolean reserve(long size) {
+		boolean room = this.bytes == 0 || this.bytes + size <= MAX_BYTES;
+		this.bytes += room ? size : 0;
+		return room;
+	}
+
+	private synchronized void release(long size) {
+		this.bytes -= size;
+		notifyAll();
+	}
+
+	private void deliver(String topic, Envelope envelope) {
+		Object argument;
+		try {
+			argument = convert(topic, envelope);
+		}
+		catch (RuntimeException | StackOverflowError ex) {
+			this.statistics.discarded(Statistics.Result.UNREADABLE, this.pattern + " " + envelope.event(),
+					"Ignoring Phoenix broadcasts on '%s' that cannot be converted to %s: %s"
+						.formatted(Statistics.quote(topic), this.parameter, Statistics.quote(ex.getMessage())));
+			return;
+		}
+		try {
+			this.listener.accept(argument);
+		}
+		catch (RuntimeException | Error ex) {
+			long now = System.nanoTime();
+			if (this.failures.allows(now)) {
+				logger.error("The listener of '%s' failed%s".formatted(this.pattern, this.failures.acquire(now)), ex);
+			}
+			else {
+				this.failures.suppress();
+			}
+		}
+	}
+
+	private @Nullable Object convert(String topic, Envelope envelope) {
+		if (this.parameter.toClass() == PhoenixMessage.class) {
+			Type payload = this.parameter.hasUnresolvableGenerics() ? Object.class
+					: this.parameter.getGeneric().getType();
+			return new PhoenixMessage<>(topic, envelope.event(), this.values.read(envelope.payload(), payload));
+		}
+		// Without its tag, a deletion would look like any other change
+		Assert.isTrue(!this.event.isEmpty() || envelope.event() == null || isTerm(),
+				() -> "it has the event '%s'; name that in the annotation, or declare a PhoenixMessage"
+					.formatted(envelope.event()));
+		return this.values.read(isTerm() ? envelope.message() : envelope.payload(), this.parameter.getType());
+	}
+
+	private boolean isTerm() {
+		return Term.class.isAssignableFrom(this.parameter.toClass());
+	}
+
+	synchronized void awaitIdle(long deadline) throws InterruptedException {
+		while (this.bytes > 0 && !this.threads.includesCurrent() && deadline - System.nanoTime() > 0) {
+			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+		}
+	}
+
+	void close() {
+		int dropped = this.thread.getQueue().drainTo(new ArrayList<>());
+		if (dropped > 0) {
+			this.statistics.count(Statistics.Result.MISSED, dropped);
+			logger.warn("Dropped %d Phoenix broadcasts on '%s' at shutdown, because the listener was still busy"
+				.formatted(dropped, this.pattern));
+		}
+		this.threads.shutDown(this.thread);
+	}
+
+}
