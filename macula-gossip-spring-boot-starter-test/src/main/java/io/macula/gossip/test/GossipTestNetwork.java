@@ -23,6 +23,7 @@ import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.announcement.AnnouncementFormat;
+import io.macula.gossip.beam.PhoenixMessage;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
 import io.macula.gossip.net.IpLiteral;
@@ -207,6 +208,25 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	 */
 	public List<Object> publishedEvents() {
 		return this.integrations.published();
+	}
+
+	/**
+	 * Deliver a Phoenix.PubSub broadcast to the application's listeners, and wait for them.
+	 * @param topic the topic
+	 * @param event the tag or channel event, or {@code null} for none
+	 * @param payload the payload, such as a map, a record or a {@code Term}
+	 * @throws IllegalStateException if no PubSub is configured
+	 */
+	public void deliverPhoenixBroadcast(String topic, @Nullable String event, @Nullable Object payload) {
+		this.integrations.deliver(new PhoenixMessage<>(topic, event, payload));
+	}
+
+	/**
+	 * Return what the application has broadcast with Phoenix.PubSub.
+	 * @return the broadcasts, in order, with their original payloads
+	 */
+	public List<PhoenixMessage<Object>> phoenixBroadcasts() {
+		return this.integrations.phoenixBroadcasts();
 	}
 
 	/**

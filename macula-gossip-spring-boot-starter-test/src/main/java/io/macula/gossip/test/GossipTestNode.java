@@ -327,7 +327,7 @@ public final class GossipTestNode implements Endpoint {
 			handleMetadata(message, answer);
 			return;
 		}
-		if (Integrations.isBroadcast(process)) {
+		if (Integrations.isBroadcast(process) || process.equals("Elixir.Phoenix.PubSub")) {
 			answer.complete(BatchFormat.response(Integer.MAX_VALUE));
 			return;
 		}

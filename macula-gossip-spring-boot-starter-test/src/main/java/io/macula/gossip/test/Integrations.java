@@ -8,6 +8,8 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.beam.GossipPhoenixPubSub;
+import io.macula.gossip.beam.PhoenixMessage;
 import io.macula.gossip.broadcast.Batch;
 import io.macula.gossip.broadcast.BatchFormat;
 import io.macula.gossip.broadcast.Broadcast;
@@ -35,6 +37,10 @@ final class Integrations {
 
 	private final Set<GossipLeadership> leaderships = new CopyOnWriteArraySet<>();
 
+	private final Set<GossipPhoenixPubSub> pubSubs = new CopyOnWriteArraySet<>();
+
+	private final List<PhoenixMessage<Object>> phoenixBroadcasts = new CopyOnWriteArrayList<>();
+
 	private volatile @Nullable GossipMessageConverter converter;
 
 	void attach(ApplicationContext context) {
@@ -48,6 +54,8 @@ final class Integrations {
 		context.getBeansOfType(BroadcastEventPublisher.class)
 			.values()
 			.forEach((publisher) -> publisher.recordWith(this.published::add));
+		this.pubSubs.addAll(context.getBeansOfType(GossipPhoenixPubSub.class).values());
+		this.pubSubs.forEach((pubSub) -> pubSub.recordWith(this.phoenixBroadcasts::add));
 		context.getBeanProvider(GossipMessageConverter.class).ifUnique((converter) -> this.converter = converter);
 	}
 
@@ -57,7 +65,24 @@ final class Integrations {
 
 	void clear() {
 		this.published.clear();
+		this.phoenixBroadcasts.clear();
 		revokeLeadership();
+	}
+
+	List<PhoenixMessage<Object>> phoenixBroadcasts() {
+		return List.copyOf(this.phoenixBroadcasts);
+	}
+
+	void deliver(PhoenixMessage<?> message) {
+		Assert.state(!this.pubSubs.isEmpty(), "Phoenix.PubSub is not configured; set macula.gossip.phoenix.pubsub");
+		try {
+			for (GossipPhoenixPubSub pubSub : this.pubSubs) {
+				pubSub.deliver(message, TIMEOUT);
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 	void grantLeadership() {
