@@ -39,6 +39,7 @@ class DocumentedSnippetsTests {
 
 	private static final String IMPORTS = """
 			import io.macula.gossip.*;
+			import io.macula.gossip.beam.*;
 			import io.macula.gossip.etf.*;
 			import io.macula.gossip.event.*;
 			import io.macula.gossip.leader.*;
@@ -49,6 +50,7 @@ class DocumentedSnippetsTests {
 			import java.time.*;
 			import java.util.List;
 			import java.util.Map;
+			import java.util.concurrent.CompletableFuture;
 			import org.junit.jupiter.api.Test;
 			import org.slf4j.*;
 			import org.springframework.beans.factory.annotation.*;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public final class IntegrationsComparison {
 
-	private static final List<String> PARTS = List.of("events", "leader", "hazelcast", "size");
+	private static final List<String> PARTS = List.of("events", "leader", "hazelcast", "size", "phoenix");
 
 	private static final int NODES = 5;
 
@@ -38,7 +38,7 @@ public final class IntegrationsComparison {
 	public static void main(String[] args) throws Exception {
 		List<String> parts = Stream.of(args).filter((argument) -> !argument.equals("--short")).toList();
 		if (!PARTS.containsAll(parts)) {
-			System.err.println("Usage: integrations.sh [--short] [events] [leader] [hazelcast] [size]");
+			System.err.println("Usage: integrations.sh [--short] [events] [leader] [hazelcast] [size] [phoenix]");
 			System.exit(2);
 		}
 		if (!NetworkNamespace.here()) {
@@ -51,6 +51,7 @@ public final class IntegrationsComparison {
 				case "events" -> comparison.events();
 				case "leader" -> comparison.leader();
 				case "size" -> new ClusterSize(comparison.brief).measure();
+				case "phoenix" -> comparison.phoenix();
 				default -> comparison.hazelcast();
 			}
 		}
@@ -60,7 +61,7 @@ public final class IntegrationsComparison {
 	private void events() throws IOException, InterruptedException {
 		int count = this.brief ? 2000 : 200_000;
 		Table table = new Table("System", "Median latency (us)", "Events/s", "Largest heap (MB)",
-				"After six times the events (MB)");
+				"After ten times the events (MB)");
 		for (String system : List.of("ours", "redis", "hazelcast")) {
 			if (system.equals("redis")) {
 				start("redis", List.of("redis-server", "--bind", "127.0.0.1", "--save", "")).awaitPort(6379,
@@ -74,7 +75,7 @@ public final class IntegrationsComparison {
 			// The first run warms up the JVMs
 			publisher.ask("rate " + count);
 			double heap = largestHeap(nodes);
-			double[] rates = new double[this.brief ? 1 : 5];
+			double[] rates = new double[this.brief ? 1 : 9];
 			for (int i = 0; i < rates.length; i++) {
 				rates[i] = Double.parseDouble(publisher.ask("rate " + count));
 			}
@@ -129,6 +130,34 @@ public final class IntegrationsComparison {
 			}
 			table.row(discovery, median(times));
 		}
+	}
+
+	/**
+	 * The JVM node's embedded EPMD serves the Elixir nodes too.
+	 */
+	private void phoenix() throws IOException, InterruptedException {
+		Table table = new Table("From Elixir to", "Median latency (us)", "Messages/s");
+		int port = this.ports.next();
+		start("jvm", JavaProgram.of("integrations", "integrations.PhoenixNode").withJvmOptions("-Xmx128m").command(0, port))
+			.require("ready");
+		startElixir("elixir", port).require("ready");
+		for (String receiver : List.of("elixir", "jvm")) {
+			try (NodeProcess sender = startElixir("to-" + receiver, port, receiver + "@127.0.0.1", this.brief ? "2000" : "200000")) {
+				sender.require("measured", Duration.ofMinutes(3));
+				String[] result = sender.ask("result").split(" ");
+				table.row(receiver, Double.parseDouble(result[0]), Double.parseDouble(result[1]));
+			}
+		}
+		stopAll();
+	}
+
+	private NodeProcess startElixir(String name, int epmdPort, String... arguments) {
+		List<String> command = new ArrayList<>(List.of("env", "ERL_EPMD_PORT=" + epmdPort, "elixir", "--name",
+				name + "@127.0.0.1", "--cookie", "comparison", "--erl", "-start_epmd false", "-r",
+				"macula-gossip-autoconfigure/src/test/resources/io/macula/gossip/beam/pubsub.exs",
+				"benchmarks/comparison/integrations/phoenix.exs"));
+		command.addAll(List.of(arguments));
+		return start(name, command);
 	}
 
 	private List<NodeProcess> startNodes(String mainClass, int count, String... options) {
