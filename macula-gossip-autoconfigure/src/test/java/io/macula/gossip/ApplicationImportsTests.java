@@ -30,7 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ApplicationImportsTests {
 
 	private static final Set<String> PACKAGES = Set.of("io.macula.gossip", "io.macula.gossip.etf",
-			"io.macula.gossip.service", "io.macula.gossip.event", "io.macula.gossip.cache", "io.macula.gossip.leader", "io.macula.gossip.beam");
+			"io.macula.gossip.service", "io.macula.gossip.event", "io.macula.gossip.cache", "io.macula.gossip.leader",
+			"io.macula.gossip.beam");
 
 	private static final Path PROJECT = Path.of("..");
 

@@ -116,7 +116,8 @@ public class AnnouncementBenchmark {
 
 	private AnnouncementOutcome accept(AnnouncementDecoder decoder, byte[] datagram, Membership membership) {
 		Decoded.Announcement announcement = (Decoded.Announcement) decoder.decode(datagram, datagram.length);
-		return membership.announcementReceived(announcement.node(), this.source, announcement.linkPort(), System.nanoTime());
+		return membership.announcementReceived(announcement.node(), this.source, announcement.linkPort(),
+				System.nanoTime());
 	}
 
 	private static Membership membership(int nodes) {

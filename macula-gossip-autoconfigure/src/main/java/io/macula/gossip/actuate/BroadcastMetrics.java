@@ -25,7 +25,8 @@ public class BroadcastMetrics implements MeterBinder {
 	@Override
 	public void bindTo(MeterRegistry registry) {
 		this.broadcasts.get()
-			.forEach((broadcast) -> bind(registry, broadcast.cluster(), broadcast.channel().label(), broadcast.statistics()));
+			.forEach((broadcast) -> bind(registry, broadcast.cluster(), broadcast.channel().label(),
+					broadcast.statistics()));
 	}
 
 	/**
@@ -35,14 +36,16 @@ public class BroadcastMetrics implements MeterBinder {
 	 * @param channel the channel's name
 	 * @param statistics its counts
 	 */
-	public static void bind(MeterRegistry registry, GossipClusterService cluster, String channel, Statistics statistics) {
+	public static void bind(MeterRegistry registry, GossipClusterService cluster, String channel,
+			Statistics statistics) {
 		if (Mocks.isUntold(cluster)) {
 			return;
 		}
 		for (Statistics.Result result : Statistics.Result.values()) {
 			FunctionCounter.builder("macula.gossip.broadcasts", statistics, (counts) -> counts.get(result))
 				.description("Cluster events, cache evictions, bus events and Phoenix broadcasts, by result")
-				.tags("cluster", cluster.getCluster(), "channel", channel, "result", result.name().toLowerCase(Locale.ROOT))
+				.tags("cluster", cluster.getCluster(), "channel", channel, "result",
+						result.name().toLowerCase(Locale.ROOT))
 				.register(registry);
 		}
 	}

@@ -69,7 +69,8 @@ public class GossipEndpoint {
 	 */
 	public GossipEndpoint(Collection<GossipClusterService> services,
 			Function<GossipClusterService, Optional<NodeName>> leaders,
-			Function<GossipClusterService, List<CacheCoverage>> caches, Function<GossipClusterService, List<String>> warnings) {
+			Function<GossipClusterService, List<CacheCoverage>> caches,
+			Function<GossipClusterService, List<String>> warnings) {
 		this.warnings = warnings;
 		this.leaders = leaders;
 		this.caches = caches;
@@ -188,13 +189,15 @@ public class GossipEndpoint {
 	 * unicast
 	 * @param leader node name of this application's leader; {@code null} if there is none
 	 * @param caches the application's caches, if cache eviction is enabled
-	 * @param warnings settings that differ from those of other nodes; they do not affect health
+	 * @param warnings settings that differ from those of other nodes; they do not affect
+	 * health
 	 */
 	public record ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 			boolean running, String lifecycle, boolean authenticated, boolean open,
 			List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
 			List<String> problems, List<MemberDescriptor> members, boolean ready, List<PeerDescriptor> learnedPeers,
-			@Nullable String leader, List<CacheDescriptor> caches, List<String> warnings) implements OperationResponseBody {
+			@Nullable String leader, List<CacheDescriptor> caches,
+			List<String> warnings) implements OperationResponseBody {
 
 		public ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 				boolean running, String lifecycle, boolean authenticated, boolean open,
@@ -213,7 +216,8 @@ public class GossipEndpoint {
 					refused, problems, members, running, List.of(), null);
 		}
 
-		static ClusterDescriptor of(GossipClusterService service, @Nullable String leader, List<CacheCoverage> caches, List<String> warnings) {
+		static ClusterDescriptor of(GossipClusterService service, @Nullable String leader, List<CacheCoverage> caches,
+				List<String> warnings) {
 			GossipStatus status = service.getStatus();
 			NodeName node = service.getNodeName();
 			return new ClusterDescriptor((node != null) ? node.value() : null, describe(status.group()),

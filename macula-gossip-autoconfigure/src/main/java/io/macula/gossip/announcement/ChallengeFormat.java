@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Neither message contains a {@code |}, because Erlang's macula ignores datagrams without
  * one. libcluster with a secret logs a warning for datagrams whose length is not a
- * multiple of 16 (3.5, {@code decrypt}). Immutable and thread-safe, except for the {@link
- * Decoder}.
+ * multiple of 16 (3.5, {@code decrypt}). Immutable and thread-safe, except for the
+ * {@link Decoder}.
  */
 public final class ChallengeFormat {
 

@@ -79,7 +79,8 @@ public final class GossipEndpointAutoConfiguration {
 	@ConditionalOnAvailableEndpoint(GossipEndpoint.class)
 	@ConditionalOnMissingBean
 	GossipEndpoint gossipEndpoint(ConfigurableListableBeanFactory beanFactory, ObjectProvider<Leadership> leadership,
-			ObjectProvider<BroadcastCaches> caches, ObjectProvider<GossipPhoenixPubSub> phoenix, ObjectProvider<GossipClusterService> primary) {
+			ObjectProvider<BroadcastCaches> caches, ObjectProvider<GossipPhoenixPubSub> phoenix,
+			ObjectProvider<GossipClusterService> primary) {
 		return new GossipEndpoint(
 				SimpleAutowireCandidateResolver.resolveAutowireCandidates(beanFactory, GossipClusterService.class)
 					.values(),
@@ -90,7 +91,10 @@ public final class GossipEndpointAutoConfiguration {
 					.filter((found) -> service == primary.getIfUnique())
 					.map(BroadcastCaches::coverage)
 					.orElseGet(List::of),
-(service) -> phoenix.stream().filter((found) -> found.cluster() == service).flatMap((found) -> found.warnings().stream()).toList());
+				(service) -> phoenix.stream()
+					.filter((found) -> found.cluster() == service)
+					.flatMap((found) -> found.warnings().stream())
+					.toList());
 	}
 
 }

@@ -88,19 +88,21 @@ final class ElixirValues {
 			return ListTerm.of(values.stream().map((element) -> write(element, absent, depth + 1)).toList());
 		}
 		if (value instanceof BigDecimal number) {
-			return struct("Decimal", Map.of("sign", (number.signum() < 0) ? -1 : 1, "coef", number.unscaledValue().abs(),
-					"exp", -number.scale()));
+			return struct("Decimal", Map.of("sign", (number.signum() < 0) ? -1 : 1, "coef",
+					number.unscaledValue().abs(), "exp", -number.scale()));
 		}
 		Map<Term, Term> entries = new LinkedHashMap<>();
 		if (value instanceof Map<?, ?> map) {
-			map.forEach((key, element) -> entries.put(write(key, absent, depth + 1), write(element, absent, depth + 1)));
+			map.forEach(
+					(key, element) -> entries.put(write(key, absent, depth + 1), write(element, absent, depth + 1)));
 			Assert.isTrue(entries.size() == map.size(), "Two map keys convert to the same term");
 		}
 		else if (value instanceof Record) {
 			for (RecordComponent component : value.getClass().getRecordComponents()) {
 				Method accessor = component.getAccessor();
 				ReflectionUtils.makeAccessible(accessor);
-				entries.put(AtomTerm.of(WORD_START.matcher(component.getName()).replaceAll("_").toLowerCase(Locale.ROOT)),
+				entries.put(
+						AtomTerm.of(WORD_START.matcher(component.getName()).replaceAll("_").toLowerCase(Locale.ROOT)),
 						write(ReflectionUtils.invokeMethod(accessor, value), absent, depth + 1));
 			}
 		}
@@ -153,7 +155,8 @@ final class ElixirValues {
 		Object value = term.toJava();
 		if (value instanceof Term || value instanceof byte[]
 				|| (value instanceof BigInteger number && number.bitLength() > 3300)) {
-			throw new UnreadableMessageException("It has a pid, raw bytes or another value without a JSON form; declare a Term");
+			throw new UnreadableMessageException(
+					"It has a pid, raw bytes or another value without a JSON form; declare a Term");
 		}
 		return value;
 	}

@@ -32,7 +32,8 @@ record Envelope(Term message, @Nullable String event, Term payload) {
 		if (message instanceof TupleTerm pair && pair.size() == 2 && pair.get(0) instanceof AtomTerm tag) {
 			return new Envelope(message, tag.name(), pair.get(1));
 		}
-		if (message instanceof MapTerm map && AtomTerm.of("Elixir." + CHANNEL_BROADCAST).equals(map.get(ElixirValues.STRUCT))
+		if (message instanceof MapTerm map
+				&& AtomTerm.of("Elixir." + CHANNEL_BROADCAST).equals(map.get(ElixirValues.STRUCT))
 				&& ElixirValues.field(map, "event") instanceof BinaryTerm event) {
 			return new Envelope(message, event.utf8(), ElixirValues.field(map, "payload"));
 		}

@@ -28,9 +28,10 @@ public interface ErlangRpc {
 	 * @return a future that fails with an {@link RpcException}
 	 * @throws IllegalArgumentException if an argument cannot be converted to a term
 	 */
-	default <T> CompletableFuture<@Nullable T> call(NodeName node, String module, String function, List<?> arguments, Class<T> type, Duration timeout) {
-return call(node, module, function, arguments, ParameterizedTypeReference.<T>forType(type), timeout);
-}
+	default <T> CompletableFuture<@Nullable T> call(NodeName node, String module, String function, List<?> arguments,
+			Class<T> type, Duration timeout) {
+		return call(node, module, function, arguments, ParameterizedTypeReference.<T>forType(type), timeout);
+	}
 
 	/**
 	 * Call a function whose result has a generic type.
@@ -45,10 +46,13 @@ return call(node, module, function, arguments, ParameterizedTypeReference.<T>for
 	 * @return a future that fails with an {@link RpcException}
 	 * @throws IllegalArgumentException if an argument cannot be converted to a term
 	 */
-	<T> CompletableFuture<@Nullable T> call(NodeName node, String module, String function, List<?> arguments, ParameterizedTypeReference<T> type, Duration timeout);
+	<T> CompletableFuture<@Nullable T> call(NodeName node, String module, String function, List<?> arguments,
+			ParameterizedTypeReference<T> type, Duration timeout);
 
 	/**
-	 * Call a function that returns <code>{:ok, value}</code>, {@code :ok}, <code>{:error, reason}</code> or {@code :error}. The future has the value, or {@code null} for {@code :ok}.
+	 * Call a function that returns <code>{:ok, value}</code>, {@code :ok},
+	 * <code>{:error, reason}</code> or {@code :error}. The future has the value, or
+	 * {@code null} for {@code :ok}.
 	 * @param <T> the result type
 	 * @param node a trusted Erlang or Elixir node
 	 * @param module an Elixir module such as {@code MyApp.Pricing}, or an Erlang module
@@ -60,12 +64,14 @@ return call(node, module, function, arguments, ParameterizedTypeReference.<T>for
 	 * @return a future that fails with an {@link RpcException}
 	 * @throws IllegalArgumentException if an argument cannot be converted to a term
 	 */
-	default <T> CompletableFuture<@Nullable T> callOk(NodeName node, String module, String function, List<?> arguments, Class<T> type, Duration timeout) {
-return callOk(node, module, function, arguments, ParameterizedTypeReference.<T>forType(type), timeout);
-}
+	default <T> CompletableFuture<@Nullable T> callOk(NodeName node, String module, String function, List<?> arguments,
+			Class<T> type, Duration timeout) {
+		return callOk(node, module, function, arguments, ParameterizedTypeReference.<T>forType(type), timeout);
+	}
 
 	/**
-	 * Call a function that returns <code>{:ok, value}</code> with a value of a generic type.
+	 * Call a function that returns <code>{:ok, value}</code> with a value of a generic
+	 * type.
 	 * @param <T> the result type
 	 * @param node a trusted Erlang or Elixir node
 	 * @param module an Elixir module such as {@code MyApp.Pricing}, or an Erlang module
@@ -77,6 +83,7 @@ return callOk(node, module, function, arguments, ParameterizedTypeReference.<T>f
 	 * @return a future that fails with an {@link RpcException}
 	 * @throws IllegalArgumentException if an argument cannot be converted to a term
 	 */
-	<T> CompletableFuture<@Nullable T> callOk(NodeName node, String module, String function, List<?> arguments, ParameterizedTypeReference<T> type, Duration timeout);
+	<T> CompletableFuture<@Nullable T> callOk(NodeName node, String module, String function, List<?> arguments,
+			ParameterizedTypeReference<T> type, Duration timeout);
 
 }

@@ -74,9 +74,8 @@ public final class GossipErlangRpc implements ErlangRpc {
 			return CompletableFuture.failedFuture(call.failure(Reason.UNREACHABLE,
 					"the node is not connected, or not trusted because no secret or cookie is set", null, null));
 		}
-		Term request = TupleTerm.of(AtomTerm.of("call"), AtomTerm.of("erpc"), AtomTerm.of("multicall"),
-				ListTerm.of(ListTerm.of(AtomTerm.of(call.node().value())), call.module(), call.function(),
-						call.arguments()),
+		Term request = TupleTerm.of(AtomTerm.of("call"), AtomTerm.of("erpc"), AtomTerm.of("multicall"), ListTerm
+			.of(ListTerm.of(AtomTerm.of(call.node().value())), call.module(), call.function(), call.arguments()),
 				AtomTerm.of("user"));
 		return this.cluster.getMessenger()
 			.call(call.node(), "rex", request, Term.class, timeout)

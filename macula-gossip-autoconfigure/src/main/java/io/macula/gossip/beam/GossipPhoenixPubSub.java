@@ -41,7 +41,8 @@ import org.springframework.util.Assert;
  * Takes part in a Phoenix.PubSub with the default adapter, as one more node. Thread-safe.
  */
 @Internal
-public final class GossipPhoenixPubSub implements PhoenixPubSub, SmartLifecycle, SmartApplicationListener, DisposableBean {
+public final class GossipPhoenixPubSub
+		implements PhoenixPubSub, SmartLifecycle, SmartApplicationListener, DisposableBean {
 
 	private static final AtomTerm DISPATCHER = AtomTerm.of("Elixir.Phoenix.PubSub");
 
@@ -146,7 +147,10 @@ public final class GossipPhoenixPubSub implements PhoenixPubSub, SmartLifecycle,
 	 */
 	public List<String> warnings() {
 		Map<NodeName, Set<String>> remote = new LinkedHashMap<>();
-		this.scope.otherNodes().stream().filter(this.scope::isBeamNode).forEach((node) -> remote.put(node, this.scope.groupsOf(node)));
+		this.scope.otherNodes()
+			.stream()
+			.filter(this.scope::isBeamNode)
+			.forEach((node) -> remote.put(node, this.scope.groupsOf(node)));
 		return this.name.compare(remote);
 	}
 
@@ -210,8 +214,10 @@ public final class GossipPhoenixPubSub implements PhoenixPubSub, SmartLifecycle,
 		this.name.groups().forEach((group) -> messenger.register(group, this.subscriptions));
 		messenger.register(PgScope.NAME, this.scope);
 		this.scope.otherNodes().forEach(this.scope::discover);
-		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(this.threads.daemons("gossip-phoenix-"));
-		timer.scheduleWithFixedDelay(TaskUtils.decorateTaskWithErrorHandler(this::round, null, true), 1, 1, TimeUnit.SECONDS);
+		ScheduledExecutorService timer = Executors
+			.newSingleThreadScheduledExecutor(this.threads.daemons("gossip-phoenix-"));
+		timer.scheduleWithFixedDelay(TaskUtils.decorateTaskWithErrorHandler(this::round, null, true), 1, 1,
+				TimeUnit.SECONDS);
 		this.timer = timer;
 	}
 
@@ -221,7 +227,9 @@ public final class GossipPhoenixPubSub implements PhoenixPubSub, SmartLifecycle,
 	 */
 	private void round() {
 		List<String> warnings = warnings();
-		warnings.stream().filter(this.previousWarnings::contains).forEach((warning) -> this.statistics.warn("settings", warning, warning));
+		warnings.stream()
+			.filter(this.previousWarnings::contains)
+			.forEach((warning) -> this.statistics.warn("settings", warning, warning));
 		this.previousWarnings = warnings;
 		this.scope.round();
 	}

@@ -62,7 +62,11 @@ final class PgScope implements GossipMessageHandler {
 
 	List<NodeName> otherNodes() {
 		NodeName self = this.cluster.getNodeName();
-		return this.cluster.getTrustedNodes().stream().map(GossipNode::name).filter((node) -> !node.equals(self)).toList();
+		return this.cluster.getTrustedNodes()
+			.stream()
+			.map(GossipNode::name)
+			.filter((node) -> !node.equals(self))
+			.toList();
 	}
 
 	void discover(NodeName node) {

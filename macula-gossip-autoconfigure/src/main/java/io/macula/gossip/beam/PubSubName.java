@@ -28,7 +28,8 @@ record PubSubName(String name, int poolSize) {
 	PubSubName {
 		name = name.strip().replaceFirst("^(:|Elixir\\.)", "");
 		if (!name.matches("[\\w.]{1,200}")) {
-			throw new GossipConfigurationException("phoenix.pubsub", "'%s' is not the name of a PubSub.".formatted(name),
+			throw new GossipConfigurationException("phoenix.pubsub",
+					"'%s' is not the name of a PubSub.".formatted(name),
 					"Use the :name option of Phoenix.PubSub in your supervision tree, such as MyApp.PubSub.");
 		}
 		if (poolSize < 1 || poolSize > MAX_POOL_SIZE) {
@@ -54,8 +55,12 @@ record PubSubName(String name, int poolSize) {
 		List<String> warnings = new ArrayList<>();
 		Set<String> names = new TreeSet<>();
 		remote.forEach((node, groups) -> {
-			groups.stream().map(FIRST_GROUP::matcher).filter(Matcher::matches).forEach((group) -> names.add(group.group(1)));
-			long size = IntStream.iterate(1, (number) -> groups.contains(group(number)), (number) -> number + 1).count();
+			groups.stream()
+				.map(FIRST_GROUP::matcher)
+				.filter(Matcher::matches)
+				.forEach((group) -> names.add(group.group(1)));
+			long size = IntStream.iterate(1, (number) -> groups.contains(group(number)), (number) -> number + 1)
+				.count();
 			if (size > 0 && size != this.poolSize) {
 				warnings.add("%s has a pool of %d on %s, but of %d here%s. Set macula.gossip.phoenix.pool-size=%d."
 					.formatted(this.name, size, node, this.poolSize,

@@ -74,8 +74,8 @@ public final class RpcException extends RuntimeException {
 		UNREADABLE_RESULT,
 
 		/**
-		 * The node is not a trusted Erlang or Elixir node, or the link failed. In the latter
-		 * case, the function may have run.
+		 * The node is not a trusted Erlang or Elixir node, or the link failed. In the
+		 * latter case, the function may have run.
 		 */
 		UNREACHABLE
 

@@ -76,8 +76,8 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 		this.channel = channel;
 		this.maxPayloadBytes = (int) Math.min(MAX_PAYLOAD_BYTES, maxMessageSize.toBytes() - ENVELOPE_BYTES);
 		this.format = new BatchFormat(converter);
-		this.destinations = new Destinations(cluster,
-				(node) -> new Outbox(node, cluster.getMessenger(), channel.process(), this.format, () -> Outbox.window(cluster.getTrustedNodes().size())),
+		this.destinations = new Destinations(cluster, (node) -> new Outbox(node, cluster.getMessenger(),
+				channel.process(), this.format, () -> Outbox.window(cluster.getTrustedNodes().size())),
 				channel == Channel.CACHES);
 		this.trust = new SenderTrust(cluster);
 		this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(),
@@ -96,7 +96,8 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 			Inbox inbox = new Inbox(receiver, this.thread, this.statistics);
 			this.receiver = receiver;
 			this.inbox = inbox;
-			messenger.register(this.channel.process(), new BatchHandler(this.channel, this.format, this.trust, inbox, this.statistics, () -> this.refusing));
+			messenger.register(this.channel.process(), new BatchHandler(this.channel, this.format, this.trust, inbox,
+					this.statistics, () -> this.refusing));
 		}
 	}
 

@@ -18,7 +18,9 @@ import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The items that wait for one node. A few calls are in flight at a time, and what is published meanwhile forms the next batch, so a burst cannot overflow the node's mailbox. Thread-safe.
+ * The items that wait for one node. A few calls are in flight at a time, and what is
+ * published meanwhile forms the next batch, so a burst cannot overflow the node's
+ * mailbox. Thread-safe.
  */
 final class Outbox {
 
@@ -144,8 +146,7 @@ final class Outbox {
 	}
 
 	private boolean canSend() {
-		return (this.covered < this.last || !this.queue.isEmpty())
-				&& (this.inFlight == 0 || mayPipeline());
+		return (this.covered < this.last || !this.queue.isEmpty()) && (this.inFlight == 0 || mayPipeline());
 	}
 
 	/**
@@ -183,8 +184,9 @@ final class Outbox {
 	}
 
 	/**
-	 * Return whether items keep arriving, but too few to fill a batch. A fast receiver would
-	 * then cause a call for every few items, so the next batch is given time to grow.
+	 * Return whether items keep arriving, but too few to fill a batch. A fast receiver
+	 * would then cause a call for every few items, so the next batch is given time to
+	 * grow.
 	 */
 	private synchronized boolean isInBurst(Batch confirmed) {
 		return this.inFlight == 1 && this.bytes < BATCH_BYTES && this.queue.size() + confirmed.entries().size() > 2;

@@ -42,8 +42,8 @@ public final class LinkThreads {
 	 * Start a thread with a clean-up action that always runs.
 	 * @param name the thread name
 	 * @param task the task
-	 * @param cleanup the clean-up, which runs however the task ends and is retried if memory
-	 * runs out
+	 * @param cleanup the clean-up, which runs however the task ends and is retried if
+	 * memory runs out
 	 */
 	public void start(String name, Runnable task, Runnable cleanup) {
 		start(name, () -> {

@@ -22,7 +22,8 @@ public interface MessageHandler {
 
 	/**
 	 * Handle a message on the link's reader thread, if that is possible without blocking.
-	 * Called only while no earlier message is queued, and concurrently for different links.
+	 * Called only while no earlier message is queued, and concurrently for different
+	 * links.
 	 * @param message the message
 	 * @return the response, or {@code null} to have the message queued
 	 */
@@ -40,8 +41,9 @@ public interface MessageHandler {
 	}
 
 	/**
-	 * Run a batch of consecutive messages. Called on the thread that then calls {@link
-	 * #handle} for each, so an implementation can wait here for other work to finish.
+	 * Run a batch of consecutive messages. Called on the thread that then calls
+	 * {@link #handle} for each, so an implementation can wait here for other work to
+	 * finish.
 	 * @param messages handles the messages, and never throws
 	 */
 	default void runBatch(Runnable messages) {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation its creation, 0 to 4294967295
  * @param remote its address on this link
  * @param hidden whether it is a hidden node, which other nodes do not list as visible
- * @param sendsMetadata whether it sends its metadata as the first message, as JVM
- * nodes do
+ * @param sendsMetadata whether it sends its metadata as the first message, as JVM nodes
+ * do
  * @param supportsReadiness whether it reads and acknowledges readiness
  * @param cookie the cookie that both ends have proven
  * @param environment the name of its environment, if it has one

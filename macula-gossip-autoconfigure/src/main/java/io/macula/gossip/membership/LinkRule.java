@@ -332,8 +332,8 @@ final class LinkRule implements ConnectionRule {
 	}
 
 	/**
-	 * Start an attempt. During it, {@code reconnectRequested} is set only if the node comes back,
-	 * which means that the attempt was aimed at its previous process.
+	 * Start an attempt. During it, {@code reconnectRequested} is set only if the node
+	 * comes back, which means that the attempt was aimed at its previous process.
 	 */
 	private void connect(MemberEntry entry, long now) {
 		entry.connecting = true;

@@ -48,8 +48,8 @@ final class MemberEntry {
 	long lastAliveAt;
 
 	/**
-	 * The node's previous address; {@code previousAddressUntil} is when it was last seen before it
-	 * moved.
+	 * The node's previous address; {@code previousAddressUntil} is when it was last seen
+	 * before it moved.
 	 */
 	private @Nullable InetAddress previousAddress;
 
@@ -256,8 +256,8 @@ final class MemberEntry {
 	/**
 	 * Record the source address of an announcement. It becomes the node's address unless
 	 * an announcement arrived from the current address recently.
-	 * @param addressPinNanos how long the current address stays pinned after an announcement from
-	 * it, in nanoseconds
+	 * @param addressPinNanos how long the current address stays pinned after an
+	 * announcement from it, in nanoseconds
 	 */
 	void recordSource(InetAddress address, long now, long addressPinNanos) {
 		if (isAt(address) || now - this.addressConfirmedAt >= addressPinNanos) {
@@ -379,8 +379,8 @@ final class MemberEntry {
 
 	private void updateState(NodeState state, @Nullable Long connectedAt, @Nullable String downCause,
 			PublishedMetadata published) {
-		this.current = new Member(this.name, state, this.current.address(), this.current.port(), this.current.discoveredAt(),
-				connectedAt, lastHeardAt(), downCause, published);
+		this.current = new Member(this.name, state, this.current.address(), this.current.port(),
+				this.current.discoveredAt(), connectedAt, lastHeardAt(), downCause, published);
 	}
 
 }

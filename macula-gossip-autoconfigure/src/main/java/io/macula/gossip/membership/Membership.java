@@ -128,11 +128,12 @@ public final class Membership {
 	 * @param sentMillis when it was sent, by the sender's wall clock
 	 * @param wallMillis the current time by the local wall clock, in the same unit
 	 * @param now the current time
-	 * @return {@link AnnouncementOutcome#STALE} if it was refused; {@link
-	 * AnnouncementOutcome#KNOWN} if it was honoured, duplicates one that was, or names an
-	 * unknown node
+	 * @return {@link AnnouncementOutcome#STALE} if it was refused;
+	 * {@link AnnouncementOutcome#KNOWN} if it was honoured, duplicates one that was, or
+	 * names an unknown node
 	 */
-	public AnnouncementOutcome leaveReceived(NodeName node, InetAddress address, long sentMillis, long wallMillis, long now) {
+	public AnnouncementOutcome leaveReceived(NodeName node, InetAddress address, long sentMillis, long wallMillis,
+			long now) {
 		MemberEntry entry = this.table.get(node);
 		if (entry == null) {
 			return AnnouncementOutcome.KNOWN;
@@ -158,8 +159,8 @@ public final class Membership {
 	 * metadata, the up event is deferred until the metadata or a probe response arrives.
 	 * @param node the node
 	 * @param address the remote address of the link
-	 * @param sendsMetadata whether the node will send its metadata over the link, as
-	 * JVM nodes do. Other nodes are suspected for silence only once they have announced
+	 * @param sendsMetadata whether the node will send its metadata over the link, as JVM
+	 * nodes do. Other nodes are suspected for silence only once they have announced
 	 * themselves
 	 * @param now the current time
 	 */
@@ -335,7 +336,8 @@ public final class Membership {
 		}
 		this.table.updateAll(changed);
 		this.recentLeaves.prune(now);
-		long scanDelay = Math.min(view().size() / 100 * SCAN_DELAY_NANOS_PER_HUNDRED, this.interval / MAX_SCAN_DELAY_FRACTION);
+		long scanDelay = Math.min(view().size() / 100 * SCAN_DELAY_NANOS_PER_HUNDRED,
+				this.interval / MAX_SCAN_DELAY_FRACTION);
 		this.nextDeadline = MonotonicTime.later(next, now + scanDelay);
 	}
 

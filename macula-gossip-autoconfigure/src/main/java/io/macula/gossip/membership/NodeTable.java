@@ -92,8 +92,8 @@ final class NodeTable implements Iterable<MemberEntry> {
 	}
 
 	/**
-	 * Add a node after making room for it. It enters the eviction order only on {@link
-	 * #update}.
+	 * Add a node after making room for it. It enters the eviction order only on
+	 * {@link #update}.
 	 */
 	MemberEntry add(NodeName node, InetAddress address, long now) {
 		Source source = this.sources.computeIfAbsent(address, (key) -> new Source());

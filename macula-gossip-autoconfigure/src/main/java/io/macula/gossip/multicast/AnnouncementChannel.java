@@ -67,8 +67,8 @@ public interface AnnouncementChannel extends Closeable {
 
 	/**
 	 * Reply to the datagram being handled by the path on which it arrived: to its sender,
-	 * or to the group on the same interface. May be called only from within a {@link
-	 * GroupChannel.Handler}.
+	 * or to the group on the same interface. May be called only from within a
+	 * {@link GroupChannel.Handler}.
 	 * @param source the source of the datagram being handled
 	 * @param datagram the bytes to send
 	 * @throws IOException if the datagram cannot be sent
@@ -77,8 +77,8 @@ public interface AnnouncementChannel extends Closeable {
 
 	/**
 	 * Make later {@link #send} calls to the source of the datagram being handled use the
-	 * port at which that datagram arrived. May be called only from within a {@link
-	 * GroupChannel.Handler}.
+	 * port at which that datagram arrived. May be called only from within a
+	 * {@link GroupChannel.Handler}.
 	 * @param source the source of the datagram being handled
 	 */
 	default void keepReplyPath(InetSocketAddress source) {

@@ -60,8 +60,8 @@ public final class GroupChannel implements AnnouncementChannel {
 	}
 
 	/**
-	 * Open a channel. It uses no interface until {@link #poll()} and {@link #activate()} have
-	 * been called.
+	 * Open a channel. It uses no interface until {@link #poll()} and {@link #activate()}
+	 * have been called.
 	 * @param group the group, or 255.255.255.255 to broadcast, and the port
 	 * @param ttl the number of routers that a datagram may cross, plus one; from 0 to 255
 	 * @param wanted names, addresses or networks of the interfaces to use; empty for
@@ -242,7 +242,8 @@ public final class GroupChannel implements AnnouncementChannel {
 
 	private Origin origin(InetSocketAddress source) {
 		Origin origin = this.interfaces.origin(source);
-		if (origin == Origin.OTHER && (this.unicast.isOwn(source, this.addresses) || this.recentAddresses.contains(source))) {
+		if (origin == Origin.OTHER
+				&& (this.unicast.isOwn(source, this.addresses) || this.recentAddresses.contains(source))) {
 			origin = Origin.OWN;
 		}
 		return origin;

@@ -133,7 +133,8 @@ final class InterfaceChannels implements Closeable {
 				return channel;
 			}
 			catch (IOException | RuntimeException ex) {
-				Backoff backoff = (failure != null) ? failure.backoff() : new Backoff(INITIAL_BACKOFF, MAX_BACKOFF, null);
+				Backoff backoff = (failure != null) ? failure.backoff()
+						: new Backoff(INITIAL_BACKOFF, MAX_BACKOFF, null);
 				failure = new Failure(String.valueOf(ex.getMessage()), backoff, now + backoff.nextNanos());
 				this.failures.put(binding.socketKey(), failure);
 			}

@@ -37,10 +37,10 @@ final class InterfaceRules {
 	 * @param available the interfaces that are up
 	 * @param inUse the interfaces in use, which are kept while they qualify, so that an
 	 * additional address causes no switch
-	 * @param firstLan the first LAN interface ever selected, which is preferred whenever it
-	 * is available, or {@code null}
-	 * @param peerRouteSources the source addresses of the routes to the peers, most frequent
-	 * first
+	 * @param firstLan the first LAN interface ever selected, which is preferred whenever
+	 * it is available, or {@code null}
+	 * @param peerRouteSources the source addresses of the routes to the peers, most
+	 * frequent first
 	 */
 	InterfaceRules(InetAddress group, List<LocalInterface> available, List<InterfaceBinding> inUse,
 			@Nullable InterfaceBinding firstLan, List<InetAddress> peerRouteSources) {

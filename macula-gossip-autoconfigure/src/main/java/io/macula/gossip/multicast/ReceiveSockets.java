@@ -73,8 +73,8 @@ final class ReceiveSockets implements Closeable {
 	/**
 	 * Register a socket and start receiving from it.
 	 * @param arrival how datagrams arrive at this socket
-	 * @param sourceFilter accepts source addresses; the rejected datagrams are unwanted or also
-	 * arrive at another socket
+	 * @param sourceFilter accepts source addresses; the rejected datagrams are unwanted
+	 * or also arrive at another socket
 	 */
 	void add(DatagramChannel channel, Arrival arrival, Predicate<InetAddress> sourceFilter) throws IOException {
 		channel.register(this.selector, SelectionKey.OP_READ, new Registration(arrival, sourceFilter,
@@ -93,8 +93,8 @@ final class ReceiveSockets implements Closeable {
 
 	/**
 	 * Start receiving from a registered socket, including its queued datagrams.
-	 * @return whether the socket was paused, in which case the caller must call {@link
-	 * #wakeUp()}
+	 * @return whether the socket was paused, in which case the caller must call
+	 * {@link #wakeUp()}
 	 */
 	boolean read(DatagramChannel channel) {
 		SelectionKey key = channel.keyFor(this.selector);
@@ -146,8 +146,7 @@ final class ReceiveSockets implements Closeable {
 		this.selector.close();
 	}
 
-	private @Nullable IOException receiveOnce(ByteBuffer buffer, Duration timeout, Handler handler)
-			throws IOException {
+	private @Nullable IOException receiveOnce(ByteBuffer buffer, Duration timeout, Handler handler) throws IOException {
 		this.selector.select(timeout(timeout).toMillis());
 		if (!this.suspended.isEmpty() && System.nanoTime() - this.suspendedUntil >= 0) {
 			this.suspended.forEach(ReceiveSockets::enable);
@@ -253,7 +252,8 @@ final class ReceiveSockets implements Closeable {
 	 * @param replies sends replies
 	 * @param backlog the bytes read since the socket was last empty
 	 */
-	private record Registration(Arrival arrival, Predicate<InetAddress> sourceFilter, ReplyPath replies, Backlog backlog) {
+	private record Registration(Arrival arrival, Predicate<InetAddress> sourceFilter, ReplyPath replies,
+			Backlog backlog) {
 
 	}
 

@@ -25,8 +25,8 @@ import io.macula.gossip.net.LocalAddresses;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The IPv4 and IPv6 sockets for unicast datagrams. Thread-safe, except for {@link
- * #updateListeners(Collection)}.
+ * The IPv4 and IPv6 sockets for unicast datagrams. Thread-safe, except for
+ * {@link #updateListeners(Collection)}.
  * <p>
  * The listeners are bound to the cluster's port, and also receive broadcasts. The sender
  * has its own ephemeral port, so replies reach the right node when several share a host.
@@ -157,9 +157,9 @@ final class UnicastChannel implements Closeable {
 	 * Return whether this channel sent a datagram. The sender is bound to the wildcard
 	 * address, so the system chooses the source address for each destination.
 	 * @param source the source address of the datagram
-	 * @param localAddresses the local addresses at the last poll; other addresses need a system
-	 * query, which is rate-limited because it takes up to a few hundred microseconds and
-	 * any host can send from the same port number
+	 * @param localAddresses the local addresses at the last poll; other addresses need a
+	 * system query, which is rate-limited because it takes up to a few hundred
+	 * microseconds and any host can send from the same port number
 	 */
 	boolean isOwn(InetSocketAddress source, List<InetAddress> localAddresses) {
 		return source.getPort() == this.senderPort && (source.getAddress().isLoopbackAddress()

@@ -36,7 +36,7 @@ public final class HostQuota {
 	 */
 	public synchronized boolean tryAcquire(InetAddress source) {
 		if (this.acquired.total() >= this.total || this.acquired.ofAddress(source) >= this.perSource
- || this.acquired.ofNetwork(source) >= this.perNetwork) {
+				|| this.acquired.ofNetwork(source) >= this.perNetwork) {
 			return false;
 		}
 		this.acquired.increment(source);

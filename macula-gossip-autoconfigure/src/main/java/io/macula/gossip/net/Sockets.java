@@ -30,13 +30,14 @@ public final class Sockets {
 	 * Connect to an address.
 	 * @param address the address
 	 * @param timeoutMillis the total timeout in milliseconds, 1 or more
-	 * @param onCreate receives each socket before it connects; to cancel, close that socket
-	 * and any later one
+	 * @param onCreate receives each socket before it connects; to cancel, close that
+	 * socket and any later one
 	 * @return the connected socket
 	 * @throws SocketTimeoutException if the timeout expires
 	 * @throws IOException if the connection fails
 	 */
-	public static Socket connect(InetSocketAddress address, int timeoutMillis, Consumer<Socket> onCreate) throws IOException {
+	public static Socket connect(InetSocketAddress address, int timeoutMillis, Consumer<Socket> onCreate)
+			throws IOException {
 		long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
 		for (int attemptMillis = FIRST_ATTEMPT_MILLIS;; attemptMillis *= 2) {
 			long left = Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));

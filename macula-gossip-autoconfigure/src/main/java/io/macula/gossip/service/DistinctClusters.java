@@ -102,7 +102,8 @@ public final class DistinctClusters {
 
 	private static boolean wouldMerge(GossipSettings first, GossipSettings second) {
 		return first.group().equals(second.group()) && shareInterfaces(first.interfaces(), second.interfaces())
-				&& (acceptsAnnouncements(first, second) || acceptsAnnouncements(second, first)) && canLink(first.cookies(), second.cookies());
+				&& (acceptsAnnouncements(first, second) || acceptsAnnouncements(second, first))
+				&& canLink(first.cookies(), second.cookies());
 	}
 
 	/**

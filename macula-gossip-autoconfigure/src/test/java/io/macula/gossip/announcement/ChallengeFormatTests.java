@@ -28,7 +28,8 @@ class ChallengeFormatTests {
 
 	@Test
 	void eachQuestionHasANumberOfItsOwn() {
-		assertThat(ChallengeFormat.newNonce()).hasSize(ChallengeFormat.NONCE_BYTES).isNotEqualTo(ChallengeFormat.newNonce());
+		assertThat(ChallengeFormat.newNonce()).hasSize(ChallengeFormat.NONCE_BYTES)
+			.isNotEqualTo(ChallengeFormat.newNonce());
 	}
 
 	@Test
@@ -94,7 +95,8 @@ class ChallengeFormatTests {
 	@Test
 	void aKeyIsMadeOfSecretAndCookieAndOfWhichIsWhich() {
 		for (Secret other : List.of(ChallengeFormat.key("secret", "another"), ChallengeFormat.key("another", "cookie"),
-				ChallengeFormat.key("secretcookie", ""), ChallengeFormat.key("", "secretcookie"), Secret.of("secret"))) {
+				ChallengeFormat.key("secretcookie", ""), ChallengeFormat.key("", "secretcookie"),
+				Secret.of("secret"))) {
 			ChallengeFormat strangers = new ChallengeFormat(List.of(other));
 			assertThat(decode(this.format, strangers.challenge(NODE, NONCE, 0))).isEqualTo(Decoded.Refusal.FORGED);
 		}
@@ -127,7 +129,8 @@ class ChallengeFormatTests {
 			.isEqualTo(Decoded.Refusal.MALFORMED);
 		assertThat(decode(this.format, this.format.response(new Decoded.Challenge(NODE, "x".repeat(32), 0), 1, 1)))
 			.isEqualTo(Decoded.Refusal.MALFORMED);
-		assertThat(decode(this.format, this.format.response(new Decoded.Challenge(NODE, NONCE_DIGITS, 0), 0, 1))).as("port 0")
+		assertThat(decode(this.format, this.format.response(new Decoded.Challenge(NODE, NONCE_DIGITS, 0), 0, 1)))
+			.as("port 0")
 			.isEqualTo(Decoded.Refusal.MALFORMED);
 	}
 

@@ -56,7 +56,8 @@ class ProofFuzzTests {
 		if (decoded instanceof Decoded.Response proof) {
 			assertThat(proof.port()).isBetween(1, 65535);
 			assertThat(proof.incarnation()).isBetween(0L, 0xFFFFFFFFL);
-			return FORMAT.response(new Decoded.Challenge(proof.node(), proof.nonce(), 0), proof.port(), proof.incarnation());
+			return FORMAT.response(new Decoded.Challenge(proof.node(), proof.nonce(), 0), proof.port(),
+					proof.incarnation());
 		}
 		return null;
 	}

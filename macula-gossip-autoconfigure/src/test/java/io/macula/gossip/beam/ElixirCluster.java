@@ -51,9 +51,10 @@ final class ElixirCluster implements AutoCloseable {
 	}
 
 	void startElixir() throws InterruptedException {
-		List<String> command = new ArrayList<>(List.of("elixir", "--name", ELIXIR.value(), "--cookie", "shared", "--erl",
-				"-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}"));
-		Optional.ofNullable(System.getProperty("gossip.test.phoenix")).ifPresent((ebin) -> command.addAll(List.of("-pa", ebin)));
+		List<String> command = new ArrayList<>(List.of("elixir", "--name", ELIXIR.value(), "--cookie", "shared",
+				"--erl", "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}"));
+		Optional.ofNullable(System.getProperty("gossip.test.phoenix"))
+			.ifPresent((ebin) -> command.addAll(List.of("-pa", ebin)));
 		command.addAll(List.of("-r", SCRIPTS + "pubsub.exs", SCRIPTS + "node.exs"));
 		this.elixir = new ChildProcess(Beam.command(this.epmdPort, command));
 		this.elixir.awaitLine((line) -> line.equals("=> up"));
@@ -62,7 +63,8 @@ final class ElixirCluster implements AutoCloseable {
 	void connect(ApplicationContext context) {
 		GossipClusterService cluster = context.getBean(GossipClusterService.class);
 		await("Node.connect(:\"%s\")".formatted(cluster.getNodeName()), "true");
-		Awaitility.await().until(() -> cluster.getTrustedNodes().stream().anyMatch((node) -> node.name().equals(ELIXIR)));
+		Awaitility.await()
+			.until(() -> cluster.getTrustedNodes().stream().anyMatch((node) -> node.name().equals(ELIXIR)));
 	}
 
 	String eval(String code) throws InterruptedException {

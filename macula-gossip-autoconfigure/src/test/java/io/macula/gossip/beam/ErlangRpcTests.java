@@ -64,27 +64,35 @@ class ErlangRpcTests {
 	void whenTheFunctionReturnsShouldConvertItsResult() {
 		assertThat(rpc.call(NODE, "lists", "sum", List.of(List.of(1, 2)), Integer.class, TIMEOUT).join()).isEqualTo(3);
 		Order order = new Order(1, new BigDecimal("9.90"));
-		assertThat(rpc.callOk(NODE, "MyApp.Pricing", "quote_for", Arrays.asList(order, null), Order.class, TIMEOUT).join())
+		assertThat(
+				rpc.callOk(NODE, "MyApp.Pricing", "quote_for", Arrays.asList(order, null), Order.class, TIMEOUT).join())
 			.isEqualTo(new Order(2, order.unitPrice()));
 		assertThat(rpc.callOk(NODE, ":timer", "sleep", List.of(0), Object.class, TIMEOUT).join()).isNull();
 		Term lookalike = TupleTerm.of(AtomTerm.of("badrpc"), AtomTerm.of("nodedown"));
-		assertThat(rpc.call(NODE, "Function", "identity", List.of(lookalike), Term.class, TIMEOUT).join()).isEqualTo(lookalike);
+		assertThat(rpc.call(NODE, "Function", "identity", List.of(lookalike), Term.class, TIMEOUT).join())
+			.isEqualTo(lookalike);
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "raise, no price", "throw, away", "exit, gone", "inner, undef" })
 	void whenTheFunctionFailsShouldCarryTheReason(String how, String reason) {
-		assertFails(rpc.call(NODE, "MyApp.Pricing", "fail", List.of(AtomTerm.of(how)), Term.class, TIMEOUT), Reason.EXCEPTION, reason);
+		assertFails(rpc.call(NODE, "MyApp.Pricing", "fail", List.of(AtomTerm.of(how)), Term.class, TIMEOUT),
+				Reason.EXCEPTION, reason);
 	}
 
 	@Test
 	void whenThereIsNoResultShouldSayWhy() {
-		assertFails(rpc.call(NODE, "MyApp.Pricing", "fail", List.of(), Term.class, TIMEOUT), Reason.UNDEFINED_FUNCTION, "MyApp.Pricing.fail/0");
-		assertFails(rpc.call(NODE, "Nothing", "f", List.of("x"), Term.class, TIMEOUT), Reason.UNDEFINED_FUNCTION, "undef");
-		assertFails(rpc.callOk(NODE, "MyApp.Pricing", "quote_for", List.of(1, 2), Order.class, TIMEOUT), Reason.ERROR_RESULT, "sold_out");
-		assertFails(rpc.call(NODE, "timer", "sleep", List.of(60_000), Term.class, Duration.ofMillis(100)), Reason.TIMED_OUT, "100 ms");
+		assertFails(rpc.call(NODE, "MyApp.Pricing", "fail", List.of(), Term.class, TIMEOUT), Reason.UNDEFINED_FUNCTION,
+				"MyApp.Pricing.fail/0");
+		assertFails(rpc.call(NODE, "Nothing", "f", List.of("x"), Term.class, TIMEOUT), Reason.UNDEFINED_FUNCTION,
+				"undef");
+		assertFails(rpc.callOk(NODE, "MyApp.Pricing", "quote_for", List.of(1, 2), Order.class, TIMEOUT),
+				Reason.ERROR_RESULT, "sold_out");
+		assertFails(rpc.call(NODE, "timer", "sleep", List.of(60_000), Term.class, Duration.ofMillis(100)),
+				Reason.TIMED_OUT, "100 ms");
 		assertFails(rpc.call(NODE, "erlang", "node", List.of(), Long.class, TIMEOUT), Reason.UNREADABLE_RESULT, "Long");
-		assertFails(rpc.call(NodeName.of("x@127.0.0.1"), "erlang", "node", List.of(), Term.class, TIMEOUT), Reason.UNREACHABLE, "not connected");
+		assertFails(rpc.call(NodeName.of("x@127.0.0.1"), "erlang", "node", List.of(), Term.class, TIMEOUT),
+				Reason.UNREACHABLE, "not connected");
 	}
 
 	@Test

@@ -56,7 +56,8 @@ class PhoenixPubSubTests {
 	void whenThePoolsAgreeShouldExchangeBroadcasts(int pool, CapturedOutput output) throws Exception {
 		ApplicationContext jvm = join(pool, "macula.gossip.phoenix.pool-size=" + pool);
 		Listeners listeners = jvm.getBean(Listeners.class);
-		this.cluster.eval("for i <- 1..40, do: spawn(fn -> Phoenix.PubSub.broadcast(MyApp.PubSub, \"orders\", %{id: i}) end)");
+		this.cluster
+			.eval("for i <- 1..40, do: spawn(fn -> Phoenix.PubSub.broadcast(MyApp.PubSub, \"orders\", %{id: i}) end)");
 		for (int i = 0; i < 40; i++) {
 			assertThat(listeners.next()).isInstanceOf(Order.class);
 		}
@@ -67,10 +68,12 @@ class PhoenixPubSubTests {
 		broadcast("paid:7", "{:refunded, %{id: 1}}");
 		broadcast("paid:7", "{:order_paid, %MyApp.Order{id: 8, placed_at: ~U[2030-01-02 03:04:05.678Z], note: 1,"
 				+ " unit_price: %{__struct__: Decimal, sign: -1, coef: 1050, exp: -2}}}");
-		assertThat(listeners.next()).isEqualTo(new Order(8, new BigDecimal("-10.50"), Instant.parse("2030-01-02T03:04:05.678Z")));
+		assertThat(listeners.next())
+			.isEqualTo(new Order(8, new BigDecimal("-10.50"), Instant.parse("2030-01-02T03:04:05.678Z")));
 		broadcast("raw", "{:a, 1}");
 		assertThat(listeners.next()).hasToString("{a,1}");
-		broadcast("room:1", "%{__struct__: Phoenix.Socket.Broadcast, topic: \"room:1\", event: \"new\", payload: %{id: 9}}");
+		broadcast("room:1",
+				"%{__struct__: Phoenix.Socket.Broadcast, topic: \"room:1\", event: \"new\", payload: %{id: 9}}");
 		assertThat(listeners.next()).isEqualTo(new PhoenixMessage<>("room:1", "new", new Order(9, null, null)));
 		assertSendsNaturalTerms(jvm.getBean(PhoenixPubSub.class));
 		assertThat(warnings(jvm)).isEmpty();
@@ -80,11 +83,13 @@ class PhoenixPubSubTests {
 		this.cluster.eval("Phoenix.PubSub.subscribe(MyApp.PubSub, \"out\")");
 		Awaitility.await().until(() -> pubSub.broadcast("nobody", 1).equals(List.of(ElixirCluster.ELIXIR)));
 		pubSub.broadcast("out", "order_paid", new Order(1, null, null));
-		assertThat(this.cluster.eval("Shell.next() == {:order_paid, %{id: 1, unit_price: nil, placed_at: nil}}")).isEqualTo("true");
+		assertThat(this.cluster.eval("Shell.next() == {:order_paid, %{id: 1, unit_price: nil, placed_at: nil}}"))
+			.isEqualTo("true");
 		pubSub.broadcast("out", Map.of("key", List.of(true)));
 		assertThat(this.cluster.eval("Shell.next()")).isEqualTo("%{\"key\" => [true]}");
 		pubSub.broadcastToChannel("out", "new", Map.of());
-		assertThat(this.cluster.eval("Shell.next() == {:pushed, %{__struct__: Phoenix.Socket.Broadcast, topic: \"out\", event: \"new\", payload: %{}}}"))
+		assertThat(this.cluster.eval(
+				"Shell.next() == {:pushed, %{__struct__: Phoenix.Socket.Broadcast, topic: \"out\", event: \"new\", payload: %{}}}"))
 			.isEqualTo("true");
 	}
 
@@ -105,7 +110,8 @@ class PhoenixPubSubTests {
 		this.cluster.await("Shell.members()", "[]");
 		this.cluster.connect(this.cluster.start("a", Listeners.class));
 		this.cluster.await("Shell.members()", JOINED);
-		assertThat(this.cluster.eval("{:pg.get_members(:other, :group) == [self()], Node.list()}")).isEqualTo("{true, []}");
+		assertThat(this.cluster.eval("{:pg.get_members(:other, :group) == [self()], Node.list()}"))
+			.isEqualTo("{true, []}");
 	}
 
 	@Test
@@ -113,7 +119,8 @@ class PhoenixPubSubTests {
 		ApplicationContext jvm = join(1);
 		Listeners listeners = jvm.getBean(Listeners.class);
 		this.cluster.eval("Enum.each(1..50_000, &Phoenix.PubSub.broadcast(MyApp.PubSub, \"busy\", &1))");
-		this.cluster.eval("Enum.each(1..200, fn _ -> Phoenix.PubSub.broadcast(MyApp.PubSub, \"stuck\", String.duplicate(\"x\", 100_000)) end)");
+		this.cluster.eval(
+				"Enum.each(1..200, fn _ -> Phoenix.PubSub.broadcast(MyApp.PubSub, \"stuck\", String.duplicate(\"x\", 100_000)) end)");
 		broadcast("orders", "%{id: 7}");
 		assertThat(listeners.next()).isEqualTo(new Order(7, null, null));
 		Statistics statistics = jvm.getBean(GossipPhoenixPubSub.class).statistics();

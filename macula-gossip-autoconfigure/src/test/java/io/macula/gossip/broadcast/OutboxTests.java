@@ -67,7 +67,8 @@ class OutboxTests {
 		confirm(0);
 		confirm(2);
 		assertThat(this.batches).extracting(Batch::last).containsExactly(2L, 3L, 4L);
-		assertThat(receipts).allSatisfy((receipt) -> assertThat(receipt.getNow(null).delivered()).containsExactly(NODE));
+		assertThat(receipts)
+			.allSatisfy((receipt) -> assertThat(receipt.getNow(null).delivered()).containsExactly(NODE));
 	}
 
 	@Test
@@ -76,7 +77,8 @@ class OutboxTests {
 		List.copyOf(this.responses)
 			.forEach((call) -> call.completeExceptionally(new CallException(CallException.Reason.NODE_DOWN, "down")));
 		assertThat(this.batches).hasSize(2);
-		assertThat(receipts).allSatisfy((receipt) -> assertThat(receipt.getNow(null).unreachable()).containsExactly(NODE));
+		assertThat(receipts)
+			.allSatisfy((receipt) -> assertThat(receipt.getNow(null).unreachable()).containsExactly(NODE));
 		publish(1);
 		assertThat(this.batches.get(2)).extracting(Batch::confirmed, Batch::last).containsExactly(1L, 4L);
 	}

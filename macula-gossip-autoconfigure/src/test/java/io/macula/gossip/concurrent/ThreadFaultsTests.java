@@ -16,8 +16,8 @@ class ThreadFaultsTests {
 	@Test
 	void anErrorIsToldWithItsThread() {
 		ThreadFaults.recordIfError(new OutOfMemoryError("full"));
-		assertThat(ThreadFaults.recentFailure(this.begun)).isEqualTo("Thread '%s' failed: java.lang.OutOfMemoryError: full",
-				Thread.currentThread().getName());
+		assertThat(ThreadFaults.recentFailure(this.begun))
+			.isEqualTo("Thread '%s' failed: java.lang.OutOfMemoryError: full", Thread.currentThread().getName());
 		assertThat(ThreadFaults.recentFailure(System.nanoTime())).isNull();
 	}
 

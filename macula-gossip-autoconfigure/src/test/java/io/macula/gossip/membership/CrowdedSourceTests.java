@@ -37,7 +37,8 @@ class CrowdedSourceTests {
 		int taken = 0;
 		for (int i = 0; i < 10_000; i++) {
 			NodeName name = NodeName.of("signed" + i + "@host");
-			AnnouncementOutcome hearing = this.membership.announcementReceived(name, new InetSocketAddress(ADDRESS, PORT), 0, nanos(i / 10));
+			AnnouncementOutcome hearing = this.membership.announcementReceived(name,
+					new InetSocketAddress(ADDRESS, PORT), 0, nanos(i / 10));
 			if (hearing == AnnouncementOutcome.NEWCOMER) {
 				taken++;
 				this.membership.connectRefused(name, "no proof", nanos(i / 10));
@@ -50,8 +51,8 @@ class CrowdedSourceTests {
 		assertThat(this.membership.announcementReceived(A, new InetSocketAddress(OTHER_ADDRESS, PORT), 0, nanos(1000)))
 			.as("of another address")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
-		assertThat(this.membership.announcementReceived(NodeName.of("signed0@host"), new InetSocketAddress(ADDRESS, PORT), 0,
-				nanos(1000)))
+		assertThat(this.membership.announcementReceived(NodeName.of("signed0@host"),
+				new InetSocketAddress(ADDRESS, PORT), 0, nanos(1000)))
 			.as("one that is known")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
 	}
@@ -59,8 +60,8 @@ class CrowdedSourceTests {
 	@Test
 	void anAddressBringsAnyNumberOfNamesThatAreBeingConnectedTo() {
 		for (int i = 0; i < 1000; i++) {
-			assertThat(this.membership.announcementReceived(NodeName.of("node" + i + "@host"), new InetSocketAddress(ADDRESS, PORT), 0,
-					0))
+			assertThat(this.membership.announcementReceived(NodeName.of("node" + i + "@host"),
+					new InetSocketAddress(ADDRESS, PORT), 0, 0))
 				.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		}
 	}
@@ -74,7 +75,8 @@ class CrowdedSourceTests {
 		int taken = 0;
 		for (int i = 0; i < 10_000; i++) {
 			NodeName name = NodeName.of("forged" + i + "@host");
-			if (small.announcementReceived(name, new InetSocketAddress(ADDRESS, PORT), 0, nanos(i / 10)) == AnnouncementOutcome.CONTACTED) {
+			if (small.announcementReceived(name, new InetSocketAddress(ADDRESS, PORT), 0,
+					nanos(i / 10)) == AnnouncementOutcome.CONTACTED) {
 				taken++;
 				small.connectFailed(name, "nothing listens there", nanos(i / 10));
 			}

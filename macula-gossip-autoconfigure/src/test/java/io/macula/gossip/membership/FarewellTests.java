@@ -55,7 +55,8 @@ class FarewellTests {
 		for (long now = 0; now <= 15_000; now += 1500) {
 			open.announcementReceived(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(now));
 			open.announcementReceived(A, elsewhere, 0, nanos(now + 100));
-			assertThat(open.leaveReceived(A, ELSEWHERE, WALL + now, WALL + now, nanos(now + 100))).isEqualTo(AnnouncementOutcome.STALE);
+			assertThat(open.leaveReceived(A, ELSEWHERE, WALL + now, WALL + now, nanos(now + 100)))
+				.isEqualTo(AnnouncementOutcome.STALE);
 		}
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
 		open.announcementReceived(A, elsewhere, 0, nanos(18_000));
@@ -160,7 +161,8 @@ class FarewellTests {
 	@Test
 	void aFarewellFromElsewhereIsRefusedAndDoesNotMakeTheTrueOneStale() {
 		heard(A, 0);
-		assertThat(this.membership.leaveReceived(A, ELSEWHERE, WALL + 29_000, WALL, nanos(1))).isEqualTo(AnnouncementOutcome.STALE);
+		assertThat(this.membership.leaveReceived(A, ELSEWHERE, WALL + 29_000, WALL, nanos(1)))
+			.isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
 		assertThat(farewell(A, WALL + 2, WALL + 2, 2)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).endsWith("down a@host LEFT");
@@ -173,7 +175,8 @@ class FarewellTests {
 		heard(A, 1500);
 		this.effects.clear();
 		assertThat(farewell(A, WALL + 29_000, WALL + 1600, 1600)).as("a copy").isEqualTo(AnnouncementOutcome.KNOWN);
-		assertThat(farewell(A, WALL, WALL + 1600, 1600)).as("sent before that came").isEqualTo(AnnouncementOutcome.STALE);
+		assertThat(farewell(A, WALL, WALL + 1600, 1600)).as("sent before that came")
+			.isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(this.effects).isEmpty();
 		farewell(A, WALL + 1700, WALL + 1700, 1700);
 		assertThat(this.effects).containsExactly("down a@host LEFT");

@@ -195,7 +195,8 @@ class LinkLivenessTests {
 		this.membership.linkUp(B, ADDRESS, false, 0);
 		assertThat(heard(C, 1)).isEqualTo(AnnouncementOutcome.FULL);
 		this.membership.linkDown(A, "it closed", nanos(2));
-		assertThat(heard(C, 3)).as("who was lost stays, for a name that was merely heard").isEqualTo(AnnouncementOutcome.FULL);
+		assertThat(heard(C, 3)).as("who was lost stays, for a name that was merely heard")
+			.isEqualTo(AnnouncementOutcome.FULL);
 		for (long now = 3; now < 62_000; now += 100) {
 			if (tick(now).contains("connect a@host")) {
 				this.membership.connectFailed(A, "refused", nanos(now));

@@ -187,7 +187,8 @@ class LinkMembershipTests {
 	@Test
 	void anAnnouncementDoesNotMoveALinkedNode() throws Exception {
 		linkUp(0);
-		this.membership.announcementReceived(A, new InetSocketAddress(InetAddress.getByName("10.0.0.66"), PORT), 0, nanos(1));
+		this.membership.announcementReceived(A, new InetSocketAddress(InetAddress.getByName("10.0.0.66"), PORT), 0,
+				nanos(1));
 		assertThat(this.membership.view().member(A).address()).isEqualTo(ADDRESS);
 	}
 
@@ -290,7 +291,8 @@ class LinkMembershipTests {
 		this.membership.linkDown(A, "it closed", nanos(100));
 		for (int i = 0; i < 10; i++) {
 			NodeName stranger = NodeName.of("stranger" + i + "@host");
-			this.membership.announcementReceived(stranger, new InetSocketAddress(OTHER_ADDRESS, PORT), 0, nanos(200 + i));
+			this.membership.announcementReceived(stranger, new InetSocketAddress(OTHER_ADDRESS, PORT), 0,
+					nanos(200 + i));
 			this.membership.connectFailed(stranger, "refused", nanos(200 + i));
 		}
 		assertThat(this.membership.view().member(A)).isNotNull();

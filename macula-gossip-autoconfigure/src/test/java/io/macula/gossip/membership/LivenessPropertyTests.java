@@ -280,7 +280,8 @@ class LivenessPropertyTests {
 		}
 
 		AnnouncementOutcome heard(NodeName node) {
-			AnnouncementOutcome hearing = this.membership.announcementReceived(node, new InetSocketAddress(ADDRESS, 45892), 0, now());
+			AnnouncementOutcome hearing = this.membership.announcementReceived(node,
+					new InetSocketAddress(ADDRESS, 45892), 0, now());
 			if (hearing == AnnouncementOutcome.NEWCOMER || hearing == AnnouncementOutcome.KNOWN) {
 				this.heard.add(node);
 			}

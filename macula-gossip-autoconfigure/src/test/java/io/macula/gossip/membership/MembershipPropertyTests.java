@@ -299,7 +299,8 @@ class MembershipPropertyTests {
 		private void play(Step step, long millis) {
 			long now = this.now;
 			switch (step.kind()) {
-				case HEARD -> this.membership.announcementReceived(step.node(), new InetSocketAddress(ADDRESS, PORT), 0, now);
+				case HEARD ->
+					this.membership.announcementReceived(step.node(), new InetSocketAddress(ADDRESS, PORT), 0, now);
 				case FAREWELL ->
 					this.membership.leaveReceived(step.node(), ADDRESS, millis + step.skewMillis(), millis, now);
 				case TIME -> {

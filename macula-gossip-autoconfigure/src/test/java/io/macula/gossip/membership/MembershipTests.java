@@ -134,18 +134,20 @@ class MembershipTests {
 				}, 0);
 		open.announcementReceived(A, new InetSocketAddress(ELSEWHERE, PORT), 0, 0);
 		for (int i = 0; i < 1000; i++) {
-			AnnouncementOutcome hearing = open.announcementReceived(NodeName.of("forged" + i + "@host"), new InetSocketAddress(ELSEWHERE, PORT), 0,
-					1);
+			AnnouncementOutcome hearing = open.announcementReceived(NodeName.of("forged" + i + "@host"),
+					new InetSocketAddress(ELSEWHERE, PORT), 0, 1);
 			assertThat(hearing).isEqualTo((i < 63) ? AnnouncementOutcome.NEWCOMER : AnnouncementOutcome.CROWDED);
 		}
-		assertThat(open.announcementReceived(B, new InetSocketAddress(ADDRESS, PORT), 0, 2)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(open.announcementReceived(B, new InetSocketAddress(ADDRESS, PORT), 0, 2))
+			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(open.view().member(A)).as("who is up keeps its place").isNotNull();
 		for (int i = 1; i <= 12; i++) {
 			open.announcementReceived(B, new InetSocketAddress(ADDRESS, PORT), 0, nanos(500 * i));
 			open.receiverPolled(nanos(500 * i));
 			open.tick(nanos(500 * i));
 		}
-		assertThat(open.announcementReceived(NodeName.of("c@host"), new InetSocketAddress(ELSEWHERE, PORT), 0, nanos(6000)))
+		assertThat(open.announcementReceived(NodeName.of("c@host"), new InetSocketAddress(ELSEWHERE, PORT), 0,
+				nanos(6000)))
 			.as("one of its own that is down leaves")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(open.view().size()).isEqualTo(65);
@@ -196,7 +198,8 @@ class MembershipTests {
 			assertThat(open.announcementReceived(NodeName.of("new" + i + "@host"), source, 0, nanos(40_000)))
 				.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		}
-		assertThat(open.announcementReceived(NodeName.of("one-too-many@host"), source, 0, nanos(40_000))).isEqualTo(AnnouncementOutcome.CROWDED);
+		assertThat(open.announcementReceived(NodeName.of("one-too-many@host"), source, 0, nanos(40_000)))
+			.isEqualTo(AnnouncementOutcome.CROWDED);
 	}
 
 	@Test

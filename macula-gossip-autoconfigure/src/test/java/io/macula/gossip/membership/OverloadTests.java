@@ -107,7 +107,8 @@ class OverloadTests {
 	}
 
 	private void heard(NodeName node) {
-		this.membership.announcementReceived(node, new InetSocketAddress(InetAddress.getLoopbackAddress(), 45892), 0, nanos(this.now));
+		this.membership.announcementReceived(node, new InetSocketAddress(InetAddress.getLoopbackAddress(), 45892), 0,
+				nanos(this.now));
 	}
 
 	private void overloadedUntil(long end) {

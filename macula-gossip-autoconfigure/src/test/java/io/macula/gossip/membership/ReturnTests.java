@@ -124,7 +124,8 @@ class ReturnTests {
 
 	@Test
 	void itIsAnsweredThoughItWasHeardAMomentAgo() {
-		assertThat(heard(FORMER, LOST + 1)).as("what its former process sent last").isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(heard(FORMER, LOST + 1)).as("what its former process sent last")
+			.isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(heard(ANEW, LOST + 400)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(heard(ANEW, LOST + 450)).as("once").isEqualTo(AnnouncementOutcome.KNOWN);
 	}

@@ -57,7 +57,8 @@ class InterfaceChannelsTests {
 		assertThat(this.channels.inUse()).as("at once").isEmpty();
 		assertThatExceptionOfType(ClosedChannelException.class).isThrownBy(() -> before.send(new byte[1]));
 		assertThat(this.channels.origin(before.localAddress())).isEqualTo(Origin.OTHER);
-		assertThat(this.former.contains(before.localAddress())).as("its last announcement may still come back").isTrue();
+		assertThat(this.former.contains(before.localAddress())).as("its last announcement may still come back")
+			.isTrue();
 		assertThat(follow(this.loopback).problems()).isEmpty();
 		assertThat(this.channels.inUse()).doesNotContain(before).hasSize(1);
 	}

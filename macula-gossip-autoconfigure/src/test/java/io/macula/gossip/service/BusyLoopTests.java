@@ -129,7 +129,8 @@ class BusyLoopTests {
 	private void hear(int nodes) {
 		this.loop.input((membership, now) -> {
 			for (int i = 1; i <= nodes; i++) {
-				membership.announcementReceived(NodeName.of("n@10.0.0." + i), new InetSocketAddress("10.0.0." + i, 4711), 0, now);
+				membership.announcementReceived(NodeName.of("n@10.0.0." + i),
+						new InetSocketAddress("10.0.0." + i, 4711), 0, now);
 			}
 		});
 	}

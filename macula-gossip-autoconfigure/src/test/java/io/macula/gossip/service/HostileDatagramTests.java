@@ -87,8 +87,7 @@ class HostileDatagramTests {
 			friend.start();
 			Awaitility.await().until(() -> target.getConnected().contains(friend.getNodeName()));
 			for (int i = 0; i < FAREWELLS; i++) {
-				Loopback.send(attacker, cluster.port(),
-						format.leave(friend.getNodeName(), System.currentTimeMillis()));
+				Loopback.send(attacker, cluster.port(), format.leave(friend.getNodeName(), System.currentTimeMillis()));
 				keepPace(i, target);
 			}
 			assertThat(received(target)).as("datagrams that reached the node").isGreaterThan(FAREWELLS / 3);

@@ -146,7 +146,8 @@ class IntroducedNodeTests {
 			b.send(A, ReservedNames.METADATA, Term.of(List.of("no", "metadata")));
 			await().until(() -> this.seenByA.kinds().contains(GossipEvent.Kind.UP));
 			assertThat(this.seenByA.of(GossipEvent.Kind.UP).get(0).application()).isNull();
-			b.send(A, ReservedNames.METADATA, Metadata.message(B, new PublishedMetadata("orders", Map.of("zone", "b"))));
+			b.send(A, ReservedNames.METADATA,
+					Metadata.message(B, new PublishedMetadata("orders", Map.of("zone", "b"))));
 			await().until(() -> this.seenByA.kinds().contains(GossipEvent.Kind.METADATA));
 			assertThat(a.getNode(B).orElseThrow().application()).isEqualTo("orders");
 		}

@@ -267,7 +267,8 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	void introduced(SimulatedNode other) {
-		this.membership.metadataReceived(other.name, new PublishedMetadata("app", Map.of("at", String.valueOf(now()))), now());
+		this.membership.metadataReceived(other.name, new PublishedMetadata("app", Map.of("at", String.valueOf(now()))),
+				now());
 	}
 
 	void linkDown(SimulatedNode other, String cause) {

@@ -211,7 +211,8 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
-	 * Deliver a Phoenix.PubSub broadcast to the application's listeners, and wait for them.
+	 * Deliver a Phoenix.PubSub broadcast to the application's listeners, and wait for
+	 * them.
 	 * @param topic the topic
 	 * @param event the tag or channel event, or {@code null} for none
 	 * @param payload the payload, such as a map, a record or a {@code Term}

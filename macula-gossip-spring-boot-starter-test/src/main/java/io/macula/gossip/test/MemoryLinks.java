@@ -116,9 +116,10 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 			return false;
 		}
 		Term term = Wire.carry(message.encode(true));
-		peer.receive(name, (term instanceof TupleTerm cast && cast.size() == 2 && cast.get(0).equals(Message.CAST))
-				? new Message(name(), Message.Kind.CAST, cast.get(1), true)
-				: new Message(name(), Message.Kind.PLAIN, term, true));
+		peer.receive(name,
+				(term instanceof TupleTerm cast && cast.size() == 2 && cast.get(0).equals(Message.CAST))
+						? new Message(name(), Message.Kind.CAST, cast.get(1), true)
+						: new Message(name(), Message.Kind.PLAIN, term, true));
 		return true;
 	}
 
@@ -232,7 +233,8 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	@Override
 	public CompletableFuture<Term> receive(String process, Message message) {
 		if (process.equals(ReservedNames.METADATA) && message.kind() != Message.Kind.CALL) {
-			this.table.introduce(this, message.node(), () -> this.listener.metadataReceived(message.node(), message.body()));
+			this.table.introduce(this, message.node(),
+					() -> this.listener.metadataReceived(message.node(), message.body()));
 			return CompletableFuture.completedFuture(AtomTerm.UNDEFINED);
 		}
 		Mailbox mailbox = this.mailboxes.get(process);

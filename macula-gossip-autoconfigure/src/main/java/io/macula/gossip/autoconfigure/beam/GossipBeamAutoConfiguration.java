@@ -64,8 +64,8 @@ public final class GossipBeamAutoConfiguration {
 
 		@Bean
 		MeterBinder gossipPhoenixMetrics(ObjectProvider<GossipPhoenixPubSub> pubSub) {
-			return (registry) -> pubSub
-				.ifAvailable((found) -> BroadcastMetrics.bind(registry, found.cluster(), "phoenix", found.statistics()));
+			return (registry) -> pubSub.ifAvailable(
+					(found) -> BroadcastMetrics.bind(registry, found.cluster(), "phoenix", found.statistics()));
 		}
 
 	}

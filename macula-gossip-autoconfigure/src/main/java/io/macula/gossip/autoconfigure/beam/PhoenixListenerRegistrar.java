@@ -32,14 +32,16 @@ class PhoenixListenerRegistrar implements SmartInitializingSingleton {
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		for (AnnotatedMethods.Found<PhoenixListener> found : new AnnotatedMethods(this.beans).with(PhoenixListener.class)) {
+		for (AnnotatedMethods.Found<PhoenixListener> found : new AnnotatedMethods(this.beans)
+			.with(PhoenixListener.class)) {
 			GossipPhoenixPubSub pubSub = this.beans.getBeanProvider(GossipPhoenixPubSub.class).getIfAvailable();
 			if (pubSub != null) {
 				subscribe(pubSub, found);
 			}
 			else {
-				logger.warn("The @PhoenixListener '%s' of the bean '%s' receives nothing. Set macula.gossip.phoenix.pubsub, for example to MyApp.PubSub."
-					.formatted(found.method().getName(), found.bean()));
+				logger.warn(
+						"The @PhoenixListener '%s' of the bean '%s' receives nothing. Set macula.gossip.phoenix.pubsub, for example to MyApp.PubSub."
+							.formatted(found.method().getName(), found.bean()));
 			}
 		}
 	}
@@ -56,7 +58,8 @@ class PhoenixListenerRegistrar implements SmartInitializingSingleton {
 		Method method = AopUtils.selectInvocableMethod(declared, this.beans.getType(found.bean()));
 		ReflectionUtils.makeAccessible(method);
 		pubSub.subscribe(topic, resolve(found.annotation().event()),
-				ResolvableType.forType(GenericTypeResolver.resolveType(declared.getGenericParameterTypes()[0], found.type())),
+				ResolvableType
+					.forType(GenericTypeResolver.resolveType(declared.getGenericParameterTypes()[0], found.type())),
 				(argument) -> ReflectionUtils.invokeMethod(method, this.beans.getBean(found.bean()), argument));
 	}
 

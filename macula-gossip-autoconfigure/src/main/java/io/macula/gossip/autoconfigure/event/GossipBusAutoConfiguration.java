@@ -9,10 +9,12 @@ import org.springframework.context.annotation.Import;
  * The former name of an auto-configuration. Excluding or importing it has the same effect
  * as for the current one.
  *
- * @deprecated in favor of {@link io.macula.gossip.autoconfigure.bus.GossipBusAutoConfiguration}
+ * @deprecated in favor of
+ * {@link io.macula.gossip.autoconfigure.bus.GossipBusAutoConfiguration}
  */
 @Deprecated
-@AutoConfiguration(after = GossipAutoConfiguration.class, beforeName = "org.springframework.cloud.bus.BusAutoConfiguration")
+@AutoConfiguration(after = GossipAutoConfiguration.class,
+		beforeName = "org.springframework.cloud.bus.BusAutoConfiguration")
 @Import(io.macula.gossip.autoconfigure.bus.GossipBusAutoConfiguration.class)
 public final class GossipBusAutoConfiguration {
 

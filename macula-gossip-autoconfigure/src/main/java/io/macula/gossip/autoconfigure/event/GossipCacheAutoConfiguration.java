@@ -9,7 +9,8 @@ import org.springframework.context.annotation.Import;
  * The former name of an auto-configuration. Excluding or importing it has the same effect
  * as for the current one.
  *
- * @deprecated in favor of {@link io.macula.gossip.autoconfigure.cache.GossipCacheAutoConfiguration}
+ * @deprecated in favor of
+ * {@link io.macula.gossip.autoconfigure.cache.GossipCacheAutoConfiguration}
  */
 @Deprecated
 @AutoConfiguration(after = GossipAutoConfiguration.class)

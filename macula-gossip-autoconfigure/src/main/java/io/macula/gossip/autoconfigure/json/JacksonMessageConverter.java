@@ -42,7 +42,8 @@ public class JacksonMessageConverter implements GossipMessageConverter {
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			.addModule(this.naming)
 			.build());
-		this.valueMapper = SingletonSupplier.of(() -> this.mapper.get().rebuild()
+		this.valueMapper = SingletonSupplier.of(() -> this.mapper.get()
+			.rebuild()
 			.disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
 			.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
 			.addModule(new SimpleModule("macula-gossip").setDeserializerModifier(new TextToBytesGuard()))

@@ -23,7 +23,8 @@ class TextToBytesGuard extends ValueDeserializerModifier {
 	@Override
 	public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier description,
 			ValueDeserializer<?> deserializer) {
-		return (BYTES.contains(description.getBeanClass())) ? new TextRejectingDeserializer(deserializer) : deserializer;
+		return (BYTES.contains(description.getBeanClass())) ? new TextRejectingDeserializer(deserializer)
+				: deserializer;
 	}
 
 	@Override

@@ -58,8 +58,9 @@ public final class AnnotatedMethods {
 
 	private static <A extends Annotation> Map<Method, A> select(Class<?> type, Class<A> annotation) {
 		try {
-			return MethodIntrospector.selectMethods(type, (MethodIntrospector.MetadataLookup<A>) (
-					method) -> AnnotatedElementUtils.findMergedAnnotation(method, annotation));
+			return MethodIntrospector.selectMethods(type,
+					(MethodIntrospector.MetadataLookup<A>) (method) -> AnnotatedElementUtils
+						.findMergedAnnotation(method, annotation));
 		}
 		catch (NoClassDefFoundError ex) {
 			// For example, a bean whose optional dependency is missing

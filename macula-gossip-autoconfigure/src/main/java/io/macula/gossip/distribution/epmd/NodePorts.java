@@ -48,8 +48,8 @@ public final class NodePorts {
 	 * @param name the part of the node name before the {@code @}
 	 * @param since the {@link System#nanoTime()} at which the port was first needed;
 	 * results of earlier requests may be stale
-	 * @param cancelled returns whether the port is no longer needed, in which case no further
-	 * request is sent
+	 * @param cancelled returns whether the port is no longer needed, in which case no
+	 * further request is sent
 	 * @return the port, 1 to 65535
 	 * @throws EpmdException if the response is missing or malformed, or the node is not
 	 * registered

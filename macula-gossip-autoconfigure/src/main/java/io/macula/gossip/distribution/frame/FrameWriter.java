@@ -7,7 +7,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Writes one link's queued frames and its ticks. If fragments were negotiated, priority frames are written between the fragments of a large message. No thread runs it while the link is idle; {@link #claim()} ensures that at most one does.
+ * Writes one link's queued frames and its ticks. If fragments were negotiated, priority
+ * frames are written between the fragments of a large message. No thread runs it while
+ * the link is idle; {@link #claim()} ensures that at most one does.
  */
 public final class FrameWriter {
 

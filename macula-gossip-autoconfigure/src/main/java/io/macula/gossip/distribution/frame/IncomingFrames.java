@@ -143,7 +143,8 @@ public final class IncomingFrames implements AutoCloseable {
 
 	private Frame begin(Fragments.Header header) throws IOException {
 		if (this.frames.size() >= MAX_INCOMPLETE_FRAMES) {
-			throw new ProtocolException("%d other fragmented messages are still incomplete".formatted(MAX_INCOMPLETE_FRAMES));
+			throw new ProtocolException(
+					"%d other fragmented messages are still incomplete".formatted(MAX_INCOMPLETE_FRAMES));
 		}
 		Frame frame = new Frame(header.id());
 		if (this.frames.putIfAbsent(header.sequence(), frame) != null) {
@@ -161,7 +162,8 @@ public final class IncomingFrames implements AutoCloseable {
 		return frame;
 	}
 
-	private void read(long sequence, Frame frame, long size, MessageConsumer message) throws IOException, InterruptedException {
+	private void read(long sequence, Frame frame, long size, MessageConsumer message)
+			throws IOException, InterruptedException {
 		this.current = frame;
 		frame.read(size);
 		this.current = null;

@@ -100,7 +100,8 @@ public final class OutgoingFrames {
 	 * @return {@code false} if the queue is closed or full
 	 */
 	public boolean offer(byte[] frame) {
-		return locked(() -> !this.closed && hasRoom(frame) && this.memory.reserve(cost(frame)) && add(this.data, frame));
+		return locked(
+				() -> !this.closed && hasRoom(frame) && this.memory.reserve(cost(frame)) && add(this.data, frame));
 	}
 
 	/**
@@ -133,7 +134,8 @@ public final class OutgoingFrames {
 	public boolean offer(byte[] frame, long nanos) throws InterruptedException {
 		long begin = System.nanoTime();
 		while (awaitRoom(frame, nanos - (System.nanoTime() - begin))) {
-			// Reserve shared memory only once this queue has space, so that other links can send meanwhile
+			// Reserve shared memory only once this queue has space, so that other links
+			// can send meanwhile
 			if (!this.memory.reserve(cost(frame), nanos - (System.nanoTime() - begin), () -> !this.closed)) {
 				return false;
 			}
@@ -176,8 +178,8 @@ public final class OutgoingFrames {
 	}
 
 	/**
-	 * Queue a control frame without waking the writer, so that it shares a packet with the
-	 * next frame. Does not block.
+	 * Queue a control frame without waking the writer, so that it shares a packet with
+	 * the next frame. Does not block.
 	 * @param frame the frame
 	 * @return whether it was queued
 	 */

@@ -18,8 +18,8 @@ public final class ReservedNames {
 	public static final String NOBODY = "macula_gossip_nobody";
 
 	/**
-	 * Receives metadata and leave messages. If a handler is registered under this name, it
-	 * gets the calls, and the node's listener gets everything else.
+	 * Receives metadata and leave messages. If a handler is registered under this name,
+	 * it gets the calls, and the node's listener gets everything else.
 	 */
 	public static final String METADATA = "macula_gossip";
 

@@ -16,9 +16,9 @@ import io.macula.gossip.net.QuietClose;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An outgoing connection attempt, which is in one {@link Stage} at a time. The {@link
- * LinkTable} advances it under the {@link LinkSlots} lock, but it may be ended without
- * that lock. Thread-safe.
+ * An outgoing connection attempt, which is in one {@link Stage} at a time. The
+ * {@link LinkTable} advances it under the {@link LinkSlots} lock, but it may be ended
+ * without that lock. Thread-safe.
  */
 public final class Dial {
 
@@ -248,7 +248,8 @@ public final class Dial {
 	 */
 	synchronized boolean isStuck(long now) {
 		return (this.stage instanceof Stage.NameSent nameSent && now - nameSent.since() > STUCK_NANOS)
-				|| (this.stage instanceof Stage.Authenticating authenticating && now - authenticating.since() > STUCK_AWAITING_ACK_NANOS);
+				|| (this.stage instanceof Stage.Authenticating authenticating
+						&& now - authenticating.since() > STUCK_AWAITING_ACK_NANOS);
 	}
 
 	public synchronized boolean hasYielded() {

@@ -31,11 +31,16 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An established connection to another node. It carries frames with a four-byte length; an empty frame is a tick.
+ * An established connection to another node. It carries frames with a four-byte length;
+ * an empty frame is a tick.
  * <p>
- * One thread reads. It also triggers the ticks, and closes the link when nothing has arrived, or a write has made no progress, for the whole tick time. A second thread exists only while there is something to write. Thread-safe; only sending with a timeout blocks.
+ * One thread reads. It also triggers the ticks, and closes the link when nothing has
+ * arrived, or a write has made no progress, for the whole tick time. A second thread
+ * exists only while there is something to write. Thread-safe; only sending with a timeout
+ * blocks.
  * <p>
- * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected Nodes".
+ * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected
+ * Nodes".
  */
 public final class Link {
 
@@ -98,9 +103,11 @@ public final class Link {
 				receiver.memory().outgoing().account(), receiver.memory().control().account());
 		long quarter = this.tickTime.toNanos() / IdleTimeoutInput.QUARTERS;
 		this.output = new ProgressTrackingOutput(connection.output(), quarter, this::onActivity);
-		// The reader checks at least once per quarter, so ticks are at most 1.5 quarters apart
+		// The reader checks at least once per quarter, so ticks are at most 1.5 quarters
+		// apart
 		this.writer = new FrameWriter(this.outgoing, this.output, quarter / 2, peer.supportsFragments());
-		this.incoming = new IncomingFrames(new IdleTimeoutInput(connection.input(), this::onReceived, this::checkProgress),
+		this.incoming = new IncomingFrames(
+				new IdleTimeoutInput(connection.input(), this::onReceived, this::checkProgress),
 				this.limits.frameBytes(), this.tickTime, receiver.memory().incoming(),
 				(beginning, reason) -> receiver.dropped(this, beginning, reason), peer.supportsFragments());
 	}

@@ -20,8 +20,8 @@ public interface LinkReceiver {
 	 * Handle a message. Called on the link's reader thread, so it must return quickly.
 	 * @param link the link
 	 * @param frame the message, without its length prefix
-	 * @param reservation the message's memory reservation, released after this call unless it
-	 * was handed over
+	 * @param reservation the message's memory reservation, released after this call
+	 * unless it was handed over
 	 * @throws IOException if the frame is malformed, which closes the link
 	 */
 	void received(Link link, ByteBuffer frame, ByteBudget.Reservation reservation) throws IOException;

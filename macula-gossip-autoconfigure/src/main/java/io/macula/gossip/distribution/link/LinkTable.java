@@ -116,7 +116,8 @@ public final class LinkTable {
 	 * @throws HandshakeException if the attempt was ended
 	 */
 	public void beginAuthentication(Dial dial, HandshakeNode peer) throws HandshakeException, InterruptedException {
-		boolean proceeds = this.slots.with(dial.peer(), (slot) -> slot.mustDelayAuthentication(dial, peer, this.self), INCOMING_HANDSHAKE_WAIT_NANOS,
+		boolean proceeds = this.slots.with(dial.peer(), (slot) -> slot.mustDelayAuthentication(dial, peer, this.self),
+				INCOMING_HANDSHAKE_WAIT_NANOS,
 				(slot) -> slot.dial == dial && dial.beginAuthentication(this.clock.getAsLong()));
 		if (!proceeds) {
 			throw alreadyConnected();
@@ -180,7 +181,8 @@ public final class LinkTable {
 	 * @return {@code OK}, {@code OK_SIMULTANEOUS}, {@code NOK} or {@code ALIVE}
 	 */
 	public HandshakeStatus registerIncoming(IncomingHandshake handshake) {
-		return this.slots.with(handshake.peer(), (slot) -> slot.registerIncoming(handshake, this.self, this.clock.getAsLong()));
+		return this.slots.with(handshake.peer(),
+				(slot) -> slot.registerIncoming(handshake, this.self, this.clock.getAsLong()));
 	}
 
 	/**

@@ -47,7 +47,8 @@ public final class RemoteMonitors {
 
 	public synchronized boolean link(PidTerm local, PidTerm remote) {
 		ProcessLink processLink = new ProcessLink(local, remote);
-		return this.processLinks.contains(processLink) || (this.processLinks.size() < LIMIT && this.processLinks.add(processLink));
+		return this.processLinks.contains(processLink)
+				|| (this.processLinks.size() < LIMIT && this.processLinks.add(processLink));
 	}
 
 	public synchronized boolean unlink(PidTerm local, PidTerm remote) {
@@ -67,8 +68,8 @@ public final class RemoteMonitors {
 			return existing.process() == process
 					&& frames.add(Frames.monitorExit(existing.watched(), existing.watcher(), entry.getKey(), reason));
 		});
-		this.processLinks
-			.removeIf((processLink) -> processLink.local().id() == process && frames.add(Frames.exit(processLink.local(), processLink.remote(), reason)));
+		this.processLinks.removeIf((processLink) -> processLink.local().id() == process
+				&& frames.add(Frames.exit(processLink.local(), processLink.remote(), reason)));
 		return frames;
 	}
 

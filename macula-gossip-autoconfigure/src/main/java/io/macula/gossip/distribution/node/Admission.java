@@ -71,8 +71,8 @@ final class Admission {
 	 * Run the handshake and start the link, or close the socket. Blocks for at most the
 	 * handshake timeout.
 	 * @param socket the connection
-	 * @param releasePermit protects the connection from eviction, and returns {@code false} if it
-	 * has already been evicted
+	 * @param releasePermit protects the connection from eviction, and returns
+	 * {@code false} if it has already been evicted
 	 */
 	void admit(Socket socket, BooleanSupplier releasePermit) {
 		Deadline deadline = Deadline.after(DistributionSettings.HANDSHAKE_TIMEOUT);
@@ -111,8 +111,8 @@ final class Admission {
 		}
 	}
 
-	private void admit(Connection connection, AcceptingHandshake handshake, Future<?> timeout, BooleanSupplier releasePermit)
-			throws IOException, InterruptedException {
+	private void admit(Connection connection, AcceptingHandshake handshake, Future<?> timeout,
+			BooleanSupplier releasePermit) throws IOException, InterruptedException {
 		HandshakeNode peer = handshake.readName();
 		IncomingHandshake acceptance = new IncomingHandshake(peer.name());
 		Link link = null;
@@ -155,8 +155,8 @@ final class Admission {
 			}
 			this.table.unregisterIncoming(acceptance);
 			if (ex instanceof HandshakeException failure && !isExpected(failure.getReason())) {
-				this.listener
-					.submit((listener) -> listener.refused(peer.name(), connection.remote(), failure.getReason(), message));
+				this.listener.submit(
+						(listener) -> listener.refused(peer.name(), connection.remote(), failure.getReason(), message));
 			}
 			throw ex;
 		}
@@ -177,7 +177,8 @@ final class Admission {
 		String rejectionReason = this.table.rejectionReason(peer.name());
 		if (rejectionReason == null && this.settings.open()) {
 			rejectionReason = this.table.rejectionReason(peer.name(), connection.remote());
-			rejectionReason = (rejectionReason != null) ? rejectionReason : this.names.rejectionReason(peer.name(), connection.remote());
+			rejectionReason = (rejectionReason != null) ? rejectionReason
+					: this.names.rejectionReason(peer.name(), connection.remote());
 		}
 		Link sameNameLink = this.table.link(peer.name());
 		if (rejectionReason == null && sameNameLink != null && sameNameLink.peer().creation() != peer.creation()

@@ -65,8 +65,8 @@ final class Connector {
 
 	void connect(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline)
 			throws IOException, InterruptedException {
-		String messagePrefix = dial.peer() + " at " + address.getAddress().getHostAddress() + " port " + address.getPort()
-				+ ": ";
+		String messagePrefix = dial.peer() + " at " + address.getAddress().getHostAddress() + " port "
+				+ address.getPort() + ": ";
 		HandshakeException refusal = null;
 		for (Cookie cookie : dial.cookies(this.settings.cookies())) {
 			try {

@@ -221,7 +221,8 @@ final class Dialer {
 	private void yieldToIncoming(Dial dial, String reason) {
 		this.table.yield(dial);
 		try {
-			dial.setTimeout(this.timer.schedule(() -> this.table.expire(dial, reason), YIELD_NANOS, TimeUnit.NANOSECONDS));
+			dial.setTimeout(
+					this.timer.schedule(() -> this.table.expire(dial, reason), YIELD_NANOS, TimeUnit.NANOSECONDS));
 		}
 		catch (RejectedExecutionException ex) {
 			// This node is stopping

@@ -47,8 +47,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An Erlang distribution node: it listens, registers with EPMD, links to other nodes and
- * responds to their control messages. It cannot be restarted: {@link #start()} and {@link
- * #close()} take effect once. Thread-safe; only {@code start}, {@code close} and {@code
+ * responds to their control messages. It cannot be restarted: {@link #start()} and
+ * {@link #close()} take effect once. Thread-safe; only {@code start}, {@code close} and
+ * {@code
  * send} with a timeout block.
  * <p>
  * Source: ERTS User's Guide, chapter "Distribution Protocol".
@@ -265,7 +266,8 @@ public final class DistributionNode implements LinkLayer {
 	public <T extends @Nullable Object> CompletableFuture<T> call(NodeName node, String name, Payload request,
 			Duration timeout, ResponseReader<T> reader) {
 		Link link = this.table.link(node);
-		return (link != null) ? this.calls.call(link, name, request.encode(link.peer().supportsTypedMessages()), timeout, reader)
+		return (link != null)
+				? this.calls.call(link, name, request.encode(link.peer().supportsTypedMessages()), timeout, reader)
 				: Calls.failed(CallException.Reason.NODE_DOWN, name, node, "there is no link to the node");
 	}
 
@@ -291,7 +293,9 @@ public final class DistributionNode implements LinkLayer {
 		if (mailbox != null) {
 			for (Link link : this.table.links()) {
 				// Queue the exit signal behind the process's responses, if there is room
-				link.remoteMonitors().end(mailbox.process(), AtomTerm.of("normal")).forEach((frame) -> sendExitSignal(link, frame));
+				link.remoteMonitors()
+					.end(mailbox.process(), AtomTerm.of("normal"))
+					.forEach((frame) -> sendExitSignal(link, frame));
 			}
 			mailbox.reportDropped();
 		}

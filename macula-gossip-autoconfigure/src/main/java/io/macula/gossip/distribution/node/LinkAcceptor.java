@@ -220,7 +220,8 @@ final class LinkAcceptor {
 		/**
 		 * Run the handshake, or close the socket.
 		 * @param socket the connection
-		 * @param releasePermit must be called before the link is established; returns {@code
+		 * @param releasePermit must be called before the link is established; returns
+		 * {@code
 		 * false} if the connection was evicted, and so is closed or about to be
 		 */
 		void admit(Socket socket, BooleanSupplier releasePermit);

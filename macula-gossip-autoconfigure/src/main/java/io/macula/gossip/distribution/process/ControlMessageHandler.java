@@ -199,7 +199,8 @@ public final class ControlMessageHandler implements LinkReceiver {
 	}
 
 	// Messages for unknown processes are not decoded; a caller is notified by its monitor
-	private void send(Link link, Term target, ControlMessage control, ByteBudget.Reservation reservation) throws IOException {
+	private void send(Link link, Term target, ControlMessage control, ByteBudget.Reservation reservation)
+			throws IOException {
 		boolean global = target.equals(GLOBAL_NAME_SERVER);
 		if (this.processes.process(target) == 0 && !global) {
 			return;
@@ -207,8 +208,8 @@ public final class ControlMessageHandler implements LinkReceiver {
 		Mailbox mailbox = this.processes.mailbox(target);
 		long bytes = control.messageBytes();
 		// Worst case: each byte decodes to a separate value
-		long worstCaseBytes = (mailbox != null) ? bytes + UNDECODED_VALUE_BYTES * Math.min(bytes, TermLimits.DEFAULTS.elements())
-				: bytes;
+		long worstCaseBytes = (mailbox != null)
+				? bytes + UNDECODED_VALUE_BYTES * Math.min(bytes, TermLimits.DEFAULTS.elements()) : bytes;
 		// Metadata is not counted, because only the latest message of each link is kept
 		boolean counted = mailbox != null && !mailbox.name().equals(ReservedNames.METADATA);
 		if ((counted || worstCaseBytes > IncomingFrames.PER_LINK_BYTES) && !reservation.raise(worstCaseBytes)) {
@@ -322,7 +323,8 @@ public final class ControlMessageHandler implements LinkReceiver {
 		long process = this.processes.process(watched);
 		boolean monitored = process != 0 && link.remoteMonitors().monitor(reference, watched, watcher, process);
 		// Check again: the process may have exited before the monitor was registered
-		if (!monitored || (this.processes.process(watched) != process && link.remoteMonitors().demonitor(reference) != null)) {
+		if (!monitored
+				|| (this.processes.process(watched) != process && link.remoteMonitors().demonitor(reference) != null)) {
 			link.sendControl(Frames.monitorExit(watched, watcher, reference, NOPROC));
 		}
 	}

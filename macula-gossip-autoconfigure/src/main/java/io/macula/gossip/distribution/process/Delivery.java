@@ -76,8 +76,8 @@ public final class Delivery {
 			@Override
 			public void deliver() {
 				try (held) {
- handle(link, mailbox, message, call, false);
-}
+					handle(link, mailbox, message, call, false);
+				}
 			}
 
 			@Override
@@ -111,7 +111,8 @@ public final class Delivery {
 			}
 			if (call != null && replyLink != null) {
 				PidTerm self = this.identifiers.pid(mailbox.process());
-				if (!replyLink.sendReply(call.replyFrame(self, (reply != null) ? reply : AtomTerm.UNDEFINED, replyLink.peer()))) {
+				if (!replyLink
+					.sendReply(call.replyFrame(self, (reply != null) ? reply : AtomTerm.UNDEFINED, replyLink.peer()))) {
 					refuse(link, call, ControlMessageHandler.SYSTEM_LIMIT);
 				}
 			}

@@ -8,7 +8,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Logs the exceptions of one handler. Other nodes can provoke them with every message, and at any nesting depth, so at most one is logged per second, with a truncated stack trace. Thread-safe.
+ * Logs the exceptions of one handler. Other nodes can provoke them with every message,
+ * and at any nesting depth, so at most one is logged per second, with a truncated stack
+ * trace. Thread-safe.
  */
 final class HandlerFailures {
 

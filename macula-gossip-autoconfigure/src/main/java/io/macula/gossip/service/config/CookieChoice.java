@@ -101,9 +101,10 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 		List<String> secrets = new ArrayList<>(List.of((secret != null) ? secret : NO_SECRET));
 		secrets.addAll(acceptedSecrets);
 		List<Key> keys = open ? List.of() : keys(secrets, dialCookies, derived, additional);
-		Stream<String> allDialCookies = open ? dialCookies.stream() : Stream.concat(dialCookies.stream(), additional.stream());
-		return new CookieChoice(new Cookies(allDialCookies.distinct().map(Cookie::of).toList(), acceptedOnly), source, open,
-				keys);
+		Stream<String> allDialCookies = open ? dialCookies.stream()
+				: Stream.concat(dialCookies.stream(), additional.stream());
+		return new CookieChoice(new Cookies(allDialCookies.distinct().map(Cookie::of).toList(), acceptedOnly), source,
+				open, keys);
 	}
 
 	/**
@@ -137,7 +138,8 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	 * one after the other. The well-known pair is left out, because it authenticates
 	 * nobody.
 	 */
-	private static List<Key> keys(List<String> secrets, List<String> dialCookies, boolean derived, List<String> additional) {
+	private static List<Key> keys(List<String> secrets, List<String> dialCookies, boolean derived,
+			List<String> additional) {
 		Set<List<String>> pairs = new LinkedHashSet<>();
 		for (String secret : secrets) {
 			pairs.add(List.of(secret, derived ? derive(secret) : dialCookies.get(0)));

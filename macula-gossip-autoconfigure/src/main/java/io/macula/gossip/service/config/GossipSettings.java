@@ -52,7 +52,8 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 	 * Return whether a node without a key can become a member.
 	 */
 	public boolean open() {
-		return (this.cookies != null) ? this.cookies.open() || this.cookies.acceptsWellKnownCookie() : !this.authenticated;
+		return (this.cookies != null) ? this.cookies.open() || this.cookies.acceptsWellKnownCookie()
+				: !this.authenticated;
 	}
 
 }

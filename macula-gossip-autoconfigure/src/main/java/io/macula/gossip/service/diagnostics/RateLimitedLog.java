@@ -110,7 +110,8 @@ public final class RateLimitedLog {
 			if (state.throttle.suppressed() > 0) {
 				this.pending = true;
 				if (allows(state, now)) {
-					line = "%d similar messages were suppressed: %s".formatted(state.throttle.suppressed(), state.message);
+					line = "%d similar messages were suppressed: %s".formatted(state.throttle.suppressed(),
+							state.message);
 					acquire(state, now);
 					return line;
 				}

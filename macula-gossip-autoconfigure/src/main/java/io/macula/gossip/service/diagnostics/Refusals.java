@@ -59,8 +59,8 @@ public final class Refusals {
 		count(result, source, System.nanoTime());
 		RateLimitedLog.Kind kind = description.kind();
 		if (kind != null) {
-			this.warnings.defer(kind,
-					() -> "Refused a datagram from %s: %s".formatted(source.getHostAddress(), description.explanation()));
+			this.warnings.defer(kind, () -> "Refused a datagram from %s: %s".formatted(source.getHostAddress(),
+					description.explanation()));
 		}
 	}
 
@@ -99,7 +99,8 @@ public final class Refusals {
 			case FOREIGN -> new Description(null,
 					"the datagram is not an announcement in this cluster's protocol. Another program uses this "
 							+ "port, or the sender has a different macula.gossip.protocol.");
-			case MALFORMED -> new Description(RateLimitedLog.Kind.MALFORMED, "the announcement has no valid node name.");
+			case MALFORMED ->
+				new Description(RateLimitedLog.Kind.MALFORMED, "the announcement has no valid node name.");
 			case UNSIGNED -> new Description(RateLimitedLog.Kind.UNSIGNED,
 					"the announcement is not signed, but this node has a secret. If the sender belongs to this "
 							+ "cluster, set the same macula.gossip.secret there.");

@@ -51,7 +51,8 @@ final class HandlerLock {
 						}
 						current.unlock();
 					}
-					else if (this.progress.get() == before && this.lock.compareAndSet(current, new ReentrantLock(true))) {
+					else if (this.progress.get() == before
+							&& this.lock.compareAndSet(current, new ReentrantLock(true))) {
 						stuck.run();
 					}
 				}

@@ -33,8 +33,8 @@ final class PriorityEventQueue {
 	private final Set<GossipEvent> highPriority = new LinkedHashSet<>();
 
 	/**
-	 * For each node, its up event in {@link #highPriority} and the events that were promoted
-	 * with it.
+	 * For each node, its up event in {@link #highPriority} and the events that were
+	 * promoted with it.
 	 */
 	private final Map<NodeName, List<GossipEvent>> arrivals = new HashMap<>();
 

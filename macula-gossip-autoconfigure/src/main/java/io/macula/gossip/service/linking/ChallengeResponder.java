@@ -20,7 +20,11 @@ import io.macula.gossip.service.diagnostics.Refusals;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Responds to incoming challenges, and passes incoming responses to {@link PendingChallenges}. Creating a challenge requires the key, but anyone can replay one, so challenges that were already answered have a separate rate limit. In an open cluster everyone has the key, and a response shows only that its node is alive. Owned by the receiving thread.
+ * Responds to incoming challenges, and passes incoming responses to
+ * {@link PendingChallenges}. Creating a challenge requires the key, but anyone can replay
+ * one, so challenges that were already answered have a separate rate limit. In an open
+ * cluster everyone has the key, and a response shows only that its node is alive. Owned
+ * by the receiving thread.
  */
 public final class ChallengeResponder {
 
@@ -69,11 +73,12 @@ public final class ChallengeResponder {
 	 * @param linkPort supplies the TCP port for links, or 0 if none is offered
 	 * @param node supplies this node's incarnation
 	 * @param channel the channel that receives challenges and sends responses
-	 * @param pending the challenges that this node sent before dialling; {@code null} in an open cluster
+	 * @param pending the challenges that this node sent before dialling; {@code null} in
+	 * an open cluster
 	 * @param clock a monotonic clock, in nanoseconds
 	 */
-	ChallengeResponder(ChallengeFormat format, NodeName self, IntSupplier linkPort, LinkLayer node, AnnouncementChannel channel,
-			@Nullable PendingChallenges pending, LongSupplier clock) {
+	ChallengeResponder(ChallengeFormat format, NodeName self, IntSupplier linkPort, LinkLayer node,
+			AnnouncementChannel channel, @Nullable PendingChallenges pending, LongSupplier clock) {
 		this.format = format;
 		this.decoder = format.newDecoder();
 		this.self = self;
@@ -92,7 +97,8 @@ public final class ChallengeResponder {
 	 * @param length the length of the datagram in bytes
 	 * @param source the sender's address
 	 * @param alive called with the node and source address of a response
-	 * @return the result, or {@code null} if the datagram is neither a challenge nor a response, or if it is a keyed one and this cluster is open
+	 * @return the result, or {@code null} if the datagram is neither a challenge nor a
+	 * response, or if it is a keyed one and this cluster is open
 	 */
 	public @Nullable AnnouncementResult received(byte[] buffer, int length, InetSocketAddress source,
 			BiConsumer<NodeName, InetSocketAddress> alive) {
@@ -111,7 +117,8 @@ public final class ChallengeResponder {
 	}
 
 	/**
-	 * Retry some unanswered challenges. Called after each round of reading the queued datagrams.
+	 * Retry some unanswered challenges. Called after each round of reading the queued
+	 * datagrams.
 	 */
 	public void roundEnded() {
 		if (this.pending != null) {

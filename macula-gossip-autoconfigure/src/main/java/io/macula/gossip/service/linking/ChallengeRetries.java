@@ -11,19 +11,26 @@ import io.macula.gossip.multicast.AnnouncementChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue of challenges that are due for a retry. The receiving thread sends them between its rounds of reading, not a timer: while that thread is behind, the response may still be unread, and more challenges would put it and the other nodes further behind. Hosts are served round-robin. Thread-safe.
+ * A queue of challenges that are due for a retry. The receiving thread sends them between
+ * its rounds of reading, not a timer: while that thread is behind, the response may still
+ * be unread, and more challenges would put it and the other nodes further behind. Hosts
+ * are served round-robin. Thread-safe.
  */
 final class ChallengeRetries {
 
 	/**
-	 * One in this many queued challenges is retried per round, and at least one, so that thousands of retries do not take thousands of rounds.
+	 * One in this many queued challenges is retried per round, and at least one, so that
+	 * thousands of retries do not take thousands of rounds.
 	 */
 	static final int BATCH_DIVISOR = 64;
 
 	private final AnnouncementChannel channel;
 
 	/**
-	 * The retries of each host, with the next host to serve first. The map is access-ordered so that moving a host to the back allocates nothing; running out of memory there would lose its retries. As a side effect, adding or removing a retry also moves its host to the back.
+	 * The retries of each host, with the next host to serve first. The map is
+	 * access-ordered so that moving a host to the back allocates nothing; running out of
+	 * memory there would lose its retries. As a side effect, adding or removing a retry
+	 * also moves its host to the back.
 	 */
 	private final Map<InetAddress, Deque<Retry>> hosts = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -37,7 +44,9 @@ final class ChallengeRetries {
 	 * Queue a retry.
 	 * @param host the address that the node's announcement came from
 	 * @param nonce the identifier of the challenge
-	 * @param retried whether the challenge was retried before. If so, it goes to the front of its host's queue, so that some challenges still try every route when there is not enough time for all
+	 * @param retried whether the challenge was retried before. If so, it goes to the
+	 * front of its host's queue, so that some challenges still try every route when there
+	 * is not enough time for all
 	 * @param action sends the retry
 	 */
 	synchronized void add(InetAddress host, String nonce, boolean retried, Runnable action) {

@@ -10,7 +10,8 @@ import io.macula.gossip.net.HostRateLimiter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a challenge to the addresses at which its node may receive it. The source address of an announcement can be forged, so challenges are rate-limited per host.
+ * Sends a challenge to the addresses at which its node may receive it. The source address
+ * of an announcement can be forged, so challenges are rate-limited per host.
  */
 final class ChallengeSender {
 
@@ -22,7 +23,8 @@ final class ChallengeSender {
 	private static final int DIRECT_PER_SECOND = 4096;
 
 	/**
-	 * Limit for challenges sent to the cluster's port on a host and, separately, for those multicast on behalf of that host.
+	 * Limit for challenges sent to the cluster's port on a host and, separately, for
+	 * those multicast on behalf of that host.
 	 */
 	static final int FALLBACK_PER_SECOND_AND_HOST = 16;
 
@@ -60,7 +62,8 @@ final class ChallengeSender {
 	 * Send a challenge.
 	 * @param challenge the encoded challenge
 	 * @param host the address that the node's announcement came from
-	 * @param socket the source socket of the node's announcements, or {@code null} if unknown
+	 * @param socket the source socket of the node's announcements, or {@code null} if
+	 * unknown
 	 * @param retry whether this is a retry
 	 * @param alsoMulticast whether to send it to the multicast group as well
 	 */
@@ -80,7 +83,8 @@ final class ChallengeSender {
 	}
 
 	/**
-	 * Send by unicast. This fails if there is no route to the node, which multicast may still reach.
+	 * Send by unicast. This fails if there is no route to the node, which multicast may
+	 * still reach.
 	 */
 	private boolean send(InetSocketAddress to, byte[] challenge) {
 		try {

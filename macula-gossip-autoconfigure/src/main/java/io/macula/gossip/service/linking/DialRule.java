@@ -19,7 +19,11 @@ import io.macula.gossip.service.config.GossipSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which nodes to dial, and at which address. In the Erlang handshake the dialling side proves the cookie first, and that proof can be relayed. So if there is a key, the other node must first respond to a challenge, for the host and port that are then dialled. The handshake then uses only the cookie that the node has shown it knows. Thread-safe and non-blocking.
+ * Decides which nodes to dial, and at which address. In the Erlang handshake the dialling
+ * side proves the cookie first, and that proof can be relayed. So if there is a key, the
+ * other node must first respond to a challenge, for the host and port that are then
+ * dialled. The handshake then uses only the cookie that the node has shown it knows.
+ * Thread-safe and non-blocking.
  */
 final class DialRule {
 
@@ -47,7 +51,8 @@ final class DialRule {
 	 * @param challenges sends challenges; {@code null} if there is no key
 	 * @param keys the accepted keys, indexed by the key number in a response
 	 */
-	DialRule(GossipSettings settings, NodeName self, LinkLayer node, @Nullable PendingChallenges challenges, List<CookieChoice.Key> keys) {
+	DialRule(GossipSettings settings, NodeName self, LinkLayer node, @Nullable PendingChallenges challenges,
+			List<CookieChoice.Key> keys) {
 		this.self = self;
 		this.node = node;
 		this.hosts = new HostCheck(settings.transport(), settings.threads());
@@ -61,7 +66,8 @@ final class DialRule {
 	/**
 	 * Connect to an announced node, if the rule allows it.
 	 * @param member the node
-	 * @param linkPort the announced TCP port, which is used only if there is no key, or 0 to look the port up
+	 * @param linkPort the announced TCP port, which is used only if there is no key, or 0
+	 * to look the port up
 	 * @param refused called with a reason and a description if no attempt is made
 	 */
 	void connect(Member member, int linkPort, BiConsumer<ConnectRefusal, String> refused) {
@@ -111,7 +117,8 @@ final class DialRule {
 	}
 
 	/**
-	 * Handle a node coming up. If it is not known to support challenges, send one to find out.
+	 * Handle a node coming up. If it is not known to support challenges, send one to find
+	 * out.
 	 * @param member the node
 	 */
 	void up(Member member) {
@@ -134,7 +141,8 @@ final class DialRule {
 		this.node.connect(name, destination.known(known));
 	}
 
-	private void hostVerified(Member member, InetAddress address, int linkPort, BiConsumer<ConnectRefusal, String> refused) {
+	private void hostVerified(Member member, InetAddress address, int linkPort,
+			BiConsumer<ConnectRefusal, String> refused) {
 		PendingChallenges challenges = this.challenges;
 		if (challenges == null) {
 			connect(member.name(), (linkPort != 0 && this.keys.isEmpty()) ? Destination.at(address, linkPort, 0)
@@ -147,7 +155,8 @@ final class DialRule {
 	}
 
 	/**
-	 * Connects to a node whose response comes from the host in its name. A response from another address may come from an attacker who relays challenges and responses.
+	 * Connects to a node whose response comes from the host in its name. A response from
+	 * another address may come from an attacker who relays challenges and responses.
 	 */
 	private final class ResponseHandler implements PendingChallenges.Callback {
 
@@ -161,7 +170,8 @@ final class DialRule {
 
 		private volatile @Nullable String wrongHostProblem;
 
-		private ResponseHandler(PendingChallenges challenges, Member member, InetAddress host, BiConsumer<ConnectRefusal, String> refused) {
+		private ResponseHandler(PendingChallenges challenges, Member member, InetAddress host,
+				BiConsumer<ConnectRefusal, String> refused) {
 			this.challenges = challenges;
 			this.member = member;
 			this.host = host;

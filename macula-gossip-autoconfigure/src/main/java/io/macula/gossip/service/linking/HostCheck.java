@@ -15,7 +15,8 @@ import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies that a datagram came from the host in the node's name. Otherwise an attacker could announce that name from elsewhere and make this node connect there. Thread-safe.
+ * Verifies that a datagram came from the host in the node's name. Otherwise an attacker
+ * could announce that name from elsewhere and make this node connect there. Thread-safe.
  */
 final class HostCheck {
 
@@ -32,7 +33,8 @@ final class HostCheck {
 	private final FairHostExecutor lookUps;
 
 	/**
-	 * Checks names whose host is an IP address. These need no DNS, and are queued separately so that forged ones cannot delay the look-ups.
+	 * Checks names whose host is an IP address. These need no DNS, and are queued
+	 * separately so that forged ones cannot delay the look-ups.
 	 */
 	private final FairHostExecutor comparisons;
 
@@ -47,10 +49,12 @@ final class HostCheck {
 	}
 
 	/**
-	 * Check the source address of a datagram. Never blocks: queries to the operating system run on another thread.
+	 * Check the source address of a datagram. Never blocks: queries to the operating
+	 * system run on another thread.
 	 * @param node the node named in the datagram
 	 * @param source the source address
-	 * @param known whether the node was linked at that address before, which gives the check priority
+	 * @param known whether the node was linked at that address before, which gives the
+	 * check priority
 	 * @param callback receives the address to dial, or the reason for a refusal
 	 */
 	void check(NodeName node, InetAddress source, boolean known, Callback callback) {

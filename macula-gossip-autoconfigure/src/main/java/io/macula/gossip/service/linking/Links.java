@@ -40,7 +40,8 @@ import io.macula.gossip.service.peers.LearnedPeers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the links of one session. Only {@link #open()} and {@link #close()} block. Thread-safe.
+ * Manages the links of one session. Only {@link #open()} and {@link #close()} block.
+ * Thread-safe.
  */
 public final class Links {
 
@@ -119,12 +120,14 @@ public final class Links {
 		this.node = settings.transport()
 			.createLinks(new DistributionSettings(self, cookies.cookies(), settings.links(), limits(settings),
 					this.handlers, cookies.open(), scope(settings, channel), settings.environment()), listener);
-		ChallengeFormat format = settings.transport().requiresChallenge() ? new ChallengeFormat(cookies.secrets()) : null;
+		ChallengeFormat format = settings.transport().requiresChallenge() ? new ChallengeFormat(cookies.secrets())
+				: null;
 		this.challengeFormat = format;
-		this.challenges = (format != null && !cookies.keys().isEmpty()) ? new PendingChallenges(format, channel, this.groupPort,
-				settings.threads().timer("gossip-" + settings.cluster() + "-ask"), reporting.warnings()) : null;
-		this.responder = (format != null) ? new ChallengeResponder(format, self, this::port, this.node, channel, this.challenges,
-				settings.transport()::nanoTime) : null;
+		this.challenges = (format != null && !cookies.keys().isEmpty()) ? new PendingChallenges(format, channel,
+				this.groupPort, settings.threads().timer("gossip-" + settings.cluster() + "-ask"), reporting.warnings())
+				: null;
+		this.responder = (format != null) ? new ChallengeResponder(format, self, this::port, this.node, channel,
+				this.challenges, settings.transport()::nanoTime) : null;
 		this.rule = new DialRule(settings, self, this.node, this.challenges, cookies.keys());
 		this.peerExchange = (settings.peerExchange() && !settings.open() && format != null)
 				? new PeerExchange(settings, self, this.node, learned, announceSoon) : null;
@@ -168,7 +171,8 @@ public final class Links {
 	}
 
 	/**
-	 * Return the responder for incoming challenges, or {@code null} if the transport does not use sockets.
+	 * Return the responder for incoming challenges, or {@code null} if the transport does
+	 * not use sockets.
 	 */
 	public @Nullable ChallengeResponder responder() {
 		return this.responder;
@@ -197,7 +201,8 @@ public final class Links {
 	}
 
 	/**
-	 * Handle a new link, before it is reported elsewhere, and send this node's metadata over it.
+	 * Handle a new link, before it is reported elsewhere, and send this node's metadata
+	 * over it.
 	 */
 	public void linked(NodeLink link) {
 		this.rule.linked(link);
@@ -304,7 +309,8 @@ public final class Links {
 	}
 
 	/**
-	 * Send a challenge to the node's source socket and also to the cluster's port, which may be the only one that a firewall allows.
+	 * Send a challenge to the node's source socket and also to the cluster's port, which
+	 * may be the only one that a firewall allows.
 	 */
 	private void sendChallenge(Member member) {
 		ChallengeFormat challengeFormat = this.challengeFormat;

@@ -19,17 +19,22 @@ import io.macula.gossip.membership.PublishedMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends this node's application name and metadata to linked nodes. The metadata comes from application code, which may block or throw, so it is read on a dedicated thread where it delays nothing else. Thread-safe.
+ * Sends this node's application name and metadata to linked nodes. The metadata comes
+ * from application code, which may block or throw, so it is read on a dedicated thread
+ * where it delays nothing else. Thread-safe.
  */
 final class MetadataExchange {
 
 	/**
-	 * The nodes that wait for metadata, each with what it was sent when its link opened. The value is {@code null} if nothing was sent, or if the node must be sent the metadata even when it is unchanged.
+	 * The nodes that wait for metadata, each with what it was sent when its link opened.
+	 * The value is {@code null} if nothing was sent, or if the node must be sent the
+	 * metadata even when it is unchanged.
 	 */
 	private final Map<NodeName, @Nullable PublishedMetadata> pending = new LinkedHashMap<>();
 
 	/**
-	 * The nodes that the thread is currently sending to. Kept in a field so that the thread can resume after running out of memory.
+	 * The nodes that the thread is currently sending to. Kept in a field so that the
+	 * thread can resume after running out of memory.
 	 */
 	private final Map<NodeName, @Nullable PublishedMetadata> inProgress = new LinkedHashMap<>();
 
@@ -61,7 +66,8 @@ final class MetadataExchange {
 	 * @param tracking wraps the executor so that the transport can track its tasks
 	 */
 	MetadataExchange(ExecutorService thread, @Nullable String application, Supplier<Map<String, String>> metadata,
-			BiConsumer<NodeName, PublishedMetadata> send, Consumer<Throwable> failed, UnaryOperator<Executor> tracking) {
+			BiConsumer<NodeName, PublishedMetadata> send, Consumer<Throwable> failed,
+			UnaryOperator<Executor> tracking) {
 		this.metadata = metadata;
 		this.send = send;
 		this.failed = failed;
@@ -82,7 +88,8 @@ final class MetadataExchange {
 	}
 
 	/**
-	 * Send the last known metadata over a new link immediately, and the current metadata soon afterwards if it differs.
+	 * Send the last known metadata over a new link immediately, and the current metadata
+	 * soon afterwards if it differs.
 	 */
 	void sendInitial(NodeName node) {
 		PublishedMetadata known = this.last;
@@ -93,7 +100,8 @@ final class MetadataExchange {
 	}
 
 	/**
-	 * Send the current metadata to the given nodes in the background. Returns immediately.
+	 * Send the current metadata to the given nodes in the background. Returns
+	 * immediately.
 	 */
 	void send(Collection<NodeName> nodes) {
 		Map<NodeName, @Nullable PublishedMetadata> recipients = new LinkedHashMap<>();

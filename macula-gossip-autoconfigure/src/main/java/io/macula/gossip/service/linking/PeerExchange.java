@@ -30,7 +30,11 @@ import io.macula.gossip.service.peers.MemberAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges the addresses of members with linked JVM nodes. A node gets a {@link PeerSummary} when it comes up and when the members change, and requests the list only if its own members differ. Nodes of releases without summaries always get the list. An address is only a place to announce to: {@link DialRule} still decides what is dialled. Thread-safe.
+ * Exchanges the addresses of members with linked JVM nodes. A node gets a
+ * {@link PeerSummary} when it comes up and when the members change, and requests the list
+ * only if its own members differ. Nodes of releases without summaries always get the
+ * list. An address is only a place to announce to: {@link DialRule} still decides what is
+ * dialled. Thread-safe.
  */
 final class PeerExchange {
 

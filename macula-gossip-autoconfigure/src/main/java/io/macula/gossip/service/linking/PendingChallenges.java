@@ -26,7 +26,12 @@ import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the challenges that this node has sent, until a response from the right host arrives or they time out. A challenge first goes by unicast to the source socket of the node's announcements. Retries also go to the cluster's port on that host. The last retries, and those that cannot be sent by unicast, go to the multicast group. A firewall may allow only those routes, and the latest announcement of the name may have come from another sender. {@link ChallengeRetries} paces the retries. Thread-safe.
+ * Tracks the challenges that this node has sent, until a response from the right host
+ * arrives or they time out. A challenge first goes by unicast to the source socket of the
+ * node's announcements. Retries also go to the cluster's port on that host. The last
+ * retries, and those that cannot be sent by unicast, go to the multicast group. A
+ * firewall may allow only those routes, and the latest announcement of the name may have
+ * come from another sender. {@link ChallengeRetries} paces the retries. Thread-safe.
  */
 final class PendingChallenges {
 
@@ -41,19 +46,22 @@ final class PendingChallenges {
 	static final int MAX_PER_HOST = 512;
 
 	/**
-	 * Number of attempts in addition to one per key, so that each key is tried at the source socket, at the cluster's port and by multicast.
+	 * Number of attempts in addition to one per key, so that each key is tried at the
+	 * source socket, at the cluster's port and by multicast.
 	 */
 	private static final int EXTRA_ATTEMPTS = 2;
 
 	private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(200);
 
 	/**
-	 * Maximum number of source addresses from which a response is examined. The address of the node's announcement is examined even beyond this limit.
+	 * Maximum number of source addresses from which a response is examined. The address
+	 * of the node's announcement is examined even beyond this limit.
 	 */
 	private static final int MAX_RESPONSE_SOURCES = 8;
 
 	/**
-	 * How long after the time for all attempts a response still leads to a link. A node that has just started on a busy machine may respond later than the others can wait.
+	 * How long after the time for all attempts a response still leads to a link. A node
+	 * that has just started on a busy machine may respond later than the others can wait.
 	 */
 	static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
 
@@ -76,7 +84,8 @@ final class PendingChallenges {
 	private final Map<String, PendingChallenge> outstanding = new HashMap<>();
 
 	/**
-	 * Challenges that have timed out and released their permits, but still accept a late response. Oldest first.
+	 * Challenges that have timed out and released their permits, but still accept a late
+	 * response. Oldest first.
 	 */
 	private final Map<String, PendingChallenge> late = new LinkedHashMap<>();
 
@@ -116,13 +125,15 @@ final class PendingChallenges {
 	 * @param node the node
 	 * @param address the address that its announcement came from
 	 * @param socket the source socket of its announcements, or {@code null} if unknown
-	 * @param callback receives the outcome, unless the challenge is cancelled or this instance is closed first
+	 * @param callback receives the outcome, unless the challenge is cancelled or this
+	 * instance is closed first
 	 * @return {@code false} if too many challenges are outstanding
 	 */
 	boolean challenge(NodeName node, InetAddress address, @Nullable InetSocketAddress socket, Callback callback) {
 		byte[] nonce = ChallengeFormat.newNonce();
 		long deadline = this.clock.getAsLong() + this.attempts * this.attemptTimeout.toNanos() + GRACE_PERIOD.toNanos();
-		PendingChallenge challenge = new PendingChallenge(node, address, socket, nonce, deadline, callback, new HashSet<>());
+		PendingChallenge challenge = new PendingChallenge(node, address, socket, nonce, deadline, callback,
+				new HashSet<>());
 		synchronized (this.outstanding) {
 			if (!this.quota.tryAcquire(address)) {
 				return false;
@@ -134,7 +145,8 @@ final class PendingChallenges {
 	}
 
 	/**
-	 * Retry a few challenges whose responses are overdue. The receiving thread calls this after each round, and its channel is woken up for as long as retries are due.
+	 * Retry a few challenges whose responses are overdue. The receiving thread calls this
+	 * after each round, and its channel is woken up for as long as retries are due.
 	 */
 	void retrySome() {
 		this.retries.retrySome();
@@ -154,7 +166,8 @@ final class PendingChallenges {
 	}
 
 	/**
-	 * Handle a response. It may have come from the wrong host, so the challenge stays open until {@link #complete}. A late response is accepted for a limited time.
+	 * Handle a response. It may have come from the wrong host, so the challenge stays
+	 * open until {@link #complete}. A late response is accepted for a limited time.
 	 * @param response the response, already verified against the key
 	 * @param source the source address
 	 */
@@ -198,7 +211,8 @@ final class PendingChallenges {
 	}
 
 	/**
-	 * Evict timed-out challenges that have expired, and the oldest ones if there are too many.
+	 * Evict timed-out challenges that have expired, and the oldest ones if there are too
+	 * many.
 	 */
 	private void pruneLate() {
 		Iterator<PendingChallenge> oldest = this.late.values().iterator();
@@ -237,10 +251,12 @@ final class PendingChallenges {
 		}
 		byte[] datagram = this.format.challenge(challenge.node, challenge.nonce, number % this.format.keys());
 		// The last attempt with each key uses every route
-		this.sender.send(datagram, challenge.address, challenge.socket, number > 0, number >= this.attempts - this.format.keys());
+		this.sender.send(datagram, challenge.address, challenge.socket, number > 0,
+				number >= this.attempts - this.format.keys());
 		Runnable overdue = () -> overdue(challenge, number + 1);
 		try {
-			this.timer.schedule(() -> runOrGiveUp(challenge, overdue), this.attemptTimeout.toMillis(), TimeUnit.MILLISECONDS);
+			this.timer.schedule(() -> runOrGiveUp(challenge, overdue), this.attemptTimeout.toMillis(),
+					TimeUnit.MILLISECONDS);
 		}
 		catch (RejectedExecutionException ex) {
 			// Already closed
@@ -250,7 +266,8 @@ final class PendingChallenges {
 	private void overdue(PendingChallenge challenge, int next) {
 		synchronized (this.outstanding) {
 			if (isOutstanding(challenge)) {
-				this.retries.add(challenge.address, challenge.key(), next > 1, () -> runOrGiveUp(challenge, () -> attempt(challenge, next)));
+				this.retries.add(challenge.address, challenge.key(), next > 1,
+						() -> runOrGiveUp(challenge, () -> attempt(challenge, next)));
 			}
 		}
 	}
@@ -260,7 +277,8 @@ final class PendingChallenges {
 	}
 
 	/**
-	 * Run a step, and report a timeout if it throws. Without an outcome, the caller would never challenge the node again.
+	 * Run a step, and report a timeout if it throws. Without an outcome, the caller would
+	 * never challenge the node again.
 	 */
 	private void runOrGiveUp(PendingChallenge challenge, Runnable step) {
 		try {
@@ -294,14 +312,16 @@ final class PendingChallenges {
 	interface Callback {
 
 		/**
-		 * Called when the node has proven that it has the key. Called once per source address, for a limited number of addresses, until the challenge is completed.
+		 * Called when the node has proven that it has the key. Called once per source
+		 * address, for a limited number of addresses, until the challenge is completed.
 		 * @param response the response
 		 * @param source the source address of the response
 		 */
 		void responded(Decoded.Response response, InetAddress source);
 
 		/**
-		 * Called when no response has completed the challenge in time. A late one may still arrive.
+		 * Called when no response has completed the challenge in time. A late one may
+		 * still arrive.
 		 */
 		default void timedOut() {
 		}
@@ -311,8 +331,8 @@ final class PendingChallenges {
 	/**
 	 * A challenge that was sent, and the deadline for its response.
 	 */
-	private record PendingChallenge(NodeName node, InetAddress address, @Nullable InetSocketAddress socket, byte[] nonce, long deadline,
-			Callback callback, Set<InetAddress> respondedFrom) {
+	private record PendingChallenge(NodeName node, InetAddress address, @Nullable InetSocketAddress socket,
+			byte[] nonce, long deadline, Callback callback, Set<InetAddress> respondedFrom) {
 
 		private boolean isFirstFrom(InetAddress source) {
 			return (this.respondedFrom.size() < MAX_RESPONSE_SOURCES || source.equals(this.address))

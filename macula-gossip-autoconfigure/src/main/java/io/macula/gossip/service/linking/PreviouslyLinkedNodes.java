@@ -9,7 +9,9 @@ import io.macula.gossip.distribution.NodeLink;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the nodes that were linked to this one, and whether each can respond to a challenge. BEAM nodes cannot. When full, it evicts the node that linked least recently. Thread-safe.
+ * Remembers the nodes that were linked to this one, and whether each can respond to a
+ * challenge. BEAM nodes cannot. When full, it evicts the node that linked least recently.
+ * Thread-safe.
  */
 final class PreviouslyLinkedNodes {
 
@@ -22,7 +24,8 @@ final class PreviouslyLinkedNodes {
 	}
 
 	/**
-	 * Record a link. A node that exchanges metadata supports challenges, even if it has not responded to one yet.
+	 * Record a link. A node that exchanges metadata supports challenges, even if it has
+	 * not responded to one yet.
 	 * @param link the link
 	 */
 	synchronized void linked(NodeLink link) {
@@ -31,7 +34,8 @@ final class PreviouslyLinkedNodes {
 	}
 
 	/**
-	 * Record that a node supports challenges. From now on, it must respond to one before it is dialled.
+	 * Record that a node supports challenges. From now on, it must respond to one before
+	 * it is dialled.
 	 * @param node the node, which has the key or a link
 	 */
 	synchronized void markSupportsChallenges(NodeName node) {
@@ -40,7 +44,8 @@ final class PreviouslyLinkedNodes {
 	}
 
 	/**
-	 * Return the last link of a node that is not known to support challenges, or {@code null}.
+	 * Return the last link of a node that is not known to support challenges, or
+	 * {@code null}.
 	 */
 	synchronized @Nullable NodeLink linkWithoutChallenge(NodeName node) {
 		KnownNode known = this.nodes.get(node);

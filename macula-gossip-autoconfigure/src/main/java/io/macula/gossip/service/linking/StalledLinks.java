@@ -62,7 +62,8 @@ final class StalledLinks {
 	}
 
 	/**
-	 * Return a description of the stall on a node's current or previous link, or {@code null} if there is none.
+	 * Return a description of the stall on a node's current or previous link, or
+	 * {@code null} if there is none.
 	 */
 	@Nullable String describe(NodeName node) {
 		Stall stall = this.stalls.get(node);

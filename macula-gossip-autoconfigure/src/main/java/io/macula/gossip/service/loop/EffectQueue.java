@@ -8,7 +8,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Runs the effects of inputs in order, one at a time, outside the state lock. The thread that added an effect drains the queue, unless another thread is already draining it and so runs that effect too. Thread-safe; only {@link #finish(Duration)} waits for another thread.
+ * Runs the effects of inputs in order, one at a time, outside the state lock. The thread
+ * that added an effect drains the queue, unless another thread is already draining it and
+ * so runs that effect too. Thread-safe; only {@link #finish(Duration)} waits for another
+ * thread.
  */
 final class EffectQueue {
 
@@ -48,7 +51,8 @@ final class EffectQueue {
 	}
 
 	/**
-	 * Run the queued effects, first waiting for any thread that is draining the queue. Returns immediately if called from an effect.
+	 * Run the queued effects, first waiting for any thread that is draining the queue.
+	 * Returns immediately if called from an effect.
 	 * @param timeout the maximum time to wait
 	 */
 	void finish(Duration timeout) {

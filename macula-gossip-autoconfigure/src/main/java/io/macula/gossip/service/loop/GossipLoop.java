@@ -21,7 +21,10 @@ import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the membership state machine of one session. Inputs come from the receiving thread, from the links and from ticks on the {@code TaskScheduler}, and a lock serializes them. Their effects run in order after the lock is released. Queries read a snapshot without the lock. Thread-safe.
+ * Drives the membership state machine of one session. Inputs come from the receiving
+ * thread, from the links and from ticks on the {@code TaskScheduler}, and a lock
+ * serializes them. Their effects run in order after the lock is released. Queries read a
+ * snapshot without the lock. Thread-safe.
  */
 public final class GossipLoop {
 
@@ -80,7 +83,8 @@ public final class GossipLoop {
 	}
 
 	/**
-	 * Mark all nodes that are up as down, and ignore further inputs. Returns when the effects have run, or the wait for them has timed out.
+	 * Mark all nodes that are up as down, and ignore further inputs. Returns when the
+	 * effects have run, or the wait for them has timed out.
 	 */
 	public void close() {
 		String line;
@@ -226,7 +230,8 @@ public final class GossipLoop {
 	}
 
 	/**
-	 * A tick may be delayed by many effects or by slow logging. Without an announcement, the other nodes would all probe this one just when it is overloaded.
+	 * A tick may be delayed by many effects or by slow logging. Without an announcement,
+	 * the other nodes would all probe this one just when it is overloaded.
 	 */
 	private void announceIfOverdue() {
 		this.lock.lock();
@@ -315,7 +320,8 @@ public final class GossipLoop {
 	}
 
 	/**
-	 * Runs the effects of inputs. It is called without the state lock, and must not block.
+	 * Runs the effects of inputs. It is called without the state lock, and must not
+	 * block.
 	 */
 	public interface Owner extends Effect.Executor {
 
@@ -325,7 +331,8 @@ public final class GossipLoop {
 		void ticked(long now);
 
 		/**
-		 * Announce this node. Any thread that submits an input may call this, and calls may be concurrent.
+		 * Announce this node. Any thread that submits an input may call this, and calls
+		 * may be concurrent.
 		 */
 		void announce();
 

@@ -13,11 +13,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * Schedules the ticks of the loop. Ticks have increasing numbers, and one is pending at a time.
+ * Schedules the ticks of the loop. Ticks have increasing numbers, and one is pending at a
+ * time.
  * <p>
- * A scheduler may reject a tick, lose it, or run it late. An overdue tick is replaced, and whichever of the two runs first counts, so the loop makes progress even if every tick is late.
+ * A scheduler may reject a tick, lose it, or run it late. An overdue tick is replaced,
+ * and whichever of the two runs first counts, so the loop makes progress even if every
+ * tick is late.
  * <p>
- * Guarded by the owner's lock, except for {@link #schedule(Tick)} and {@link #cancel()}. Those call the scheduler, and must be called without that lock, by one thread at a time.
+ * Guarded by the owner's lock, except for {@link #schedule(Tick)} and {@link #cancel()}.
+ * Those call the scheduler, and must be called without that lock, by one thread at a
+ * time.
  */
 final class LoopTicks {
 
@@ -44,7 +49,8 @@ final class LoopTicks {
 	private boolean pending;
 
 	/**
-	 * Whether the scheduler rejected the last tick. If so, it is replaced after the initial timeout.
+	 * Whether the scheduler rejected the last tick. If so, it is replaced after the
+	 * initial timeout.
 	 */
 	private volatile boolean lastRejected;
 
@@ -60,7 +66,9 @@ final class LoopTicks {
 	 * @param time the monotonic clock for tick times, in nanoseconds
 	 * @param interval the time between two announcements
 	 * @param tick called for each tick, with its number
-	 * @param rejected receives what the scheduler throws, but only after it has failed for some time: a scheduler that is shutting down also rejects tasks, and the owner is stopped next
+	 * @param rejected receives what the scheduler throws, but only after it has failed
+	 * for some time: a scheduler that is shutting down also rejects tasks, and the owner
+	 * is stopped next
 	 */
 	LoopTicks(TaskScheduler scheduler, LongSupplier time, Duration interval, LongConsumer tick,
 			Consumer<Throwable> rejected) {
@@ -133,7 +141,8 @@ final class LoopTicks {
 			}
 			Duration delay = Duration.ofNanos(Math.max(0, requested.at() - this.time.getAsLong()));
 			Instant time = this.scheduler.getClock().instant().plus(delay);
-			this.future = this.scheduler.schedule(ThreadFaults.recordingErrors(() -> this.tick.accept(requested.number())), time);
+			this.future = this.scheduler
+				.schedule(ThreadFaults.recordingErrors(() -> this.tick.accept(requested.number())), time);
 			this.lastRejected = false;
 		}
 		catch (RuntimeException | Error ex) {

@@ -64,7 +64,8 @@ final class MembershipLog {
 	}
 
 	/**
-	 * Return a line with the changes so far, ignoring the rate limit, or {@code null} if there are none.
+	 * Return a line with the changes so far, ignoring the rate limit, or {@code null} if
+	 * there are none.
 	 */
 	@Nullable String takeLastLine() {
 		if (this.changes.isEmpty()) {

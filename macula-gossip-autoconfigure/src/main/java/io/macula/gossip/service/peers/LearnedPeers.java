@@ -15,17 +15,21 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peers that this node learned from its links. A member stays a peer while it is connected to this node or to a linked node, and for a while afterwards. A member whose multicast arrives gets no unicast announcements. Thread-safe.
+ * The peers that this node learned from its links. A member stays a peer while it is
+ * connected to this node or to a linked node, and for a while afterwards. A member whose
+ * multicast arrives gets no unicast announcements. Thread-safe.
  */
 public final class LearnedPeers {
 
 	/**
-	 * How long announcements are still sent to an unreachable member. A partition looks like a dead host, and may outlast the seed node.
+	 * How long announcements are still sent to an unreachable member. A partition looks
+	 * like a dead host, and may outlast the seed node.
 	 */
 	static final Duration KEEP_UNREACHABLE = Duration.ofHours(24);
 
 	/**
-	 * After this time, an unreachable member is sent only one announcement in {@link #SLOW_ROUNDS}.
+	 * After this time, an unreachable member is sent only one announcement in
+	 * {@link #SLOW_ROUNDS}.
 	 */
 	static final Duration SLOW_AFTER = Duration.ofMinutes(5);
 
@@ -140,7 +144,8 @@ public final class LearnedPeers {
 	}
 
 	/**
-	 * Record a unicast announcement from a node. The reply to it replaces the next regular announcement to that node.
+	 * Record a unicast announcement from a node. The reply to it replaces the next
+	 * regular announcement to that node.
 	 */
 	synchronized void unicastReceived(NodeName node) {
 		Peer peer = this.peers.get(node);

@@ -23,7 +23,8 @@ public record PeerAddress(String text, String host, int port) {
 
 	/**
 	 * Parse a peer entry.
-	 * @param text a host name or IPv4 address with an optional {@code :port}, an IPv6 address, or a bracketed IPv6 address with an optional {@code :port}
+	 * @param text a host name or IPv4 address with an optional {@code :port}, an IPv6
+	 * address, or a bracketed IPv6 address with an optional {@code :port}
 	 * @param defaultPort the port to use if the text has none
 	 * @throws GossipConfigurationException if the text is not a valid peer
 	 */
@@ -61,7 +62,8 @@ public record PeerAddress(String text, String host, int port) {
 	}
 
 	/**
-	 * Rejects a name of only digits and dots: it is a mistyped address that DNS cannot resolve.
+	 * Rejects a name of only digits and dots: it is a mistyped address that DNS cannot
+	 * resolve.
 	 */
 	private static boolean isHost(String text) {
 		return IpLiteral.parse(text) != null || (HOST.matcher(text).matches() && !text.matches("[0-9.]+"));

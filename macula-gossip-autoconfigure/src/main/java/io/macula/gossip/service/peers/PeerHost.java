@@ -58,7 +58,8 @@ final class PeerHost {
 	}
 
 	/**
-	 * Keeps the previous addresses if the name does not resolve, so that a DNS outage does not separate nodes that can reach each other.
+	 * Keeps the previous addresses if the name does not resolve, so that a DNS outage
+	 * does not separate nodes that can reach each other.
 	 */
 	private void lookUp() {
 		try {
@@ -80,11 +81,13 @@ final class PeerHost {
 
 	/**
 	 * Describe this host and its last error.
-	 * @param sendFailures the error of the last announcement to each address where sending failed
+	 * @param sendFailures the error of the last announcement to each address where
+	 * sending failed
 	 */
 	GossipPeer describe(Map<InetSocketAddress, String> sendFailures) {
 		String lastError = Stream
-			.concat(Stream.ofNullable(this.failure), this.addresses.stream().map(sendFailures::get).filter(PeerHost::isPresent))
+			.concat(Stream.ofNullable(this.failure),
+					this.addresses.stream().map(sendFailures::get).filter(PeerHost::isPresent))
 			.findFirst()
 			.orElse(null);
 		return new GossipPeer(this.peer.text(), List.copyOf(this.addresses), lastError);

@@ -17,7 +17,9 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The targets of this node's unicast announcements. These are the hosts from the peer sources, the learned peers, and the nodes that announce themselves by unicast and so may not receive multicast. Thread-safe and non-blocking.
+ * The targets of this node's unicast announcements. These are the hosts from the peer
+ * sources, the learned peers, and the nodes that announce themselves by unicast and so
+ * may not receive multicast. Thread-safe and non-blocking.
  */
 public final class Peers {
 
@@ -34,12 +36,13 @@ public final class Peers {
 	 * @param sources supply the hosts to announce this node to
 	 * @param defaultPort the port for entries that have none
 	 * @param lookUps queries the sources and resolves names
-	 * @param maxNodes the maximum number of hosts per source, and of tracked unicast senders
+	 * @param maxNodes the maximum number of hosts per source, and of tracked unicast
+	 * senders
 	 * @param senderRetention how long a silent unicast sender is remembered
 	 * @param learned the peers that linked nodes report
 	 */
-	public Peers(List<GossipPeerSource> sources, int defaultPort, PeerLookUps lookUps, int maxNodes, Duration senderRetention,
-			LearnedPeers learned) {
+	public Peers(List<GossipPeerSource> sources, int defaultPort, PeerLookUps lookUps, int maxNodes,
+			Duration senderRetention, LearnedPeers learned) {
 		this.learned = learned;
 		this.sources = sources.stream()
 			.map((source) -> new SourcedPeers(source, defaultPort, maxNodes, lookUps))
@@ -67,7 +70,8 @@ public final class Peers {
 	}
 
 	/**
-	 * Record a reply to a unicast announcement. It shows that this is the node on its host that receives them.
+	 * Record a reply to a unicast announcement. It shows that this is the node on its
+	 * host that receives them.
 	 */
 	public void answered(NodeName node, InetSocketAddress source, long now) {
 		this.senders.answered(node, source, now);
@@ -96,7 +100,8 @@ public final class Peers {
 	}
 
 	/**
-	 * Return where to send the leave message: the sources' hosts and the recent unicast senders.
+	 * Return where to send the leave message: the sources' hosts and the recent unicast
+	 * senders.
 	 */
 	public Collection<InetSocketAddress> leaveTargets(long now) {
 		Set<InetSocketAddress> targets = sourcedTargets();
@@ -111,7 +116,8 @@ public final class Peers {
 	}
 
 	/**
-	 * Record the result of sending an announcement; the failure is {@code null} on success.
+	 * Record the result of sending an announcement; the failure is {@code null} on
+	 * success.
 	 */
 	public void sent(InetSocketAddress target, @Nullable String failure) {
 		if (failure == null) {

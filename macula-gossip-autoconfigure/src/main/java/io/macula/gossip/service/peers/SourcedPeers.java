@@ -40,7 +40,8 @@ public final class SourcedPeers {
 	 * Create an empty set.
 	 * @param source the source
 	 * @param defaultPort the port for entries that have none
-	 * @param maxHosts the maximum number of hosts that the source may return; does not apply to {@link FixedPeers}
+	 * @param maxHosts the maximum number of hosts that the source may return; does not
+	 * apply to {@link FixedPeers}
 	 * @param lookUps queries the source and resolves its names
 	 */
 	SourcedPeers(GossipPeerSource source, int defaultPort, int maxHosts, PeerLookUps lookUps) {
@@ -52,7 +53,8 @@ public final class SourcedPeers {
 	}
 
 	/**
-	 * Return the display name of a source. The name comes from application code, so the class name is used if it is missing or cannot be read.
+	 * Return the display name of a source. The name comes from application code, so the
+	 * class name is used if it is missing or cannot be read.
 	 */
 	public static String nameOf(GossipPeerSource source) {
 		try {
@@ -84,7 +86,8 @@ public final class SourcedPeers {
 
 	/**
 	 * Describe the hosts, and any errors of the source.
-	 * @param sendFailures the error of the last announcement to each address where sending failed
+	 * @param sendFailures the error of the last announcement to each address where
+	 * sending failed
 	 */
 	List<GossipPeer> list(Map<InetSocketAddress, String> sendFailures) {
 		List<GossipPeer> described = new ArrayList<>();
@@ -94,7 +97,8 @@ public final class SourcedPeers {
 	}
 
 	/**
-	 * The source is application code. Whatever it throws is recorded as its error, because the calling thread has other sources to query.
+	 * The source is application code. Whatever it throws is recorded as its error,
+	 * because the calling thread has other sources to query.
 	 */
 	private void query() {
 		try {

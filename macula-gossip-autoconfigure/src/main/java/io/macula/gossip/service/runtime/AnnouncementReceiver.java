@@ -109,7 +109,8 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	 */
 	void receiveFailed(Throwable failure) {
 		this.diagnosis.receiveFailed(failure.toString());
-		this.reporting.warnings().defer(RateLimitedLog.Kind.RECEIVE, () -> "Receiving announcements failed: " + failure);
+		this.reporting.warnings()
+			.defer(RateLimitedLog.Kind.RECEIVE, () -> "Receiving announcements failed: " + failure);
 	}
 
 	private AnnouncementResult handle(Decoded decoded, InetSocketAddress source, Arrival arrival, Origin origin) {
@@ -123,8 +124,8 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	}
 
 	private AnnouncementResult refused(Decoded.Refusal refusal, ByteBuffer datagram, InetSocketAddress source) {
-		AnnouncementResult responseResult = (this.challengeResponder != null)
-				? this.challengeResponder.received(datagram.array(), datagram.position(), source, this::responseVerified) : null;
+		AnnouncementResult responseResult = (this.challengeResponder != null) ? this.challengeResponder
+			.received(datagram.array(), datagram.position(), source, this::responseVerified) : null;
 		return (responseResult != null) ? responseResult : Refusals.result(refusal);
 	}
 
@@ -137,7 +138,8 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		this.loop.input((membership, now) -> {
 			Member member = membership.view().member(node);
 			if (member != null && member.state() == NodeState.SUSPECTED) {
-				membership.announcementReceived(node, new InetSocketAddress(source.getAddress(), member.port()), 0, now);
+				membership.announcementReceived(node, new InetSocketAddress(source.getAddress(), member.port()), 0,
+						now);
 			}
 		});
 	}
@@ -154,7 +156,8 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		return origin.own() ? AnnouncementResult.OWN : AnnouncementResult.CONFLICT;
 	}
 
-	private AnnouncementResult handleAnnouncement(Decoded.Announcement announcement, InetSocketAddress source, Arrival arrival) {
+	private AnnouncementResult handleAnnouncement(Decoded.Announcement announcement, InetSocketAddress source,
+			Arrival arrival) {
 		AnnouncementOutcome outcome = this.loop.announcementReceived(announcement, source);
 		if (outcome == AnnouncementOutcome.FULL) {
 			this.diagnosis.tableFull(this.settings.transport().nanoTime());

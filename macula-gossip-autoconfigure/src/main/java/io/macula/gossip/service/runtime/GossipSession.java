@@ -321,8 +321,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 			this.links.linked(link);
 		}
 		boolean local = this.trusted.mayBeProxied(link.remote());
-		this.loop
-			.input((membership, now) -> membership.linkUp(node, link.remote(), link.sendsMetadata(), local, now));
+		this.loop.input((membership, now) -> membership.linkUp(node, link.remote(), link.sendsMetadata(), local, now));
 	}
 
 	@Override

@@ -32,7 +32,8 @@ class FrameOutputTests {
 	@Test
 	void nothingOfOneIsWrittenWithTheNext() throws Exception {
 		ByteArrayOutputStream expected = new ByteArrayOutputStream();
-		int[] sizes = { 20_000, 9_000, 3, 65_536, 200_000, ProgressTrackingOutput.CHUNK_BYTES - 4, ProgressTrackingOutput.CHUNK_BYTES - 3, 8_189 };
+		int[] sizes = { 20_000, 9_000, 3, 65_536, 200_000, ProgressTrackingOutput.CHUNK_BYTES - 4,
+				ProgressTrackingOutput.CHUNK_BYTES - 3, 8_189 };
 		for (int i = 0; i < sizes.length; i++) {
 			byte[] frame = new byte[sizes[i]];
 			Arrays.fill(frame, (byte) (i + 1));

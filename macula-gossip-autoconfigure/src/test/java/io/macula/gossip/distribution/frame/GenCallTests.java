@@ -79,7 +79,8 @@ class GenCallTests {
 	}
 
 	private static ControlMessage answer(GenCall call, long flags) throws Exception {
-		return ControlMessage.read(ByteBuffer.wrap(call.replyFrame(SELF, Term.of(2), MemoryPeer.node("b@host", flags, 1))),
+		return ControlMessage.read(
+				ByteBuffer.wrap(call.replyFrame(SELF, Term.of(2), MemoryPeer.node("b@host", flags, 1))),
 				new TermDecoder());
 	}
 

@@ -72,7 +72,8 @@ class LinkSlotTests {
 		this.dial.beginAuthentication(0);
 		long second = TimeUnit.SECONDS.toNanos(1);
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, second)).isFalse();
-		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, second)).isEqualTo(HandshakeStatus.NOK);
+		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, second))
+			.isEqualTo(HandshakeStatus.NOK);
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, second + 1)).isTrue();
 		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, second + 1))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
@@ -88,7 +89,8 @@ class LinkSlotTests {
 		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_OF_OURS, SELF)).isTrue();
-		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER, SELF)).as("a BEAM node has given up its own").isFalse();
+		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER, SELF)).as("a BEAM node has given up its own")
+			.isFalse();
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_OF_OURS, NodeName.of("A@host"))).isFalse();
 	}
 

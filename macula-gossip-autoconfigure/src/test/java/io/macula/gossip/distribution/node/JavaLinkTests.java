@@ -253,7 +253,9 @@ class JavaLinkTests {
 				assertThat(a.node().call(b.name(), "echo", AtomTerm.TRUE, Duration.ofSeconds(10)).get())
 					.isEqualTo(AtomTerm.TRUE);
 				Awaitility.await()
-					.until(() -> Thread.getAllStackTraces().keySet().stream()
+					.until(() -> Thread.getAllStackTraces()
+						.keySet()
+						.stream()
 						.filter((thread) -> thread.getName().startsWith("gossip-link-idle-"))
 						.count() == 2);
 			}

@@ -23,7 +23,8 @@ class MetadataTests {
 	void whatIsWrittenIsRead() {
 		PublishedMetadata introduction = new PublishedMetadata("orders", Map.of("zone", "a", "http.port", "8080"));
 		assertThat(Metadata.read(NODE, Metadata.message(NODE, introduction))).isEqualTo(introduction);
-		assertThat(Metadata.read(NODE, Metadata.message(NODE, PublishedMetadata.NONE))).isEqualTo(PublishedMetadata.NONE);
+		assertThat(Metadata.read(NODE, Metadata.message(NODE, PublishedMetadata.NONE)))
+			.isEqualTo(PublishedMetadata.NONE);
 	}
 
 	@Test
@@ -80,7 +81,8 @@ class MetadataTests {
 			most.put("key" + i, "\u20ac".repeat(Metadata.MAX_CHARACTERS));
 		}
 		NodeName longest = new NodeName("\u20ac".repeat(NodeName.MAX_LENGTH - 2) + "@h");
-		PublishedMetadata introduction = new PublishedMetadata("\u20ac".repeat(Metadata.MAX_CHARACTERS), Metadata.checked(most));
+		PublishedMetadata introduction = new PublishedMetadata("\u20ac".repeat(Metadata.MAX_CHARACTERS),
+				Metadata.checked(most));
 		assertThat(TermEncoder.encode(Metadata.message(longest, introduction)).length).isBetween(48 * 1024, 60 * 1024);
 		most.put("more", "\u20ac".repeat(Metadata.MAX_CHARACTERS));
 		assertThatIllegalArgumentException().isThrownBy(() -> Metadata.checked(most))

@@ -23,7 +23,8 @@ class RegistrationTests {
 	void whenItIsMissingForLongShouldSaySoOnceAndWhenItIsSolved() {
 		this.registration.unregistered("the connection to EPMD ended", false, 0);
 		this.registration.unregistered("EPMD does not answer", false, millis(1000));
-		assertThat(this.registration.takeUnreportedProblem(millis(2000))).contains("not registered with EPMD", "EPMD does not answer");
+		assertThat(this.registration.takeUnreportedProblem(millis(2000))).contains("not registered with EPMD",
+				"EPMD does not answer");
 		assertThat(this.registration.takeUnreportedProblem(millis(2001))).isNull();
 		assertThat(this.registration.problem(millis(9000))).isNotNull();
 		assertThat(this.registration.registered()).isTrue();

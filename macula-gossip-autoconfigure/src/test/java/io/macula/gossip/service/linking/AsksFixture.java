@@ -56,8 +56,8 @@ abstract class AsksFixture {
 
 	final GroupChannel asked = open();
 
-	final PendingChallenges asks = new PendingChallenges(new ChallengeFormat(KEYS.subList(0, 2)), this.asking, this.port,
-			new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS);
+	final PendingChallenges asks = new PendingChallenges(new ChallengeFormat(KEYS.subList(0, 2)), this.asking,
+			this.port, new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS);
 
 	private final List<PendingChallenges> repeating = new CopyOnWriteArrayList<>(List.of(this.asks));
 

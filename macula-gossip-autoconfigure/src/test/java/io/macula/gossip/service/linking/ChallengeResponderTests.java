@@ -110,7 +110,8 @@ class ChallengeResponderTests {
 	@Test
 	void onlyTheLastQuestionsAreKnownWhenTheyComeAgain() {
 		AtomicLong now = new AtomicLong();
-		ChallengeResponder answers = new ChallengeResponder(this.format, SELF, () -> 4711, this.node, mock(), mock(), now::get);
+		ChallengeResponder answers = new ChallengeResponder(this.format, SELF, () -> 4711, this.node, mock(), mock(),
+				now::get);
 		byte[] first = question();
 		byte[] last = first;
 		for (int i = 0; i <= 4096; i++) {
@@ -126,8 +127,8 @@ class ChallengeResponderTests {
 	}
 
 	private byte[] question() {
-		return this.format.challenge(SELF, ByteBuffer.allocate(ChallengeFormat.NONCE_BYTES).putInt(0, this.questions++).array(),
-				0);
+		return this.format.challenge(SELF,
+				ByteBuffer.allocate(ChallengeFormat.NONCE_BYTES).putInt(0, this.questions++).array(), 0);
 	}
 
 	private AnnouncementResult ask(byte[] question, String source) {

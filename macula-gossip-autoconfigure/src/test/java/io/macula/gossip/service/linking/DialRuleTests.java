@@ -56,10 +56,12 @@ class DialRuleTests {
 
 	private final ScheduledThreadPoolExecutor timer = new DaemonThreads(Thread::new).timer("test-ask");
 
-	private final PendingChallenges asks = new PendingChallenges(this.format, this.channel, 9, this.timer, AsksFixture.WARNINGS);
+	private final PendingChallenges asks = new PendingChallenges(this.format, this.channel, 9, this.timer,
+			AsksFixture.WARNINGS);
 
 	private final DialRule rule = new DialRule(TestSettings.of("230.1.1.251", null), NodeName.of("self@127.0.0.1"),
-			this.links, this.asks, List.of(new CookieChoice.Key(ChallengeFormat.key("", "cookie"), Cookie.of("cookie"))));
+			this.links, this.asks,
+			List.of(new CookieChoice.Key(ChallengeFormat.key("", "cookie"), Cookie.of("cookie"))));
 
 	private final BlockingQueue<Decoded.Challenge> questions = new LinkedBlockingQueue<>();
 

@@ -83,7 +83,8 @@ class PeerRequestTests {
 	void whenANodeSendsNoDigestShouldSendItTheList() throws Exception {
 		receiveFromAll(EMPTY.toTerm());
 		then(this.node).should()
-			.sendState(this.links.get(0).node(), ReservedNames.PEERS, new PeerList(null, TestSettings.PORT, List.of()).toTerm());
+			.sendState(this.links.get(0).node(), ReservedNames.PEERS,
+					new PeerList(null, TestSettings.PORT, List.of()).toTerm());
 	}
 
 	private void receiveFromAll(Term message) throws Exception {

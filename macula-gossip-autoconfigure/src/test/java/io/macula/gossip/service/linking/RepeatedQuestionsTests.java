@@ -56,8 +56,8 @@ class RepeatedQuestionsTests {
 
 	private boolean woken;
 
-	private final PendingChallenges asks = new PendingChallenges(this.format, this.channel, 9, this.timer, AsksFixture.WARNINGS, EACH_TRY,
-			() -> this.now);
+	private final PendingChallenges asks = new PendingChallenges(this.format, this.channel, 9, this.timer,
+			AsksFixture.WARNINGS, EACH_TRY, () -> this.now);
 
 	@BeforeEach
 	void listen() throws Exception {

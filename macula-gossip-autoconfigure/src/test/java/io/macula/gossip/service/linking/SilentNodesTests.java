@@ -91,13 +91,14 @@ class SilentNodesTests extends AsksFixture {
 	@Test
 	void oneHostUsesUpItsShareAlone() {
 		ChallengeFormat one = new ChallengeFormat(List.of(ChallengeFormat.key("", "one")));
-		PendingChallenges patient = new PendingChallenges(one, this.asking, this.port, new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS,
-				Duration.ofMinutes(1), System::nanoTime);
+		PendingChallenges patient = new PendingChallenges(one, this.asking, this.port,
+				new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS, Duration.ofMinutes(1), System::nanoTime);
 		for (int i = 0; i < PendingChallenges.MAX_PER_HOST; i++) {
 			assertThat(patient.challenge(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, this.answer)).isTrue();
 		}
 		assertThat(patient.challenge(NODE, LOOPBACK, null, this.answer)).isFalse();
-		assertThat(patient.challenge(NODE, new InetSocketAddress("127.0.0.2", 1).getAddress(), null, this.answer)).isTrue();
+		assertThat(patient.challenge(NODE, new InetSocketAddress("127.0.0.2", 1).getAddress(), null, this.answer))
+			.isTrue();
 		patient.close();
 	}
 

@@ -55,7 +55,8 @@ final class Node implements AutoCloseable {
 	 * Start {@link QuoteApplication} with the libraries in a build's sample.
 	 */
 	static Node of(Build build, Cluster cluster, String... arguments) {
-		List<String> command = ApplicationProcess.javaWith(build.jar("sample-app").toString(), "-Dloader.path=" + Path.of("target", "classes").toAbsolutePath(),
+		List<String> command = ApplicationProcess.javaWith(build.jar("sample-app").toString(),
+				"-Dloader.path=" + Path.of("target", "classes").toAbsolutePath(),
 				"-Dloader.main=" + QuoteApplication.class.getName(),
 				"org.springframework.boot.loader.launch.PropertiesLauncher");
 		command.addAll(List.of(arguments));

@@ -50,8 +50,9 @@ final class Applications implements AutoCloseable {
 	 * it.
 	 */
 	ChildProcess launchOrders(String label, String... arguments) throws IOException {
-		List<String> command = ApplicationProcess.javaWithoutTestLibraries("-XX:+UseSerialGC", OrdersApplication.class.getName(),
-				"--spring.application.name=orders", "--server.address=127.0.0.1", "--label=" + label);
+		List<String> command = ApplicationProcess.javaWithoutTestLibraries("-XX:+UseSerialGC",
+				OrdersApplication.class.getName(), "--spring.application.name=orders", "--server.address=127.0.0.1",
+				"--label=" + label);
 		this.common.forEach((property) -> command.add("--" + property));
 		command.addAll(List.of(arguments));
 		ChildProcess process = new ChildProcess(command);

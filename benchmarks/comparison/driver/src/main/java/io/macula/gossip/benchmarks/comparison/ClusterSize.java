@@ -73,9 +73,10 @@ final class ClusterSize {
 	}
 
 	private static NodeProcess start(String mainClass, int port, String... options) {
-		return NodeProcess.start(mainClass, JavaProgram.of("integrations", "integrations." + mainClass, options)
-			.withJvmOptions(mainClass.equals("HubNode") ? "-Xmx128m" : "-XX:TieredStopAtLevel=1")
-			.command(0, port));
+		return NodeProcess.start(mainClass,
+				JavaProgram.of("integrations", "integrations." + mainClass, options)
+					.withJvmOptions(mainClass.equals("HubNode") ? "-Xmx128m" : "-XX:TieredStopAtLevel=1")
+					.command(0, port));
 	}
 
 	/**

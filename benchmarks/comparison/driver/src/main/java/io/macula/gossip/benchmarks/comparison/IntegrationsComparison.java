@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Measures cluster events beside Redis and Hazelcast, leader failover, how long
- * Hazelcast members take to form a cluster, and the cost of a large cluster.
+ * Measures cluster events beside Redis and Hazelcast, leader failover, how long Hazelcast
+ * members take to form a cluster, and the cost of a large cluster.
  */
 public final class IntegrationsComparison {
 
@@ -138,11 +138,13 @@ public final class IntegrationsComparison {
 	private void phoenix() throws IOException, InterruptedException {
 		Table table = new Table("From Elixir to", "Median latency (us)", "Messages/s");
 		int port = this.ports.next();
-		start("jvm", JavaProgram.of("integrations", "integrations.PhoenixNode").withJvmOptions("-Xmx128m").command(0, port))
+		start("jvm",
+				JavaProgram.of("integrations", "integrations.PhoenixNode").withJvmOptions("-Xmx128m").command(0, port))
 			.require("ready");
 		startElixir("elixir", port).require("ready");
 		for (String receiver : List.of("elixir", "jvm")) {
-			try (NodeProcess sender = startElixir("to-" + receiver, port, receiver + "@127.0.0.1", this.brief ? "2000" : "200000")) {
+			try (NodeProcess sender = startElixir("to-" + receiver, port, receiver + "@127.0.0.1",
+					this.brief ? "2000" : "200000")) {
 				sender.require("measured", Duration.ofMinutes(3));
 				String[] result = sender.ask("result").split(" ");
 				table.row(receiver, Double.parseDouble(result[0]), Double.parseDouble(result[1]));
