@@ -88,7 +88,7 @@ final class ElixirValues {
 			return ListTerm.of(values.stream().map((element) -> write(element, absent, depth + 1)).toList());
 		}
 		if (value instanceof BigDecimal number) {
-			return struct("Decimal", Map.of("sign", (number.signum() < 0) ? -1 : 1, "coef",
+			return struct("Decimal", Map.<String, Object>of("sign", (number.signum() < 0) ? -1 : 1, "coef",
 					number.unscaledValue().abs(), "exp", -number.scale()));
 		}
 		Map<Term, Term> entries = new LinkedHashMap<>();
@@ -113,7 +113,7 @@ final class ElixirValues {
 	}
 
 	static Term struct(String module, Map<String, ?> fields) {
-		Map<Term, Term> entries = new LinkedHashMap<>(Map.of(STRUCT, AtomTerm.of("Elixir." + module)));
+		Map<Term, Term> entries = new LinkedHashMap<>(Map.<Term, Term>of(STRUCT, AtomTerm.of("Elixir." + module)));
 		fields.forEach((name, value) -> entries.put(AtomTerm.of(name), Term.of(value)));
 		return MapTerm.of(entries);
 	}
