@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.membership.FailureDetection;
 import io.macula.gossip.membership.AnnouncementOutcome;
+import io.macula.gossip.membership.FailureDetection;
 import io.macula.gossip.membership.Membership;
 import io.macula.gossip.membership.MembershipSettings;
 import org.openjdk.jmh.annotations.Benchmark;

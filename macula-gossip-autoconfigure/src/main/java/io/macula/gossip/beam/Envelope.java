@@ -41,7 +41,8 @@ record Envelope(Term message, @Nullable String event, Term payload) {
 	}
 
 	static Term forChannel(String topic, String event, Term payload) {
-		return ElixirValues.struct(CHANNEL_BROADCAST, Map.<String, Object>of("topic", topic, "event", event, "payload", payload));
+		return ElixirValues.struct(CHANNEL_BROADCAST,
+				Map.<String, Object>of("topic", topic, "event", event, "payload", payload));
 	}
 
 	/**

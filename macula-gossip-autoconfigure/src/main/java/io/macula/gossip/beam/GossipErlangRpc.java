@@ -50,15 +50,15 @@ public final class GossipErlangRpc implements ErlangRpc {
 	public <T> CompletableFuture<@Nullable T> call(NodeName node, String module, String function, List<?> arguments,
 			ParameterizedTypeReference<T> type, Duration timeout) {
 		Call call = call(node, module, function, arguments);
-		return send(call, timeout).thenApply((result) -> read(call, result, type.getType()));
+		return send(call, timeout).<@Nullable T>thenApply((result) -> read(call, result, type.getType()));
 	}
 
 	@Override
 	public <T> CompletableFuture<@Nullable T> callOk(NodeName node, String module, String function, List<?> arguments,
 			ParameterizedTypeReference<T> type, Duration timeout) {
 		Call call = call(node, module, function, arguments);
-		return send(call, timeout)
-			.thenApply((result) -> result.equals(OK) ? null : read(call, unwrap(call, result), type.getType()));
+		return send(call, timeout).<@Nullable T>thenApply(
+				(result) -> result.equals(OK) ? null : read(call, unwrap(call, result), type.getType()));
 	}
 
 	private Call call(NodeName node, String module, String function, List<?> arguments) {

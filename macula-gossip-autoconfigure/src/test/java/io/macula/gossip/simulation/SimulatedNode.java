@@ -11,14 +11,14 @@ import java.util.TreeMap;
 
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.membership.AnnouncementOutcome;
 import io.macula.gossip.membership.AnnouncementSchedule;
 import io.macula.gossip.membership.Effect;
-import io.macula.gossip.membership.AnnouncementOutcome;
-import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.Membership;
 import io.macula.gossip.membership.MembershipSettings;
 import io.macula.gossip.membership.MembershipView;
+import io.macula.gossip.membership.PublishedMetadata;
 
 /**
  * A host and the process on it, which may have been killed and started again. A process

@@ -4,9 +4,9 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.net.HostQuota;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.net.NamedHost;
-import io.macula.gossip.net.HostQuota;
 import org.jspecify.annotations.Nullable;
 
 /**

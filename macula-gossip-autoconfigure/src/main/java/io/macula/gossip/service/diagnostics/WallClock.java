@@ -7,8 +7,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.function.LongSupplier;
 
 import io.macula.gossip.GossipNode;
-import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Member;
+import io.macula.gossip.membership.PublishedMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,9 +8,9 @@ import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
+import io.macula.gossip.net.FairHostExecutor;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.net.NamedHost;
-import io.macula.gossip.net.FairHostExecutor;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.ChallengeFormat;
+import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.net.HostQuota;

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.LinkThreads;
-import io.macula.gossip.distribution.link.IncomingHandshake;
 import io.macula.gossip.distribution.link.Dial;
+import io.macula.gossip.distribution.link.IncomingHandshake;
 import io.macula.gossip.distribution.link.Link;
 import io.macula.gossip.distribution.link.LinkTable;
 import io.macula.gossip.distribution.link.ListenerThread;

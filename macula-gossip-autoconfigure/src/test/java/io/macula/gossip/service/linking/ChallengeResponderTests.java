@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.ChallengeFormat;
+import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.service.config.CookieChoice;

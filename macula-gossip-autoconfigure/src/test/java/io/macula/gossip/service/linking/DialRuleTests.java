@@ -10,15 +10,15 @@ import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
-import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.ChallengeFormat;
+import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.handshake.Cookie;
-import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Member;
+import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.service.TestSettings;
 import io.macula.gossip.service.config.CookieChoice;
@@ -57,7 +57,7 @@ class DialRuleTests {
 	private final ScheduledThreadPoolExecutor timer = new DaemonThreads(Thread::new).timer("test-ask");
 
 	private final PendingChallenges asks = new PendingChallenges(this.format, this.channel, 9, this.timer,
-			AsksFixture.WARNINGS);
+			ChallengesFixture.WARNINGS);
 
 	private final DialRule rule = new DialRule(TestSettings.of("230.1.1.251", null), NodeName.of("self@127.0.0.1"),
 			this.links, this.asks,

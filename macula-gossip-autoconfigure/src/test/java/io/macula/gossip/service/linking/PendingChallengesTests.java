@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Where and with which keys a node is asked to prove that it has one.
  */
 @Timeout(30)
-class PendingChallengesTests extends AsksFixture {
+class PendingChallengesTests extends ChallengesFixture {
 
 	@Test
 	void aNodeIsAskedWhereItAnnouncesItselfAndAnswersFromThere() throws Exception {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.ChallengeFormat;
+import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.concurrent.DaemonThreads;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What becomes of questions that nobody answers in time.
  */
 @Timeout(30)
-class SilentNodesTests extends AsksFixture {
+class SilentNodesTests extends ChallengesFixture {
 
 	/**
 	 * Four of 100 ms, during which the clock of the test stands.

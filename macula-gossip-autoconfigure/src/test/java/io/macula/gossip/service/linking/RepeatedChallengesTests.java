@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.ChallengeFormat;
+import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ import static org.mockito.Mockito.verifyNoInteractions;
  * Questions are repeated no faster than what arrives is read. The test is the timer, and
  * the thread that receives.
  */
-class RepeatedQuestionsTests {
+class RepeatedChallengesTests {
 
 	private static final Duration EACH_TRY = Duration.ofMillis(200);
 
@@ -57,7 +57,7 @@ class RepeatedQuestionsTests {
 	private boolean woken;
 
 	private final PendingChallenges asks = new PendingChallenges(this.format, this.channel, 9, this.timer,
-			AsksFixture.WARNINGS, EACH_TRY, () -> this.now);
+			ChallengesFixture.WARNINGS, EACH_TRY, () -> this.now);
 
 	@BeforeEach
 	void listen() throws Exception {

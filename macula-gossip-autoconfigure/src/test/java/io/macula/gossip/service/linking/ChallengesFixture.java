@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.AnnouncementFormat;
-import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.ChallengeFormat;
+import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.Secret;
 import io.macula.gossip.concurrent.DaemonThreads;
 import io.macula.gossip.multicast.GroupChannel;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 /**
  * Two nodes on the loopback interface, one of which asks.
  */
-abstract class AsksFixture {
+abstract class ChallengesFixture {
 
 	static final NodeName NODE = NodeName.of("orders@127.0.0.1");
 
@@ -118,12 +118,13 @@ abstract class AsksFixture {
 			@Override
 			public void responded(Decoded.Response proof, InetAddress source) {
 				asks.complete(proof);
-				AsksFixture.this.outcome.add(proof.node() + " at " + source.getHostAddress() + " port " + proof.port());
+				ChallengesFixture.this.outcome
+					.add(proof.node() + " at " + source.getHostAddress() + " port " + proof.port());
 			}
 
 			@Override
 			public void timedOut() {
-				AsksFixture.this.outcome.add("silent");
+				ChallengesFixture.this.outcome.add("silent");
 			}
 
 		};
