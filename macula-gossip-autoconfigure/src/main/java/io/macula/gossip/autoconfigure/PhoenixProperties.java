@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 public class PhoenixProperties {
 
 	/**
-	 * Name of the Phoenix.PubSub to join, such as "MyApp.PubSub".
+	 * Name of the Phoenix.PubSub to join, such as "MyApp.PubSub". If not set, none is
+	 * joined.
 	 */
 	private @Nullable String pubsub;
 

@@ -34,7 +34,12 @@ class EpmdNeighbourTests {
 			lan.run("plug", 1, 2);
 			lan.run("plug", 2, 2);
 			JvmPeer host = lan.start(1, "name=host@10.77.0.1", "interfaces=eth0");
-			Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> logged(host, "embedded EPMD"));
+			Awaitility.await()
+				.atMost(Duration.ofSeconds(30))
+				.ignoreExceptions()
+				.untilAsserted(
+						() -> assertThat(lan.run("exec", 1, "bash", "-c", NAMES.replace("10.78.0.1", "127.0.0.1")))
+							.contains("name host at port"));
 			lan.start(1, "name=visible@10.77.0.1", "interfaces=eth0", "hidden=false").awaitUp("host@10.77.0.1");
 			assertThat(lan.run("exec", 2, "bash", "-c", NAMES)).isEmpty();
 
