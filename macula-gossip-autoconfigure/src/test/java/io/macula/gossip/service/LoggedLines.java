@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
  */
 final class LoggedLines extends AppenderBase<ILoggingEvent> {
 
-	private static final Pattern USUAL = Pattern.compile("Cluster 'default': .+ (is up|is down|announces itself) ?.*");
+	private static final Pattern USUAL = Pattern
+		.compile("Cluster 'default': .+ (is up|is down|has left|announces itself) ?.*");
 
 	private final Logger logger = (Logger) LoggerFactory.getLogger("io.macula.gossip");
 
