@@ -104,5 +104,11 @@
 				</exclusion>
 			</exclusions>
 		</dependency>
+		<!-- so that the calls for paged cache keys are checked too -->
+		<dependency>
+			<groupId>org.springframework.data</groupId>
+			<artifactId>spring-data-commons</artifactId>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 </project>
