@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class LoggedLines extends AppenderBase<ILoggingEvent> {
 
 	private static final Pattern USUAL = Pattern
-		.compile("Cluster 'default': .+ (is up|is down|has left|announces itself) ?.*");
+		.compile("Cluster 'default'.* (is up|is down|is open|joined as|has left) ?.*");
 
 	private final Logger logger = (Logger) LoggerFactory.getLogger("io.macula.gossip");
 
