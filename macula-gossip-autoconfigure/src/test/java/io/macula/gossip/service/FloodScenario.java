@@ -96,6 +96,12 @@ final class FloodScenario implements AutoCloseable {
 	 */
 	private static final int LINES_A_SECOND = 2;
 
+	/**
+	 * The tarpit's names register with the embedded EPMD, which has a log limit of its
+	 * own.
+	 */
+	private static final int EPMD_LINES = 10;
+
 	private static final UnixOperatingSystemMXBean SYSTEM = ManagementFactory
 		.getPlatformMXBean(UnixOperatingSystemMXBean.class);
 
@@ -201,7 +207,7 @@ final class FloodScenario implements AutoCloseable {
 		int mostLines = (this.mode == ConnectionMode.HEARTBEAT) ? (this.nodes.size() + 1) * (int) (seconds + 1)
 				: Math.max(this.nodes.size() + 1, (int) seconds);
 		assertThat(lines).as("%s: lines that it adds to the log in %.1f s", kind, seconds)
-			.isLessThanOrEqualTo(LINES_A_SECOND * mostLines);
+			.isLessThanOrEqualTo(LINES_A_SECOND * mostLines + ((kind == Flood.Kind.TARPIT) ? EPMD_LINES : 0));
 		assertThat(Use.afterCollection().heap() - before.heap()).as("%s: bytes of heap after it", kind)
 			.isLessThan(MOST_HEAP_LEFT);
 		String newcomerIsDown = "NodeDownEvent newcomer@127.0.0.1 "
