@@ -8,8 +8,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Writes one link's queued frames and its ticks. If fragments were negotiated, priority
- * frames are written between the fragments of a large message. No thread runs it while
- * the link is idle; {@link #claim()} ensures that at most one does.
+ * frames are written between the fragments of a large message. No thread needs to run it
+ * while the link is idle; {@link #claim()} ensures that at most one does.
  */
 public final class FrameWriter {
 
@@ -68,22 +68,28 @@ public final class FrameWriter {
 	 * Write frames until the link is idle or closed, and release the writer.
 	 * @param open whether the link is still open
 	 * @param lingerNanos how long to wait for a further frame
+	 * @param stay asked after each such wait whether to wait again
 	 * @throws IOException if the connection breaks
 	 * @throws InterruptedException if the thread is interrupted
 	 */
-	public void run(BooleanSupplier open, long lingerNanos) throws IOException, InterruptedException {
+	public void run(BooleanSupplier open, long lingerNanos, BooleanSupplier stay)
+			throws IOException, InterruptedException {
 		// The sender of a frame that arrived just before the release could not claim
 		do {
-			writeUntilIdle(open, lingerNanos);
+			writeUntilIdle(open, lingerNanos, stay);
 			release();
 		}
 		while (open.getAsBoolean() && claim());
 	}
 
-	private void writeUntilIdle(BooleanSupplier open, long lingerNanos) throws IOException, InterruptedException {
+	private void writeUntilIdle(BooleanSupplier open, long lingerNanos, BooleanSupplier stay)
+			throws IOException, InterruptedException {
 		while (open.getAsBoolean()) {
 			byte[] frame = this.frames.poll(lingerNanos);
 			if (frame == null) {
+				if (stay.getAsBoolean()) {
+					continue;
+				}
 				return;
 			}
 			this.written = false;

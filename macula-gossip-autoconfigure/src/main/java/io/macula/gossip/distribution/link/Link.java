@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * One thread reads. It also triggers the ticks, and closes the link when nothing has
  * arrived, or a write has made no progress, for the whole tick time. A second thread
- * exists only while there is something to write. Thread-safe; only sending with a timeout
- * blocks.
+ * writes; in a large cluster it exits while the link is idle. Thread-safe; only sending
+ * with a timeout blocks.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected
  * Nodes".
@@ -444,7 +444,7 @@ public final class Link {
 
 	private void writeOrClose(long lingerNanos) {
 		try {
-			this.writer.run(this::isOpen, lingerNanos);
+			this.writer.run(this::isOpen, lingerNanos, () -> lingerNanos > 0 && this.receiver.keepsIdleWriters());
 		}
 		catch (IOException ex) {
 			close("the connection failed: " + ex.getMessage());

@@ -70,6 +70,19 @@ class FrameWriterTests {
 		assertThat(this.packets.frames()).containsExactly(0);
 	}
 
+	@Test
+	void whenIdleShouldBeFreeForAnotherThread() throws Exception {
+		FrameWriter writer = new FrameWriter(this.frames, this.packets, 0, true);
+		for (int size = 1; size <= 2; size++) {
+			assertThat(writer.claim()).as("with nothing to write").isFalse();
+			this.frames.offer(filled(size));
+			assertThat(writer.claim()).isTrue();
+			assertThat(writer.claim()).as("by a second thread").isFalse();
+			writer.run(() -> true, 0, () -> false);
+		}
+		assertThat(this.packets.frames()).containsExactly(1, 2);
+	}
+
 	private static byte[] filled(int size) {
 		byte[] bytes = new byte[size];
 		Arrays.fill(bytes, (byte) 7);
@@ -81,7 +94,7 @@ class FrameWriterTests {
 	 */
 	private void write(boolean fragments) throws Exception {
 		FutureTask<Void> task = new FutureTask<>(() -> {
-			new FrameWriter(this.frames, this.packets, 0, fragments).run(() -> true, 0);
+			new FrameWriter(this.frames, this.packets, 0, fragments).run(() -> true, 0, () -> false);
 			return null;
 		});
 		new Thread(task).start();

@@ -9,9 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.handshake.Cookie;
-import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
@@ -240,25 +238,6 @@ class JavaLinkTests {
 			b.close();
 			assertThat(waiting.isEnded()).isTrue();
 			Awaitility.await("no thread is left").until(() -> threads().isEmpty());
-		}
-	}
-
-	@Test
-	void whenIdleShouldKeepOnlyTheReaderThread() throws Exception {
-		try (TestNode a = start("idle-a"); TestNode b = start("idle-b")) {
-			b.node().register("echo", Message::body);
-			a.connect("idle-b@127.0.0.1");
-			assertThat(a.next()).startsWith("up ");
-			for (int i = 0; i < 2; i++) {
-				assertThat(a.node().call(b.name(), "echo", AtomTerm.TRUE, Duration.ofSeconds(10)).get())
-					.isEqualTo(AtomTerm.TRUE);
-				Awaitility.await()
-					.until(() -> Thread.getAllStackTraces()
-						.keySet()
-						.stream()
-						.filter((thread) -> thread.getName().startsWith("gossip-link-idle-"))
-						.count() == 2);
-			}
 		}
 	}
 
