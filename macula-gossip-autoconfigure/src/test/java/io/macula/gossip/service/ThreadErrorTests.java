@@ -60,7 +60,7 @@ class ThreadErrorTests {
 			new Place("distribution.node.Admission", "admit", "gossip-handshake-", Cause.OWN_START),
 			new Place("distribution.frame.IncomingFrames", "next", "gossip-link-"),
 			new Place("distribution.process.Calls", "end", "gossip-timer-", Cause.CALL),
-			new Place("distribution.frame.OutgoingFrames", "poll", "gossip-link-"),
+			new Place("distribution.frame.OutgoingFrames", "poll", "gossip-writer-"),
 			new Place("distribution.ResponseReader", "complete", "gossip-answers-", Cause.CALL),
 			new Place("distribution.epmd.EpmdServerLoop", "serveReady", "macula-epmd-"),
 			new Place("distribution.epmd.EpmdRegistrar", "register", "gossip-epmd-", Cause.OWN_START));

@@ -67,40 +67,25 @@ public final class FrameWriter {
 	/**
 	 * Write frames until the link is idle or closed, and release the writer.
 	 * @param open whether the link is still open
-	 * @param lingerNanos how long to wait for a further frame
-	 * @param stay asked after each such wait whether to wait again
 	 * @throws IOException if the connection breaks
-	 * @throws InterruptedException if the thread is interrupted
 	 */
-	public void run(BooleanSupplier open, long lingerNanos, BooleanSupplier stay)
-			throws IOException, InterruptedException {
+	public void run(BooleanSupplier open) throws IOException {
 		// The sender of a frame that arrived just before the release could not claim
 		do {
-			writeUntilIdle(open, lingerNanos, stay);
+			writeQueued();
 			release();
 		}
 		while (open.getAsBoolean() && claim());
 	}
 
-	private void writeUntilIdle(BooleanSupplier open, long lingerNanos, BooleanSupplier stay)
-			throws IOException, InterruptedException {
-		while (open.getAsBoolean()) {
-			byte[] frame = this.frames.poll(lingerNanos);
-			if (frame == null) {
-				if (stay.getAsBoolean()) {
-					continue;
-				}
-				return;
-			}
-			this.written = false;
-			while (frame != null) {
-				write(frame);
-				frame = this.frames.poll(0);
-			}
-			this.output.flush();
-			this.written = true;
-			this.lastWritten = System.nanoTime();
+	private void writeQueued() throws IOException {
+		this.written = false;
+		for (byte[] frame = this.frames.poll(); frame != null; frame = this.frames.poll()) {
+			write(frame);
 		}
+		this.output.flush();
+		this.written = true;
+		this.lastWritten = System.nanoTime();
 	}
 
 	/**

@@ -45,8 +45,6 @@ public final class OutgoingFrames {
 
 	private final ReentrantLock lock = new ReentrantLock();
 
-	private final Condition changed = this.lock.newCondition();
-
 	private final Condition room = this.lock.newCondition();
 
 	private final Queue<byte[]> control = new ArrayDeque<>();
@@ -177,35 +175,6 @@ public final class OutgoingFrames {
 		return locked(() -> reserveControl(frame) && add(this.control, frame));
 	}
 
-	/**
-	 * Queue a control frame without waking the writer, so that it shares a packet with
-	 * the next frame. Does not block.
-	 * @param frame the frame
-	 * @return whether it was queued
-	 */
-	public boolean offerDeferred(byte[] frame) {
-		return locked(() -> {
-			if (!reserveControl(frame)) {
-				return false;
-			}
-			this.bytes += cost(frame);
-			return this.control.add(frame);
-		});
-	}
-
-	/**
-	 * Wake the writer for any deferred frames.
-	 */
-	public void wakeWriter() {
-		this.lock.lock();
-		try {
-			this.changed.signal();
-		}
-		finally {
-			this.lock.unlock();
-		}
-	}
-
 	private boolean reserveControl(byte[] frame) {
 		return !this.closed && this.bytes + cost(frame) <= this.maxBytes + this.maxBytes / CONTROL_DIVISOR
 				&& resizeControl(cost(frame));
@@ -257,7 +226,6 @@ public final class OutgoingFrames {
 			}
 			byte[] earlier = this.states.put(name, frame);
 			this.bytes += cost(frame) - ((earlier != null) ? cost(earlier) : 0);
-			this.changed.signal();
 			return true;
 		});
 	}
@@ -279,26 +247,18 @@ public final class OutgoingFrames {
 	private boolean add(Queue<byte[]> queue, byte[] frame) {
 		queue.add(frame);
 		this.bytes += cost(frame);
-		this.changed.signal();
 		return true;
 	}
 
 	/**
-	 * Take the next frame, waiting if necessary. It counts against the limits until it is
+	 * Take the next frame, if any. It counts against the limits until it is
 	 * {@link #written}.
-	 * @param nanos how long to wait, in nanoseconds
-	 * @return the frame, or {@code null} if the wait timed out or the queue is closed
+	 * @return the frame, or {@code null}
 	 */
-	byte @Nullable [] poll(long nanos) throws InterruptedException {
-		this.lock.lockInterruptibly();
+	byte @Nullable [] poll() {
+		this.lock.lock();
 		try {
-			long left = nanos;
-			byte[] frame = next();
-			while (frame == null && !this.closed && left > 0) {
-				left = this.changed.awaitNanos(left);
-				frame = next();
-			}
-			return frame;
+			return next();
 		}
 		finally {
 			this.lock.unlock();
@@ -376,7 +336,6 @@ public final class OutgoingFrames {
 			this.data.forEach((frame) -> this.memory.release(cost(frame)));
 			this.data.clear();
 			this.memory.wakeUp();
-			this.changed.signalAll();
 			this.room.signalAll();
 		}
 		finally {

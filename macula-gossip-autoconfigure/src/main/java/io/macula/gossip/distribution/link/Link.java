@@ -8,7 +8,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.macula.gossip.MessageTooLargeException;
@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  * an empty frame is a tick.
  * <p>
  * One thread reads. It also triggers the ticks, and closes the link when nothing has
- * arrived, or a write has made no progress, for the whole tick time. A second thread
- * writes; in a large cluster it exits while the link is idle. Thread-safe; only sending
- * with a timeout blocks.
+ * arrived, or a write has made no progress, for the whole tick time. While frames are
+ * queued, a thread of the node's writer pool writes them. Thread-safe; only sending with
+ * a timeout blocks.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected
  * Nodes".
@@ -45,11 +45,6 @@ import org.jspecify.annotations.Nullable;
 public final class Link {
 
 	private static final Log logger = LogFactory.getLog(Link.class);
-
-	/**
-	 * How long a writer thread waits for further frames before it exits.
-	 */
-	private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	private final HandshakeNode peer;
 
@@ -75,7 +70,9 @@ public final class Link {
 
 	private final RemoteMonitors remoteMonitors = new RemoteMonitors();
 
-	private volatile @Nullable LinkThreads threads;
+	private final Runnable writeTask = this::write;
+
+	private volatile @Nullable Executor writers;
 
 	private volatile boolean writerUnavailable;
 
@@ -146,13 +143,15 @@ public final class Link {
 
 	/**
 	 * Start the reader thread, or close the link if that fails.
+	 * @param threads creates the reader thread
+	 * @param writers runs each write on a thread of its own, because a write may block
 	 */
-	public void start(LinkThreads threads) {
-		this.threads = threads;
+	public void start(LinkThreads threads, Executor writers) {
+		this.writers = writers;
 		Runnable end = this::readerEnded;
 		boolean started = false;
 		try {
-			threads.start(threadName(), this::read, end);
+			threads.start("gossip-link-" + this.peer.name(), this::read, end);
 			started = true;
 			startWriter();
 		}
@@ -217,17 +216,6 @@ public final class Link {
 	}
 
 	/**
-	 * Queue a control frame that nobody waits for. It is written with the next frame, or
-	 * within half a second.
-	 * @param frame the frame without its length
-	 */
-	public void sendDeferred(byte[] frame) {
-		if (!queued(this.outgoing.offerDeferred(frame))) {
-			sendControl(frame);
-		}
-	}
-
-	/**
 	 * Queue a state update ahead of pending data. It replaces any update for the same
 	 * process that is still queued.
 	 * @param process the process name
@@ -284,7 +272,6 @@ public final class Link {
 	 * Return whether the link has nothing left to write.
 	 */
 	boolean isFlushed() {
-		this.outgoing.wakeWriter();
 		return !isOpen() || this.writer.isIdle();
 	}
 
@@ -395,20 +382,16 @@ public final class Link {
 		ensureWritten();
 	}
 
-	private String threadName() {
-		return "gossip-link-" + this.peer.name();
-	}
-
 	private boolean queued(boolean queued) {
 		startWriter();
 		return queued;
 	}
 
 	private void startWriter() {
-		LinkThreads threads = this.threads;
-		if (threads != null && isOpen() && this.writer.claim()) {
+		Executor writers = this.writers;
+		if (writers != null && isOpen() && this.writer.claim()) {
 			try {
-				threads.start(threadName(), () -> write(LINGER_NANOS));
+				writers.execute(this.writeTask);
 			}
 			catch (RuntimeException | OutOfMemoryError ex) {
 				this.writerUnavailable = true;
@@ -427,14 +410,14 @@ public final class Link {
 		if (this.writerUnavailable) {
 			this.writerUnavailable = false;
 			if (this.writer.claim()) {
-				write(0);
+				write();
 			}
 		}
 	}
 
-	private void write(long lingerNanos) {
+	private void write() {
 		try {
-			writeOrClose(lingerNanos);
+			writeOrClose();
 		}
 		catch (OutOfMemoryError ex) {
 			// The writer is still claimed, so the link must not stay open
@@ -442,16 +425,12 @@ public final class Link {
 		}
 	}
 
-	private void writeOrClose(long lingerNanos) {
+	private void writeOrClose() {
 		try {
-			this.writer.run(this::isOpen, lingerNanos, () -> lingerNanos > 0 && this.receiver.keepsIdleWriters());
+			this.writer.run(this::isOpen);
 		}
 		catch (IOException ex) {
 			close("the connection failed: " + ex.getMessage());
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			close("the link's thread was interrupted");
 		}
 		catch (RuntimeException | Error ex) {
 			failed("failed to write a message", ex);

@@ -42,13 +42,4 @@ public interface LinkReceiver {
 	 */
 	void closed(Link link, String reason);
 
-	/**
-	 * Return whether idle links keep their writer threads. A membership change writes to
-	 * every link, and is noticeably slower on a busy machine if each needs a new thread.
-	 * @return whether there are few enough links for that
-	 */
-	default boolean keepsIdleWriters() {
-		return false;
-	}
-
 }

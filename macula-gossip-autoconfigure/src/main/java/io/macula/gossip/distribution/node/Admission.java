@@ -2,6 +2,7 @@ package io.macula.gossip.distribution.node;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -49,6 +50,8 @@ final class Admission {
 
 	private final ScheduledExecutorService timer;
 
+	private final Executor writers;
+
 	private final ListenerThread listener;
 
 	private final Challenges challenges;
@@ -56,7 +59,7 @@ final class Admission {
 	private final NameCheck names = new NameCheck();
 
 	Admission(DistributionSettings settings, HandshakeNode self, LinkTable table, Prober prober, LinkReceiver receiver,
-			ScheduledExecutorService timer, ListenerThread listener, Challenges challenges) {
+			ScheduledExecutorService timer, Executor writers, ListenerThread listener, Challenges challenges) {
 		this.challenges = challenges;
 		this.settings = settings;
 		this.self = self;
@@ -64,6 +67,7 @@ final class Admission {
 		this.prober = prober;
 		this.receiver = receiver;
 		this.timer = timer;
+		this.writers = writers;
 		this.listener = listener;
 	}
 
@@ -145,7 +149,7 @@ final class Admission {
 			timeout.cancel(false);
 			this.table.unregisterIncoming(acceptance);
 			this.table.reportUp(link);
-			link.start(this.settings.threads());
+			link.start(this.settings.threads(), this.writers);
 		}
 		catch (IOException | InterruptedException | RuntimeException | Error ex) {
 			String message = (ex instanceof IOException) ? String.valueOf(ex.getMessage()) : ex.toString();

@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -52,15 +53,18 @@ final class Connector {
 
 	private final ScheduledExecutorService timer;
 
+	private final Executor writers;
+
 	private final Challenges challenges;
 
 	Connector(DistributionSettings settings, LinkTable table, LinkReceiver receiver, ScheduledExecutorService timer,
-			Challenges challenges) {
+			Executor writers, Challenges challenges) {
 		this.challenges = challenges;
 		this.settings = settings;
 		this.table = table;
 		this.receiver = receiver;
 		this.timer = timer;
+		this.writers = writers;
 	}
 
 	void connect(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline)
@@ -124,7 +128,7 @@ final class Connector {
 				this.table.claim(link, dial);
 				unused = () -> link.close("the link could not be started");
 				this.table.reportUp(link);
-				link.start(this.settings.threads());
+				link.start(this.settings.threads(), this.writers);
 				unused = null;
 			}
 		}

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -63,6 +64,12 @@ public final class DistributionNode implements LinkLayer {
 	private final ScheduledThreadPoolExecutor timer;
 
 	/**
+	 * Writes to the links, each of which takes at most one thread at a time. One thread
+	 * always stays, because none may be available when it is needed.
+	 */
+	private final ThreadPoolExecutor writers;
+
+	/**
 	 * The creation number of this node. EPMD also assigns one, but start-up would have to
 	 * wait for it. The value is random, so a node that restarts under the same name gets
 	 * a new one. The time is mixed in because a restored checkpoint repeats random
@@ -108,6 +115,8 @@ public final class DistributionNode implements LinkLayer {
 		this.settings = settings;
 		this.threads = settings.threads();
 		this.timer = this.threads.timer("gossip-timer-" + settings.name());
+		this.writers = this.threads.pool("gossip-writer-" + settings.name(), Integer.MAX_VALUE);
+		this.writers.setCorePoolSize(1);
 		this.listener = new ListenerThread(listener);
 		this.drops = new DroppedMessages(this.listener);
 		this.identifiers = new Identifiers(settings.name(), this.incarnation);
@@ -123,8 +132,8 @@ public final class DistributionNode implements LinkLayer {
 		Challenges challenges = new Challenges();
 		HandshakeNode self = settings.self(this.incarnation);
 		this.dialer = new Dialer(settings, self, this.table,
-				new Connector(settings, this.table, this.incoming, this.timer, challenges), this.timer);
-		this.admission = new Admission(settings, self, this.table, this.prober, this.incoming, this.timer,
+				new Connector(settings, this.table, this.incoming, this.timer, this.writers, challenges), this.timer);
+		this.admission = new Admission(settings, self, this.table, this.prober, this.incoming, this.timer, this.writers,
 				this.listener, challenges);
 	}
 
@@ -143,6 +152,7 @@ public final class DistributionNode implements LinkLayer {
 		LinkAcceptor acceptor = LinkAcceptor.open(this.settings, this.threads, this.admission::admit);
 		this.acceptor = acceptor;
 		this.callbacks.start();
+		this.writers.prestartCoreThread();
 		this.listener.start(this.threads, "gossip-links-" + this.settings.name());
 		register(advertised(acceptor));
 		acceptor.start();
@@ -366,6 +376,7 @@ public final class DistributionNode implements LinkLayer {
 			this.registrar.close();
 		}
 		this.timer.shutdownNow();
+		this.writers.shutdown();
 		this.callbacks.close();
 		this.processes.reportDropped();
 		this.listener.close();

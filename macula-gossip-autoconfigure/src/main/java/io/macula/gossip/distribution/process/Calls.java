@@ -316,7 +316,7 @@ public final class Calls {
 
 	private void demonitor(Call call, ReferenceTerm reference) {
 		if (call.link().peer().supportsNamedMonitors()) {
-			call.link().sendDeferred(Frames.demonitor(self(), AtomTerm.of(call.name()), reference));
+			call.link().sendControl(Frames.demonitor(self(), AtomTerm.of(call.name()), reference));
 		}
 	}
 

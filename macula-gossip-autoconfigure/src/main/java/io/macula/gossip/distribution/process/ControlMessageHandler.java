@@ -84,8 +84,6 @@ public final class ControlMessageHandler implements LinkReceiver {
 	 */
 	private static final long VALUE_BYTES = 128;
 
-	private static final int MAX_LINKS_WITH_IDLE_WRITERS = 64;
-
 	private final LinkMemory memory;
 
 	private final LinkTable table;
@@ -123,11 +121,6 @@ public final class ControlMessageHandler implements LinkReceiver {
 	@Override
 	public LinkMemory memory() {
 		return this.memory;
-	}
-
-	@Override
-	public boolean keepsIdleWriters() {
-		return this.table.links().size() <= MAX_LINKS_WITH_IDLE_WRITERS;
 	}
 
 	@Override

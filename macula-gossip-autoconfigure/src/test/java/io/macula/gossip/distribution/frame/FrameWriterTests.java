@@ -78,7 +78,7 @@ class FrameWriterTests {
 			this.frames.offer(filled(size));
 			assertThat(writer.claim()).isTrue();
 			assertThat(writer.claim()).as("by a second thread").isFalse();
-			writer.run(() -> true, 0, () -> false);
+			writer.run(() -> true);
 		}
 		assertThat(this.packets.frames()).containsExactly(1, 2);
 	}
@@ -94,7 +94,7 @@ class FrameWriterTests {
 	 */
 	private void write(boolean fragments) throws Exception {
 		FutureTask<Void> task = new FutureTask<>(() -> {
-			new FrameWriter(this.frames, this.packets, 0, fragments).run(() -> true, 0, () -> false);
+			new FrameWriter(this.frames, this.packets, 0, fragments).run(() -> true);
 			return null;
 		});
 		new Thread(task).start();

@@ -29,9 +29,9 @@ class OutgoingFramesTests {
 		OutgoingFrames frames = new OutgoingFrames(2, 100, this.memory.account(), this.control.account());
 		assertThat(frames.offer(new byte[] { 1 })).isTrue();
 		assertThat(frames.offer(new byte[] { 2 })).isTrue();
-		assertThat(frames.poll(0)).containsExactly(1);
-		assertThat(frames.poll(LONG)).containsExactly(2);
-		assertThat(frames.poll(0)).isNull();
+		assertThat(frames.poll()).containsExactly(1);
+		assertThat(frames.poll()).containsExactly(2);
+		assertThat(frames.poll()).isNull();
 	}
 
 	@Test
@@ -40,7 +40,7 @@ class OutgoingFramesTests {
 		assertThat(frames.offer(new byte[1])).isTrue();
 		assertThat(frames.offer(new byte[1])).isTrue();
 		assertThat(frames.offer(new byte[1])).isFalse();
-		frames.poll(0);
+		frames.poll();
 		assertThat(frames.offer(new byte[1])).isTrue();
 	}
 
@@ -49,7 +49,7 @@ class OutgoingFramesTests {
 		assertThat(this.frames.offer(new byte[11])).isFalse();
 		assertThat(this.frames.offer(new byte[10])).isTrue();
 		assertThat(this.frames.offer(new byte[1])).isFalse();
-		byte[] taken = this.frames.poll(0);
+		byte[] taken = this.frames.poll();
 		assertThat(this.frames.offer(new byte[1])).as("it takes memory until it is written").isFalse();
 		this.frames.written(taken);
 		assertThat(this.frames.offer(new byte[10])).isTrue();
@@ -62,10 +62,10 @@ class OutgoingFramesTests {
 		frames.offerState("a", new byte[] { 2 });
 		frames.offerControl(new byte[] { 3 });
 		frames.offerControl(new byte[] { 4 });
-		assertThat(frames.poll(0)).containsExactly(3);
-		assertThat(frames.poll(0)).containsExactly(4);
-		assertThat(frames.poll(0)).containsExactly(2);
-		assertThat(frames.poll(0)).containsExactly(1);
+		assertThat(frames.poll()).containsExactly(3);
+		assertThat(frames.poll()).containsExactly(4);
+		assertThat(frames.poll()).containsExactly(2);
+		assertThat(frames.poll()).containsExactly(1);
 	}
 
 	@Test
@@ -86,7 +86,7 @@ class OutgoingFramesTests {
 		assertThat(frames.offerReply(new byte[] { 9 })).as("one eighth more").isFalse();
 		assertThat(frames.offer(new byte[1])).isFalse();
 		for (byte i = 0; i < 9; i++) {
-			assertThat(frames.poll(0)).containsExactly(i);
+			assertThat(frames.poll()).containsExactly(i);
 		}
 	}
 
@@ -107,9 +107,9 @@ class OutgoingFramesTests {
 		}
 		this.frames.offerState("a", new byte[] { 1 });
 		this.frames.offerState("b", new byte[] { 2 });
-		this.frames.written(this.frames.poll(0));
-		this.frames.written(this.frames.poll(0));
-		assertThat(this.frames.poll(0)).isNull();
+		this.frames.written(this.frames.poll());
+		this.frames.written(this.frames.poll());
+		assertThat(this.frames.poll()).isNull();
 		assertThat(this.frames.offer(new byte[10])).as("all is given back").isTrue();
 	}
 
@@ -117,7 +117,7 @@ class OutgoingFramesTests {
 	void whenThereIsRoomInTimeShouldTakeWhatWaitsForIt() throws Exception {
 		assertThat(this.frames.offer(new byte[10])).isTrue();
 		assertThat(this.frames.offer(new byte[10], 1)).isFalse();
-		byte[] taken = this.frames.poll(0);
+		byte[] taken = this.frames.poll();
 		Thread thread = new Thread(() -> this.frames.written(taken));
 		thread.start();
 		assertThat(this.frames.offer(new byte[10], LONG)).isTrue();
@@ -134,16 +134,14 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenClosedShouldWakeWhoWaitsAndDropTheRest() throws Exception {
-		Thread thread = new Thread(this.frames::close);
-		thread.start();
-		assertThat(this.frames.poll(LONG)).isNull();
-		thread.join();
+	void whenClosedShouldDropItsFramesAndRefuseOthers() throws Exception {
+		this.frames.offer(new byte[1]);
+		this.frames.close();
 		assertThat(this.frames.offer(new byte[1])).isFalse();
 		assertThat(this.frames.offer(new byte[1], LONG)).isFalse();
 		assertThat(this.frames.offerControl(new byte[1])).isFalse();
 		assertThat(this.frames.offerState("a", new byte[1])).isFalse();
-		assertThat(this.frames.poll(LONG)).isNull();
+		assertThat(this.frames.poll()).isNull();
 	}
 
 	@Test
@@ -161,7 +159,7 @@ class OutgoingFramesTests {
 		assertThat(one.offerState("a", new byte[20])).isTrue();
 		assertThat(memory.held()).as("data alone counts").isEqualTo(30 + 3 * FRAME);
 		for (int frame = 0; frame < 3; frame++) {
-			one.written(one.poll(0));
+			one.written(one.poll());
 		}
 		assertThat(memory.held()).isEqualTo(20 + 2 * FRAME);
 		other.close();
@@ -196,12 +194,12 @@ class OutgoingFramesTests {
 		for (int i = 0; i < 1000; i++) {
 			writer.replyToTick();
 		}
-		assertThat(frames.poll(0)).isEmpty();
-		assertThat(frames.poll(0)).isNull();
+		assertThat(frames.poll()).isEmpty();
+		assertThat(frames.poll()).isNull();
 		frames.offer(new byte[] { 1 });
 		writer.replyToTick();
-		assertThat(frames.poll(0)).as("what waits is sign of life enough").containsExactly(1);
-		assertThat(frames.poll(0)).isNull();
+		assertThat(frames.poll()).as("what waits is sign of life enough").containsExactly(1);
+		assertThat(frames.poll()).isNull();
 	}
 
 	@Test
@@ -225,7 +223,7 @@ class OutgoingFramesTests {
 		assertThat(held).isBetween(1024 * 1000L + links * 16 * 1024L, 1024 * 1024L + links * 16 * 1024L);
 		assertThat(this.memory.held()).as("data has its own").isZero();
 		for (int i = 0; i < 16; i++) {
-			last.written(last.poll(0));
+			last.written(last.poll());
 		}
 		assertThat(control(last, new byte[1024 - FRAME])).as("all is given back").isEqualTo(16);
 	}
@@ -237,7 +235,7 @@ class OutgoingFramesTests {
 		int most = control(one, new byte[1024 - FRAME]);
 		assertThat(most).as("what it holds counts twice").isEqualTo(1024 + 16);
 		assertThat(control.held()).isEqualTo(1024 * 1024);
-		byte[] taken = one.poll(0);
+		byte[] taken = one.poll();
 		one.close();
 		assertThat(control.held()).isZero();
 		one.written(taken);

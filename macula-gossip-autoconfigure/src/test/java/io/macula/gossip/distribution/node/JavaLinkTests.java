@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.testing.Loopback;
@@ -238,6 +239,24 @@ class JavaLinkTests {
 			b.close();
 			assertThat(waiting.isEnded()).isTrue();
 			Awaitility.await("no thread is left").until(() -> threads().isEmpty());
+		}
+	}
+
+	@Test
+	void whenIdleShouldKeepAReaderPerLinkAndOneWriterInAll() throws Exception {
+		try (TestNode a = start("idle-a"); TestNode b = start("idle-b"); TestNode c = start("idle-c")) {
+			for (TestNode other : List.of(b, c)) {
+				other.node().register("echo", Message::body);
+				a.connect(other.name().value());
+				assertThat(a.next()).startsWith("up ");
+				assertThat(a.node().call(other.name(), "echo", Term.of(1), Duration.ofSeconds(10)).get())
+					.isEqualTo(Term.of(1));
+			}
+			Awaitility.await()
+				.atMost(Duration.ofSeconds(30))
+				.untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet()).extracting(Thread::getName)
+					.containsOnlyOnce("gossip-link-" + b.name(), "gossip-link-" + c.name(),
+							"gossip-writer-" + a.name()));
 		}
 	}
 

@@ -71,7 +71,7 @@ class MemoryShortageTests {
 		});
 		this.table.claim(link, new IncomingHandshake(PEER));
 		this.table.reportUp(link);
-		link.start(new LinkThreads(Thread::new));
+		link.start(new LinkThreads(Thread::new), Runnable::run);
 		assertThat(this.events.next()).isEqualTo("up a@host hidden");
 		assertThat(this.events.next()).startsWith("down a@host: ");
 	}
