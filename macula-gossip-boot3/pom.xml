@@ -65,6 +65,11 @@
 							</compilerArgs>
 							<annotationProcessorPaths>
 								<path>
+									<groupId>org.springframework.boot</groupId>
+									<artifactId>spring-boot-autoconfigure-processor</artifactId>
+									<version>${spring-boot.version}</version>
+								</path>
+								<path>
 									<groupId>com.google.errorprone</groupId>
 									<artifactId>error_prone_core</artifactId>
 									<version>${error-prone.version}</version>
