@@ -2,6 +2,7 @@ package io.macula.gossip.leader;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.Internal;
@@ -20,6 +21,8 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -72,12 +75,31 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 		try {
 			// Looking at every method of Spring Boot's beans would slow down start-up
 			return !type.getName().startsWith("org.springframework.boot.")
-					&& !type.getName().startsWith("org.springframework.web.") && super.isEligible(type);
+					&& !type.getName().startsWith("org.springframework.web.") && mayHaveJobs(type)
+					&& super.isEligible(type);
 		}
 		catch (IllegalStateException | NoClassDefFoundError ex) {
 			// Its methods refer to an optional dependency that is absent
 			return false;
 		}
+	}
+
+	/**
+	 * Rule out most classes cheaply. The pointcut would search the whole type hierarchy
+	 * for each method.
+	 */
+	private static boolean mayHaveJobs(Class<?> type) {
+		if (!AnnotationUtils.isCandidateClass(type, LeaderOnly.class)) {
+			return false;
+		}
+		for (Method method : type.getDeclaredMethods()) {
+			if (method.getDeclaredAnnotations().length > 0
+					&& MergedAnnotations.from(method).isPresent(LeaderOnly.class)) {
+				return true;
+			}
+		}
+		return Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+			.anyMatch(LeaderOnlyPostProcessor::mayHaveJobs);
 	}
 
 	@Override
