@@ -17,6 +17,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -31,12 +32,13 @@ import org.springframework.context.annotation.Lazy;
  * Erlang and Elixir functions.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
-@ConditionalOnSingleCandidate(GossipClusterService.class)
+@ConditionalOnBean(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
 public final class GossipBeamAutoConfiguration {
 
 	@Bean
 	@Lazy
+	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@ConditionalOnMissingBean
 	ErlangRpc gossipErlangRpc(GossipClusterService cluster, ObjectProvider<GossipMessageConverter> converter) {
 		return new GossipErlangRpc(cluster, converter.getIfUnique());
@@ -44,6 +46,7 @@ public final class GossipBeamAutoConfiguration {
 
 	@Bean
 	@ConditionalOnProperty("macula.gossip.phoenix.pubsub")
+	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@ConditionalOnMissingBean(PhoenixPubSub.class)
 	GossipPhoenixPubSub gossipPhoenixPubSub(GossipClusterService cluster, GossipProperties properties,
 			ObjectProvider<GossipMessageConverter> converter) {

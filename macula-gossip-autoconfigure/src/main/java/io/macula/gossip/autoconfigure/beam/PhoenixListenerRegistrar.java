@@ -3,6 +3,7 @@ package io.macula.gossip.autoconfigure.beam;
 import java.lang.reflect.Method;
 import java.util.Objects;
 
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.scan.AnnotatedMethods;
 import io.macula.gossip.beam.GossipPhoenixPubSub;
 import io.macula.gossip.beam.PhoenixListener;
@@ -12,15 +13,18 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Subscribes the {@link PhoenixListener} methods, or warns if no PubSub is configured.
+ * Subscribes the {@link PhoenixListener} methods, and warns about those that it cannot.
  */
-class PhoenixListenerRegistrar implements SmartInitializingSingleton {
+class PhoenixListenerRegistrar implements SmartInitializingSingleton, ApplicationListener<ContextRefreshedEvent> {
 
 	private static final Log logger = LogFactory.getLog(PhoenixListener.class);
 
@@ -39,11 +43,32 @@ class PhoenixListenerRegistrar implements SmartInitializingSingleton {
 				subscribe(pubSub, found);
 			}
 			else {
-				logger.warn(
-						"The @PhoenixListener '%s' of the bean '%s' receives nothing. Set macula.gossip.phoenix.pubsub, for example to MyApp.PubSub."
-							.formatted(found.method().getName(), found.bean()));
+				warn(found, missingPubSubAdvice());
 			}
 		}
+	}
+
+	/**
+	 * A child context's refresh is also published in its parent.
+	 */
+	@Override
+	public void onApplicationEvent(ContextRefreshedEvent event) {
+		if (event.getApplicationContext() instanceof ConfigurableApplicationContext child
+				&& child.getBeanNamesForType(PhoenixListenerRegistrar.class, false, false).length == 0) {
+			new AnnotatedMethods(child.getBeanFactory()).with(PhoenixListener.class)
+				.forEach((found) -> warn(found, "It is in a child context; move the bean to the parent context."));
+		}
+	}
+
+	private String missingPubSubAdvice() {
+		return (this.beans.getBeanProvider(GossipClusterService.class).getIfUnique() != null)
+				? "Set macula.gossip.phoenix.pubsub, for example to MyApp.PubSub."
+				: "Mark one GossipClusterService bean as @Primary, and set macula.gossip.phoenix.pubsub.";
+	}
+
+	private static void warn(AnnotatedMethods.Found<PhoenixListener> found, String advice) {
+		logger.warn("The @PhoenixListener '%s' of the bean '%s' receives nothing. %s"
+			.formatted(found.method().getName(), found.bean(), advice));
 	}
 
 	private void subscribe(GossipPhoenixPubSub pubSub, AnnotatedMethods.Found<PhoenixListener> found) {
