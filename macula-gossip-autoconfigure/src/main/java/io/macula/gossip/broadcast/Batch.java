@@ -3,8 +3,8 @@ package io.macula.gossip.broadcast;
 import java.util.List;
 
 /**
- * The items of one call. A sender numbers its items for each destination, so the receiver
- * can count the gaps.
+ * The items of one message. A sender numbers its items for each destination, so the
+ * receiver can count the gaps.
  *
  * @param stream identifies the numbering; 0 if the sender does not number its items
  * @param confirmed the highest number that the destination has confirmed, which a

@@ -18,20 +18,31 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Writes and reads batches. A batch is a map with the binary keys {@code stream},
- * {@code confirmed}, {@code last} and {@code events}. Between JVM nodes an event is
- * <code>{Sequence, Name, Payload, Headers}</code>, and the response is
- * <code>#{accepted => Count}</code>. For BEAM nodes an event is a map with {@code name}
- * and {@code data}, and any response accepts all.
+ * Writes and reads batches. A packed batch is
+ * <code>{batch, Stream, Confirmed, First, Last, [Item]}</code>. Nodes that do not take it
+ * get a map with the binary keys {@code stream}, {@code confirmed}, {@code last} and
+ * {@code events}. There, an event is <code>{Sequence, Name, Payload, Headers}</code> for
+ * JVM nodes, and a map with {@code name} and {@code data} for BEAM nodes.
+ *
+ * @see PackedItem
+ * @see Confirmation
  */
 public final class BatchFormat {
 
-	private static final AtomTerm ACCEPTED = AtomTerm.of("accepted");
+	private static final AtomTerm PACKED = AtomTerm.of("batch");
 
 	private final @Nullable GossipMessageConverter converter;
 
 	public BatchFormat(@Nullable GossipMessageConverter converter) {
 		this.converter = converter;
+	}
+
+	Term write(PackedBatch batch, ReceiverKind kind) {
+		if (kind != ReceiverKind.STREAMING) {
+			return write(batch.unpack(), kind == ReceiverKind.OLDER_JVM);
+		}
+		return TupleTerm.of(PACKED, IntegerTerm.of(batch.stream()), IntegerTerm.of(batch.confirmed()),
+				IntegerTerm.of(batch.first()), IntegerTerm.of(batch.last()), ListTerm.of(batch.items()));
 	}
 
 	public Term write(Batch batch, boolean forJvm) {
@@ -52,6 +63,12 @@ public final class BatchFormat {
 	 * @throws RuntimeException if the term is neither
 	 */
 	Batch read(@Nullable Term term) {
+		if (term instanceof TupleTerm tuple && tuple.size() >= 6 && tuple.get(0).equals(PACKED)
+				&& tuple.get(5) instanceof ListTerm items) {
+			return new PackedBatch(number(tuple.get(1)), number(tuple.get(2)), number(tuple.get(3)),
+					number(tuple.get(4)), items.elements().stream().map(BatchFormat::binary).toList())
+				.unpack();
+		}
 		if (!(term instanceof MapTerm map)) {
 			throw new IllegalArgumentException("the message is not a map");
 		}
@@ -64,8 +81,15 @@ public final class BatchFormat {
 	 * Read a batch if that needs no JSON converter, which may run the application's code.
 	 */
 	@Nullable Batch readFromJvm(@Nullable Term term) {
-		return (term instanceof MapTerm map && get(map, "events") instanceof ListTerm list
-				&& list.elements().stream().allMatch(TupleTerm.class::isInstance)) ? read(term) : null;
+		return (term instanceof TupleTerm || (term instanceof MapTerm map && get(map, "events") instanceof ListTerm list
+				&& list.elements().stream().allMatch(TupleTerm.class::isInstance))) ? read(term) : null;
+	}
+
+	private static BinaryTerm binary(Term term) {
+		if (term instanceof BinaryTerm binary) {
+			return binary;
+		}
+		throw new IllegalArgumentException("a packed event is not a binary");
 	}
 
 	private Batch.Entry entry(Term term) {
@@ -80,15 +104,11 @@ public final class BatchFormat {
 		throw new IllegalArgumentException("an event needs a 'name', and a map as its 'data'");
 	}
 
-	public static Term response(int accepted) {
-		return MapTerm.of(ACCEPTED, IntegerTerm.of(accepted));
-	}
-
 	/**
-	 * Return how many items a JVM node accepted, or -1 if the response is a BEAM node's.
+	 * Return the response of a node that takes a call for each batch.
 	 */
-	static long accepted(@Nullable Term response) {
-		return (response instanceof MapTerm map && map.get(ACCEPTED) instanceof IntegerTerm count) ? number(count) : -1;
+	public static Term response(int accepted) {
+		return Confirmation.write(accepted);
 	}
 
 	private GossipMessageConverter converter() {
@@ -110,7 +130,7 @@ public final class BatchFormat {
 		return (value != null) ? value : map.get(AtomTerm.of(key));
 	}
 
-	private static long number(@Nullable Term term) {
+	static long number(@Nullable Term term) {
 		return (term instanceof IntegerTerm number && number.isLong()) ? Math.max(0, number.longValue()) : 0;
 	}
 

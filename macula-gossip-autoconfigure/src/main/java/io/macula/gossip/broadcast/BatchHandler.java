@@ -5,6 +5,7 @@ import java.util.function.BooleanSupplier;
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.InlineMessageHandler;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
@@ -50,37 +51,45 @@ final class BatchHandler implements InlineMessageHandler {
 			return null;
 		}
 		return (batch != null && this.inbox.tryAccept(message.node(), batch))
-				? BatchFormat.response(batch.entries().size()) : null;
+				? confirmation(message, batch, batch.entries().size()) : null;
 	}
 
 	@Override
 	public Object handle(GossipMessage message) throws InterruptedException {
-		return BatchFormat.response(receive(message));
+		Batch batch = read(message);
+		if (batch == null) {
+			return Confirmation.write(0);
+		}
+		// The sender reports refused items as unreachable; no listener would get them
+		return confirmation(message, batch,
+				this.refusing.getAsBoolean() ? 0 : this.inbox.accept(message.node(), batch));
 	}
 
-	private int receive(GossipMessage message) throws InterruptedException {
+	private Term confirmation(GossipMessage message, Batch batch, int accepted) {
+		if (!message.call()) {
+			return AtomTerm.TRUE;
+		}
+		return (batch.stream() != 0) ? Confirmation.write(accepted, this.inbox.received(message.node(), batch))
+				: Confirmation.write(accepted);
+	}
+
+	private @Nullable Batch read(GossipMessage message) {
 		NodeName sender = message.node();
 		if (!this.trust.includes(sender)) {
 			this.statistics.discarded(Statistics.Result.REFUSED, sender.value(),
 					"Refusing the %s of %s, because the cluster is open and the node is not on this machine. Set macula.gossip.secret on every node."
 						.formatted(this.channel.label(), sender));
-			return 0;
+			return null;
 		}
-		if (this.refusing.getAsBoolean()) {
-			// The sender reports them as unreachable, because no listener would get them
-			return 0;
-		}
-		Batch batch;
 		try {
-			batch = this.format.read(message.body(Term.class));
+			return this.format.read(message.body(Term.class));
 		}
 		catch (RuntimeException ex) {
 			this.statistics.discarded(Statistics.Result.UNREADABLE, sender.value(),
 					"Ignoring a message from %s to '%s': %s".formatted(sender, this.channel.process(),
 							Statistics.quote(ex.getMessage())));
-			return 0;
+			return null;
 		}
-		return this.inbox.accept(sender, batch);
 	}
 
 }

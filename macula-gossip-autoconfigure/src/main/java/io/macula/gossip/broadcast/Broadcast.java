@@ -3,6 +3,7 @@ package io.macula.gossip.broadcast;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -60,6 +61,10 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 
 	private final ThreadPoolExecutor thread;
 
+	private final OwnedThreads timerThreads = new OwnedThreads();
+
+	private final ScheduledThreadPoolExecutor timer;
+
 	private volatile @Nullable Receiver receiver;
 
 	private volatile @Nullable Inbox inbox;
@@ -76,8 +81,12 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 		this.channel = channel;
 		this.maxPayloadBytes = (int) Math.min(MAX_PAYLOAD_BYTES, maxMessageSize.toBytes() - ENVELOPE_BYTES);
 		this.format = new BatchFormat(converter);
-		this.destinations = new Destinations(cluster, (node) -> new Outbox(node, cluster.getMessenger(),
-				channel.process(), this.format, () -> Outbox.window(cluster.getTrustedNodes().size())),
+		this.timer = new ScheduledThreadPoolExecutor(1,
+				this.timerThreads.daemons("gossip-broadcast-" + channel.label() + "-timer-"));
+		this.timer.setKeepAliveTime(1, TimeUnit.MINUTES);
+		this.timer.allowCoreThreadTimeOut(true);
+		BatchSender sender = new BatchSender(cluster, channel.process(), this.format);
+		this.destinations = new Destinations(cluster, (node) -> new Outbox(node, sender, this.timer, System::nanoTime),
 				channel == Channel.CACHES);
 		this.trust = new SenderTrust(cluster);
 		this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(),
@@ -110,7 +119,7 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 		checkSize(item);
 		this.statistics.count(Statistics.Result.PUBLISHED, 1);
 		Receipt receipt = new Receipt(this.statistics);
-		this.destinations.offer(item, audience, receipt).forEach(Outbox::send);
+		this.destinations.offer(PackedItem.of(item), audience, receipt).forEach(Outbox::send);
 		CompletableFuture<Receipt> result = receipt.seal();
 		GossipStatus.Lifecycle lifecycle = lifecycle();
 		if (lifecycle == GossipStatus.Lifecycle.STOPPED) {
@@ -127,6 +136,14 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 						.formatted(describe(item)));
 		}
 		return result;
+	}
+
+	/**
+	 * Ask the other nodes to confirm what was sent, because somebody waits for an
+	 * outcome. Otherwise that happens within 10 ms. Does not block.
+	 */
+	public void confirmSoon() {
+		this.destinations.connected().forEach(Outbox::confirmSoon);
 	}
 
 	private GossipStatus.Lifecycle lifecycle() {
@@ -297,6 +314,9 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 							.formatted(dropped, (this.channel == Channel.BUS) ? "bus events" : "events"));
 			}
 		}
+		// Scheduled sends still run, so that every item gets an outcome
+		this.timer.shutdown();
+		this.timerThreads.awaitEnd();
 		this.threads.shutDown(this.thread);
 	}
 

@@ -49,7 +49,7 @@ final class Destinations {
 	 * Queue an item for its audience.
 	 * @return the outboxes that have something to send
 	 */
-	synchronized List<Outbox> offer(Item item, Audience audience, Receipt receipt) {
+	synchronized List<Outbox> offer(PackedItem item, Audience audience, Receipt receipt) {
 		update();
 		this.published.merge(audience, 1L, Long::sum);
 		List<Outbox> offered = new ArrayList<>(this.connected.size());

@@ -1,5 +1,6 @@
 package io.macula.gossip.broadcast;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -12,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.etf.ListTerm;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,7 @@ final class Inbox {
 
 	private static final int MAX_SENDERS = 4096;
 
-	private static final long ROOM_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+	static final Duration ROOM_TIMEOUT = Duration.ofSeconds(1);
 
 	private final Receiver receiver;
 
@@ -69,7 +71,7 @@ final class Inbox {
 	 */
 	synchronized int accept(NodeName node, Batch batch) throws InterruptedException {
 		Sender sender = sender(node, batch);
-		long deadline = System.nanoTime() + ROOM_TIMEOUT_NANOS;
+		long deadline = System.nanoTime() + ROOM_TIMEOUT.toNanos();
 		int accepted = 0;
 		for (Batch.Entry entry : batch.entries()) {
 			Item item = entry.item();
@@ -101,6 +103,7 @@ final class Inbox {
 		if (sender.stream != 0) {
 			missed(node, sender, entry.sequence() - sender.last - 1);
 			sender.last = Math.max(sender.last, entry.sequence());
+			sender.received.add(entry.sequence(), entry.sequence());
 		}
 		sender.gap = null;
 		add(entry.item().size(), () -> this.receiver.received(node, entry.item()));
@@ -109,7 +112,15 @@ final class Inbox {
 	private void finish(NodeName node, Sender sender, Batch batch, int accepted) {
 		missed(node, sender, batch.last() - sender.last);
 		sender.last = Math.max(sender.last, batch.last());
+		sender.received.removeUpTo(batch.confirmed());
 		this.statistics.count(Statistics.Result.RECEIVED, accepted);
+	}
+
+	/**
+	 * Return the numbers that were queued of a batch and those before it.
+	 */
+	synchronized ListTerm received(NodeName node, Batch batch) {
+		return sender(node, batch).received.toTerm();
 	}
 
 	/**
@@ -231,6 +242,8 @@ final class Inbox {
 	private static final class Sender {
 
 		private final long stream;
+
+		private final SequenceRanges received = new SequenceRanges();
 
 		private long last;
 

@@ -1,111 +1,93 @@
 package io.macula.gossip.broadcast;
 
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
 import io.macula.gossip.CallException;
-import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.etf.BinaryTerm;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The items that wait for one node. A few calls are in flight at a time, and what is
- * published meanwhile forms the next batch, so a burst cannot overflow the node's
- * mailbox. Thread-safe.
+ * Numbers the items for one node, sends them in batches as its {@link SendWindow} allows,
+ * and records their outcomes. Thread-safe.
  */
 final class Outbox {
 
 	static final int MAX_BYTES = 8 * 1024 * 1024;
 
-	/**
-	 * Fits the smallest {@code max-message-size}.
-	 */
-	private static final int BATCH_BYTES = 60 * 1024;
-
-	private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-	private static final int MAX_WINDOW = 4;
-
-	/**
-	 * How many batches all senders may have in flight to one node: half of its mailbox.
-	 */
-	private static final int SHARED_WINDOW = 500;
-
-	private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
-
 	private final NodeName node;
 
-	private final GossipMessenger messenger;
+	private final BatchSender sender;
 
-	private final String process;
+	private final ScheduledExecutorService timer;
 
-	private final BatchFormat format;
+	private final LongSupplier clock;
 
-	private final IntSupplier window;
+	private final SendWindow window;
 
 	private final long stream = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
 
 	private final Deque<Waiting> queue = new ArrayDeque<>();
 
-	private int bytes;
+	private final Deque<Sent> unconfirmed = new ArrayDeque<>();
+
+	private ReceiverKind kind = ReceiverKind.UNKNOWN;
+
+	private int queuedBytes;
 
 	private long last;
 
 	private long confirmed;
 
 	/**
-	 * The highest number that a confirmed or pending batch covers.
+	 * The highest number that a confirmed or pending call covers.
 	 */
 	private long covered;
 
-	private int inFlight;
+	/**
+	 * Whether somebody waits for the outcome of an item that no call covers yet.
+	 */
+	private boolean awaited;
 
 	/**
-	 * Whether a thread is making calls. Only one does, which keeps the batches in order.
+	 * Whether a thread is sending. Only one does, which keeps the batches in order.
 	 */
 	private boolean sending;
 
 	/**
-	 * Whether the node is a JVM node; {@code null} until it has responded to an empty
-	 * batch.
+	 * When the timer next calls {@link #send()}, if it will.
 	 */
-	private @Nullable Boolean jvm;
+	private @Nullable Long wakeUpAt;
 
-	Outbox(NodeName node, GossipMessenger messenger, String process, BatchFormat format, IntSupplier window) {
-		this.window = window;
+	Outbox(NodeName node, BatchSender sender, ScheduledExecutorService timer, LongSupplier clock) {
 		this.node = node;
-		this.messenger = messenger;
-		this.process = process;
-		this.format = format;
-	}
-
-	/**
-	 * Return how many calls may be in flight to each node of a cluster.
-	 */
-	static int window(int nodes) {
-		return Math.max(1, Math.min(MAX_WINDOW, SHARED_WINDOW / Math.max(1, nodes)));
+		this.sender = sender;
+		this.timer = timer;
+		this.clock = clock;
+		this.window = new SendWindow(sender::clusterSize, clock.getAsLong());
 	}
 
 	/**
 	 * Queue an item.
 	 * @return {@code false} if the queue is full, in which case the item counts as missed
 	 */
-	synchronized boolean offer(Item item, Receipt receipt) {
+	synchronized boolean offer(PackedItem item, Receipt receipt) {
 		this.last++;
-		if (this.bytes + item.size() > MAX_BYTES) {
+		if (this.queuedBytes + item.size() > MAX_BYTES) {
 			return false;
 		}
-		this.bytes += item.size();
-		this.queue.add(new Waiting(new Batch.Entry(this.last, item), receipt));
+		this.queuedBytes += item.size();
+		this.queue.add(new Waiting(this.last, item, receipt));
 		return true;
 	}
 
@@ -114,28 +96,40 @@ final class Outbox {
 	 */
 	synchronized void connected(long missed) {
 		this.last += missed;
-		this.jvm = null;
+		this.kind = ReceiverKind.UNKNOWN;
 	}
 
 	/**
-	 * Send as many batches as the window allows. An empty one reports a gap at the end.
+	 * Have the items so far confirmed as soon as possible.
+	 */
+	void confirmSoon() {
+		synchronized (this) {
+			this.awaited = this.covered < this.last;
+		}
+		send();
+	}
+
+	/**
+	 * Send the batches that are due, and schedule the rest. An empty one reports a gap at
+	 * the end, or asks for a confirmation.
 	 */
 	void send() {
+		Transmission next;
 		synchronized (this) {
-			if (this.sending || !canSend()) {
-				return;
-			}
-			this.sending = true;
+			next = this.sending ? null : next();
+		}
+		if (next == null) {
+			return;
 		}
 		List<Runnable> outcomes = new ArrayList<>(1);
-		boolean more = true;
 		try {
-			while (more) {
-				more = sendNext(outcomes);
+			while (next != null) {
+				transmit(next, outcomes);
+				next = next();
 			}
 		}
 		finally {
-			if (more) {
+			if (next != null) {
 				synchronized (this) {
 					this.sending = false;
 				}
@@ -145,102 +139,132 @@ final class Outbox {
 		}
 	}
 
-	private boolean canSend() {
-		return (this.covered < this.last || !this.queue.isEmpty()) && (this.inFlight == 0 || mayPipeline());
-	}
-
-	/**
-	 * As in Nagle's algorithm, only a full batch follows an unconfirmed one. Small ones
-	 * would cost the publisher a call each.
-	 */
-	private boolean mayPipeline() {
-		return this.bytes >= BATCH_BYTES && Boolean.TRUE.equals(this.jvm) && this.inFlight < this.window.getAsInt();
-	}
-
-	private boolean sendNext(List<Runnable> outcomes) {
-		List<Waiting> sent = new ArrayList<>();
-		Batch batch;
-		boolean forJvm;
-		synchronized (this) {
-			this.sending = canSend();
-			if (!this.sending) {
-				return false;
-			}
-			forJvm = Boolean.TRUE.equals(this.jvm);
-			batch = take(sent);
-			this.covered = batch.last();
-			this.inFlight++;
+	private void transmit(Transmission transmission, List<Runnable> outcomes) {
+		PackedBatch batch = transmission.batch();
+		if (transmission.confirms() == 0) {
+			this.sender.send(this.node, batch);
+			return;
 		}
-		CompletableFuture<@Nullable Term> call = call(batch, forJvm);
-		Thread caller = Thread.currentThread();
+		CompletableFuture<@Nullable Term> call = this.sender.call(this.node, transmission.kind(), batch,
+				transmission.confirms());
 		outcomes.add(() -> call.whenComplete((response, failure) -> {
-			// The caller may be a publisher, which must not wait
-			if (failure == null && Thread.currentThread() != caller && isInBurst(batch)) {
-				LockSupport.parkNanos(LINGER_NANOS);
-			}
-			completed(batch, sent, response, failure);
-		}));
-		return true;
-	}
-
-	/**
-	 * Return whether items keep arriving, but too few to fill a batch. A fast receiver
-	 * would then cause a call for every few items, so the next batch is given time to
-	 * grow.
-	 */
-	private synchronized boolean isInBurst(Batch confirmed) {
-		return this.inFlight == 1 && this.bytes < BATCH_BYTES && this.queue.size() + confirmed.entries().size() > 2;
-	}
-
-	private CompletableFuture<@Nullable Term> call(Batch batch, boolean forJvm) {
-		try {
-			return this.messenger.call(this.node, this.process, this.format.write(batch, forJvm), Term.class, TIMEOUT);
-		}
-		catch (RuntimeException ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
-	}
-
-	private Batch take(List<Waiting> sent) {
-		List<Batch.Entry> entries = new ArrayList<>();
-		int size = 0;
-		while (this.jvm != null && !this.queue.isEmpty()
-				&& (size == 0 || size + this.queue.element().size() <= BATCH_BYTES)) {
-			Waiting next = this.queue.remove();
-			size += next.size();
-			sent.add(next);
-			entries.add(next.entry());
-		}
-		this.bytes -= size;
-		return new Batch(this.stream, this.confirmed,
-				this.queue.isEmpty() ? this.last : this.queue.element().entry().sequence() - 1, entries);
-	}
-
-	private void completed(Batch batch, List<Waiting> sent, @Nullable Term response, @Nullable Throwable failure) {
-		long accepted = (failure != null) ? 0 : BatchFormat.accepted(response);
-		synchronized (this) {
-			this.inFlight--;
 			if (failure == null) {
-				this.confirmed = Math.max(this.confirmed, batch.last());
-				this.jvm = accepted >= 0;
+				confirmed(batch.last(), Confirmation.read(response, batch));
 			}
 			else {
-				this.jvm = null;
-				this.covered = this.confirmed;
-				sent.addAll(this.queue);
-				this.queue.clear();
-				this.bytes = 0;
+				failed(failure);
+			}
+		}));
+	}
+
+	/**
+	 * Take the batch that is due, which makes the caller the sending thread until none
+	 * is.
+	 */
+	private synchronized @Nullable Transmission next() {
+		this.sending = false;
+		long now = this.clock.getAsLong();
+		boolean streaming = this.kind == ReceiverKind.STREAMING;
+		long untilCall = (this.covered < this.last || !this.queue.isEmpty())
+				? this.window.untilCall(this.queuedBytes, this.awaited || !streaming, now) : SendWindow.NEVER;
+		long delay = Math.min(untilCall, streaming ? this.window.untilSend(this.queuedBytes, now) : SendWindow.NEVER);
+		// Without a timer, what would be due later is due now
+		if (delay == SendWindow.NEVER || (delay > 0 && wakeUpAfter(delay, now))) {
+			return null;
+		}
+		boolean call = untilCall <= Math.max(0, delay);
+		int bytesBefore = this.queuedBytes;
+		PackedBatch batch = takeBatch();
+		this.window.sent(bytesBefore - this.queuedBytes, call, now);
+		if (call) {
+			this.covered = batch.last();
+			this.awaited &= this.covered < this.last;
+		}
+		Transmission transmission = new Transmission(batch, this.kind, call ? this.window.unconfirmed() : 0);
+		this.sending = true;
+		return transmission;
+	}
+
+	/**
+	 * Make sure that {@link #send()} is called within a time.
+	 * @return {@code false} if the timer has been shut down
+	 */
+	private boolean wakeUpAfter(long delay, long now) {
+		if (this.wakeUpAt != null && this.wakeUpAt - now <= delay) {
+			return true;
+		}
+		try {
+			this.timer.schedule(this::wakeUp, delay, TimeUnit.NANOSECONDS);
+			this.wakeUpAt = now + delay;
+			return true;
+		}
+		catch (RejectedExecutionException ex) {
+			return false;
+		}
+	}
+
+	private void wakeUp() {
+		synchronized (this) {
+			// A wake-up that an earlier one has replaced must not cause a duplicate
+			if (this.wakeUpAt != null && this.clock.getAsLong() - this.wakeUpAt >= 0) {
+				this.wakeUpAt = null;
+			}
+		}
+		send();
+	}
+
+	private PackedBatch takeBatch() {
+		long first = firstUnsent();
+		List<BinaryTerm> items = new ArrayList<>();
+		int size = 0;
+		while (this.kind != ReceiverKind.UNKNOWN && !this.queue.isEmpty() && firstUnsent() == first + items.size()
+				&& (size == 0 || size + this.queue.element().item().size() <= SendWindow.BATCH_BYTES)) {
+			Waiting next = this.queue.remove();
+			size += next.item().size();
+			items.add(next.item().binary());
+			this.unconfirmed.add(new Sent(next.sequence(), next.receipt()));
+		}
+		this.queuedBytes -= size;
+		return new PackedBatch(this.stream, this.confirmed, first, firstUnsent() - 1, items);
+	}
+
+	private long firstUnsent() {
+		return this.queue.isEmpty() ? this.last + 1 : this.queue.element().sequence();
+	}
+
+	private void confirmed(long upTo, Confirmation confirmation) {
+		List<Sent> ended = new ArrayList<>();
+		synchronized (this) {
+			this.window.confirmed();
+			this.confirmed = upTo;
+			this.kind = confirmation.kind();
+			while (!this.unconfirmed.isEmpty() && this.unconfirmed.element().sequence() <= upTo) {
+				ended.add(this.unconfirmed.remove());
 			}
 			notifyAll();
 		}
+		send();
+		ended.forEach((item) -> item.receipt().record(this.node, confirmation.received().contains(item.sequence())));
+	}
+
+	private void failed(Throwable failure) {
+		List<Receipt> ended = new ArrayList<>();
+		synchronized (this) {
+			this.window.failed();
+			this.covered = this.confirmed;
+			this.kind = ReceiverKind.UNKNOWN;
+			this.unconfirmed.forEach((item) -> ended.add(item.receipt()));
+			this.unconfirmed.clear();
+			this.queue.forEach((item) -> ended.add(item.receipt()));
+			this.queue.clear();
+			this.queuedBytes = 0;
+			notifyAll();
+		}
 		// Other failures would repeat at once; the next item or link reports their gap
-		if (failure == null
-				|| (failure instanceof CallException call && call.getReason() == CallException.Reason.TIMED_OUT)) {
+		if (failure instanceof CallException call && call.getReason() == CallException.Reason.TIMED_OUT) {
 			send();
 		}
-		for (int i = 0; i < sent.size(); i++) {
-			sent.get(i).receipt().record(this.node, accepted < 0 || i < accepted);
-		}
+		ended.forEach((receipt) -> receipt.record(this.node, false));
 	}
 
 	NodeName node() {
@@ -252,18 +276,30 @@ final class Outbox {
 	 * @return whether that happened in time
 	 */
 	synchronized boolean awaitEmpty(long deadline) throws InterruptedException {
-		while ((this.inFlight > 0 || !this.queue.isEmpty()) && deadline - System.nanoTime() > 0) {
+		while (!isEmpty() && deadline - System.nanoTime() > 0) {
 			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
 		}
-		return this.inFlight == 0 && this.queue.isEmpty();
+		return isEmpty();
 	}
 
-	private record Waiting(Batch.Entry entry, Receipt receipt) {
+	private boolean isEmpty() {
+		return !this.window.isCalling() && this.unconfirmed.isEmpty() && this.queue.isEmpty();
+	}
 
-		int size() {
-			return this.entry.item().size();
-		}
+	private record Waiting(long sequence, PackedItem item, Receipt receipt) {
+	}
 
+	private record Sent(long sequence, Receipt receipt) {
+	}
+
+	/**
+	 * A batch that is about to be sent.
+	 *
+	 * @param batch the batch
+	 * @param kind the format that the node takes
+	 * @param confirms how many batches its response confirms; 0 for a plain message
+	 */
+	private record Transmission(PackedBatch batch, ReceiverKind kind, int confirms) {
 	}
 
 }

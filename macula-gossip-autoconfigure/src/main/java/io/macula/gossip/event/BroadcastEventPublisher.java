@@ -129,18 +129,18 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 
 	private CompletableFuture<PublishResult> sendAfterCommit(Object event, Audience audience) {
 		Item item = serialize(event);
-		CompletableFuture<PublishResult> result = new CompletableFuture<>();
+		PublishFuture result = new PublishFuture(this.broadcast::confirmSoon);
 		Transactions.afterCommit(() -> send(event, item, audience, result), () -> result.cancel(false));
 		return result;
 	}
 
 	private CompletableFuture<PublishResult> send(Object event, Item item, Audience audience) {
-		CompletableFuture<PublishResult> result = new CompletableFuture<>();
+		PublishFuture result = new PublishFuture(this.broadcast::confirmSoon);
 		send(event, item, audience, result);
 		return result;
 	}
 
-	private void send(Object event, Item item, Audience audience, CompletableFuture<PublishResult> result) {
+	private void send(Object event, Item item, Audience audience, PublishFuture result) {
 		EventObservations.run(this.observations.publishing(item.name(), item.headers()), () -> {
 			this.recorder.accept(event);
 			this.broadcast.send(item, audience).whenComplete((receipt, failure) -> {
@@ -151,6 +151,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 					result.complete(new PublishResult(receipt.delivered(), receipt.unreachable()));
 				}
 			});
+			result.sent();
 			if (audience.includes(this.application)) {
 				publishLocally(event, item);
 			}

@@ -2,102 +2,197 @@ package io.macula.gossip.broadcast;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.macula.gossip.CallException;
-import io.macula.gossip.GossipMessenger;
-import io.macula.gossip.NodeName;
+import io.macula.gossip.broadcast.SimulatedChannel.InTransit;
+import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
+import io.macula.gossip.testing.Seed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.BDDMockito.given;
-import static org.mockito.Mockito.mock;
 
 /**
- * Tests for {@link Outbox}.
+ * Tests for {@link Outbox} and {@link SendWindow}.
  */
 class OutboxTests {
 
-	private static final NodeName NODE = NodeName.of("a@host");
-
 	private static final int LARGE = 61 * 1024;
 
-	private final BatchFormat format = new BatchFormat(null);
-
-	private final List<Batch> batches = new ArrayList<>();
-
-	private final List<CompletableFuture<Term>> responses = new ArrayList<>();
-
-	private Outbox outbox;
+	private final SimulatedChannel channel = new SimulatedChannel(5);
 
 	@BeforeEach
-	void connect() {
-		GossipMessenger messenger = mock(GossipMessenger.class);
-		given(messenger.call(any(), any(), any(), eq(Term.class), any())).willAnswer((call) -> {
-			this.batches.add(this.format.read(call.getArgument(2)));
-			this.responses.add(new CompletableFuture<>());
-			return this.responses.get(this.responses.size() - 1);
-		});
-		this.outbox = new Outbox(NODE, messenger, "events", this.format, () -> 2);
-		publish(1);
-		confirm(0);
-		confirm(1);
-		this.batches.clear();
-		this.responses.clear();
+	void connect() throws Exception {
+		this.channel.publish(1);
+		this.channel.settle();
+		this.channel.pass(SendWindow.CALL_INTERVAL_NANOS);
+		this.channel.received.clear();
 	}
 
 	@Test
-	void whenABatchIsUnconfirmedShouldCollectSmallItems() {
-		IntStream.range(0, 3).forEach((i) -> publish(1));
-		assertThat(this.batches).hasSize(1);
-		confirm(0);
-		assertThat(this.batches.get(1).entries()).extracting(Batch.Entry::sequence).containsExactly(3L, 4L);
+	void whenIdleShouldSendAndConfirmAtOnce() throws Exception {
+		CompletableFuture<Receipt> receipt = this.channel.publish(1);
+		this.channel.deliverOne();
+		assertThat(isDelivered(receipt)).isTrue();
 	}
 
 	@Test
-	void whenBatchesAreFullShouldFillTheWindowInOrder() {
-		List<CompletableFuture<Receipt>> receipts = List.of(publish(LARGE), publish(LARGE), publish(LARGE));
-		assertThat(this.batches).hasSize(2);
-		confirm(1);
-		confirm(0);
-		confirm(2);
-		assertThat(this.batches).extracting(Batch::last).containsExactly(2L, 3L, 4L);
-		assertThat(receipts)
-			.allSatisfy((receipt) -> assertThat(receipt.getNow(null).delivered()).containsExactly(NODE));
+	void whenItemsAreSpacedShouldSendEachAtOnceAndConfirmThemTogether() throws Exception {
+		this.channel.publish(1);
+		this.channel.deliverAll();
+		List<CompletableFuture<Receipt>> receipts = new ArrayList<>();
+		for (int i = 0; i < 4; i++) {
+			this.channel.pass(2 * SendWindow.LINGER_NANOS);
+			receipts.add(this.channel.publish(1));
+			assertThat(this.channel.network).extracting(InTransit::isCall).containsExactly(false);
+			this.channel.deliverAll();
+		}
+		this.channel.pass(2 * SendWindow.LINGER_NANOS);
+		this.channel.deliverOne();
+		assertThat(receipts).allMatch(OutboxTests::isDelivered);
 	}
 
 	@Test
-	void whenCallsFailShouldFailTheQueueAndReportTheGapWithTheNextItem() {
-		List<CompletableFuture<Receipt>> receipts = List.of(publish(LARGE), publish(LARGE), publish(LARGE));
-		List.copyOf(this.responses)
-			.forEach((call) -> call.completeExceptionally(new CallException(CallException.Reason.NODE_DOWN, "down")));
-		assertThat(this.batches).hasSize(2);
-		assertThat(receipts)
-			.allSatisfy((receipt) -> assertThat(receipt.getNow(null).unreachable()).containsExactly(NODE));
-		publish(1);
-		assertThat(this.batches.get(2)).extracting(Batch::confirmed, Batch::last).containsExactly(1L, 4L);
+	void whenItemsComeInABurstShouldCollectThemWithoutWaitingForTheResponse() throws Exception {
+		IntStream.range(0, 4).forEach((i) -> this.channel.publish(1));
+		this.channel.pass(SendWindow.LINGER_NANOS);
+		assertThat(this.channel.network).extracting(InTransit::isCall).containsExactly(true, false);
+		this.channel.deliverAll();
+		assertThat(this.channel.received).containsExactly("2", "3", "4", "5");
+	}
+
+	@Test
+	void whenSomebodyWaitsShouldConfirmWithoutDelay() throws Exception {
+		for (int i = 0; i < 3; i++) {
+			CompletableFuture<Receipt> receipt = this.channel.publish(1);
+			this.channel.outbox.confirmSoon();
+			this.channel.deliverOne();
+			assertThat(isDelivered(receipt)).isTrue();
+		}
+	}
+
+	@Test
+	void whenTheTimerHasStoppedShouldStillGiveEveryItemAnOutcome() throws Exception {
+		this.channel.shutDownTimer();
+		List<CompletableFuture<Receipt>> receipts = List.of(this.channel.publish(1), this.channel.publish(1));
+		this.channel.deliverAll();
+		assertThat(receipts).allMatch(OutboxTests::isDelivered);
+	}
+
+	@Test
+	void whenNothingIsConfirmedShouldStopAtTheWindow() throws Exception {
+		IntStream.range(0, 40).forEach((i) -> this.channel.publish(LARGE));
+		this.channel.pass(SendWindow.CALL_INTERVAL_NANOS);
+		assertThat(this.channel.network).hasSize(15);
+		this.channel.deliverAll();
+		assertThat(this.channel.received).hasSize(40);
 	}
 
 	@Test
 	void whenTheClusterIsLargeShouldShrinkTheWindow() {
-		assertThat(IntStream.of(0, 5, 200, 300, 4000).map(Outbox::window)).containsExactly(4, 4, 2, 1, 1);
+		assertThat(IntStream.of(0, 5, 100, 300, 4000).map(SendWindow::limit)).containsExactly(16, 16, 5, 1, 1);
 	}
 
-	private CompletableFuture<Receipt> publish(int bytes) {
-		Receipt receipt = new Receipt(new Statistics());
-		receipt.expect();
-		this.outbox.offer(new Item("tick", new byte[bytes]), receipt);
-		this.outbox.send();
-		return receipt.seal();
+	@Test
+	void whenAPlainMessageIsLostShouldReportOnlyItsItemsAtBothEnds() throws Exception {
+		List<CompletableFuture<Receipt>> receipts = List.of(this.channel.publish(LARGE), this.channel.publish(LARGE),
+				this.channel.publish(LARGE));
+		this.channel.deliverOne();
+		this.channel.loseOne(CallException.Reason.QUEUE_FULL);
+		this.channel.settle();
+		assertThat(receipts).map(OutboxTests::isDelivered).containsExactly(true, false, true);
+		assertThat(this.channel.missed).isOne();
 	}
 
-	private void confirm(int index) {
-		this.responses.get(index).complete(BatchFormat.response(this.batches.get(index).entries().size()));
+	@Test
+	void whenTheReceiverBeginsToRefuseShouldConfirmWhatItHadQueued() throws Exception {
+		List<CompletableFuture<Receipt>> receipts = List.of(this.channel.publish(LARGE), this.channel.publish(LARGE),
+				this.channel.publish(LARGE));
+		this.channel.deliverOne();
+		this.channel.deliverOne();
+		this.channel.refusing = true;
+		this.channel.settle();
+		assertThat(receipts).map(OutboxTests::isDelivered).containsExactly(true, true, false);
+	}
+
+	@Test
+	void whenTheNodeIsOlderShouldMakeOneCallAtATimeInItsFormat() throws Exception {
+		this.channel.handler = (message) -> {
+			assertThat(message.body(Term.class)).isInstanceOf(MapTerm.class);
+			return BatchFormat.response(1);
+		};
+		this.channel.outbox.connected(0);
+		List<CompletableFuture<Receipt>> receipts = List.of(this.channel.publish(1), this.channel.publish(1),
+				this.channel.publish(LARGE));
+		while (!this.channel.network.isEmpty()) {
+			this.channel.pass(SendWindow.CALL_INTERVAL_NANOS);
+			assertThat(this.channel.network).extracting(InTransit::isCall).containsExactly(true);
+			this.channel.deliverOne();
+		}
+		assertThat(receipts).map(OutboxTests::isDelivered).containsExactly(true, false, true);
+	}
+
+	@Test
+	void whateverIsLostShouldKeepTheOrderAndReportEveryLoss() throws Exception {
+		Random random = new Random(Seed.of(getClass()));
+		for (int nodes : new int[] { 2, 2, 2, 100, 200, 300 }) {
+			SimulatedChannel lossy = new SimulatedChannel(nodes);
+			List<CompletableFuture<Receipt>> receipts = new ArrayList<>();
+			for (int step = 0; step < 3000; step++) {
+				takeRandomStep(lossy, random, receipts);
+			}
+			lossy.settle();
+			receipts.add(lossy.publish(1));
+			lossy.settle();
+			List<Integer> received = lossy.received.stream().map(Integer::valueOf).toList();
+			assertThat(received).isSorted().doesNotHaveDuplicates().endsWith(receipts.size());
+			assertThat(received.size() + lossy.missed).isEqualTo(receipts.size());
+			assertThat(received).containsAll(IntStream.rangeClosed(1, receipts.size())
+				.filter((number) -> isDelivered(receipts.get(number - 1)))
+				.boxed()
+				.toList());
+		}
+	}
+
+	@Test
+	void whenTheReceiverRestartsShouldNotConfirmWhatItsPredecessorMayHaveLost() throws Exception {
+		this.channel.publish(LARGE);
+		CompletableFuture<Receipt> before = this.channel.publish(LARGE);
+		this.channel.deliverAll();
+		this.channel.restartReceiver();
+		CompletableFuture<Receipt> after = this.channel.publish(LARGE);
+		this.channel.settle();
+		assertThat(List.of(before, after)).map(OutboxTests::isDelivered).containsExactly(false, true);
+		assertThat(this.channel.missed).isOne();
+	}
+
+	private static void takeRandomStep(SimulatedChannel lossy, Random random, List<CompletableFuture<Receipt>> receipts)
+			throws Exception {
+		int choice = random.nextInt(100);
+		if (choice < 40) {
+			receipts.add(lossy.publish(random.nextBoolean() ? 1 : random.nextInt(16 * LARGE)));
+		}
+		else if (choice < 60) {
+			lossy.pass(random.nextLong(3 * SendWindow.LINGER_NANOS));
+		}
+		else if (choice < 65) {
+			lossy.outbox.confirmSoon();
+		}
+		else if (choice < 68 && !lossy.network.isEmpty()) {
+			lossy.loseOne(random.nextBoolean() ? CallException.Reason.TIMED_OUT : CallException.Reason.NODE_DOWN);
+		}
+		else if (!lossy.network.isEmpty()) {
+			lossy.deliverOne();
+		}
+	}
+
+	private static boolean isDelivered(CompletableFuture<Receipt> receipt) {
+		assertThat(receipt).isCompleted();
+		return receipt.join().unreachable().isEmpty();
 	}
 
 }

@@ -355,6 +355,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 			long count;
 			do {
 				count = this.activity.count();
+				this.integrations.flush();
 				for (MemoryChannel channel : this.channels) {
 					channel.flush(deadline);
 				}

@@ -106,6 +106,13 @@ final class Integrations {
 	}
 
 	/**
+	 * Send the events that would otherwise wait for a timer.
+	 */
+	void flush() {
+		this.broadcasts.forEach(Broadcast::confirmSoon);
+	}
+
+	/**
 	 * Wait until the listeners have had what has arrived.
 	 */
 	void awaitIdle() throws InterruptedException {

@@ -1,0 +1,50 @@
+package io.macula.gossip.broadcast;
+
+import java.util.Map;
+
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.IntegerTerm;
+import io.macula.gossip.etf.ListTerm;
+import io.macula.gossip.etf.MapTerm;
+import io.macula.gossip.etf.Term;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's response to a batch. A JVM node responds with
+ * <code>#{accepted => Count}</code>, the number of leading items that it queued. If it
+ * takes packed batches, it adds <code>received => [{First, Last}]</code>, which also
+ * covers earlier batches. Any other response is a BEAM node's, and accepts all.
+ *
+ * @param kind what the response shows about the node
+ * @param received the numbers of the items that the node queued
+ */
+record Confirmation(ReceiverKind kind, SequenceRanges received) {
+
+	private static final AtomTerm ACCEPTED = AtomTerm.of("accepted");
+
+	private static final AtomTerm RECEIVED = AtomTerm.of("received");
+
+	static Term write(int accepted) {
+		return MapTerm.of(ACCEPTED, IntegerTerm.of(accepted));
+	}
+
+	static Term write(int accepted, ListTerm received) {
+		return MapTerm.of(Map.<Term, Term>of(ACCEPTED, IntegerTerm.of(accepted), RECEIVED, received));
+	}
+
+	static Confirmation read(@Nullable Term response, PackedBatch batch) {
+		if (!(response instanceof MapTerm map && map.get(ACCEPTED) instanceof IntegerTerm accepted)) {
+			return ofLeading(ReceiverKind.BEAM, batch, batch.items().size());
+		}
+		return (map.get(RECEIVED) instanceof ListTerm received)
+				? new Confirmation(ReceiverKind.STREAMING, SequenceRanges.of(received))
+				: ofLeading(ReceiverKind.OLDER_JVM, batch, BatchFormat.number(accepted));
+	}
+
+	private static Confirmation ofLeading(ReceiverKind kind, PackedBatch batch, long count) {
+		SequenceRanges received = new SequenceRanges();
+		received.add(batch.first(), batch.first() + count - 1);
+		return new Confirmation(kind, received);
+	}
+
+}

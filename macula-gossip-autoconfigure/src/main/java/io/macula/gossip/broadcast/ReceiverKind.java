@@ -1,0 +1,28 @@
+package io.macula.gossip.broadcast;
+
+/**
+ * How a node takes batches, as its last {@link Confirmation} showed.
+ */
+enum ReceiverKind {
+
+	/**
+	 * It has not responded on the current link, so it gets an empty batch first.
+	 */
+	UNKNOWN,
+
+	/**
+	 * It takes a call for each batch, with events as maps.
+	 */
+	BEAM,
+
+	/**
+	 * It takes a call for each batch, with events as tuples.
+	 */
+	OLDER_JVM,
+
+	/**
+	 * It takes packed batches as plain messages too, and confirms them at the next call.
+	 */
+	STREAMING
+
+}

@@ -1,0 +1,180 @@
+package io.macula.gossip.broadcast;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+import io.macula.gossip.CallException;
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessage;
+import io.macula.gossip.GossipMessageHandler;
+import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.GossipStatus;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.etf.Term;
+
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+
+/**
+ * An {@link Outbox} and an {@link Inbox}, with a network and a clock that the test moves.
+ */
+final class SimulatedChannel implements Receiver {
+
+	static final NodeName NODE = NodeName.of("a@host");
+
+	final Deque<InTransit> network = new ArrayDeque<>();
+
+	final List<String> received = new ArrayList<>();
+
+	final Outbox outbox;
+
+	long missed;
+
+	boolean refusing;
+
+	GossipMessageHandler handler;
+
+	private final PriorityQueue<Timeout> timeouts = new PriorityQueue<>(Comparator.comparingLong(Timeout::at));
+
+	private final GossipClusterService cluster = mock(GossipClusterService.class);
+
+	private final List<Runnable> work = new ArrayList<>();
+
+	private final Timer timer = new Timer();
+
+	private long now;
+
+	private int published;
+
+	SimulatedChannel(int nodes) {
+		GossipMessenger messenger = mock(GossipMessenger.class);
+		given(messenger.send(any(), any(), any()))
+			.willAnswer((send) -> this.network.add(new InTransit(send.getArgument(2), null)));
+		given(messenger.call(any(), any(), any(), eq(Term.class), any())).willAnswer((call) -> {
+			this.network.add(new InTransit(call.getArgument(2), new CompletableFuture<>()));
+			return this.network.getLast().response();
+		});
+		given(this.cluster.getMessenger()).willReturn(messenger);
+		given(this.cluster.getStatus()).willReturn(mock(GossipStatus.class));
+		given(this.cluster.getTrustedNodes()).willReturn(Collections.<GossipNode>nCopies(nodes, null));
+		this.outbox = new Outbox(NODE, new BatchSender(this.cluster, "events", new BatchFormat(null)), this.timer,
+				() -> this.now);
+		restartReceiver();
+	}
+
+	void restartReceiver() {
+		this.handler = new BatchHandler(Channel.EVENTS, new BatchFormat(null), new SenderTrust(this.cluster),
+				new Inbox(this, this.work::add, new Statistics()), new Statistics(), () -> this.refusing);
+	}
+
+	/**
+	 * Publish an item whose name is its number.
+	 */
+	CompletableFuture<Receipt> publish(int bytes) {
+		Receipt receipt = new Receipt(new Statistics());
+		receipt.expect();
+		if (!this.outbox.offer(PackedItem.of(new Item(String.valueOf(++this.published), new byte[bytes])), receipt)) {
+			receipt.record(NODE, false);
+		}
+		this.outbox.send();
+		return receipt.seal();
+	}
+
+	void pass(long nanos) {
+		long until = this.now + nanos;
+		while (!this.timeouts.isEmpty() && this.timeouts.element().at() <= until) {
+			this.now = this.timeouts.element().at();
+			this.timeouts.remove().task().run();
+		}
+		this.now = until;
+	}
+
+	void deliverOne() throws Exception {
+		InTransit message = this.network.remove();
+		Object response = this.handler.handle(new GossipMessage(NODE, message.isCall(), (type) -> message.body()));
+		this.work.forEach(Runnable::run);
+		this.work.clear();
+		if (message.isCall()) {
+			message.response().complete((Term) response);
+		}
+	}
+
+	void deliverAll() throws Exception {
+		while (!this.network.isEmpty()) {
+			deliverOne();
+		}
+	}
+
+	void loseOne(CallException.Reason reason) {
+		InTransit message = this.network.remove();
+		if (message.isCall()) {
+			message.response().completeExceptionally(new CallException(reason, "lost"));
+		}
+	}
+
+	/**
+	 * Run until nothing is in transit or scheduled.
+	 */
+	void settle() throws Exception {
+		while (!this.network.isEmpty() || !this.timeouts.isEmpty()) {
+			deliverAll();
+			pass(SendWindow.CALL_INTERVAL_NANOS);
+		}
+	}
+
+	void shutDownTimer() {
+		this.timer.shutdown();
+	}
+
+	@Override
+	public void received(NodeName sender, Item item) {
+		this.received.add(item.name());
+	}
+
+	@Override
+	public void missed(NodeName sender, long count) {
+		this.missed += count;
+	}
+
+	record InTransit(Term body, CompletableFuture<Term> response) {
+
+		boolean isCall() {
+			return this.response != null;
+		}
+
+	}
+
+	private record Timeout(long at, Runnable task) {
+	}
+
+	private final class Timer extends ScheduledThreadPoolExecutor {
+
+		Timer() {
+			super(0);
+		}
+
+		@Override
+		public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+			if (isShutdown()) {
+				throw new RejectedExecutionException();
+			}
+			SimulatedChannel.this.timeouts.add(new Timeout(SimulatedChannel.this.now + unit.toNanos(delay), task));
+			return null;
+		}
+
+	}
+
+}
