@@ -6,8 +6,10 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.Internal;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
@@ -36,15 +38,17 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	private static final Log logger = LogFactory.getLog(Leadership.class);
 
-	private final LeaderJobs jobs;
-
 	private final BeanFactory beans;
+
+	/**
+	 * Created when the first job is called.
+	 */
+	private volatile @Nullable LeaderJobs jobs;
 
 	public LeaderOnlyPostProcessor(BeanFactory beans) {
 		this.beans = beans;
-		this.jobs = new LeaderJobs(beans);
 		this.advisor = new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, LeaderOnly.class, true),
-				this.jobs);
+				(MethodInterceptor) (invocation) -> jobs().invoke(invocation));
 		setProxyTargetClass(true);
 		// A skipped method opens no transaction
 		setBeforeExistingAdvisors(true);
@@ -57,17 +61,33 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	 * @return a number that never falls
 	 */
 	public long skippedRuns() {
-		return this.jobs.skipped();
+		LeaderJobs jobs = this.jobs;
+		return (jobs != null) ? jobs.skipped() : 0;
 	}
 
 	@Override
 	public void onApplicationEvent(LeadershipGrantedEvent event) {
-		this.jobs.granted();
+		LeaderJobs jobs = this.jobs;
+		if (jobs != null) {
+			jobs.granted();
+		}
 	}
 
 	@Override
 	public void destroy() {
-		this.jobs.close();
+		LeaderJobs jobs = this.jobs;
+		if (jobs != null) {
+			jobs.close();
+		}
+	}
+
+	private synchronized LeaderJobs jobs() {
+		LeaderJobs jobs = this.jobs;
+		if (jobs == null) {
+			jobs = new LeaderJobs(this.beans);
+			this.jobs = jobs;
+		}
+		return jobs;
 	}
 
 	@Override

@@ -3,6 +3,7 @@ package io.macula.gossip.autoconfigure.json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
+import java.util.function.Supplier;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -14,21 +15,23 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.macula.gossip.GossipMessageConverter;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.function.SingletonSupplier;
+
 /**
  * The Jackson 2 counterpart of {@code JacksonMessageConverter}, with the same rules:
  * default typing is off, and fractions are not truncated to integers.
  */
 public class Jackson2MessageConverter implements GossipMessageConverter {
 
-	private final Jackson2NamingModule naming = new Jackson2NamingModule();
+	private final Supplier<Jackson2NamingModule> naming = SingletonSupplier.of(Jackson2NamingModule::new);
 
-	private final ObjectMapper mapper;
+	private final Supplier<ObjectMapper> mapper;
 
 	/**
 	 * Reads values that did not arrive as JSON. Their types are exact, so nothing is
 	 * coerced.
 	 */
-	private final ObjectMapper valueMapper;
+	private final Supplier<ObjectMapper> valueMapper;
 
 	/**
 	 * Create a converter.
@@ -36,17 +39,25 @@ public class Jackson2MessageConverter implements GossipMessageConverter {
 	 * it writes JSON
 	 */
 	public Jackson2MessageConverter(@Nullable ObjectMapper applicationMapper) {
+		// An application that sends no JSON need not build them
+		this.mapper = SingletonSupplier.of(() -> createMapper(applicationMapper));
+		this.valueMapper = SingletonSupplier.of(this::createValueMapper);
+	}
+
+	private ObjectMapper createMapper(@Nullable ObjectMapper applicationMapper) {
 		ObjectMapper source = (applicationMapper != null
 				&& JsonFactory.FORMAT_NAME_JSON.equals(applicationMapper.getFactory().getFormatName()))
 						? applicationMapper : defaultMapper();
-		this.mapper = new MapperCopy(source).deactivateDefaultTyping()
-			.registerModule(this.naming)
+		return new MapperCopy(source).deactivateDefaultTyping()
+			.registerModule(this.naming.get())
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-		this.valueMapper = new MapperCopy(this.mapper).enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+	}
+
+	private ObjectMapper createValueMapper() {
+		ObjectMapper copy = new MapperCopy(this.mapper.get()).enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
 			.registerModule(new SimpleModule("macula-gossip").setDeserializerModifier(new Jackson2TextToBytesGuard()));
-		this.valueMapper
-			.setConfig(this.valueMapper.getDeserializationConfig().without(MapperFeature.ALLOW_COERCION_OF_SCALARS));
+		return copy.setConfig(copy.getDeserializationConfig().without(MapperFeature.ALLOW_COERCION_OF_SCALARS));
 	}
 
 	/**
@@ -65,7 +76,7 @@ public class Jackson2MessageConverter implements GossipMessageConverter {
 	@Override
 	public byte[] write(Object value) {
 		try {
-			return this.mapper.writeValueAsBytes(value);
+			return this.mapper.get().writeValueAsBytes(value);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex.getMessage(), ex);
@@ -74,19 +85,20 @@ public class Jackson2MessageConverter implements GossipMessageConverter {
 
 	@Override
 	public @Nullable Object read(byte[] json, Type type) {
-		return read(this.mapper, json, type);
+		return read(this.mapper.get(), json, type);
 	}
 
 	@Override
 	public @Nullable Object readLeniently(byte[] json, Type type) {
 		try {
-			Object value = this.mapper.readerFor(this.mapper.constructType(type))
+			Object value = this.mapper.get()
+				.readerFor(this.mapper.get().constructType(type))
 				.withoutFeatures(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 						DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
 						DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
 						DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
 				.readValue(json);
-			return this.naming.checked(value, json, this.mapper);
+			return this.naming.get().checked(value, json, this.mapper.get());
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex.getMessage(), ex);
@@ -95,12 +107,12 @@ public class Jackson2MessageConverter implements GossipMessageConverter {
 
 	@Override
 	public @Nullable Object convert(Object value, Type type) {
-		return read(this.valueMapper, write(value), type);
+		return read(this.valueMapper.get(), write(value), type);
 	}
 
 	private @Nullable Object read(ObjectMapper mapper, byte[] json, Type type) {
 		try {
-			return this.naming.checked(mapper.readValue(json, mapper.constructType(type)), json, mapper);
+			return this.naming.get().checked(mapper.readValue(json, mapper.constructType(type)), json, mapper);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex.getMessage(), ex);

@@ -22,7 +22,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public class JacksonMessageConverter implements GossipMessageConverter {
 
-	private final NamingModule naming = new NamingModule();
+	private final Supplier<NamingModule> naming = SingletonSupplier.of(NamingModule::new);
 
 	private final Supplier<JsonMapper> mapper;
 
@@ -40,7 +40,7 @@ public class JacksonMessageConverter implements GossipMessageConverter {
 			// Default typing would let a message choose which classes to instantiate
 			.deactivateDefaultTyping()
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-			.addModule(this.naming)
+			.addModule(this.naming.get())
 			.build());
 		this.valueMapper = SingletonSupplier.of(() -> this.mapper.get()
 			.rebuild()
@@ -63,7 +63,7 @@ public class JacksonMessageConverter implements GossipMessageConverter {
 	@Override
 	public @Nullable Object readLeniently(byte[] json, Type type) {
 		Object value = this.lenientReaders.computeIfAbsent(type, this::lenientReader).readValue(json);
-		return this.naming.checked(value, json, this.mapper.get());
+		return this.naming.get().checked(value, json, this.mapper.get());
 	}
 
 	private ObjectReader lenientReader(Type type) {
@@ -81,7 +81,7 @@ public class JacksonMessageConverter implements GossipMessageConverter {
 	}
 
 	private @Nullable Object read(JsonMapper mapper, byte[] json, Type type) {
-		return this.naming.checked(mapper.readValue(json, mapper.constructType(type)), json, mapper);
+		return this.naming.get().checked(mapper.readValue(json, mapper.constructType(type)), json, mapper);
 	}
 
 }
