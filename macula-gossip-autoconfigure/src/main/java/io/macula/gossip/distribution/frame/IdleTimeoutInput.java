@@ -18,11 +18,14 @@ public final class IdleTimeoutInput extends FilterInputStream {
 	 */
 	public static final int QUARTERS = 4;
 
+	/**
+	 * Takes skipped bytes. Nobody reads it, so all links share it.
+	 */
+	private static final byte[] DISCARDED = new byte[8192];
+
 	private final Runnable onData;
 
 	private final Runnable afterRead;
-
-	private final byte[] skipped = new byte[8192];
 
 	/**
 	 * Create an input stream.
@@ -56,8 +59,8 @@ public final class IdleTimeoutInput extends FilterInputStream {
 	 */
 	@Override
 	public long skip(long length) throws IOException {
-		int size = (int) Math.min(length, this.skipped.length);
-		return (size > 0) ? Math.max(0, read(this.skipped, 0, size)) : 0;
+		int size = (int) Math.min(length, DISCARDED.length);
+		return (size > 0) ? Math.max(0, read(DISCARDED, 0, size)) : 0;
 	}
 
 	@Override
