@@ -94,6 +94,29 @@ class MixedClusterIntegrationTests {
 		}
 	}
 
+	/**
+	 * Each node has its own port, so multicast does not join them.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "true", "false" })
+	@Requires(Build.Baseline.class)
+	void whenTheSeedRunsAnotherReleaseShouldLearnTheOtherNodesFromIt(boolean baselineSeed) throws Exception {
+		Node.Cluster seeds = new Node.Cluster(true);
+		String peers = "--macula.gossip.peers=127.0.0.1:" + seeds.port();
+		Build joining = baselineSeed ? Build.CURRENT : Build.BASELINE;
+		try (Node seed = Node.of(baselineSeed ? Build.BASELINE : Build.CURRENT, seeds);
+				Node first = Node.of(joining, new Node.Cluster(true), peers);
+				Node second = Node.of(joining, new Node.Cluster(true), peers)) {
+			for (Node node : List.of(seed, first, second)) {
+				node.awaitStart();
+			}
+			Awaitility.await()
+				.atMost(Duration.ofMinutes(1))
+				.untilAsserted(
+						() -> assertThat(first.connected()).containsExactlyInAnyOrder(seed.name(), second.name()));
+		}
+	}
+
 	@Test
 	@Requires(Build.Baseline.class)
 	void whenAnOlderNodeIsAmongThemEventsEvictionAndLeadershipShouldWorkAroundIt() throws Exception {
