@@ -14,8 +14,9 @@ final class ClusterSize {
 
 	private static final Duration RESTART_PAUSE = Duration.ofSeconds(2);
 
-	private final Table table = new Table("Peers", "Announcements", "Join (s)", "Idle (% of a core)", "Idle (KB/s)",
-			"Resident (MB)", "Heap (MB)", "Threads", "Event to all (ms)", "Per restart (CPU ms)", "Per restart (KB)");
+	private final Table table = new Table("Peers", "Announcements", "Join (s)", "First minute (% of a core)",
+			"Idle (% of a core)", "Idle (KB/s)", "Resident (MB)", "Heap (MB)", "Threads", "Event to all (ms)",
+			"Per restart (CPU ms)", "Per restart (KB)");
 
 	private final Ports ports = new Ports();
 
@@ -46,9 +47,13 @@ final class ClusterSize {
 		long threads = hub.threads();
 		long begun = Long.parseLong(peers.ask("start"));
 		double join = (Long.parseLong(hub.ask("peers " + count)) - begun) / 1e9;
-		Duration idle = Duration.ofSeconds(this.brief ? 1 : 10);
-		hub.lives(idle);
+		// The JIT compiler is busy for about a minute
+		Duration young = Duration.ofSeconds(this.brief ? 1 : 60);
 		Usage before = Usage.of(hub);
+		hub.lives(young);
+		Usage firstMinute = Usage.of(hub).since(before, young.toSeconds());
+		Duration idle = Duration.ofSeconds(this.brief ? 1 : 30);
+		before = Usage.of(hub);
 		hub.lives(idle);
 		Usage perSecond = Usage.of(hub).since(before, idle.toSeconds());
 		resident = hub.residentMegabytes() - resident;
@@ -66,8 +71,9 @@ final class ClusterSize {
 		for (int i = 0; i < events.length; i++) {
 			events[i] = Long.parseLong(hub.ask("event " + count)) / 1e6;
 		}
-		this.table.row(count, mode, join, 100 * perSecond.cpuSeconds(), perSecond.kilobytes(), resident,
-				heap / 1024.0 / 1024.0, threads, Samples.median(Samples.sorted(events)),
+		this.table.row(count, mode, join, 100 * firstMinute.cpuSeconds(), 100 * perSecond.cpuSeconds(),
+				perSecond.kilobytes(), resident, heap / 1024.0 / 1024.0, threads,
+				Samples.median(Samples.sorted(events)),
 				1000 * (perRestart.cpuSeconds() - RESTART_PAUSE.toSeconds() * perSecond.cpuSeconds()),
 				perRestart.kilobytes() - RESTART_PAUSE.toSeconds() * perSecond.kilobytes());
 	}

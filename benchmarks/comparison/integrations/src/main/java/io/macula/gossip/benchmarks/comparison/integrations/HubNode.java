@@ -23,6 +23,8 @@ import org.springframework.util.Assert;
 @EnableAutoConfiguration
 public class HubNode {
 
+	static final String NAME = "hub@127.0.0.1";
+
 	/**
 	 * Run it.
 	 * @param args see {@link Place}
@@ -30,7 +32,7 @@ public class HubNode {
 	 */
 	public static void main(String[] args) throws IOException {
 		int port = Place.of(args).basePort();
-		ApplicationContext context = Applications.start(HubNode.class, "macula.gossip.node-name=" + LightPeer.HUB,
+		ApplicationContext context = Applications.start(HubNode.class, "macula.gossip.node-name=" + NAME,
 				"macula.gossip.interfaces=127.0.0.1", "macula.gossip.port=" + port,
 				"macula.gossip.distribution.port=" + port, "macula.gossip.distribution.epmd-port=" + (port + 1));
 		GossipClusterService cluster = context.getBean(GossipClusterService.class);

@@ -3,24 +3,24 @@ package io.macula.gossip.benchmarks.comparison.integrations;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.announcement.AnnouncementFormat;
+import io.macula.gossip.announcement.ChallengeFormat;
+import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.announcement.Secret;
-import io.macula.gossip.broadcast.BatchFormat;
 import io.macula.gossip.broadcast.Channel;
-import io.macula.gossip.distribution.Cookies;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.DistributionListener;
@@ -31,6 +31,8 @@ import io.macula.gossip.distribution.node.DistributionNode;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.IntegerTerm;
 import io.macula.gossip.etf.ListTerm;
+import io.macula.gossip.etf.MapTerm;
+import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Readiness;
@@ -39,15 +41,24 @@ import io.macula.gossip.service.config.Metadata;
 
 /**
  * A node that links only with the {@link HubNode}, so that hundreds fit in one process.
- * It uses the real handshake and link, and sends signed announcements, metadata, peer
- * summaries and confirmations. It always dials, so it is not challenged, and it claims to
- * have the same members as the hub.
+ * It uses the real handshake and link, and sends signed announcements, challenges,
+ * responses, metadata, peer summaries and confirmations. It claims to have the same
+ * members as the hub.
  */
 final class LightPeer implements DistributionListener, AutoCloseable {
 
-	static final NodeName HUB = NodeName.of("hub@127.0.0.1");
+	private static final NodeName HUB = NodeName.of(HubNode.NAME);
 
 	private static final ExecutorService HANDLERS = Executors.newFixedThreadPool(2);
+
+	private static final CookieChoice COOKIES = CookieChoice.choose(null, List.of(), Applications.SECRET, List.of(),
+			(variable) -> null, Path.of(""));
+
+	private static final ChallengeFormat CHALLENGES = new ChallengeFormat(COOKIES.secrets());
+
+	private static final Term RECEIVED_ALL = MapTerm
+		.of(Map.<Term, Term>of(AtomTerm.of("accepted"), IntegerTerm.of(Integer.MAX_VALUE), AtomTerm.of("received"),
+				ListTerm.of(TupleTerm.of(IntegerTerm.of(1), IntegerTerm.of(Integer.MAX_VALUE)))));
 
 	private final DatagramChannel socket = DatagramChannel.open(StandardProtocolFamily.INET);
 
@@ -63,6 +74,8 @@ final class LightPeer implements DistributionListener, AutoCloseable {
 
 	private final InetSocketAddress target;
 
+	private volatile boolean started;
+
 	private volatile boolean linked;
 
 	LightPeer(int number, int hubPort, boolean multicast) throws IOException {
@@ -75,13 +88,11 @@ final class LightPeer implements DistributionListener, AutoCloseable {
 		LinkSettings links = new LinkSettings();
 		links.setEpmdPort(hubPort + 2);
 		links.setEmbeddedEpmd(number == 0);
-		Cookies cookies = CookieChoice
-			.choose(null, List.of(), Applications.SECRET, List.of(), (variable) -> null, Path.of(""))
-			.cookies();
 		this.node = new DistributionNode(
-				new DistributionSettings(this.name, cookies, links, DistributionLimits.defaults(), HANDLERS), this);
+				new DistributionSettings(this.name, COOKIES.cookies(), links, DistributionLimits.defaults(), HANDLERS),
+				this);
 		this.node.register(ReservedNames.METADATA, (message) -> null);
-		this.node.register(Channel.EVENTS.process(), (message) -> BatchFormat.response(Integer.MAX_VALUE));
+		this.node.register(Channel.EVENTS.process(), (message) -> RECEIVED_ALL);
 		this.node.register(ReservedNames.PEERS, (message) -> {
 			if (message.body() instanceof TupleTerm summary && summary.size() > 4) {
 				this.node.sendState(HUB, ReservedNames.PEERS, TupleTerm.of(summary.get(0), AtomTerm.UNDEFINED,
@@ -92,14 +103,45 @@ final class LightPeer implements DistributionListener, AutoCloseable {
 		this.node.start();
 	}
 
-	void connect() {
-		this.node.connect(HUB, Destination.at(InetAddress.getLoopbackAddress(), this.hubPort, 0));
+	/**
+	 * Begin to announce. Like real nodes, both ends then challenge and dial each other.
+	 */
+	void start() {
+		this.started = true;
+		new Thread(this::receive).start();
+		announce();
 	}
 
 	void announce() {
 		try {
-			if (this.linked) {
+			if (this.started) {
 				this.socket.send(ByteBuffer.wrap(this.announcement), this.target);
+			}
+			if (this.started && !this.linked) {
+				this.socket.send(ByteBuffer.wrap(CHALLENGES.challenge(HUB, ChallengeFormat.newNonce(), 0)),
+						new InetSocketAddress(InetAddress.getLoopbackAddress(), this.hubPort));
+			}
+		}
+		catch (IOException ex) {
+			// It was closed for a restart
+		}
+	}
+
+	private void receive() {
+		ChallengeFormat.Decoder decoder = CHALLENGES.newDecoder();
+		ByteBuffer buffer = ByteBuffer.allocate(AnnouncementFormat.MAX_BYTES);
+		try {
+			while (this.socket.isOpen()) {
+				SocketAddress source = this.socket.receive(buffer.clear());
+				Decoded decoded = decoder.decode(buffer.array(), buffer.position());
+				if (decoded instanceof Decoded.Challenge challenge) {
+					this.socket.send(
+							ByteBuffer.wrap(CHALLENGES.response(challenge, this.node.port(), this.node.incarnation())),
+							source);
+				}
+				else if (decoded instanceof Decoded.Response response) {
+					this.node.connect(HUB, Destination.at(InetAddress.getLoopbackAddress(), response.port(), 0));
+				}
 			}
 		}
 		catch (IOException ex) {
@@ -112,7 +154,6 @@ final class LightPeer implements DistributionListener, AutoCloseable {
 		this.node.sendState(HUB, ReservedNames.METADATA, Metadata.message(this.name,
 				new PublishedMetadata("orders", Map.of("http.port", "8080")), new Readiness(true, 1)));
 		this.linked = true;
-		announce();
 	}
 
 	@Override
@@ -122,7 +163,7 @@ final class LightPeer implements DistributionListener, AutoCloseable {
 
 	@Override
 	public void connectFailed(NodeName node, String reason) {
-		CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(this::connect);
+		// The next announcement repeats the challenge
 	}
 
 	@Override

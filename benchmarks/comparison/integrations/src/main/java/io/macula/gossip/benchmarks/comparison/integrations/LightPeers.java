@@ -48,12 +48,12 @@ public final class LightPeers {
 		for (String line = input.readLine(); line != null; line = input.readLine()) {
 			long begun = System.nanoTime();
 			if (line.equals("start")) {
-				peers.forEach(LightPeer::connect);
+				peers.forEach(LightPeer::start);
 			}
 			else {
 				restarts++;
 				peers.set(restarts, new LightPeer(count + restarts, port, multicast)).close();
-				peers.get(restarts).connect();
+				peers.get(restarts).start();
 			}
 			NodeProgram.say(line + " " + begun);
 		}
