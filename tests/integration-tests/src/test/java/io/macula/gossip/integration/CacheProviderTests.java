@@ -129,6 +129,7 @@ class CacheProviderTests {
 			"com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider" })
 	void whenTheProviderIsAnInProcessJCacheShouldEvict(String provider) {
 		start(WithJCache.class, ALL, "provider=" + provider);
+		System.gc();
 		assertEvictsOnlyTheEntry(List.of("a", new Sku(1), new Sku(2)));
 		cache(this.here).put("b", "local");
 		this.here.getBean(ClusterCaches.class).evict("prices", "b");
@@ -317,12 +318,16 @@ class CacheProviderTests {
 	static class WithJCache extends Plain {
 
 		/**
-		 * A provider has one manager for each class loader.
+		 * A provider has one manager for each class loader, which it references weakly.
 		 */
 		@Bean
-		static CacheManager cacheManager(@Value("${provider}") String provider) {
-			javax.cache.CacheManager manager = Caching.getCachingProvider(provider)
-				.getCacheManager(null, new URLClassLoader(new URL[0], WithJCache.class.getClassLoader()));
+		static URLClassLoader cacheClassLoader() {
+			return new URLClassLoader(new URL[0], WithJCache.class.getClassLoader());
+		}
+
+		@Bean
+		static CacheManager cacheManager(@Value("${provider}") String provider, URLClassLoader loader) {
+			javax.cache.CacheManager manager = Caching.getCachingProvider(provider).getCacheManager(null, loader);
 			manager.createCache("prices", new MutableConfiguration<>());
 			return new JCacheCacheManager(manager);
 		}
