@@ -39,6 +39,8 @@ final class SoakScenario implements AutoCloseable {
 
 	private final HostLan lan;
 
+	private final CpuLoad load = new CpuLoad();
+
 	private final List<SoakHost> hosts = new ArrayList<>();
 
 	private final Set<Integer> away = new TreeSet<>();
@@ -175,7 +177,8 @@ final class SoakScenario implements AutoCloseable {
 
 	/**
 	 * Wait until every node has just those up that it should, and assert that the last of
-	 * that came in time. Where packets are lost, those that did not are counted.
+	 * that came in time. Where packets are lost, those that did not are counted. The time
+	 * for which the cores were busy does not count, because other tests share them.
 	 * @param change what has changed
 	 * @param since when
 	 * @param within in which time each node has to know
@@ -184,7 +187,9 @@ final class SoakScenario implements AutoCloseable {
 		awaitTruth(change);
 		long limit = since + within.plus(SLACK).plus(this.lossy ? LOSS_SLACK : Duration.ZERO).toMillis();
 		List<SoakHost.Seen> all = this.hosts.stream().flatMap((host) -> host.seen().stream()).toList();
-		List<SoakHost.Seen> late = all.stream().filter((seen) -> seen.at() > limit).toList();
+		List<SoakHost.Seen> late = all.stream()
+			.filter((seen) -> seen.at() > limit && seen.at() > limit + this.load.busyMillis(since, seen.at()))
+			.toList();
 		List<SoakHost.Seen> unexcused = late.stream()
 			.filter((seen) -> seen.at() > limit + heldUp(seen.observer(), since) + heldUp(seen.subject(), since))
 			.toList();
@@ -282,6 +287,7 @@ final class SoakScenario implements AutoCloseable {
 	public void close() {
 		this.hosts.forEach(SoakHost::close);
 		this.lan.close();
+		this.load.close();
 	}
 
 }

@@ -183,14 +183,10 @@ class SoakTests {
 	}
 
 	private void start(SoakHost host, String change) {
-		long launched = HostCluster.now();
 		host.start();
 		SoakScenario.await("the process has started", () -> host.readyAt() != 0);
 		this.scenario.here(host);
-		// A cold JVM's handshakes are limited by the CPU. Its start-up time shows how
-		// much
-		// of that the machine and the tests beside this one currently leave.
-		this.scenario.settle(change, host.readyAt(), STARTED.plusMillis(host.readyAt() - launched));
+		this.scenario.settle(change, host.readyAt(), STARTED);
 	}
 
 	private void restart() {
