@@ -104,6 +104,9 @@ final class Outbox {
 	 */
 	void confirmSoon() {
 		synchronized (this) {
+			if (this.queue.isEmpty() && this.unconfirmed.isEmpty()) {
+				return;
+			}
 			this.awaited = this.covered < this.last;
 		}
 		send();

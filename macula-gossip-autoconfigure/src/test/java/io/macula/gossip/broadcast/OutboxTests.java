@@ -76,6 +76,15 @@ class OutboxTests {
 	}
 
 	@Test
+	void whenEveryItemHasFailedShouldNotCallAgainForSomebodyWhoWaits() {
+		CompletableFuture<Receipt> receipt = this.channel.publish(1);
+		this.channel.loseOne(CallException.Reason.NO_PROCESS);
+		this.channel.outbox.confirmSoon();
+		assertThat(isDelivered(receipt)).isFalse();
+		assertThat(this.channel.network).isEmpty();
+	}
+
+	@Test
 	void whenTheTimerHasStoppedShouldStillGiveEveryItemAnOutcome() throws Exception {
 		this.channel.shutDownTimer();
 		List<CompletableFuture<Receipt>> receipts = List.of(this.channel.publish(1), this.channel.publish(1));
