@@ -308,7 +308,7 @@
 							<excludedGroups>${excluded.groups}</excludedGroups>
 							<failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
 							<forkCount>${test.forks}</forkCount>
-							<!-- the soak, which takes longest, is among the first -->
+							<!-- the longest tests come early, so that the forks end together -->
 							<runOrder>reversealphabetical</runOrder>
 						</configuration>
 					</execution>
@@ -581,7 +581,7 @@
 								<phase>none</phase>
 							</execution>
 							<execution>
-								<id>timed-tests</id>
+								<id>alone-tests</id>
 								<configuration>
 									<includes combine.self="override">
 										<include>**/SoakTests.java</include>
@@ -592,7 +592,7 @@
 								</configuration>
 							</execution>
 							<execution>
-								<id>alone-tests</id>
+								<id>timed-tests</id>
 								<phase>none</phase>
 							</execution>
 							<execution>

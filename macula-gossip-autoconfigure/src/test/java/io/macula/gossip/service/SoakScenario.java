@@ -178,7 +178,7 @@ final class SoakScenario implements AutoCloseable {
 	/**
 	 * Wait until every node has just those up that it should, and assert that the last of
 	 * that came in time. Where packets are lost, those that did not are counted. The time
-	 * for which the cores were busy does not count, because other tests share them.
+	 * for which the cores were busy does not count, because it varies with the machine.
 	 * @param change what has changed
 	 * @param since when
 	 * @param within in which time each node has to know
