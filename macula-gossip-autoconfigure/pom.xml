@@ -308,7 +308,7 @@
 							<excludedGroups>${excluded.groups}</excludedGroups>
 							<failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
 							<forkCount>${test.forks}</forkCount>
-							<!-- the longest tests come early, so that the forks end together -->
+							<!-- a fixed order, so that the same tests share the cores in each run -->
 							<runOrder>reversealphabetical</runOrder>
 						</configuration>
 					</execution>
