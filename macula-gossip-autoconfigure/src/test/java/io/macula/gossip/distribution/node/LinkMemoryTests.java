@@ -188,10 +188,8 @@ class LinkMemoryTests {
 			hoard.output().writeInt(header.length + fragment.length);
 			hoard.output().write(header);
 			hoard.output().write(fragment);
-			hoard.output().writeInt(0);
-			assertThat(hoard.input().readInt()).isZero();
-			assertThat(a.node().memory().incoming().held()).isGreaterThanOrEqualTo(fragment.length);
 			hoard.output().writeInt(60_000);
+			Awaitility.await("it is being read").until(() -> a.node().memory().incoming().held() >= fragment.length);
 			Awaitility.await("it is lost").until(() -> {
 				hoard.output().write(0);
 				write(other, frame);
@@ -251,7 +249,8 @@ class LinkMemoryTests {
 	}
 
 	/**
-	 * Await the answer to what is asked for last, when all before was read.
+	 * Wait for the reply to a tick, which shows that all earlier frames were read. This
+	 * needs a long tick time, because the node's own ticks look like replies.
 	 */
 	private static void awaitAnswer(RawLink link) throws Exception {
 		write(link, Frames.send(SENDER, Term.of(1)));
