@@ -3,7 +3,6 @@ package io.macula.gossip.broadcast;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -61,9 +60,7 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 
 	private final ThreadPoolExecutor thread;
 
-	private final OwnedThreads timerThreads = new OwnedThreads();
-
-	private final ScheduledThreadPoolExecutor timer;
+	private final ChannelTimer timer;
 
 	private volatile @Nullable Receiver receiver;
 
@@ -81,10 +78,7 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 		this.channel = channel;
 		this.maxPayloadBytes = (int) Math.min(MAX_PAYLOAD_BYTES, maxMessageSize.toBytes() - ENVELOPE_BYTES);
 		this.format = new BatchFormat(converter);
-		this.timer = new ScheduledThreadPoolExecutor(1,
-				this.timerThreads.daemons("gossip-broadcast-" + channel.label() + "-timer-"));
-		this.timer.setKeepAliveTime(1, TimeUnit.MINUTES);
-		this.timer.allowCoreThreadTimeOut(true);
+		this.timer = new ChannelTimer(channel);
 		BatchSender sender = new BatchSender(cluster, channel.process(), this.format);
 		this.destinations = new Destinations(cluster, (node) -> new Outbox(node, sender, this.timer, System::nanoTime),
 				channel == Channel.CACHES);
@@ -314,9 +308,7 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 							.formatted(dropped, (this.channel == Channel.BUS) ? "bus events" : "events"));
 			}
 		}
-		// Scheduled sends still run, so that every item gets an outcome
-		this.timer.shutdown();
-		this.timerThreads.awaitEnd();
+		this.timer.close();
 		this.threads.shutDown(this.thread);
 	}
 

@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -29,7 +27,7 @@ final class Outbox {
 
 	private final BatchSender sender;
 
-	private final ScheduledExecutorService timer;
+	private final ChannelTimer timer;
 
 	private final LongSupplier clock;
 
@@ -69,7 +67,7 @@ final class Outbox {
 	 */
 	private @Nullable Long wakeUpAt;
 
-	Outbox(NodeName node, BatchSender sender, ScheduledExecutorService timer, LongSupplier clock) {
+	Outbox(NodeName node, BatchSender sender, ChannelTimer timer, LongSupplier clock) {
 		this.node = node;
 		this.sender = sender;
 		this.timer = timer;
@@ -150,14 +148,14 @@ final class Outbox {
 		}
 		CompletableFuture<@Nullable Term> call = this.sender.call(this.node, transmission.kind(), batch,
 				transmission.confirms());
-		outcomes.add(() -> call.whenComplete((response, failure) -> {
+		outcomes.add(() -> call.whenCompleteAsync((response, failure) -> {
 			if (failure == null) {
 				confirmed(batch.last(), Confirmation.read(response, batch));
 			}
 			else {
 				failed(failure);
 			}
-		}));
+		}, this.timer::runCallback));
 	}
 
 	/**
@@ -196,14 +194,11 @@ final class Outbox {
 		if (this.wakeUpAt != null && this.wakeUpAt - now <= delay) {
 			return true;
 		}
-		try {
-			this.timer.schedule(this::wakeUp, delay, TimeUnit.NANOSECONDS);
-			this.wakeUpAt = now + delay;
-			return true;
-		}
-		catch (RejectedExecutionException ex) {
+		if (!this.timer.schedule(this::wakeUp, delay)) {
 			return false;
 		}
+		this.wakeUpAt = now + delay;
+		return true;
 	}
 
 	private void wakeUp() {

@@ -8,10 +8,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
@@ -136,7 +132,7 @@ final class SimulatedChannel implements Receiver {
 	}
 
 	void shutDownTimer() {
-		this.timer.shutdown();
+		this.timer.closed = true;
 	}
 
 	@Override
@@ -160,19 +156,18 @@ final class SimulatedChannel implements Receiver {
 	private record Timeout(long at, Runnable task) {
 	}
 
-	private final class Timer extends ScheduledThreadPoolExecutor {
+	private final class Timer extends ChannelTimer {
+
+		private boolean closed;
 
 		Timer() {
-			super(0);
+			super(Channel.EVENTS);
 		}
 
 		@Override
-		public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-			if (isShutdown()) {
-				throw new RejectedExecutionException();
-			}
-			SimulatedChannel.this.timeouts.add(new Timeout(SimulatedChannel.this.now + unit.toNanos(delay), task));
-			return null;
+		boolean schedule(Runnable task, long nanos) {
+			return !this.closed
+					&& SimulatedChannel.this.timeouts.add(new Timeout(SimulatedChannel.this.now + nanos, task));
 		}
 
 	}
