@@ -134,7 +134,7 @@ class LinkCapTests {
 			TupleTerm send = TupleTerm.of(IntegerTerm.of(SEND), AtomTerm.of(""), caller);
 			write(c, TupleTerm.of(IntegerTerm.of(MONITOR_EXIT), AtomTerm.of("server"), caller, reference,
 					AtomTerm.of("noproc")), null);
-			awaitTick(c);
+			c.awaitRead();
 			assertThat(answer).isNotDone();
 			write(b, send, TupleTerm.of(reference, AtomTerm.of("right")));
 			assertThat(answer).succeedsWithin(Duration.ofSeconds(15)).isEqualTo(AtomTerm.of("right"));
@@ -213,18 +213,6 @@ class LinkCapTests {
 		terms.get(frame, 1, frame.length - 1);
 		link.output().writeInt(frame.length);
 		link.output().write(frame);
-	}
-
-	/**
-	 * Have a tick answered: what was sent before it has been read then.
-	 */
-	private static void awaitTick(RawLink link) throws IOException {
-		link.output().writeInt(0);
-		int length = link.input().readInt();
-		while (length != 0) {
-			link.input().skipNBytes(length);
-			length = link.input().readInt();
-		}
 	}
 
 }

@@ -124,8 +124,7 @@ class LinkLaneTests {
 				.isThrownBy(() -> a.node().send(peer, "anyone", message, Duration.ofSeconds(10)));
 			assertThatExceptionOfType(MessageTooLargeException.class)
 				.isThrownBy(() -> a.node().call(peer, "anyone", message, Duration.ofSeconds(10)));
-			link.output().writeInt(0);
-			assertThat(link.input().readInt()).isZero();
+			link.awaitRead();
 			assertThat(a.events().isEmpty()).as("the link stands").isTrue();
 		}
 	}

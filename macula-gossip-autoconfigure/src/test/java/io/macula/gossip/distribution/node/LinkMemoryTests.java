@@ -75,7 +75,7 @@ class LinkMemoryTests {
 			for (RawLink link : links) {
 				assertThat(incoming.held()).isLessThanOrEqualTo(ALL);
 				link.output().write(frame[frame.length - 1]);
-				awaitAnswer(link);
+				link.awaitRead();
 			}
 			assertThat(incoming.held()).isZero();
 			assertThat(a.node().links()).hasSize(links.size());
@@ -112,9 +112,9 @@ class LinkMemoryTests {
 			a.node().register("here", (message) -> null);
 			ByteBudget incoming = a.node().memory().incoming();
 			for (int i = 0; i < 30; i++) {
-				write(link, Frames.sendToName(SENDER, "here", BinaryTerm.of(new byte[FRAME / 2])));
+				link.write(Frames.sendToName(SENDER, "here", BinaryTerm.of(new byte[FRAME / 2])));
 			}
-			awaitAnswer(link);
+			link.awaitRead();
 			assertThat(incoming.held()).isBetween(1L, ALL);
 			assertThat(a.node().droppedMessages()).as("half of what there is room for, whatever they might have held")
 				.isBetween(1L, 20L);
@@ -130,14 +130,14 @@ class LinkMemoryTests {
 			a.node().register("here", (message) -> null);
 			ByteBudget incoming = a.node().memory().incoming();
 			for (int i = 0; i < 30; i++) {
-				write(link, compressed("nobody"));
+				link.write(compressed("nobody"));
 			}
-			awaitAnswer(link);
+			link.awaitRead();
 			assertThat(a.node().droppedMessages()).as("what nobody wants takes nothing").isZero();
 			for (int i = 0; i < 30; i++) {
-				write(link, compressed("here"));
+				link.write(compressed("here"));
 			}
-			awaitAnswer(link);
+			link.awaitRead();
 			assertThat(incoming.held()).isBetween(FRAME / 2L, ALL);
 			assertThat(a.node().droppedMessages()).as("half of what there is room for, whatever they might have held")
 				.isBetween(1L, 20L);
@@ -157,7 +157,7 @@ class LinkMemoryTests {
 			hoard.output().writeInt(FRAME);
 			hoard.output().write(frame);
 			Awaitility.await("it is being read").until(() -> a.node().memory().incoming().held() == FRAME);
-			write(other, frame);
+			other.write(frame);
 			AtomicInteger more = new AtomicInteger(FRAME - frame.length);
 			Awaitility.await("both have lost their frames").until(() -> {
 				hoard.output().write(0);
@@ -165,10 +165,10 @@ class LinkMemoryTests {
 				other.output().writeInt(0);
 				return a.node().droppedMessages() == 2;
 			});
-			write(other, frame);
-			awaitAnswer(other);
+			other.write(frame);
+			other.awaitRead();
 			hoard.output().write(new byte[more.get()]);
-			awaitAnswer(hoard);
+			hoard.awaitRead();
 			assertThat(a.node().droppedMessages()).isEqualTo(2);
 			assertThat(a.node().links()).hasSize(2);
 		}
@@ -192,7 +192,7 @@ class LinkMemoryTests {
 			Awaitility.await("it is being read").until(() -> a.node().memory().incoming().held() >= fragment.length);
 			Awaitility.await("it is lost").until(() -> {
 				hoard.output().write(0);
-				write(other, frame);
+				other.write(frame);
 				return a.node().memory().incoming().held() == 0;
 			});
 			assertThat(a.node().links()).hasSize(2);
@@ -242,25 +242,10 @@ class LinkMemoryTests {
 	void whenMessageIsOverTheLimitShouldSkipItAndGoOn() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS));
 				RawLink link = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name())) {
-			write(link, new byte[FRAME + 1]);
-			awaitAnswer(link);
+			link.write(new byte[FRAME + 1]);
+			link.awaitRead();
 			assertThat(a.node().droppedMessages()).isOne();
 		}
-	}
-
-	/**
-	 * Wait for the reply to a tick, which shows that all earlier frames were read. This
-	 * needs a long tick time, because the node's own ticks look like replies.
-	 */
-	private static void awaitAnswer(RawLink link) throws Exception {
-		write(link, Frames.send(SENDER, Term.of(1)));
-		link.output().writeInt(0);
-		assertThat(link.input().readInt()).isZero();
-	}
-
-	private static void write(RawLink link, byte[] frame) throws IOException {
-		link.output().writeInt(frame.length);
-		link.output().write(frame);
 	}
 
 	private static byte[] compressed(String name) throws IOException {

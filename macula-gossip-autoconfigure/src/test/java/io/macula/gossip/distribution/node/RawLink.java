@@ -9,9 +9,12 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.frame.ControlMessage;
+import io.macula.gossip.distribution.frame.Frames;
+import io.macula.gossip.distribution.frame.Operation;
 import io.macula.gossip.distribution.handshake.Challenges;
 import io.macula.gossip.distribution.handshake.ConnectingHandshake;
 import io.macula.gossip.distribution.handshake.Cookie;
@@ -19,6 +22,9 @@ import io.macula.gossip.distribution.handshake.Deadline;
 import io.macula.gossip.distribution.handshake.HandshakeChannel;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.distribution.handshake.MemoryPeer;
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.PidTerm;
+import io.macula.gossip.etf.ReferenceTerm;
 import io.macula.gossip.etf.TermDecoder;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 final class RawLink implements AutoCloseable {
 
 	private final Socket socket;
+
+	private @Nullable HandshakeNode self;
 
 	private @Nullable HandshakeNode peer;
 
@@ -71,6 +79,7 @@ final class RawLink implements AutoCloseable {
 		RawLink link = connect(port);
 		HandshakeChannel channel = new HandshakeChannel(link.socket.getInputStream(), link.socket.getOutputStream(),
 				Short.BYTES, Deadline.after(Duration.ofSeconds(10)));
+		link.self = self;
 		link.peer = MemoryPeer.connect(new ConnectingHandshake(channel, self, peer, new Challenges()), cookie, true);
 		return link;
 	}
@@ -119,6 +128,20 @@ final class RawLink implements AutoCloseable {
 		DataOutputStream output = output();
 		output.writeInt(frame.length);
 		output.write(frame);
+	}
+
+	/**
+	 * Wait until the node has read all that was written, by monitoring a name that nobody
+	 * has. A tick would not do: the node also sends its own, and omits the reply if it
+	 * has just written.
+	 */
+	void awaitRead() throws IOException {
+		AtomTerm node = AtomTerm.of(this.self.name().value());
+		write(Frames.monitor(new PidTerm(node, 1, 0, this.self.creation()), AtomTerm.of("nobody"),
+				new ReferenceTerm(node, this.self.creation(), List.of(1L))));
+		while (read().operation() != Operation.MONITOR_P_EXIT) {
+			// What it sent before
+		}
 	}
 
 	/**
