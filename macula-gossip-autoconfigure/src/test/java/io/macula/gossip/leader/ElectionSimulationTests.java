@@ -8,12 +8,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for {@link Election} in seeded simulations. A failure names its seed.
  */
+@Timeout(400)
 class ElectionSimulationTests {
 
 	private static final Duration SETTLE = Duration.ofSeconds(15);

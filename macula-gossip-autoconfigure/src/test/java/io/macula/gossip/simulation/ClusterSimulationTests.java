@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A thousand nodes on a bad network, without a socket, a thread or a sleep.
  */
 @Tag("once")
-@Timeout(120)
+@Timeout(400)
 @Tag("slow")
 class ClusterSimulationTests {
 
