@@ -97,6 +97,12 @@ final class FloodScenario implements AutoCloseable {
 	private static final int LINES_A_SECOND = 2;
 
 	/**
+	 * For each node. Its scheduler logs queued warnings later, so those of the previous
+	 * flood may appear during this one.
+	 */
+	private static final int QUEUED_LINES = 2;
+
+	/**
 	 * The tarpit's names register with the embedded EPMD, which has a log limit of its
 	 * own.
 	 */
@@ -206,8 +212,9 @@ final class FloodScenario implements AutoCloseable {
 			.isLessThan(MOST_DESCRIPTORS);
 		int mostLines = (this.mode == ConnectionMode.HEARTBEAT) ? (this.nodes.size() + 1) * (int) (seconds + 1)
 				: Math.max(this.nodes.size() + 1, (int) seconds);
+		int otherLines = QUEUED_LINES * this.nodes.size() + ((kind == Flood.Kind.TARPIT) ? EPMD_LINES : 0);
 		assertThat(lines).as("%s: lines that it adds to the log in %.1f s", kind, seconds)
-			.isLessThanOrEqualTo(LINES_A_SECOND * mostLines + ((kind == Flood.Kind.TARPIT) ? EPMD_LINES : 0));
+			.isLessThanOrEqualTo(LINES_A_SECOND * mostLines + otherLines);
 		assertThat(Use.afterCollection().heap() - before.heap()).as("%s: bytes of heap after it", kind)
 			.isLessThan(MOST_HEAP_LEFT);
 		String newcomerIsDown = "NodeDownEvent newcomer@127.0.0.1 "
