@@ -40,7 +40,7 @@ class BaselineApiIntegrationTests {
 		.compile("io\\.macula\\.gossip\\.((beam|cache|etf|event|leader|service|test)\\.)?[A-Z].*");
 
 	static List<Build> releases() {
-		return List.of(Build.BASELINE, Build.OLDER);
+		return Build.RELEASES;
 	}
 
 	@ParameterizedTest

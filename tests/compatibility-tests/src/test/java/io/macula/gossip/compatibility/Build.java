@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,12 +25,15 @@ record Build(Path directory) {
 
 	static final Build CURRENT = new Build(Project.ROOT);
 
-	static final Build BASELINE = new Build(CACHE.resolve("release-2a8e999a"));
+	static final Build BASELINE = new Build(CACHE.resolve("release-692736a2"));
 
 	/**
-	 * The release before the baseline. It has no readiness, events, eviction or leader.
+	 * The oldest release whose API is compared. It has no readiness, events, eviction or
+	 * leader.
 	 */
 	static final Build OLDER = new Build(CACHE.resolve("release-ba10d3b"));
+
+	static final List<Build> RELEASES = List.of(BASELINE, new Build(CACHE.resolve("release-2a8e999a")), OLDER);
 
 	Path jar(String module) {
 		try (Stream<Path> files = Files.list(this.directory.resolve(module).resolve("target"))) {
@@ -49,7 +53,7 @@ record Build(Path directory) {
 
 		@Override
 		public Optional<String> missing() {
-			return (Files.isDirectory(BASELINE.directory()) && Files.isDirectory(OLDER.directory())) ? Optional.empty()
+			return RELEASES.stream().map(Build::directory).allMatch(Files::isDirectory) ? Optional.empty()
 					: Optional.of("the earlier releases: run .ci/baseline");
 		}
 

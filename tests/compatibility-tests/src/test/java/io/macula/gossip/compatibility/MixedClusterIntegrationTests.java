@@ -46,15 +46,15 @@ class MixedClusterIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "true,true", "true,false", "false,true" })
+	@CsvSource({ "0,true,4.2.", "0,false,4.2.", "1,true,4.2.", "2,true,4.1." })
 	@Requires(Build.Baseline.class)
-	void whenOneNodeRunsAnEarlierReleaseShouldLinkAndCall(boolean latest, boolean secured) throws Exception {
+	void whenOneNodeRunsAnEarlierReleaseShouldLinkAndCall(int release, boolean secured, String boot) throws Exception {
 		Node.Cluster cluster = new Node.Cluster(secured);
-		try (Node baseline = Node.of(latest ? Build.BASELINE : Build.OLDER, cluster);
+		try (Node baseline = Node.of(Build.RELEASES.get(release), cluster);
 				Node current = Node.of(Build.CURRENT, cluster)) {
 			baseline.awaitLinkWith(current);
 			assertThat(baseline.call(current)).startsWith(QUOTE + "4.2.");
-			assertThat(current.call(baseline)).startsWith(QUOTE + (latest ? "4.2." : "4.1."));
+			assertThat(current.call(baseline)).startsWith(QUOTE + boot);
 			Awaitility.await().until(() -> current.<Boolean>read("/actuator/gossip/default", "$.members[0].ready"));
 			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.authenticated")).isEqualTo(secured);
 		}
