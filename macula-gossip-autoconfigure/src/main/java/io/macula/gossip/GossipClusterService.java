@@ -38,6 +38,14 @@ public interface GossipClusterService extends SmartLifecycle {
 	String getCluster();
 
 	/**
+	 * Return the environment, which keeps this node apart from those of another one.
+	 * @return the value of {@code macula.gossip.environment}, or {@code null} for none
+	 */
+	default @Nullable String getEnvironment() {
+		return null;
+	}
+
+	/**
 	 * Return the name that this node announces. A default name contains the address of a
 	 * network interface, and changes if other nodes can reach this node only at a
 	 * different address.

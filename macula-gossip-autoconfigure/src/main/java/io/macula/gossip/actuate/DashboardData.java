@@ -17,6 +17,7 @@ import io.macula.gossip.GossipStatus;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.ServiceMetadata;
+import io.macula.gossip.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,10 @@ final class DashboardData {
 
 	private final Function<GossipClusterService, InstanceFacts> local;
 
-	DashboardData(Function<GossipClusterService, InstanceFacts> local) {
+	private final WarningSource warnings;
+
+	DashboardData(Function<GossipClusterService, InstanceFacts> local, WarningSource warnings) {
+		this.warnings = warnings;
 		this.local = local;
 	}
 
@@ -64,7 +68,7 @@ final class DashboardData {
 					.map((refusal) -> Map.of("node", refusal.source().getHostAddress(), "why",
 							"Its datagrams are refused: " + refusal.explanation()))
 					.toList(),
-				"problems", problems(status));
+				"problems", problems(service, status));
 	}
 
 	private List<Map<String, Object>> instances(GossipClusterService service, List<GossipNode> connected) {
@@ -107,7 +111,7 @@ final class DashboardData {
 				&& !node.metadata().containsKey(ServiceMetadata.HTTP_PORT)) ? "out of rotation" : "ready";
 	}
 
-	private static List<String> problems(GossipStatus status) {
+	private List<String> problems(GossipClusterService service, GossipStatus status) {
 		List<String> problems = new ArrayList<>(status.problems());
 		if (!status.running()) {
 			problems.add("This node is not running.");
@@ -121,6 +125,7 @@ final class DashboardData {
 			.filter((peer) -> peer.lastError() != null)
 			.forEach((peer) -> problems
 				.add("Announcing to the peer '%s' fails: %s.".formatted(peer.name(), peer.lastError())));
+		problems.addAll(this.warnings.warnings(service));
 		return problems;
 	}
 

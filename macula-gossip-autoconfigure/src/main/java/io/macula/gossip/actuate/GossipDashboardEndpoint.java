@@ -10,6 +10,7 @@ import java.util.function.Function;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -55,8 +56,20 @@ public class GossipDashboardEndpoint {
 	 */
 	public GossipDashboardEndpoint(Collection<GossipClusterService> services,
 			Function<GossipClusterService, InstanceFacts> local, String path) {
+		this(services, local, (service) -> List.of(), path);
+	}
+
+	/**
+	 * Create an endpoint that also shows warnings.
+	 * @param services the clusters
+	 * @param local returns the facts of this instance in a cluster
+	 * @param warnings returns what the features cannot cover
+	 * @param path the endpoint's path below Actuator's base path
+	 */
+	public GossipDashboardEndpoint(Collection<GossipClusterService> services,
+			Function<GossipClusterService, InstanceFacts> local, WarningSource warnings, String path) {
 		this.services = services.stream().filter((service) -> !Mocks.isUntold(service)).toList();
-		this.data = new DashboardData(local);
+		this.data = new DashboardData(local, warnings);
 		// A relative address also works behind a proxy that changes the path
 		this.directory = String.valueOf(StringUtils.getFilename(StringUtils.trimTrailingCharacter(path, '/')));
 	}

@@ -65,7 +65,7 @@ public class GossipEndpoint {
 	 * @param services the clusters
 	 * @param leaders returns this application's leader in a cluster
 	 * @param caches returns the caches whose evictions travel in a cluster
-	 * @param warnings returns the settings that differ from those of other nodes
+	 * @param warnings returns what the features cannot cover
 	 */
 	public GossipEndpoint(Collection<GossipClusterService> services,
 			Function<GossipClusterService, Optional<NodeName>> leaders,
@@ -189,7 +189,7 @@ public class GossipEndpoint {
 	 * unicast
 	 * @param leader node name of this application's leader; {@code null} if there is none
 	 * @param caches the application's caches, if cache eviction is enabled
-	 * @param warnings settings that differ from those of other nodes; they do not affect
+	 * @param warnings what the features cannot cover, and the fixes; they do not affect
 	 * health
 	 */
 	public record ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.WarningSource;
 import io.macula.gossip.actuate.GossipEndpoint;
-import io.macula.gossip.beam.GossipPhoenixPubSub;
 import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.leader.Leadership;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +79,7 @@ public final class GossipEndpointAutoConfiguration {
 	@ConditionalOnAvailableEndpoint(GossipEndpoint.class)
 	@ConditionalOnMissingBean
 	GossipEndpoint gossipEndpoint(ConfigurableListableBeanFactory beanFactory, ObjectProvider<Leadership> leadership,
-			ObjectProvider<BroadcastCaches> caches, ObjectProvider<GossipPhoenixPubSub> phoenix,
+			ObjectProvider<BroadcastCaches> caches, ObjectProvider<WarningSource> warnings,
 			ObjectProvider<GossipClusterService> primary) {
 		return new GossipEndpoint(
 				SimpleAutowireCandidateResolver.resolveAutowireCandidates(beanFactory, GossipClusterService.class)
@@ -91,10 +91,7 @@ public final class GossipEndpointAutoConfiguration {
 					.filter((found) -> service == primary.getIfUnique())
 					.map(BroadcastCaches::coverage)
 					.orElseGet(List::of),
-				(service) -> phoenix.stream()
-					.filter((found) -> found.cluster() == service)
-					.flatMap((found) -> found.warnings().stream())
-					.toList());
+				WarningSource.of(warnings::stream)::warnings);
 	}
 
 }

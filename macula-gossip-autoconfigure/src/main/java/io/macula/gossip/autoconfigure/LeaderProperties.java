@@ -12,8 +12,13 @@ public class LeaderProperties {
 	private boolean enabled;
 
 	/**
-	 * Number of instances with leadership enabled, including the leader, that must
-	 * support it.
+	 * Whether this instance may become the leader. If not, it skips every leader job and
+	 * does not count towards the minimum number of nodes.
+	 */
+	private boolean candidate = true;
+
+	/**
+	 * Number of candidates, including the leader, that must support it.
 	 */
 	private int minimumNodes = 1;
 
@@ -28,6 +33,14 @@ public class LeaderProperties {
 
 	public void setEnabled(boolean enabled) {
 		this.enabled = enabled;
+	}
+
+	public boolean isCandidate() {
+		return this.candidate;
+	}
+
+	public void setCandidate(boolean candidate) {
+		this.candidate = candidate;
 	}
 
 	public int getMinimumNodes() {

@@ -18,6 +18,7 @@ import io.macula.gossip.Internal;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.WarningSource;
 import io.macula.gossip.broadcast.SenderTrust;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.concurrent.OwnedThreads;
@@ -42,7 +43,7 @@ import org.springframework.util.Assert;
  */
 @Internal
 public final class GossipPhoenixPubSub
-		implements PhoenixPubSub, SmartLifecycle, SmartApplicationListener, DisposableBean {
+		implements PhoenixPubSub, WarningSource, SmartLifecycle, SmartApplicationListener, DisposableBean {
 
 	private static final AtomTerm DISPATCHER = AtomTerm.of("Elixir.Phoenix.PubSub");
 
@@ -152,6 +153,11 @@ public final class GossipPhoenixPubSub
 			.filter(this.scope::isBeamNode)
 			.forEach((node) -> remote.put(node, this.scope.groupsOf(node)));
 		return this.name.compare(remote);
+	}
+
+	@Override
+	public List<String> warnings(GossipClusterService cluster) {
+		return (cluster == this.cluster) ? warnings() : List.of();
 	}
 
 	public Statistics statistics() {

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * ticket says nothing about who came first.
  * @param leading whether it is the leader, or is still stepping down
  * @param vote whom it supports; {@code null} from a release that does not vote
+ * @param jobs its jobs, as they concern the receiver
  */
-record Claim(long version, long ticket, boolean isolated, boolean leading, @Nullable Vote vote) {
+record Claim(long version, long ticket, boolean isolated, boolean leading, @Nullable Vote vote, JobReport jobs) {
 
 	private static final AtomTerm TAG = AtomTerm.of("claim");
 
@@ -25,9 +26,28 @@ record Claim(long version, long ticket, boolean isolated, boolean leading, @Null
 		return this.ticket != 0;
 	}
 
+	/**
+	 * Return the next version of this claim.
+	 */
+	Claim next(long ticket, boolean isolated, boolean leading, @Nullable Vote vote) {
+		return new Claim(this.version + 1, ticket, isolated, leading, vote, this.jobs);
+	}
+
+	Claim with(JobReport jobs) {
+		return new Claim(this.version, this.ticket, this.isolated, this.leading, this.vote, jobs);
+	}
+
+	/**
+	 * Return whether the node takes part in the election of an environment.
+	 */
+	boolean concerns(String environment) {
+		return this.vote == null || this.vote.concerns(environment);
+	}
+
 	Term toTerm() {
 		return TupleTerm.of(TAG, IntegerTerm.of(this.version), IntegerTerm.of(this.ticket), Term.of(this.isolated),
-				Term.of(this.leading), (this.vote != null) ? this.vote.toTerm() : AtomTerm.UNDEFINED);
+				Term.of(this.leading), (this.vote != null) ? this.vote.toTerm() : AtomTerm.UNDEFINED,
+				this.jobs.toTerm());
 	}
 
 	static @Nullable Claim read(@Nullable Term term) {
@@ -36,7 +56,8 @@ record Claim(long version, long ticket, boolean isolated, boolean leading, @Null
 				&& tuple.get(2) instanceof IntegerTerm ticket && ticket.isLong() && ticket.longValue() >= 0
 				&& ticket.longValue() < Long.MAX_VALUE) {
 			return new Claim(version.longValue(), ticket.longValue(), AtomTerm.TRUE.equals(tuple.get(3)),
-					AtomTerm.TRUE.equals(tuple.get(4)), (tuple.size() > 5) ? Vote.read(tuple.get(5)) : null);
+					AtomTerm.TRUE.equals(tuple.get(4)), (tuple.size() > 5) ? Vote.read(tuple.get(5)) : null,
+					(tuple.size() > 6) ? JobReport.read(tuple.get(6)) : JobReport.NONE);
 		}
 		return null;
 	}

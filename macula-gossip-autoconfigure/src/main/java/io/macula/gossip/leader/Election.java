@@ -3,9 +3,11 @@ package io.macula.gossip.leader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * enough nodes. A candidate leads while it has the minimum number of supporters. A node
  * supports another candidate only after the previous one has confirmed the withdrawal, so
  * no vote counts twice.
+ * <p>
+ * Claims also carry the jobs that a leader has started, and those that it still runs
+ * after stepping down.
  * <p>
  * It has no I/O, thread or clock. Not thread-safe.
  */
@@ -41,9 +46,13 @@ final class Election {
 
 	private final ElectionSettings settings;
 
+	private final String environment;
+
+	private final JobState jobs;
+
 	private final Map<NodeName, Peer> peers = new HashMap<>();
 
-	private Claim claim = new Claim(1, 0, false, false, new Vote(null, false, 1, false));
+	private Claim claim;
 
 	/**
 	 * The version with which the ticket last changed.
@@ -73,8 +82,11 @@ final class Election {
 
 	private boolean leader;
 
-	Election(NodeName self, ElectionSettings settings, long now) {
+	Election(NodeName self, String environment, ElectionSettings settings, JobState jobs, long now) {
 		this.self = self;
+		this.environment = environment;
+		this.jobs = jobs;
+		this.claim = new Claim(1, 0, false, false, new Vote(null, false, 1, false, environment), JobReport.NONE);
 		this.settings = settings;
 		this.listeningSince = now;
 		this.steppedAt = now;
@@ -88,6 +100,16 @@ final class Election {
 		return this.claim;
 	}
 
+	/**
+	 * Return the claim to send to a node. A leader reports no running jobs, because no
+	 * other node starts one, and a report at each run would load the network.
+	 */
+	Claim claimFor(NodeName node) {
+		Peer peer = this.peers.get(node);
+		return this.claim.with(new JobReport((peer != null) ? peer.startedJobs : Set.of(),
+				this.leader ? Set.of() : this.jobs.running()));
+	}
+
 	boolean isLeader(long now) {
 		return this.leader && !wasPaused(now);
 	}
@@ -96,18 +118,88 @@ final class Election {
 		if (wasPaused(now)) {
 			return null;
 		}
-		return this.leader ? this.self : otherLeaders().findFirst().orElse(null);
+		return this.leader ? this.self : otherLeaders(ownVote().environment()).findFirst().orElse(null);
 	}
 
 	/**
-	 * Return the other nodes that lead, as seen from here or by a peer.
+	 * Return all leaders of the environment that this node works for.
 	 */
-	Stream<NodeName> otherLeaders() {
+	Stream<NodeName> leaders(long now) {
+		return Stream.concat(Stream.ofNullable(isLeader(now) ? this.self : null),
+				otherLeaders(ownVote().environment()));
+	}
+
+	/**
+	 * Return the other nodes that lead in an environment, as seen from here or by a peer.
+	 */
+	private Stream<NodeName> otherLeaders(String environment) {
 		Stream<NodeName> reported = claims().flatMap((entry) -> Stream.ofNullable(entry.getValue().vote()))
-			.filter(Vote::leading)
+			.filter((vote) -> vote.leading() && vote.concerns(environment))
 			.flatMap((vote) -> Stream.ofNullable(vote.candidate()))
 			.filter((node) -> !node.equals(this.self) && !this.peers.containsKey(node));
-		return Stream.concat(linkedLeaders().sorted(RANK).map(Map.Entry::getKey), reported).distinct();
+		Stream<NodeName> linked = linkedLeaders().filter((entry) -> entry.getValue().concerns(environment))
+			.sorted(RANK)
+			.map(Map.Entry::getKey);
+		return Stream.concat(linked, reported).distinct();
+	}
+
+	/**
+	 * Explain why this node sees no leader.
+	 */
+	String whyNoLeader() {
+		List<NodeName> silent = this.peers.keySet()
+			.stream()
+			.filter((node) -> !isConfirmed(Objects.requireNonNull(this.peers.get(node))))
+			.sorted()
+			.toList();
+		if (!silent.isEmpty()) {
+			return "%s do not respond to the election. Check their logs and load.".formatted(silent);
+		}
+		if (reach() < this.settings.minimumNodes()) {
+			return "%d candidate(s) are connected, but macula.gossip.leader.minimum-nodes is %d. Start more instances, or lower the minimum."
+				.formatted(reach(), this.settings.minimumNodes());
+		}
+		NodeName preferred = preferred();
+		return (preferred != null)
+				? "%s is next, but has too few supporters. Check the network between the instances, and that all have the same macula.gossip.leader.minimum-nodes."
+					.formatted(preferred)
+				: "no candidate that could lead is ready. Check the readiness of the instances.";
+	}
+
+	/**
+	 * This node has started a job.
+	 * @return whether that is news to a peer
+	 */
+	boolean jobStarted(String job) {
+		boolean news = false;
+		for (Peer peer : this.peers.values()) {
+			news |= peer.startedJobs.add(job);
+		}
+		if (news) {
+			renew();
+		}
+		return news;
+	}
+
+	/**
+	 * A job of this node has ended.
+	 * @return whether that is news to the peers
+	 */
+	boolean jobEnded() {
+		if (!this.leader) {
+			renew();
+		}
+		return !this.leader;
+	}
+
+	/**
+	 * Return a previous leader that is still running a job, or {@code null}.
+	 */
+	@Nullable NodeName runnerOf(String job) {
+		return claims().filter((entry) -> entry.getValue().jobs().running().contains(job))
+			.map(Map.Entry::getKey)
+			.findFirst()
+			.orElse(null);
 	}
 
 	/**
@@ -142,7 +234,7 @@ final class Election {
 				|| linkedLeaders().anyMatch(this::outranksSelf)) {
 			this.leader = false;
 		}
-		else if (!this.claim.leading() && isConfirmed() && otherLeaders().findAny().isEmpty()) {
+		else if (!this.claim.leading() && isConfirmed() && otherLeaders(this.environment).findAny().isEmpty()) {
 			this.leader = true;
 			change(this.claim.ticket(), this.claim.isolated(), true);
 			vote();
@@ -200,7 +292,7 @@ final class Election {
 	private boolean reachesEnough(Map.Entry<NodeName, Claim> entry) {
 		Vote vote = entry.getValue().vote();
 		return entry.getKey().equals(this.self) ? reach() >= this.settings.minimumNodes()
-				: vote == null || vote.eligible();
+				: vote == null || (vote.eligible() && vote.concerns(this.environment));
 	}
 
 	private boolean isLeading(NodeName node) {
@@ -249,7 +341,7 @@ final class Election {
 		this.peers.forEach((node, peer) -> {
 			if (!peer.calling && !peer.absent && peer.confirmed < this.claim.version()) {
 				peer.calling = true;
-				calls.add(new Call(node, peer, this.claim, peer.received));
+				calls.add(new Call(node, peer, claimFor(node), peer.received));
 			}
 		});
 		return calls;
@@ -296,14 +388,18 @@ final class Election {
 		if (peer.claim == null || claim.version() > peer.claim.version()) {
 			peer.claim = claim;
 		}
+		this.jobs.startedElsewhere(claim.jobs().started());
 		this.highestTicket = Math.max(this.highestTicket, claim.ticket());
 		if (this.claim.isolated() && !claim.hasTicket()) {
 			// It will queue behind this node
 			change(this.claim.ticket(), false, this.claim.leading());
 		}
 		// The response must count the caller
-		Vote vote = Objects.requireNonNull(this.claim.vote());
-		setVote(vote.candidate(), vote.leading());
+		setVote(ownVote().candidate(), ownVote().leading());
+	}
+
+	private Vote ownVote() {
+		return Objects.requireNonNull(this.claim.vote());
 	}
 
 	private boolean wasPaused(long now) {
@@ -311,7 +407,11 @@ final class Election {
 	}
 
 	private boolean isConfirmed() {
-		return this.peers.values().stream().allMatch((peer) -> peer.absent || peer.confirmed >= this.ticketVersion);
+		return this.peers.values().stream().allMatch(this::isConfirmed);
+	}
+
+	private boolean isConfirmed(Peer peer) {
+		return peer.absent || peer.confirmed >= this.ticketVersion;
 	}
 
 	private boolean isOutranked() {
@@ -338,16 +438,29 @@ final class Election {
 		this.ticketVersion = this.claim.version();
 	}
 
+	private void renew() {
+		change(this.claim.ticket(), this.claim.isolated(), this.claim.leading());
+	}
+
 	private void change(long ticket, boolean isolated, boolean leading) {
-		this.claim = new Claim(this.claim.version() + 1, ticket, isolated, leading, this.claim.vote());
+		this.claim = this.claim.next(ticket, isolated, leading, this.claim.vote());
 	}
 
 	private void setVote(@Nullable NodeName candidate, boolean leading) {
-		Vote vote = new Vote(candidate, leading, reach(), reach() >= this.settings.minimumNodes());
+		Vote vote = new Vote(candidate, leading, reach(), reach() >= this.settings.minimumNodes(),
+				this.environment.isEmpty() ? environmentOf(candidate) : this.environment);
 		if (!vote.equals(this.claim.vote())) {
-			this.claim = new Claim(this.claim.version() + 1, this.claim.ticket(), this.claim.isolated(),
-					this.claim.leading(), vote);
+			this.claim = this.claim.next(this.claim.ticket(), this.claim.isolated(), this.claim.leading(), vote);
 		}
+	}
+
+	/**
+	 * Return the environment of a candidate that supports itself.
+	 */
+	private String environmentOf(@Nullable NodeName candidate) {
+		Peer peer = (candidate != null) ? this.peers.get(candidate) : null;
+		Vote vote = (peer != null && peer.claim != null) ? peer.claim.vote() : null;
+		return (vote != null && Objects.equals(vote.candidate(), candidate)) ? vote.environment() : "";
 	}
 
 	/**
@@ -364,6 +477,11 @@ final class Election {
 	static final class Peer {
 
 		private final Object link;
+
+		/**
+		 * The jobs that this node has started during the link.
+		 */
+		private final Set<String> startedJobs = new HashSet<>();
 
 		private @Nullable Claim claim;
 

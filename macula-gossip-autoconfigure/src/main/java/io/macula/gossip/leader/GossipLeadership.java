@@ -8,13 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
@@ -26,16 +23,14 @@ import io.macula.gossip.Internal;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.WarningSource;
 import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
@@ -47,20 +42,13 @@ import org.springframework.scheduling.support.TaskUtils;
  */
 @Internal
 public final class GossipLeadership
-		implements Leadership, SmartLifecycle, ApplicationListener<GossipEvent>, DisposableBean {
-
-	private static final Log logger = LogFactory.getLog(Leadership.class);
+		implements Leadership, WarningSource, SmartLifecycle, ApplicationListener<GossipEvent>, DisposableBean {
 
 	private static final String PROCESS = "macula_gossip_leader";
 
 	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final Duration STEP = Duration.ofMillis(100);
-
-	/**
-	 * Below the 30 s that Spring Boot allows for a shutdown phase.
-	 */
-	private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(20);
 
 	private final GossipClusterService cluster;
 
@@ -75,15 +63,17 @@ public final class GossipLeadership
 	private final ScheduledExecutorService timer = Executors
 		.newSingleThreadScheduledExecutor(this.timerThread.daemons("gossip-leader-"));
 
-	private final OwnedThreads eventThread = new OwnedThreads();
+	private final LeadershipEvents events;
 
-	/**
-	 * Runs listeners, which would otherwise look like a pause to the election.
-	 */
-	private final ExecutorService events = Executors
-		.newSingleThreadExecutor(this.eventThread.daemons("gossip-leader-events-"));
+	private final LeaderObserver observer = new LeaderObserver((node) -> call(node, LeaderObserver.QUERY));
 
-	private @Nullable ScheduledFuture<?> steps;
+	private final ElectionWarnings warnings = new ElectionWarnings();
+
+	private final JobState jobs = new JobState();
+
+	private boolean started;
+
+	private boolean running;
 
 	private @Nullable Election election;
 
@@ -92,16 +82,17 @@ public final class GossipLeadership
 	 */
 	private @Nullable Election granted;
 
+	private @Nullable Handover handover;
+
 	private volatile @Nullable Boolean override;
+
+	private volatile Runnable whileLeading = () -> {
+	};
 
 	/**
 	 * Read without the lock, which is held while the application's metadata is computed.
 	 */
 	private volatile Outcome outcome = new Outcome(null, false, 0);
-
-	private final RivalLeaders rivals = new RivalLeaders();
-
-	private int runningJobs;
 
 	public GossipLeadership(GossipClusterService cluster, ElectionSettings settings, @Nullable String application,
 			ApplicationEventPublisher publisher) {
@@ -109,6 +100,7 @@ public final class GossipLeadership
 		this.settings = settings;
 		this.instances = Audience.of(application);
 		this.publisher = publisher;
+		this.events = new LeadershipEvents(publisher);
 	}
 
 	@Override
@@ -162,64 +154,64 @@ public final class GossipLeadership
 		}
 	}
 
-	/**
-	 * Begin a job, which delays the successor until {@link #endJob()}.
-	 * @return {@code false} if this instance is not the leader
-	 */
-	synchronized boolean beginJob() {
-		boolean leader = isLeader();
-		this.runningJobs += leader ? 1 : 0;
-		return leader;
+	JobGate jobGate(Runnable whileLeading) {
+		this.whileLeading = whileLeading;
+		return new Gate();
 	}
 
-	synchronized void endJob() {
-		this.runningJobs--;
-		notifyAll();
+	@Override
+	public List<String> warnings(GossipClusterService cluster) {
+		return (cluster == this.cluster) ? this.warnings.current() : List.of();
 	}
 
 	@Override
 	public synchronized void start() {
 		@Nullable GossipMessenger messenger = this.cluster.getMessenger();
 		// A mock has none
-		if (this.steps == null && messenger != null) {
-			messenger.register(PROCESS, this::respond);
+		this.running = messenger != null;
+		if (!this.started && messenger != null) {
+			this.started = true;
+			if (this.settings.candidate()) {
+				messenger.register(PROCESS, this::respond);
+			}
 			long period = Math.min(STEP.toNanos(), this.settings.maxPause().toNanos() / 10);
-			this.steps = this.timer.scheduleWithFixedDelay(
-					TaskUtils.decorateTaskWithErrorHandler(this::step, null, true), 0, period, TimeUnit.NANOSECONDS);
+			this.timer.scheduleWithFixedDelay(TaskUtils.decorateTaskWithErrorHandler(this::step, null, true), 0, period,
+					TimeUnit.NANOSECONDS);
 		}
 	}
 
+	/**
+	 * Step down. The election continues until the node leaves, so that the successor
+	 * knows which jobs are still running.
+	 */
 	@Override
 	public void stop() {
 		synchronized (this) {
-			if (this.steps == null) {
-				return;
-			}
-			this.steps.cancel(false);
-			this.steps = null;
+			this.running = false;
 		}
 		step();
-		if (this.eventThread.includesCurrent()) {
-			// A listener is closing the context, and the successor starts when the node
-			// leaves
-			return;
+		// If a listener is closing the context, the successor starts when the node leaves
+		if (!this.events.isListenerThread()) {
+			awaitHandover();
+			step();
 		}
+	}
+
+	private synchronized void awaitHandover() {
+		long deadline = System.nanoTime() + Handover.TIMEOUT.plusSeconds(1).toNanos();
 		try {
-			// Behind the revoked event and the wait for jobs
-			this.events.submit(() -> this.cluster.getMessenger().unregister(PROCESS))
-				.get(RELEASE_TIMEOUT.toSeconds() + 1, TimeUnit.SECONDS);
+			while (this.handover != null && deadline - System.nanoTime() > 0) {
+				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-		}
-		catch (ExecutionException | TimeoutException ex) {
-			logger.warn("Stopping although a listener of a leadership event has not returned", ex);
 		}
 	}
 
 	@Override
 	public synchronized boolean isRunning() {
-		return this.steps != null;
+		return this.running;
 	}
 
 	/**
@@ -234,7 +226,12 @@ public final class GossipLeadership
 	@Override
 	public void destroy() {
 		this.timerThread.shutDown(this.timer);
-		this.eventThread.shutDown(this.events);
+		this.events.close();
+		synchronized (this) {
+			if (this.started) {
+				this.cluster.getMessenger().unregister(PROCESS);
+			}
+		}
 	}
 
 	@Override
@@ -253,6 +250,9 @@ public final class GossipLeadership
 			}
 		}
 		calls.forEach(Runnable::run);
+		if (this.outcome.self()) {
+			this.whileLeading.run();
+		}
 	}
 
 	private synchronized @Nullable Election decide() {
@@ -261,18 +261,29 @@ public final class GossipLeadership
 		if (this.override != null || self == null || !this.cluster.isRunning()) {
 			this.election = null;
 		}
+		else if (!this.settings.candidate()) {
+			this.observer.poll(links(self).keySet(), now);
+			this.outcome = new Outcome(this.observer.leader(), false, now);
+			return null;
+		}
 		else if (this.election == null || !this.election.self().equals(self)) {
-			this.election = new Election(self, this.settings, now);
+			this.election = new Election(self, Objects.toString(this.cluster.getEnvironment(), ""), this.settings,
+					this.jobs, now);
 		}
 		Election election = this.election;
 		if (election != null) {
 			boolean connecting = !election.claim().hasTicket() && this.cluster.isConnecting();
-			election.step(links(election.self()), isRunning() && this.cluster.isReady(), connecting, now);
-			this.rivals.check(election, now);
+			election.step(links(election.self()), this.running && this.cluster.isReady(), connecting, now);
+		}
+		if (election != null && this.running) {
+			this.warnings.check(election, now);
+		}
+		else {
+			this.warnings.clear();
 		}
 		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
 				election != null && election.isLeader(now), now);
-		publishChange(this.outcome.self() ? election : null);
+		publishChange(this.outcome.self() ? election : null, now);
 		return election;
 	}
 
@@ -286,87 +297,114 @@ public final class GossipLeadership
 		return links;
 	}
 
-	private void publishChange(@Nullable Election leading) {
+	private void publishChange(@Nullable Election leading, long now) {
 		Election before = this.granted;
-		if (leading == before) {
-			return;
-		}
 		this.granted = leading;
-		if (before != null) {
-			this.events.execute(() -> release(before));
+		if (before != null && before != leading) {
+			CompletableFuture<?> revoked = this.events.publish("This instance is no longer the leader",
+					new LeadershipRevokedEvent(this));
+			this.handover = new Handover(before, now, revoked);
+			revoked.thenRunAsync(this::step, this.timer);
 		}
-		if (leading != null) {
-			this.events.execute(() -> publish("This instance is now the leader", new LeadershipGrantedEvent(this)));
+		if (leading != null && leading != before) {
+			this.events.publish("This instance is now the leader", new LeadershipGrantedEvent(this));
 		}
-	}
-
-	private void release(Election election) {
-		publish("This instance is no longer the leader", new LeadershipRevokedEvent(this));
-		synchronized (this) {
-			awaitJobs();
-			election.released();
-		}
-		step();
-	}
-
-	private synchronized void awaitJobs() {
-		long deadline = System.nanoTime() + RELEASE_TIMEOUT.toNanos();
-		try {
-			while (this.runningJobs > 0 && deadline - System.nanoTime() > 0) {
-				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
-			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-		if (this.runningJobs > 0) {
-			logger.warn("Handing over leadership although a @LeaderOnly method is still running");
+		if (this.handover != null && this.handover.tryEnd(this.events, this.jobs, now)) {
+			this.handover = null;
+			notifyAll();
 		}
 	}
 
-	private void publish(String message, ApplicationEvent event) {
-		logger.info(message);
-		try {
-			this.publisher.publishEvent(event);
-		}
-		catch (RuntimeException | Error ex) {
-			logger.error("A listener of " + event.getClass().getSimpleName() + " failed", ex);
-		}
+	private CompletableFuture<@Nullable Term> call(NodeName node, Term request) {
+		return this.cluster.getMessenger().call(node, PROCESS, request, Term.class, CALL_TIMEOUT);
 	}
 
 	private void call(Election election, Election.Call call) {
-		this.cluster.getMessenger()
-			.call(call.node(), PROCESS, call.claim().toTerm(), Term.class, CALL_TIMEOUT)
-			.whenComplete((response, failure) -> {
-				Claim claim = Claim.read(response);
-				boolean absent = failure instanceof CallException ex
-						&& ex.getReason() == CallException.Reason.NO_PROCESS;
-				synchronized (this) {
-					if (claim != null) {
-						election.confirmed(call, claim);
-					}
-					else {
-						election.failed(call, absent);
-					}
+		call(call.node(), call.claim().toTerm()).whenComplete((response, failure) -> {
+			Claim claim = Claim.read(response);
+			boolean absent = failure instanceof CallException ex && ex.getReason() == CallException.Reason.NO_PROCESS;
+			synchronized (this) {
+				if (claim != null) {
+					election.confirmed(call, claim);
 				}
-				// Other failures are retried by the timer
-				if (claim != null || absent) {
-					step();
+				else {
+					election.failed(call, absent);
 				}
-			});
+			}
+			// Other failures are retried by the timer
+			if (claim != null || absent) {
+				step();
+			}
+		});
 	}
 
 	private Term respond(GossipMessage message) {
-		Claim claim = Claim.read(message.body(Term.class));
+		Term request = message.body(Term.class);
+		if (LeaderObserver.QUERY.equals(request)) {
+			return Term.of(isLeader());
+		}
+		Claim claim = Claim.read(request);
 		Term response = AtomTerm.UNDEFINED;
 		synchronized (this) {
 			Election election = decide();
 			if (election != null && claim != null && election.received(message.node(), claim)) {
-				response = election.claim().toTerm();
+				response = election.claimFor(message.node()).toTerm();
 			}
 		}
 		step();
 		return response;
+	}
+
+	/**
+	 * Reports each change of the job state to the other candidates at once.
+	 */
+	private final class Gate implements JobGate {
+
+		private final GossipLeadership leadership = GossipLeadership.this;
+
+		@Override
+		public boolean mayBegin(String job) {
+			synchronized (this.leadership) {
+				Election election = this.leadership.election;
+				return isLeader() && (election == null || election.runnerOf(job) == null);
+			}
+		}
+
+		@Override
+		public boolean begin(String job) {
+			boolean news;
+			synchronized (this.leadership) {
+				if (!mayBegin(job)) {
+					return false;
+				}
+				this.leadership.jobs.begin(job);
+				news = this.leadership.election != null && this.leadership.election.jobStarted(job);
+			}
+			if (news) {
+				step();
+			}
+			return true;
+		}
+
+		@Override
+		public void end(String job) {
+			boolean news;
+			synchronized (this.leadership) {
+				this.leadership.jobs.end(job);
+				news = this.leadership.election != null && this.leadership.election.jobEnded();
+			}
+			if (news) {
+				step();
+			}
+		}
+
+		@Override
+		public boolean wasStartedElsewhere(String job) {
+			synchronized (this.leadership) {
+				return this.leadership.jobs.wasStartedElsewhere(job);
+			}
+		}
+
 	}
 
 	private record Outcome(@Nullable NodeName leader, boolean self, long at) {

@@ -1,50 +1,44 @@
 package io.macula.gossip.leader;
 
 import java.lang.reflect.Method;
-import java.time.Instant;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 import io.macula.gossip.concurrent.OwnedThreads;
-import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.ProxyMethodInvocation;
-import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.scheduling.SchedulingAwareRunnable;
-import org.springframework.scheduling.config.TaskSchedulerRouter;
-import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Runs {@link LeaderOnly} methods on the leader and skips them elsewhere. A method that
- * plain Spring would run at every start is made up once when this instance becomes the
- * leader. Thread-safe.
+ * plain Spring would run at every start is made up when this instance leads, unless a
+ * leader has started it since this instance joined. Thread-safe.
  */
-final class LeaderJobs implements MethodInterceptor {
+final class LeaderJobs {
 
 	private static final Log logger = LogFactory.getLog(Leadership.class);
 
-	private final Supplier<Leadership> leadership;
+	private final Supplier<JobGate> gate;
 
-	/**
-	 * Finds the scheduler that {@code @Scheduled} uses.
-	 */
-	private final TaskSchedulerRouter scheduler = new TaskSchedulerRouter();
+	private final Supplier<JobScheduling> scheduling;
+
+	private final JobScheduling defaultScheduling;
 
 	private final OwnedThreads threads = new OwnedThreads();
 
@@ -52,85 +46,134 @@ final class LeaderJobs implements MethodInterceptor {
 		.newSingleThreadExecutor(this.threads.daemons("gossip-leader-start-up-"));
 
 	/**
-	 * The jobs that can be made up, by bean and method.
+	 * The skipped first runs, in the order in which Spring made the calls.
 	 */
-	private final Map<Object, Map<Method, Job>> jobs = new IdentityHashMap<>();
+	private final Map<Job, SkippedCall> owed = new LinkedHashMap<>();
 
-	private final Map<Method, Optional<FirstRun>> firstRuns = new ConcurrentHashMap<>();
+	private final Set<String> startedHere = ConcurrentHashMap.newKeySet();
 
 	private final LongAdder skipped = new LongAdder();
 
 	LeaderJobs(BeanFactory beans) {
-		this.leadership = SingletonSupplier.of(() -> beans.getBean(Leadership.class));
-		this.scheduler.setBeanFactory(beans);
+		this.gate = SingletonSupplier.of(() -> JobGate.of(beans.getBean(Leadership.class), this::makeUp));
+		this.defaultScheduling = new JobScheduling(beans);
+		this.scheduling = SingletonSupplier
+			.of(() -> beans.getBeanProvider(JobScheduling.class).getIfUnique(() -> this.defaultScheduling));
 	}
 
 	long skipped() {
 		return this.skipped.sum();
 	}
 
-	@Override
-	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		Job job = jobOf(invocation);
-		if (!begin()) {
-			this.skipped.increment();
-			if (job != null && invocation instanceof ProxyMethodInvocation proxied) {
-				job.skipped(proxied.invocableClone());
-				// The grant may have come meanwhile
-				if (this.leadership.get().isLeader()) {
-					submit(job);
-				}
-			}
+	@Nullable Object invoke(Job job, MethodInvocation invocation) throws Throwable {
+		if (!begin(job, invocation)) {
 			return null;
 		}
 		try {
-			if (job == null || job.beginRegularRun()) {
-				return invocation.proceed();
-			}
-			this.skipped.increment();
-			return null;
+			return invocation.proceed();
 		}
 		finally {
-			end();
+			end(job);
+		}
+	}
+
+	private boolean begin(Job job, MethodInvocation invocation) {
+		if (!job.admit()) {
+			this.skipped.increment();
+			return false;
+		}
+		if (!this.gate.get().begin(job.name())) {
+			job.endMakingUp();
+			owe(job, invocation);
+			this.skipped.increment();
+			return false;
+		}
+		this.startedHere.add(job.name());
+		take(job);
+		return true;
+	}
+
+	private void end(Job job) {
+		this.gate.get().end(job.name());
+		if (job.isMakingUp()) {
+			// Behind the regular calls that became due meanwhile, which are skipped
+			submit(job, job::endMakingUp, Runnable::run);
+		}
+	}
+
+	private void owe(Job job, MethodInvocation invocation) {
+		if (job.firstRun() != null && !isSettled(job) && invocation instanceof ProxyMethodInvocation proxied) {
+			synchronized (this.owed) {
+				this.owed.put(job, new SkippedCall(Objects.requireNonNull(invocation.getThis()), proxied.getProxy(),
+						invocation.getMethod(), invocation.getArguments(), new AtomicBoolean()));
+			}
+			// Leadership may have come meanwhile
+			makeUp();
+		}
+	}
+
+	private boolean isSettled(Job job) {
+		return this.startedHere.contains(job.name()) || this.gate.get().wasStartedElsewhere(job.name());
+	}
+
+	/**
+	 * Submit the owed runs that this instance may start now.
+	 */
+	void makeUp() {
+		Map<Job, SkippedCall> calls;
+		synchronized (this.owed) {
+			calls = new LinkedHashMap<>(this.owed);
+		}
+		calls.forEach((job, call) -> {
+			if (isSettled(job)) {
+				take(job);
+			}
+			else if (this.gate.get().mayBegin(job.name()) && call.submitted().compareAndSet(false, true)) {
+				submit(job, () -> makeUp(job), this.startUpTasks);
+			}
+		});
+	}
+
+	private @Nullable SkippedCall take(Job job) {
+		synchronized (this.owed) {
+			return this.owed.remove(job);
 		}
 	}
 
 	/**
-	 * This instance has become the leader.
+	 * Repeat a call through the bean's proxy, so that all its advice applies.
 	 */
-	void granted() {
-		List<Job> all;
-		synchronized (this.jobs) {
-			all = this.jobs.values().stream().flatMap((methods) -> methods.values().stream()).toList();
+	private void makeUp(Job job) {
+		SkippedCall call = take(job);
+		if (call == null || isSettled(job)) {
+			return;
 		}
-		all.stream().filter(Job::isDue).forEach(this::submit);
-	}
-
-	void close() {
-		this.threads.shutDown(this.startUpTasks);
-		this.scheduler.destroy();
-	}
-
-	private @Nullable Job jobOf(MethodInvocation invocation) {
-		Object bean = Objects.requireNonNull(invocation.getThis());
-		Method method = AopUtils.getMostSpecificMethod(invocation.getMethod(), bean.getClass());
-		FirstRun firstRun = this.firstRuns.computeIfAbsent(method, FirstRun::of).orElse(null);
-		if (firstRun == null) {
-			return null;
+		job.beginMakingUp();
+		if (Objects.requireNonNull(job.firstRun()).scheduled()) {
+			this.scheduling.get().observedCall(call.proxy(), call.method()).run();
+			return;
 		}
-		synchronized (this.jobs) {
-			return this.jobs.computeIfAbsent(bean, (key) -> new LinkedHashMap<>())
-				.computeIfAbsent(method, (key) -> new Job(method, firstRun));
-		}
-	}
-
-	private void submit(Job job) {
 		try {
-			if (job.firstRun.scheduled()) {
-				this.scheduler.schedule(job, Instant.now());
+			ReflectionUtils.makeAccessible(call.method());
+			call.method().invoke(call.proxy(), call.arguments());
+		}
+		catch (ReflectiveOperationException ex) {
+			logger.error("The @LeaderOnly method %s failed".formatted(job.name()),
+					Objects.requireNonNullElse(ex.getCause(), ex));
+		}
+	}
+
+	/**
+	 * Run a task on a job's scheduler, or on another executor if it is not scheduled.
+	 */
+	private void submit(Job job, Runnable task, Executor otherwise) {
+		FirstRun firstRun = Objects.requireNonNull(job.firstRun());
+		try {
+			if (firstRun.scheduled()) {
+				this.scheduling.get().execute(firstRun.scheduler(), task);
 			}
 			else {
-				this.startUpTasks.execute(job);
+				otherwise.execute(task);
 			}
 		}
 		catch (RejectedExecutionException ex) {
@@ -138,101 +181,23 @@ final class LeaderJobs implements MethodInterceptor {
 		}
 	}
 
-	private boolean begin() {
-		Leadership leadership = this.leadership.get();
-		return (leadership instanceof GossipLeadership election) ? election.beginJob() : leadership.isLeader();
-	}
-
-	private void end() {
-		if (this.leadership.get() instanceof GossipLeadership election) {
-			election.endJob();
-		}
-	}
-
 	/**
-	 * One method of one bean. Running it makes up the skipped call, if that is still due.
+	 * A bean is being destroyed, so its runs are no longer owed.
 	 */
-	private final class Job implements SchedulingAwareRunnable {
-
-		private final Method method;
-
-		private final FirstRun firstRun;
-
-		private @Nullable MethodInvocation due;
-
-		private boolean hasRun;
-
-		private boolean makingUp;
-
-		Job(Method method, FirstRun firstRun) {
-			this.method = method;
-			this.firstRun = firstRun;
+	void forget(Object bean) {
+		Object target = ScopedJobBeans.targetOf(bean);
+		synchronized (this.owed) {
+			this.owed.values().removeIf((call) -> ScopedJobBeans.targetOf(call.bean()) == target);
 		}
+	}
 
-		synchronized void skipped(MethodInvocation invocation) {
-			this.due = this.hasRun ? null : invocation;
-		}
+	void close() {
+		this.threads.shutDown(this.startUpTasks);
+		this.defaultScheduling.destroy();
+	}
 
-		synchronized boolean isDue() {
-			return this.due != null;
-		}
-
-		/**
-		 * Return whether a call may proceed. While a run is made up, it stands for the
-		 * regular one.
-		 */
-		synchronized boolean beginRegularRun() {
-			this.hasRun = true;
-			this.due = null;
-			return !this.makingUp;
-		}
-
-		@Override
-		public @Nullable String getQualifier() {
-			return this.firstRun.scheduler();
-		}
-
-		@Override
-		public void run() {
-			if (!begin()) {
-				return;
-			}
-			try {
-				MethodInvocation invocation = takeDue();
-				if (invocation != null) {
-					makeUp(invocation);
-				}
-			}
-			finally {
-				end();
-			}
-		}
-
-		private synchronized @Nullable MethodInvocation takeDue() {
-			MethodInvocation invocation = this.due;
-			if (invocation != null) {
-				beginRegularRun();
-				this.makingUp = true;
-			}
-			return invocation;
-		}
-
-		private void makeUp(MethodInvocation invocation) {
-			try {
-				invocation.proceed();
-			}
-			catch (Throwable ex) {
-				logger.error(
-						"The @LeaderOnly method %s failed".formatted(ClassUtils.getQualifiedMethodName(this.method)),
-						ex);
-			}
-			finally {
-				synchronized (this) {
-					this.makingUp = false;
-				}
-			}
-		}
-
+	private record SkippedCall(Object bean, Object proxy, Method method, @Nullable Object[] arguments,
+			AtomicBoolean submitted) {
 	}
 
 }

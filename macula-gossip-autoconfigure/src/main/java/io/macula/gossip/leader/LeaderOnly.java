@@ -13,12 +13,14 @@ import java.lang.annotation.Target;
  * within the same bean is not intercepted.
  * <p>
  * A {@code fixedDelay} or {@code fixedRate} job, or a start-up task such as a listener
- * for {@code ApplicationReadyEvent}, that an instance has skipped and never run is run
- * once when that instance becomes the leader. A {@code cron} job is not. The annotation
- * has no effect on {@code @PostConstruct} methods.
+ * for {@code ApplicationReadyEvent}, that an instance has skipped is run once when that
+ * instance leads, unless a leader has started it since the instance joined. A
+ * {@code cron} job is not. The annotation has no effect on {@code @PostConstruct}
+ * methods.
  * <p>
  * A leader that steps down waits up to 20 seconds for running methods before its
- * successor starts. Start-up fails unless {@code macula.gossip.leader.enabled} is set.
+ * successor starts. The successor then skips a method while its connected predecessor
+ * still runs it. Start-up fails unless {@code macula.gossip.leader.enabled} is set.
  */
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)

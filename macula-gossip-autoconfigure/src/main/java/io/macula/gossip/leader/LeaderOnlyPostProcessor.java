@@ -2,6 +2,9 @@ package io.macula.gossip.leader;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipConfigurationException;
@@ -11,8 +14,13 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.Advisor;
+import org.springframework.aop.Pointcut;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.BeanFactory;
@@ -20,6 +28,7 @@ import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -34,11 +43,15 @@ import org.springframework.util.ReflectionUtils;
  */
 @Internal
 public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
-		implements ApplicationListener<LeadershipGrantedEvent>, DisposableBean {
+		implements DestructionAwareBeanPostProcessor, ApplicationListener<LeadershipGrantedEvent>, DisposableBean {
 
 	private static final Log logger = LogFactory.getLog(Leadership.class);
 
+	private static final Pointcut POINTCUT = new AnnotationMatchingPointcut(null, LeaderOnly.class, true);
+
 	private final BeanFactory beans;
+
+	private final ScopedJobBeans scoped;
 
 	/**
 	 * Created when the first job is called.
@@ -47,13 +60,23 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	public LeaderOnlyPostProcessor(BeanFactory beans) {
 		this.beans = beans;
-		this.advisor = new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, LeaderOnly.class, true),
-				(MethodInterceptor) (invocation) -> jobs().invoke(invocation));
+		this.scoped = new ScopedJobBeans(beans);
+		// Replaced in each proxy by an advisor that knows the bean's name
+		this.advisor = advisorFor("");
 		setProxyTargetClass(true);
 		// A skipped method opens no transaction
 		setBeforeExistingAdvisors(true);
 		// The scheduler must get the proxy
 		setOrder(Ordered.LOWEST_PRECEDENCE - 1);
+	}
+
+	private Advisor advisorFor(String bean) {
+		Map<Method, Job> methods = new ConcurrentHashMap<>();
+		return new DefaultPointcutAdvisor(POINTCUT, (MethodInterceptor) (invocation) -> {
+			Method method = AopUtils.getMostSpecificMethod(invocation.getMethod(),
+					Objects.requireNonNull(invocation.getThis()).getClass());
+			return jobs().invoke(methods.computeIfAbsent(method, (key) -> new Job(bean, method)), invocation);
+		});
 	}
 
 	/**
@@ -69,7 +92,21 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	public void onApplicationEvent(LeadershipGrantedEvent event) {
 		LeaderJobs jobs = this.jobs;
 		if (jobs != null) {
-			jobs.granted();
+			jobs.makeUp();
+		}
+	}
+
+	@Override
+	public boolean requiresDestruction(Object bean) {
+		return isEligible(AopProxyUtils.ultimateTargetClass(bean));
+	}
+
+	@Override
+	public void postProcessBeforeDestruction(Object bean, String name) {
+		this.scoped.destroyed(name, bean);
+		LeaderJobs jobs = this.jobs;
+		if (jobs != null) {
+			jobs.forget(bean);
 		}
 	}
 
@@ -129,7 +166,14 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 			ReflectionUtils.doWithMethods(type, (method) -> check(type, method),
 					(method) -> AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));
 		}
-		return super.postProcessAfterInitialization(bean, name);
+		Object result = super.postProcessAfterInitialization(bean, name);
+		Advisor shared = Objects.requireNonNull(this.advisor);
+		if (result instanceof Advised advised && advised.indexOf(shared) >= 0) {
+			this.scoped.created(name, result);
+			advised.replaceAdvisor(shared, advisorFor(
+					ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name));
+		}
+		return result;
 	}
 
 	private void check(Class<?> type, Method method) {

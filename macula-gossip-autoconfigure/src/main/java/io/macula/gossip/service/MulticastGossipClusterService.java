@@ -118,6 +118,11 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	}
 
 	@Override
+	public @Nullable String getEnvironment() {
+		return this.settings.environment();
+	}
+
+	@Override
 	public @Nullable NodeName getNodeName() {
 		return this.name.get();
 	}

@@ -1,8 +1,12 @@
 package io.macula.gossip.leader;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,6 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ElectionSimulationTests {
 
 	private static final Duration SETTLE = Duration.ofSeconds(15);
+
+	private static final String JOB = "reports.send()";
 
 	private static final Runnable NOTHING = () -> {
 	};
@@ -162,6 +168,86 @@ class ElectionSimulationTests {
 				cluster.leaders().forEach(SimulatedElection.Node::yield);
 			}
 		});
+	}
+
+	@Test
+	void whenAJobOutlastsHandoversShouldNeverOverlapAndShouldRunAgain() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 3, 1 + random.nextInt(2));
+			Set<SimulatedElection.Node> runners = new HashSet<>();
+			for (int change = 0; change < 20; change++) {
+				if (random.nextInt(5) == 0) {
+					cluster.join(0);
+				}
+				cluster.leaders().forEach(SimulatedElection.Node::yield);
+				cluster.run(Duration.ofMillis(random.nextInt(4000)), () -> {
+					running(cluster).stream()
+						.filter((node) -> random.nextInt(60) == 0)
+						.forEach((node) -> node.end(JOB));
+					cluster.leaders()
+						.stream()
+						.filter((node) -> node.jobs.running().isEmpty() && node.begin(JOB))
+						.forEach(runners::add);
+					assertThat(running(cluster)).hasSizeLessThan(2);
+				});
+			}
+			assertThat(runners).hasSizeGreaterThan(1);
+		});
+	}
+
+	@Test
+	void whenAllInstancesAreReplacedShouldMakeUpAJobOnceOnANewInstance() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 2 + random.nextInt(3), 1);
+			List<SimulatedElection.Node> runs = new ArrayList<>();
+			Runnable makeUp = () -> cluster.leaders()
+				.stream()
+				.filter((node) -> !runs.contains(node) && !node.jobs.wasStartedElsewhere(JOB) && node.begin(JOB))
+				.forEach((node) -> {
+					runs.add(node);
+					node.end(JOB);
+				});
+			cluster.run(SETTLE, makeUp);
+			List<SimulatedElection.Node> old = new ArrayList<>(cluster.nodes());
+			Collections.shuffle(old, random);
+			for (SimulatedElection.Node node : old) {
+				cluster.join(0);
+				cluster.run(Duration.ofSeconds(6), makeUp);
+				cluster.nodes().remove(node);
+				cluster.run(Duration.ofMillis(random.nextInt(3000)), makeUp);
+			}
+			cluster.run(SETTLE, makeUp);
+			cluster.nodes().removeAll(cluster.leaders());
+			cluster.run(SETTLE, makeUp);
+			assertThat(runs).hasSize(2);
+			assertThat(old).contains(runs.get(0)).doesNotContain(runs.get(1));
+		});
+	}
+
+	@Test
+	void whenNodesWithoutAnEnvironmentLinkTwoEachShouldKnowALeaderThatWorksForIt() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			for (int change = 0; change < 7; change++) {
+				cluster.join(0, List.of("", "staging", "production").get(random.nextInt(3)));
+				if (random.nextBoolean()) {
+					cluster.leaders().forEach(SimulatedElection.Node::yield);
+				}
+				cluster.run(SETTLE, NOTHING);
+				for (SimulatedElection.Node node : cluster.nodes()) {
+					assertThat(cluster.leaders()).as("%s", cluster.nodes())
+						.filteredOn(
+								(leader) -> node.environment.isEmpty() ? leader.name().equals(cluster.leaderAt(node))
+										: leader.environment.isEmpty() || leader.environment.equals(node.environment))
+						.extracting(SimulatedElection.Node::name)
+						.containsExactly(cluster.leaderAt(node));
+				}
+			}
+		});
+	}
+
+	private static List<SimulatedElection.Node> running(SimulatedElection cluster) {
+		return cluster.nodes().stream().filter((node) -> node.jobs.running().contains(JOB)).toList();
 	}
 
 	/**

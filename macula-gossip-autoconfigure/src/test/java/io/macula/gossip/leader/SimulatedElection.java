@@ -45,7 +45,7 @@ final class SimulatedElection {
 
 	SimulatedElection(Random random, int minimumNodes) {
 		this.random = random;
-		this.settings = new ElectionSettings(minimumNodes, Duration.ofSeconds(3), Duration.ofSeconds(3));
+		this.settings = new ElectionSettings(true, minimumNodes, Duration.ofSeconds(3), Duration.ofSeconds(3));
 	}
 
 	List<Node> nodes() {
@@ -83,8 +83,13 @@ final class SimulatedElection {
 	}
 
 	Node join(int side) {
+		return join(side, "");
+	}
+
+	Node join(int side, String environment) {
 		NodeName name = NodeName.of("%03d-%d@host".formatted(this.random.nextInt(1000), this.names++));
-		Node node = new Node(new Election(name, this.settings, this.now), side);
+		JobState jobs = new JobState();
+		Node node = new Node(new Election(name, environment, this.settings, jobs, this.now), jobs, side, environment);
 		this.nodes.add(node);
 		return node;
 	}
@@ -135,7 +140,8 @@ final class SimulatedElection {
 
 	private boolean reaches(Node from, Node to) {
 		return this.nodes.contains(to) && from.side == to.side && !this.cuts.contains(Set.of(from, to))
-				&& to.pausedSteps == 0;
+				&& to.pausedSteps == 0
+				&& (from.environment.isEmpty() || to.environment.isEmpty() || from.environment.equals(to.environment));
 	}
 
 	private void deliver(Node from, Election.Call call) {
@@ -146,7 +152,7 @@ final class SimulatedElection {
 			.orElse(null);
 		boolean counts = to != null && reaches(from, to)
 				&& to.election.received(from.name(), Claim.read(call.claim().toTerm()));
-		Claim response = counts ? to.election.claim() : null;
+		Claim response = counts ? Claim.read(to.election.claimFor(from.name()).toTerm()) : null;
 		this.inFlight.add(() -> {
 			if (counts) {
 				from.election.confirmed(call, response);
@@ -158,6 +164,10 @@ final class SimulatedElection {
 	}
 
 	static final class Node {
+
+		final JobState jobs;
+
+		final String environment;
 
 		private final Election election;
 
@@ -171,13 +181,32 @@ final class SimulatedElection {
 
 		boolean ready = true;
 
-		Node(Election election, int side) {
+		Node(Election election, JobState jobs, int side, String environment) {
 			this.election = election;
+			this.jobs = jobs;
+			this.environment = environment;
 			this.side = side;
 		}
 
 		NodeName name() {
 			return this.election.self();
+		}
+
+		/**
+		 * Begin a job on this leader, unless another node reports that it runs it.
+		 */
+		boolean begin(String job) {
+			if (this.election.runnerOf(job) != null) {
+				return false;
+			}
+			this.jobs.begin(job);
+			this.election.jobStarted(job);
+			return true;
+		}
+
+		void end(String job) {
+			this.jobs.end(job);
+			this.election.jobEnded();
 		}
 
 		void pause(int steps) {

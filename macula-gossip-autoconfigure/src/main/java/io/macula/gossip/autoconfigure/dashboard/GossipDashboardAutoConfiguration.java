@@ -1,12 +1,14 @@
 package io.macula.gossip.autoconfigure.dashboard;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.WarningSource;
 import io.macula.gossip.actuate.GossipDashboardEndpoint;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.SimpleAutowireCandidateResolver;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -44,11 +46,11 @@ public final class GossipDashboardAutoConfiguration {
 		@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
 		@ConditionalOnMissingBean
 		GossipDashboardEndpoint gossipDashboardEndpoint(ConfigurableListableBeanFactory beans, LocalFacts facts,
-				Environment environment) {
+				ObjectProvider<WarningSource> warnings, Environment environment) {
 			return new GossipDashboardEndpoint(
 					SimpleAutowireCandidateResolver.resolveAutowireCandidates(beans, GossipClusterService.class)
 						.values(),
-					facts::in,
+					facts::in, WarningSource.of(warnings::stream),
 					environment.getProperty("management.endpoints.web.path-mapping." + GossipDashboardEndpoint.ID,
 							GossipDashboardEndpoint.ID));
 		}

@@ -14,6 +14,7 @@ import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.leader.ElectionSettings;
 import io.macula.gossip.leader.GossipLeadership;
 import io.macula.gossip.leader.IntegrationLeaderEvents;
+import io.macula.gossip.leader.JobScheduling;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.LeaderOnlyPostProcessor;
 import io.macula.gossip.leader.Leadership;
@@ -62,10 +63,16 @@ public final class GossipLeaderAutoConfiguration {
 						minimum + " is not a number of instances.", "Use 1 or more; this instance counts too.");
 			}
 			return new GossipLeadership(cluster,
-					new ElectionSettings(minimum, properties.getInterval().multipliedBy(2), maxPause(properties)),
+					new ElectionSettings(properties.getLeader().isCandidate(), minimum,
+							properties.getInterval().multipliedBy(2), maxPause(properties)),
 					ApplicationName.expected(context.getEnvironment(),
 							"it shares its leader with every other unnamed application, and may never run its jobs"),
 					ContextTree.publisherOf(context));
+		}
+
+		@Bean
+		JobScheduling gossipJobScheduling(ApplicationContext context) {
+			return new JobScheduling(context.getAutowireCapableBeanFactory());
 		}
 
 		/**

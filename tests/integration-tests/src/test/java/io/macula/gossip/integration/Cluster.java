@@ -38,6 +38,19 @@ final class Cluster implements AutoCloseable {
 	 * here. A property without a value removes a common one.
 	 */
 	ConfigurableApplicationContext start(String name, Class<?> source, String... properties) {
+		ConfigurableApplicationContext context = startUnconnected(name, source, properties);
+		this.services.add(context.getBean(GossipClusterService.class));
+		this.services.removeIf((service) -> !service.isRunning());
+		Awaitility.await()
+			.until(() -> this.services.stream()
+				.allMatch((service) -> service.getTrustedNodes().size() >= this.services.size()));
+		return context;
+	}
+
+	/**
+	 * Start an application in this JVM without waiting for its links.
+	 */
+	ConfigurableApplicationContext startUnconnected(String name, Class<?> source, String... properties) {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(source)
 			.properties(this.common.stream()
 				.filter((property) -> Stream.of(properties).noneMatch((removed) -> property.startsWith(removed + "=")))
@@ -49,11 +62,6 @@ final class Cluster implements AutoCloseable {
 				.map((property) -> "--" + property)
 				.toArray(String[]::new));
 		this.closers.push(context::close);
-		this.services.add(context.getBean(GossipClusterService.class));
-		this.services.removeIf((service) -> !service.isRunning());
-		Awaitility.await()
-			.until(() -> this.services.stream()
-				.allMatch((service) -> service.getTrustedNodes().size() >= this.services.size()));
 		return context;
 	}
 

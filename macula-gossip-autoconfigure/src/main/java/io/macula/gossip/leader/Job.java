@@ -1,0 +1,73 @@
+package io.macula.gossip.leader;
+
+import java.lang.reflect.Method;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One {@link LeaderOnly} method of one bean. Thread-safe.
+ */
+final class Job {
+
+	private final String name;
+
+	private final @Nullable FirstRun firstRun;
+
+	private MakingUp makingUp = MakingUp.NO;
+
+	Job(String bean, Method method) {
+		this.name = Stream.of(method.getParameterTypes())
+			.map(Class::getSimpleName)
+			.collect(Collectors.joining(",", bean + "." + method.getName() + "(", ")"));
+		this.firstRun = FirstRun.of(method).orElse(null);
+	}
+
+	/**
+	 * Return the name by which all instances know this job.
+	 */
+	String name() {
+		return this.name;
+	}
+
+	/**
+	 * Return how its first run is made up, or {@code null} if it is not.
+	 */
+	@Nullable FirstRun firstRun() {
+		return this.firstRun;
+	}
+
+	/**
+	 * The next call stands for the first run.
+	 */
+	synchronized void beginMakingUp() {
+		this.makingUp = MakingUp.CALLING;
+	}
+
+	/**
+	 * Return whether a call may proceed. None does beside a made-up one.
+	 */
+	synchronized boolean admit() {
+		if (this.makingUp == MakingUp.CALLING) {
+			this.makingUp = MakingUp.RUNNING;
+			return true;
+		}
+		return this.makingUp == MakingUp.NO;
+	}
+
+	synchronized boolean isMakingUp() {
+		return this.makingUp == MakingUp.RUNNING;
+	}
+
+	synchronized void endMakingUp() {
+		this.makingUp = MakingUp.NO;
+	}
+
+	private enum MakingUp {
+
+		NO, CALLING, RUNNING
+
+	}
+
+}

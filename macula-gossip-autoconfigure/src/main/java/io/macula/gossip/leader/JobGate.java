@@ -1,0 +1,42 @@
+package io.macula.gossip.leader;
+
+/**
+ * Decides whether a job may run on this instance. Jobs are identified by
+ * {@link Job#name()}. An application's own {@link Leadership} shares no job state, and
+ * gets the default methods.
+ */
+interface JobGate {
+
+	/**
+	 * Return whether a job could begin now.
+	 */
+	boolean mayBegin(String job);
+
+	/**
+	 * Begin a job, which counts as running until {@link #end}.
+	 * @return {@code false} if it may not begin
+	 */
+	default boolean begin(String job) {
+		return mayBegin(job);
+	}
+
+	default void end(String job) {
+	}
+
+	/**
+	 * Return whether another leader has started a job since this instance joined.
+	 */
+	default boolean wasStartedElsewhere(String job) {
+		return false;
+	}
+
+	/**
+	 * Return the gate of a leadership.
+	 * @param whileLeading runs whenever further jobs may be able to begin
+	 */
+	static JobGate of(Leadership leadership, Runnable whileLeading) {
+		return (leadership instanceof GossipLeadership election) ? election.jobGate(whileLeading)
+				: (job) -> leadership.isLeader();
+	}
+
+}
