@@ -68,8 +68,11 @@ class DeploymentIntegrationTests {
 			while (System.nanoTime() - end < 0);
 			this.history.assertNoRequestFailedWithoutAFault();
 			this.history.assertTheJobRanOnOneInstanceAtATime();
+			this.history.assertTheLongJobNeverOverlapped();
+			this.history.assertTheDailyJobFollowedTheRule();
 			this.history.assertEveryEventWasReceivedOrReported();
-			assertThat(this.history.counts()).containsKeys("request", "orderly handovers", "events reported as missed");
+			assertThat(this.history.counts()).containsKeys("request", "orderly handovers", "events reported as missed",
+					"runs that outlasted a handover");
 		}
 		finally {
 			System.out.println(this.history.counts());
@@ -101,12 +104,20 @@ class DeploymentIntegrationTests {
 
 	private void apply(Change change) throws Exception {
 		this.history.count(change.name().toLowerCase(Locale.ROOT), 1);
-		int index = this.random.nextBoolean() ? leader() : this.random.nextInt(INSTANCES);
+		int index = (change == Change.RESTART_DURING_A_LONG_JOB || this.random.nextBoolean()) ? leader()
+				: this.random.nextInt(INSTANCES);
 		System.out.println(Instant.now() + " " + change + " of " + this.shops[index].name());
 		if (change == Change.ROLLING_RESTART) {
 			for (int i = 0; i < INSTANCES; i++) {
 				restart((index + i) % INSTANCES);
 			}
+			return;
+		}
+		if (change == Change.RESTART_DURING_A_LONG_JOB) {
+			ShopProcess leader = this.shops[index];
+			leader.ask("slow");
+			Awaitility.await().until(() -> !leader.reports("export-slow").isEmpty());
+			restart(index);
 			return;
 		}
 		long begun = System.nanoTime();
@@ -184,6 +195,7 @@ class DeploymentIntegrationTests {
 				assertThat(shop.ask("leader")).as(shop::log).isEqualTo(leader).isIn(names);
 			}
 		});
+		this.history.agreed();
 	}
 
 	private int leader() throws InterruptedException {
@@ -196,7 +208,7 @@ class DeploymentIntegrationTests {
 
 	private enum Change {
 
-		ROLLING_RESTART, CRASH, PAUSE, PARTITION, PARTIAL_PARTITION
+		ROLLING_RESTART, RESTART_DURING_A_LONG_JOB, CRASH, PAUSE, PARTITION, PARTIAL_PARTITION
 
 	}
 

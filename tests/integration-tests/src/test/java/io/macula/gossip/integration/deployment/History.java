@@ -24,10 +24,19 @@ final class History {
 	 */
 	private final List<long[]> faults = new ArrayList<>();
 
+	private final Map<ShopProcess, Long> joined = new HashMap<>();
+
 	private final Map<String, Long> counts = new TreeMap<>();
 
 	void started(ShopProcess process) {
 		this.processes.add(process);
+	}
+
+	/**
+	 * Every instance is linked with the others now.
+	 */
+	void agreed() {
+		this.processes.forEach((process) -> this.joined.putIfAbsent(process, System.nanoTime()));
 	}
 
 	void fault(long from, long to) {
@@ -59,15 +68,7 @@ final class History {
 	}
 
 	void assertTheJobRanOnOneInstanceAtATime() {
-		List<Run> runs = new ArrayList<>();
-		for (ShopProcess process : this.processes) {
-			List<String[]> ends = process.reports("job-end");
-			List<String[]> begins = process.reports("job-begin");
-			for (int i = 0; i < ends.size(); i++) {
-				runs.add(new Run(process, Long.parseLong(begins.get(i)[1]), Long.parseLong(ends.get(i)[1])));
-			}
-		}
-		runs.sort(Comparator.comparingLong(Run::begin));
+		List<Run> runs = runs("job");
 		count("job runs", runs.size());
 		for (int i = 1; i < runs.size(); i++) {
 			Run before = runs.get(i - 1);
@@ -78,12 +79,70 @@ final class History {
 			else if (run.process() != before.process()) {
 				long skipped = Math.max(0, Math.round((double) (run.begin() - before.begin()) / SECOND) - 1);
 				assertThat(run.begin()).as(() -> "overlap\n" + run.process().log()).isGreaterThan(before.end());
-				assertThat(skipped).as(() -> "skipped runs\n" + before.process().log() + run.process().log())
-					.isLessThanOrEqualTo(1);
-				count("orderly handovers", 1);
-				count("runs skipped in orderly handovers", skipped);
+				// A handover waits for a long job
+				if (before.process().reports("export-slow").isEmpty()) {
+					assertThat(skipped).as(() -> "skipped runs\n" + before.process().log() + run.process().log())
+						.isLessThanOrEqualTo(1);
+					count("orderly handovers", 1);
+					count("runs skipped in orderly handovers", skipped);
+				}
 			}
 		}
+	}
+
+	void assertTheLongJobNeverOverlapped() {
+		List<Run> runs = runs("export");
+		List<Run> others = runs("job");
+		for (int i = 1; i < runs.size(); i++) {
+			Run before = runs.get(i - 1);
+			Run run = runs.get(i);
+			if (isOrderly(before.begin(), run.begin())) {
+				assertThat(run.begin()).as(() -> "overlap\n" + run.process().log()).isGreaterThan(before.end());
+				if (others.stream()
+					.anyMatch((other) -> other.process() != before.process() && other.begin() > before.begin()
+							&& other.begin() < before.end())) {
+					count("runs that outlasted a handover", 1);
+				}
+			}
+		}
+	}
+
+	/**
+	 * Check that the daily job ran once for each instance that led without having been
+	 * there for a run, and on no other.
+	 */
+	void assertTheDailyJobFollowedTheRule() {
+		List<Run> runs = new ArrayList<>();
+		for (ShopProcess process : this.processes) {
+			process.reports("daily")
+				.forEach((report) -> runs.add(new Run(process, Long.parseLong(report[1]), Long.parseLong(report[1]))));
+		}
+		count("daily runs", runs.size());
+		for (Run run : runs) {
+			long joined = this.joined.get(run.process());
+			assertThat(runs).as(() -> "repeated daily run\n" + run.process().log())
+				.noneMatch((earlier) -> earlier.begin() > joined && earlier.begin() < run.begin()
+						&& isOrderly(earlier.begin(), earlier.begin()));
+		}
+		for (ShopProcess process : this.processes) {
+			assertThat(process.reports("job-end").size() < 2
+					|| runs.stream().anyMatch((run) -> run.begin() > process.startedAt()))
+				.as(() -> "missing daily run\n" + process.log())
+				.isTrue();
+		}
+	}
+
+	private List<Run> runs(String job) {
+		List<Run> runs = new ArrayList<>();
+		for (ShopProcess process : this.processes) {
+			List<String[]> ends = process.reports(job + "-end");
+			List<String[]> begins = process.reports(job + "-begin");
+			for (int i = 0; i < ends.size(); i++) {
+				runs.add(new Run(process, Long.parseLong(begins.get(i)[1]), Long.parseLong(ends.get(i)[1])));
+			}
+		}
+		runs.sort(Comparator.comparingLong(Run::begin));
+		return runs;
 	}
 
 	/**

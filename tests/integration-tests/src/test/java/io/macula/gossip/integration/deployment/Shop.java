@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
@@ -41,7 +42,7 @@ import org.springframework.web.client.RestClient;
 
 /**
  * An application that uses the whole product: it calls its own instances, caches rows of
- * a shared database, publishes events, and has a job. It reports what happens in lines
+ * a shared database, publishes events, and has jobs. It reports what happens in lines
  * that start with {@code > }, with times of the machine's monotonic clock.
  */
 @EnableAutoConfiguration
@@ -52,6 +53,13 @@ import org.springframework.web.client.RestClient;
 public class Shop {
 
 	static final int ITEMS = 20;
+
+	/**
+	 * Longer than the 20 s for which a handover waits.
+	 */
+	static final Duration LONG_RUN = Duration.ofSeconds(25);
+
+	private static final AtomicBoolean slow = new AtomicBoolean();
 
 	public static void main(String[] arguments) {
 		ApplicationContext context = SpringApplication.run(Shop.class, arguments);
@@ -65,6 +73,7 @@ public class Shop {
 		return switch (command) {
 			case "ready" -> context.getBean(DiscoveryClient.class).getInstances("shop").size();
 			case "leader" -> context.getBean(Leadership.class).getLeader().map(NodeName::value).orElse("none");
+			case "slow" -> slow.compareAndSet(false, true);
 			case "quiet" -> context.getBean(Traffic.class).setWriting(false);
 			case "write" -> context.getBean(Traffic.class).setWriting(true);
 			case "stale" -> IntStream.range(0, ITEMS).filter((item) -> prices.get(item) != prices.load(item)).count();
@@ -96,6 +105,26 @@ public class Shop {
 		print("job-begin " + System.nanoTime());
 		LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
 		print("job-end " + System.nanoTime());
+	}
+
+	@LeaderOnly
+	@Scheduled(fixedRate = 24, timeUnit = TimeUnit.HOURS)
+	void daily() {
+		print("daily " + System.nanoTime());
+	}
+
+	@LeaderOnly
+	@Scheduled(fixedDelay = 200)
+	void export() {
+		print("export-begin " + System.nanoTime());
+		if (slow.getAndSet(false)) {
+			print("export-slow " + System.nanoTime());
+			long end = System.nanoTime() + LONG_RUN.toNanos();
+			while (end - System.nanoTime() > 0) {
+				LockSupport.parkNanos(end - System.nanoTime());
+			}
+		}
+		print("export-end " + System.nanoTime());
 	}
 
 	@EventListener

@@ -19,6 +19,8 @@ final class ShopProcess extends ApplicationProcess {
 			"org.springframework.boot.data.redis.autoconfigure.DataRedisReactiveAutoConfiguration",
 			"org.springframework.boot.integration.autoconfigure.IntegrationAutoConfiguration");
 
+	private final long startedAt = System.nanoTime();
+
 	ShopProcess(Lan lan, int host, String database) {
 		super(Stream
 			.concat(lan.command(host).stream(),
@@ -26,12 +28,16 @@ final class ShopProcess extends ApplicationProcess {
 						.java("-XX:+UseSerialGC", "-Xmx192m", Shop.class.getName(), "--spring.application.name=shop",
 								"--spring.main.web-application-type=servlet", "--server.address=0.0.0.0",
 								"--spring.autoconfigure.exclude=" + UNUSED, "--spring.datasource.url=" + database,
-								"--spring.task.scheduling.pool.size=4",
+								"--spring.task.scheduling.pool.size=6",
 								"--spring.cloud.loadbalancer.retry.enabled=false", "--macula.gossip.secret=hush",
 								"--macula.gossip.drain.delay=500ms", "--macula.gossip.cache.names=prices",
 								"--macula.gossip.leader.enabled=true", "--macula.gossip.leader.minimum-nodes=2")
 						.stream())
 			.toList());
+	}
+
+	long startedAt() {
+		return this.startedAt;
 	}
 
 	/**
