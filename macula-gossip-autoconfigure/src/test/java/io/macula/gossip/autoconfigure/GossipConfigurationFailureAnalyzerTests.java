@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -23,6 +25,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.ResolvableType;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -55,6 +59,31 @@ class GossipConfigurationFailureAnalyzerTests {
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("needs a GossipClusterService", "macula.gossip.enabled=false")
 			.contains("macula.gossip.auto-startup=false");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "event.ClusterEventPublisher,false,macula.gossip.enabled=false",
+			"event.ReactiveClusterEventPublisher,false,macula.gossip.enabled=false",
+			"beam.ErlangRpc,false,macula.gossip.enabled=false", "leader.Leadership,false,macula.gossip.enabled=false",
+			"leader.Leadership,true,Set macula.gossip.leader.enabled=true",
+			"cache.ClusterCaches,true,Set macula.gossip.cache.names=",
+			"beam.PhoenixPubSub,true,Set macula.gossip.phoenix.pubsub=" })
+	void whenAPropertySwitchesABeanOffShouldNameIt(String type, boolean enabled, String advice, CapturedOutput output)
+			throws ClassNotFoundException {
+		ResolvableType wanted = ResolvableType.forClass(Class.forName("io.macula.gossip." + type));
+		SpringApplication application = new SpringApplication(TestConfiguration.class);
+		application.setWebApplicationType(WebApplicationType.NONE);
+		application.addInitializers((GenericApplicationContext context) -> context.registerBean("needs", Object.class,
+				() -> context.getBeanProvider(wanted).getObject()));
+		assertThatException().isThrownBy(() -> application.run("--macula.gossip.enabled=" + enabled));
+		assertThat(output).contains("APPLICATION FAILED TO START", advice).doesNotContain("Consider defining");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "secret", "accepted-secrets", "distribution.cookie", "distribution.accepted-cookies" })
+	void whenTheVariableOfAKeyIsNotSetShouldSuggestNoDefault(String property, CapturedOutput output) {
+		run("--macula.gossip." + property + "=${UNSET_KEY}");
+		assertThat(output).contains("Set UNSET_KEY in the environment", "training run").doesNotContain(":default");
 	}
 
 	@Test

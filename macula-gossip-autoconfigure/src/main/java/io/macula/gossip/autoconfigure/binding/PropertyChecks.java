@@ -136,11 +136,19 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 					: "contains a ${...} placeholder that is not set. It is not shown, because it may be part of the key.";
 			if (PropertyChecks.this.placeholdersRequired) {
 				throw new GossipConfigurationException(setting.shortName(), "The value " + problem, shown
-						? "Set %1$s in the environment, or give a default as in ${%1$s:default}. To keep the text as it is, write \\${%1$s}."
-							.formatted(variable)
-						: "Set the variable, or use a key that does not contain '${'.");
+						? remedy(setting, variable) : "Set the variable, or use a key that does not contain '${'.");
 			}
 			logger.warn("%s %s Outside tests this fails at start-up.".formatted(setting.describe(), problem));
+		}
+
+		/**
+		 * A default for a key would be known to everyone who can read the file.
+		 */
+		private static String remedy(Setting setting, String variable) {
+			return (setting.isKey()
+					? "Set %s in the environment. For a CDS or AOT training run, give it any value and set macula.gossip.auto-startup=false."
+					: "Set %1$s in the environment, or give a default as in ${%1$s:default}. To keep the text as it is, write \\${%1$s}.")
+				.formatted(variable);
 		}
 
 		private static @Nullable Object clean(ConfigurationPropertyName name, Object value) {
