@@ -130,6 +130,33 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
+			<groupId>org.hibernate.orm</groupId>
+			<artifactId>hibernate-core</artifactId>
+			<optional>true</optional>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>jakarta.persistence</groupId>
+			<artifactId>jakarta.persistence-api</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>org.jetbrains.kotlin</groupId>
+			<artifactId>kotlin-stdlib</artifactId>
+			<optional>true</optional>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
 			<groupId>javax.cache</groupId>
 			<artifactId>cache-api</artifactId>
 			<optional>true</optional>
@@ -193,6 +220,11 @@
 		<dependency>
 			<groupId>net.jqwik</groupId>
 			<artifactId>jqwik</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-context-support</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -280,6 +312,9 @@
 						<exclude>org.springframework.integration:*</exclude>
 						<exclude>org.springframework.data:*</exclude>
 						<exclude>javax.cache:*</exclude>
+						<exclude>org.hibernate.orm:*</exclude>
+						<exclude>jakarta.persistence:*</exclude>
+						<exclude>org.jetbrains.kotlin:*</exclude>
 						<exclude>com.hazelcast:*</exclude>
 						<exclude>org.springframework.boot:spring-boot-hazelcast</exclude>
 					</classpathDependencyExcludes>

@@ -118,6 +118,16 @@ public interface GossipClusterService extends SmartLifecycle {
 	}
 
 	/**
+	 * Return whether this node has started so recently that it may not have found the
+	 * others yet. That lasts two intervals, or up to eight while nodes are
+	 * {@linkplain #isConnecting() connecting}.
+	 * @return whether it is still joining; {@code false} if it is not running
+	 */
+	default boolean isJoining() {
+		return false;
+	}
+
+	/**
 	 * Replace this node's metadata and publish it to connected nodes. Its readiness and
 	 * the default entries, such as {@code http.port}, are retained.
 	 * @param metadata at most 64 entries of at most 1024 characters each and 48 KB in

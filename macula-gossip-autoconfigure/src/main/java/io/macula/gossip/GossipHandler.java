@@ -18,9 +18,10 @@ import org.springframework.aot.hint.annotation.Reflective;
  * {@link GossipMessage} parameter.
  * <p>
  * The return value is the response to a call, and a {@code void} method responds with
- * {@code null}. If the method returns a {@code CompletionStage}, its result is the
- * response, and the next message is not handled until it completes. An exception thrown
- * by the method is logged and fails the call.
+ * {@code null}. If the method returns a {@code CompletionStage} or a {@code Mono}, or is
+ * a Kotlin {@code suspend} function, its result is the response, and the next message is
+ * not handled until it completes. An exception thrown by the method is logged and fails
+ * the call.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

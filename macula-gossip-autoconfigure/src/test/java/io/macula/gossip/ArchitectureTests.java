@@ -37,11 +37,11 @@ class ArchitectureTests {
 			"autoconfigure.cloud", "autoconfigure.dashboard", "autoconfigure.event", "autoconfigure.cache",
 			"autoconfigure.bus", "autoconfigure.hazelcast", "autoconfigure.leader", "autoconfigure",
 			"autoconfigure.binding", "autoconfigure.handler", "autoconfigure.scan", "autoconfigure.json", "actuate",
-			"beam", "cloud", "event", "cache", "bus", "leader", "hazelcast", "broadcast", "service", "service.runtime",
-			"service.linking", "service.loop", "service.dispatch", "service.diagnostics", "service.config",
-			"service.peers", "transport", "multicast", "distribution.node", "distribution.process", "distribution.link",
-			"distribution", "distribution.frame", "distribution.epmd", "distribution.handshake", "membership",
-			"announcement", "message", "etf", "net", "concurrent");
+			"beam", "cloud", "event", "cache", "bus", "leader", "hazelcast", "broadcast", "reactive", "service",
+			"service.runtime", "service.linking", "service.loop", "service.dispatch", "service.diagnostics",
+			"service.config", "service.peers", "transport", "multicast", "distribution.node", "distribution.process",
+			"distribution.link", "distribution", "distribution.frame", "distribution.epmd", "distribution.handshake",
+			"membership", "announcement", "message", "etf", "net", "concurrent");
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
@@ -173,7 +173,8 @@ class ArchitectureTests {
 			.should()
 			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(ROOT + ".*..")
 				.and(JavaClass.Predicates.resideOutsideOfPackages(integrations))
-				.and(JavaClass.Predicates.resideOutsideOfPackages(ROOT + ".etf", ROOT + ".concurrent"))));
+				.and(JavaClass.Predicates.resideOutsideOfPackages(ROOT + ".etf", ROOT + ".concurrent",
+						ROOT + ".reactive"))));
 	}
 
 	@Test

@@ -237,7 +237,8 @@ public class GossipEndpoint {
 	 * Description of a cache.
 	 *
 	 * @param name name of the cache
-	 * @param manager bean name of its manager; {@code null} if a resolver provided it
+	 * @param manager bean name of its manager; {@code null} if a resolver or Hibernate
+	 * provided it
 	 * @param covered whether evictions from other instances reach it
 	 * @param reason why they do not; {@code null} if they do
 	 */

@@ -1,7 +1,9 @@
 package io.macula.gossip.broadcast;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +19,7 @@ import io.macula.gossip.NodeMetadataEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.WarningSource;
 import io.macula.gossip.concurrent.OwnedThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +34,7 @@ import org.springframework.util.unit.DataSize;
  * One channel to the trusted nodes. Each channel has its own queues and thread, so a
  * blocked event listener delays no cache eviction. Thread-safe.
  */
-public final class Broadcast implements SmartLifecycle, SmartApplicationListener, DisposableBean {
+public final class Broadcast implements WarningSource, SmartLifecycle, SmartApplicationListener, DisposableBean {
 
 	/**
 	 * The largest payload, unless the maximum message size is smaller.
@@ -62,6 +65,10 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 
 	private final ChannelTimer timer;
 
+	private final CallbackQueue callbacks;
+
+	private final Joining joining;
+
 	private volatile @Nullable Receiver receiver;
 
 	private volatile @Nullable Inbox inbox;
@@ -81,7 +88,12 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 		this.timer = new ChannelTimer(channel);
 		BatchSender sender = new BatchSender(cluster, channel.process(), this.format);
 		this.destinations = new Destinations(cluster, (node) -> new Outbox(node, sender, this.timer, System::nanoTime),
-				channel == Channel.CACHES);
+				channel == Channel.CACHES,
+				() -> this.statistics.warn("early", "",
+						"Too much was published on the channel '%s' while this node is joining. Nodes that connect later miss the rest, and are told so. Wait for a future every few hundred events."
+							.formatted(channel.label())));
+		this.joining = new Joining(cluster, this.destinations, this.timer);
+		this.callbacks = new CallbackQueue(channel, this.timer, this.statistics);
 		this.trust = new SenderTrust(cluster);
 		this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(),
 				this.threads.daemons("gossip-broadcast-" + channel.label() + "-"),
@@ -105,31 +117,48 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 	}
 
 	/**
-	 * Send an item to the other nodes of an audience, without blocking.
+	 * Send an item to the other nodes of an audience, without blocking. While this node
+	 * is joining, the item is also held for the nodes that connect later.
 	 * @return completes when each node has queued the item or counts as unreachable;
-	 * fails if this node has left the cluster
+	 * fails if this node has left the cluster. Its stages must not block; see
+	 * {@link #callbacks()}.
 	 */
 	public CompletableFuture<Receipt> send(Item item, Audience audience) {
 		checkSize(item);
 		this.statistics.count(Statistics.Result.PUBLISHED, 1);
 		Receipt receipt = new Receipt(this.statistics);
-		this.destinations.offer(PackedItem.of(item), audience, receipt).forEach(Outbox::send);
+		Joining.Hold hold = this.joining.hold();
+		this.destinations.offer(PackedItem.of(item), audience, receipt, hold).forEach(Outbox::send);
+		if (hold != Joining.Hold.NO) {
+			this.joining.held();
+		}
 		CompletableFuture<Receipt> result = receipt.seal();
-		GossipStatus.Lifecycle lifecycle = lifecycle();
-		if (lifecycle == GossipStatus.Lifecycle.STOPPED) {
+		if (lifecycle() == GossipStatus.Lifecycle.STOPPED) {
 			String message = "%s was not sent, because this node has left the cluster. Finish such work in an executor bean or a SmartLifecycle, not in a destroy method."
 				.formatted(describe(item));
 			this.statistics.warn("left", item.name(), message);
 			return CompletableFuture.failedFuture(new IllegalStateException(message));
 		}
-		// Earlier evictions count as missed when a node connects
-		if (lifecycle == GossipStatus.Lifecycle.NOT_STARTED && this.channel != Channel.CACHES
-				&& this.cluster.isAutoStartup()) {
-			this.statistics.warn("early", item.name(),
-					"%s was not sent, because this node has not joined the cluster yet. Publish it on a NodeUpEvent or later."
-						.formatted(describe(item)));
-		}
 		return result;
+	}
+
+	/**
+	 * Return the executor for completing a future that the application holds.
+	 */
+	public Executor callbacks() {
+		return this.callbacks;
+	}
+
+	/**
+	 * Hold no items for nodes that connect later, as on the test network.
+	 */
+	public void skipJoining() {
+		this.joining.end();
+	}
+
+	@Override
+	public List<String> warnings(GossipClusterService cluster) {
+		return (cluster == this.cluster) ? this.statistics.limitations() : List.of();
 	}
 
 	/**
@@ -204,6 +233,7 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 			long deadline = System.nanoTime() + timeout.toNanos();
 			inbox.awaitIdle(deadline);
 			receiver.awaitIdle(deadline);
+			this.callbacks.awaitIdle(deadline);
 		}
 	}
 
@@ -257,6 +287,12 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 
 	@Override
 	public void stop() {
+		if (!this.joining.await()) {
+			this.statistics.warn("unjoined", "",
+					"Leaving before this node has found the others; what it published on the channel '%s' may be lost."
+						.formatted(this.channel.label()));
+		}
+		this.joining.release();
 		this.running = false;
 		// The other instances would warn about evictions that no longer matter
 		this.refusing = this.channel != Channel.CACHES && this.stopsLate;
@@ -308,7 +344,9 @@ public final class Broadcast implements SmartLifecycle, SmartApplicationListener
 							.formatted(dropped, (this.channel == Channel.BUS) ? "bus events" : "events"));
 			}
 		}
+		this.joining.end();
 		this.timer.close();
+		this.callbacks.close();
 		this.threads.shutDown(this.thread);
 	}
 

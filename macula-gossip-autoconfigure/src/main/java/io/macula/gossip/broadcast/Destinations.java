@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The trusted nodes and their outboxes. The outbox of a node that went down is kept, so
- * that the node learns what it missed if it returns. Thread-safe.
+ * that the node learns what it missed if it returns. A node that connects while this one
+ * is joining gets the {@link HeldItems}. Thread-safe.
  */
 final class Destinations {
 
@@ -37,9 +38,15 @@ final class Destinations {
 
 	private final Map<Audience, Long> published = new HashMap<>();
 
+	private final HeldItems held = new HeldItems();
+
+	private final Runnable overflowed;
+
 	private List<GossipNode> nodes = List.of();
 
-	Destinations(GossipClusterService cluster, Function<NodeName, Outbox> outboxes, boolean countsEarlierItems) {
+	Destinations(GossipClusterService cluster, Function<NodeName, Outbox> outboxes, boolean countsEarlierItems,
+			Runnable overflowed) {
+		this.overflowed = overflowed;
 		this.cluster = cluster;
 		this.outboxes = outboxes;
 		this.countsEarlierItems = countsEarlierItems;
@@ -49,8 +56,12 @@ final class Destinations {
 	 * Queue an item for its audience.
 	 * @return the outboxes that have something to send
 	 */
-	synchronized List<Outbox> offer(PackedItem item, Audience audience, Receipt receipt) {
+	synchronized List<Outbox> offer(PackedItem item, Audience audience, Receipt receipt, Joining.Hold hold) {
 		update();
+		if (hold != Joining.Hold.NO && !this.held.add(item, audience, receipt,
+				hold == Joining.Hold.ITEM_AND_RECEIPT && !isFound(audience))) {
+			this.overflowed.run();
+		}
 		this.published.merge(audience, 1L, Long::sum);
 		List<Outbox> offered = new ArrayList<>(this.connected.size());
 		this.connected.forEach((node, destination) -> {
@@ -70,6 +81,31 @@ final class Destinations {
 			}
 		});
 		return offered;
+	}
+
+	synchronized boolean isHolding() {
+		return !this.held.isEmpty();
+	}
+
+	synchronized List<Receipt> takeReceiptsOfFoundAudiences() {
+		return this.held.takeReceipts(this::isFound);
+	}
+
+	/**
+	 * Stop holding items.
+	 * @return the receipts to seal
+	 */
+	synchronized List<Receipt> release() {
+		if (isHolding()) {
+			update();
+		}
+		this.held.clear();
+		return this.held.takeReceipts((audience) -> true);
+	}
+
+	private boolean isFound(Audience audience) {
+		return this.connected.values().stream().anyMatch((destination) -> audience.includes(destination.application))
+				&& !this.cluster.isConnecting();
 	}
 
 	synchronized List<Outbox> connected() {
@@ -128,7 +164,9 @@ final class Destinations {
 		}
 		else {
 			destination = new Destination(this.outboxes.apply(node.name()));
-			destination.outbox.connected(this.countsEarlierItems ? publishedFor(node.application()) : 0);
+			destination.outbox.connected(this.countsEarlierItems
+					? publishedFor(node.application()) - this.held.count(node.application()) : 0);
+			this.held.offerTo(destination.outbox, node.application());
 		}
 		destination.application = node.application();
 		this.connected.put(node.name(), destination);

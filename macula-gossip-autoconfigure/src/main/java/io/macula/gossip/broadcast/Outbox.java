@@ -135,7 +135,7 @@ final class Outbox {
 					this.sending = false;
 				}
 			}
-			// A call may have ended already, and a publisher's callback may block
+			// A call may have ended already, and its outcome sends again
 			outcomes.forEach(Runnable::run);
 		}
 	}
@@ -148,14 +148,14 @@ final class Outbox {
 		}
 		CompletableFuture<@Nullable Term> call = this.sender.call(this.node, transmission.kind(), batch,
 				transmission.confirms());
-		outcomes.add(() -> call.whenCompleteAsync((response, failure) -> {
+		outcomes.add(() -> call.whenComplete((response, failure) -> {
 			if (failure == null) {
 				confirmed(batch.last(), Confirmation.read(response, batch));
 			}
 			else {
 				failed(failure);
 			}
-		}, this.timer::runCallback));
+		}));
 	}
 
 	/**

@@ -41,7 +41,19 @@ public final class Receipt {
 	}
 
 	/**
-	 * Record an outcome. The last one runs the publisher's callbacks, so the caller must
+	 * Return the receipt for a node that gets the item later: this one, unless it is
+	 * complete.
+	 */
+	synchronized Receipt forAnotherNode() {
+		if (this.open == 0) {
+			return new Receipt(this.statistics);
+		}
+		this.open++;
+		return this;
+	}
+
+	/**
+	 * Record an outcome. The last one completes the receipt's future, so the caller must
 	 * hold no lock once the receipt is sealed.
 	 */
 	void record(NodeName node, boolean confirmed) {

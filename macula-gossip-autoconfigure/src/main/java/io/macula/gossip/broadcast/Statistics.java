@@ -2,8 +2,11 @@ package io.macula.gossip.broadcast;
 
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
@@ -21,9 +24,13 @@ public final class Statistics {
 
 	private static final int MAX_QUOTED = 300;
 
+	private static final int MAX_LIMITATIONS = 64;
+
 	private final Map<Result, LongAdder> counts = new EnumMap<>(Result.class);
 
 	private final Map<String, WarningLimiter> limiters = new HashMap<>();
+
+	private final Set<String> limitations = new CopyOnWriteArraySet<>();
 
 	public Statistics() {
 		Stream.of(Result.values()).forEach((result) -> this.counts.put(result, new LongAdder()));
@@ -61,6 +68,23 @@ public final class Statistics {
 		if (line != null) {
 			logger.warn(line);
 		}
+	}
+
+	/**
+	 * Report once what the channel cannot do for this application, and keep that for the
+	 * endpoint.
+	 */
+	public void limitation(String message) {
+		if (this.limitations.size() >= MAX_LIMITATIONS && !this.limitations.contains(message)) {
+			warn("limitation", message, message);
+		}
+		else if (this.limitations.add(message)) {
+			logger.warn(message);
+		}
+	}
+
+	List<String> limitations() {
+		return List.copyOf(this.limitations);
 	}
 
 	/**

@@ -1,8 +1,14 @@
 package io.macula.gossip.broadcast;
 
+import java.util.function.Supplier;
+
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Defers work to the end of the current thread's transaction, if Spring's transaction
@@ -21,11 +27,22 @@ public final class Transactions {
 	 * Run an action after the commit, or at once if there is no transaction.
 	 * @param action the action, which also runs if the outcome is unknown
 	 * @param rolledBack runs instead after a rollback
+	 * @return whether there is a transaction
 	 */
-	public static void afterCommit(Runnable action, Runnable rolledBack) {
-		if (!PRESENT || !Synchronization.register(action, rolledBack)) {
-			action.run();
+	public static boolean afterCommit(Runnable action, Runnable rolledBack) {
+		if (PRESENT && Synchronization.register(action, rolledBack)) {
+			return true;
 		}
+		action.run();
+		return isCompleted();
+	}
+
+	/**
+	 * Return whether an application has reactive transactions, which no thread is bound
+	 * to. The beans are looked at on first use.
+	 */
+	public static Supplier<Boolean> areReactive(ListableBeanFactory beans) {
+		return SingletonSupplier.of(() -> PRESENT && Synchronization.hasReactiveManager(beans));
 	}
 
 	/**
@@ -49,6 +66,11 @@ public final class Transactions {
 				TransactionSynchronizationManager.registerSynchronization(new Synchronization(action, rolledBack));
 			}
 			return active;
+		}
+
+		static boolean hasReactiveManager(ListableBeanFactory beans) {
+			return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, ReactiveTransactionManager.class, false,
+					false).length > 0;
 		}
 
 		static boolean isCompleted() {

@@ -3,6 +3,7 @@ package io.macula.gossip.cache;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.Internal;
@@ -42,7 +43,11 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 
 	private final Audience instances;
 
+	private final LoadingKeys loading = new LoadingKeys();
+
 	private final EvictionQueues evictions;
+
+	private final Supplier<Boolean> reactiveTransactions;
 
 	/**
 	 * The instances whose last item was {@link #STOPPING}. Used only by the channel's
@@ -50,17 +55,24 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 	 */
 	private final Set<NodeName> stopping = new HashSet<>();
 
-	public BroadcastCaches(Broadcast broadcast, LocalCaches caches, @Nullable String application) {
+	public BroadcastCaches(Broadcast broadcast, LocalCaches caches, @Nullable String application,
+			Supplier<Boolean> reactiveTransactions) {
+		this.reactiveTransactions = reactiveTransactions;
 		this.broadcast = broadcast;
 		this.caches = caches;
 		this.instances = Audience.of(application);
-		this.evictions = new EvictionQueues(broadcast.statistics());
+		this.evictions = new EvictionQueues(broadcast.statistics(), this.loading);
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
 		// Logs the caches that are skipped
 		this.caches.find((name) -> true);
+		List<String> regions = this.caches.includedRegions();
+		if (!regions.isEmpty()) {
+			this.broadcast.statistics()
+				.limitation("macula.gossip.cache.names includes %s. %s".formatted(regions, LocalCaches.REGION));
+		}
 		this.broadcast.open(this);
 	}
 
@@ -75,27 +87,29 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 	@Override
 	public void evict(String cache, Object key) {
 		named(cache).forEach((local) -> local.evict(key));
-		send(cache, key);
+		send(cache, key, null);
 	}
 
 	@Override
 	public void evictOnOthers(String cache, Object key) {
 		check(cache);
-		send(cache, key);
+		send(cache, key, null);
 	}
 
 	@Override
 	public void clear(String cache) {
 		named(cache).forEach(Cache::clear);
-		send(cache, null);
+		send(cache, null, null);
 	}
 
 	/**
 	 * Return the cache to use for an annotated operation.
+	 * @param observed whether the operation changes or locks entries
+	 * @param reactive holds the evictions of a reactive method
 	 */
-	Cache resolve(Cache cache, boolean changes) {
-		return (this.caches.resolved(cache) && changes) ? new NotifyingCache(cache, (key) -> send(cache.getName(), key))
-				: cache;
+	Cache resolve(Cache cache, boolean observed, @Nullable ReactiveEvictions reactive) {
+		return (this.caches.resolved(cache) && observed)
+				? new NotifyingCache(cache, (key) -> send(cache.getName(), key, reactive), this.loading) : cache;
 	}
 
 	private List<Cache> named(String cache) {
@@ -109,9 +123,25 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 					.formatted(cache));
 	}
 
-	private void send(String cache, @Nullable Object key) {
+	private void send(String cache, @Nullable Object key, @Nullable ReactiveEvictions reactive) {
 		Item item = new Item(cache, encode(cache, key));
-		Transactions.afterCommit(() -> this.broadcast.send(item, this.instances)
+		if (reactive != null) {
+			reactive.execute(() -> sendAfterCommit(item));
+		}
+		else if (!sendAfterCommit(item) && this.reactiveTransactions.get()) {
+			this.broadcast.statistics()
+				.limitation(
+						"An eviction from the cache '%s' was sent at once, because its caller cannot see a reactive transaction. To evict after the commit, put @CacheEvict on a method that returns a Mono or is a suspend function."
+							.formatted(cache));
+		}
+	}
+
+	/**
+	 * Send an eviction after the thread's transaction.
+	 * @return whether there is one
+	 */
+	private boolean sendAfterCommit(Item item) {
+		return Transactions.afterCommit(() -> this.broadcast.send(item, this.instances)
 			.thenAccept((receipt) -> receipt.unreachable().forEach(this::warnOfUnreachable)), () -> {
 			});
 	}
@@ -135,9 +165,8 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 
 	private void warnOfClearing(String cache, IllegalArgumentException cause) {
 		this.broadcast.statistics()
-			.warn("key", cache,
-					"Evictions clear the whole cache '%s' on other instances, because %s. Use strings, numbers, UUIDs, dates, enums or records as keys."
-						.formatted(cache, cause.getMessage()));
+			.limitation("Evictions clear the whole cache '%s' on other instances, because %s. %s".formatted(cache,
+					cause.getMessage(), KeyPattern.ADVICE));
 	}
 
 	@Override

@@ -41,15 +41,24 @@ enum CacheStore {
 
 	private static final List<String> SHARED_STORES = List.of("org.springframework.data.redis.", "org.redisson.",
 			"io.lettuce.", "redis.clients.", "com.hazelcast.", "org.springframework.data.couchbase.", "com.couchbase.",
-			"org.infinispan.client.", "org.infinispan.jcache.remote.", "org.apache.ignite.", "org.apache.geode.",
-			"com.tangosol.", "net.spy.memcached.", "net.rubyeye.xmemcached.", "io.sixhours.memcached.");
+			"org.infinispan.client.", "org.infinispan.hibernate.", "org.infinispan.jcache.remote.",
+			"org.apache.ignite.", "org.apache.geode.", "com.tangosol.", "net.spy.memcached.", "net.rubyeye.xmemcached.",
+			"io.sixhours.memcached.");
 
 	static CacheStore of(Cache cache) {
 		Object store = cache.getNativeCache();
-		if (isIn(SHARED_STORES, store) || isIn(SHARED_STORES, cache)) {
+		if (isShared(store) || isShared(cache)) {
 			return SHARED;
 		}
 		return (keysOf(store) != null) ? LOCAL : UNKNOWN;
+	}
+
+	static boolean isShared(Object store) {
+		return isIn(SHARED_STORES, store);
+	}
+
+	static boolean isJCache(Object store) {
+		return JCACHE && JCacheKeys.of(store) != null;
 	}
 
 	/**

@@ -3,17 +3,20 @@ package io.macula.gossip.cache;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.concurrent.OwnedThreads;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.util.Assert;
 
 /**
  * Applies other instances' evictions, with one queue for each cache. An eviction blocks
@@ -47,7 +50,10 @@ final class EvictionQueues {
 
 	private final Statistics statistics;
 
-	EvictionQueues(Statistics statistics) {
+	private final LoadingKeys loading;
+
+	EvictionQueues(Statistics statistics, LoadingKeys loading) {
+		this.loading = loading;
 		this.statistics = statistics;
 	}
 
@@ -75,10 +81,12 @@ final class EvictionQueues {
 	}
 
 	private void drain(Cache cache, StoreKey store) {
-		for (byte[] key = next(store); key != null; key = next(store)) {
+		for (List<byte[]> keys = next(store); !keys.isEmpty(); keys = next(store)) {
 			try {
-				if (key.length == 0 || !evict(cache, key)) {
+				if (keys.get(0).length == 0 || !evict(cache, store, keys)) {
+					List<Object> loading = this.loading.of(store);
 					cache.invalidate();
+					loading.forEach(cache::evictIfPresent);
 				}
 			}
 			catch (RuntimeException | Error ex) {
@@ -88,18 +96,37 @@ final class EvictionQueues {
 		}
 	}
 
-	private synchronized byte @Nullable [] next(StoreKey store) {
-		byte[] key = Objects.requireNonNull(this.backlogs.get(store)).poll();
-		if (key == null) {
+	/**
+	 * Take a cache's whole backlog. Only its first eviction can be {@link #ALL}.
+	 */
+	private synchronized List<byte[]> next(StoreKey store) {
+		List<byte[]> keys = Objects.requireNonNull(this.backlogs.get(store)).takeAll();
+		if (keys.isEmpty()) {
 			this.backlogs.remove(store);
 			notifyAll();
 		}
-		return key;
+		return keys;
 	}
 
-	private boolean evict(Cache cache, byte[] key) {
+	/**
+	 * Evict entries, with at most one scan.
+	 * @return {@code false} if a key cannot be found in this kind of cache
+	 */
+	private boolean evict(Cache cache, StoreKey store, List<byte[]> keys) {
 		try {
-			KeyPattern.decode(key).evictFrom(cache);
+			KeySearch search = new KeySearch();
+			for (byte[] key : keys) {
+				KeyPattern pattern = KeyPattern.decode(key);
+				if (pattern.isComplete()) {
+					cache.evictIfPresent(Objects.requireNonNull(pattern.toKey(), "a key is null"));
+				}
+				else {
+					search.add(pattern);
+				}
+			}
+			if (!search.isEmpty()) {
+				scan(cache, this.loading.of(store), search);
+			}
 			return true;
 		}
 		catch (RuntimeException ex) {
@@ -108,6 +135,15 @@ final class EvictionQueues {
 						.formatted(cache.getName(), Statistics.quote(ex.getMessage())));
 			return false;
 		}
+	}
+
+	private static void scan(Cache cache, List<Object> loading, KeySearch search) {
+		Iterable<?> stored = CacheStore.keysOf(cache.getNativeCache());
+		Assert.isTrue(stored != null, "the cache cannot be searched for a key");
+		Stream.concat(StreamSupport.stream(stored.spliterator(), false), loading.stream())
+			.filter(search::matches)
+			.toList()
+			.forEach(cache::evictIfPresent);
 	}
 
 	synchronized void awaitIdle(long deadline) throws InterruptedException {
@@ -142,10 +178,11 @@ final class EvictionQueues {
 			return fits;
 		}
 
-		byte @Nullable [] poll() {
-			byte[] key = this.keys.poll();
-			this.bytes -= (key != null) ? OVERHEAD_BYTES + key.length : 0;
-			return key;
+		List<byte[]> takeAll() {
+			List<byte[]> all = List.copyOf(this.keys);
+			this.keys.clear();
+			this.bytes = 0;
+			return all;
 		}
 
 	}

@@ -45,6 +45,16 @@ final class KeyComponents {
 
 	};
 
+	private static final ClassValue<Boolean> FINAL_EQUALS = new ClassValue<>() {
+
+		@Override
+		protected Boolean computeValue(Class<?> type) {
+			Method equals = ReflectionUtils.findMethod(type, "equals", Object.class);
+			return equals != null && Modifier.isFinal(equals.getModifiers());
+		}
+
+	};
+
 	private KeyComponents() {
 	}
 
@@ -55,6 +65,9 @@ final class KeyComponents {
 		if (key instanceof SimpleKey) {
 			return Arrays.asList((Object[]) Objects
 				.requireNonNull(ReflectionUtils.getField(FIELDS.get(SimpleKey.class).get(0), key)));
+		}
+		if (key != null && DataClass.includes(key)) {
+			return DataClass.components(key);
 		}
 		if (key instanceof Record) {
 			List<@Nullable Object> components = new ArrayList<>();
@@ -72,9 +85,14 @@ final class KeyComponents {
 	 * generated {@code equals} is final, unless somebody declares theirs so.
 	 */
 	static boolean isPlainRecord(Object key) {
-		Method equals = (key instanceof Record) ? ReflectionUtils.findMethod(key.getClass(), "equals", Object.class)
-				: null;
-		return equals != null && Modifier.isFinal(equals.getModifiers());
+		return key instanceof Record && FINAL_EQUALS.get(key.getClass());
+	}
+
+	/**
+	 * Return whether a key is known by the name of its class.
+	 */
+	static boolean isNamed(@Nullable Object key) {
+		return key instanceof Record || (key != null && DataClass.includes(key));
 	}
 
 	/**

@@ -28,18 +28,16 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.util.Assert;
 
 /**
  * Describes a cache key without its classes, so that another JVM can find the equal key.
- * Enums and records are known by their simple names, and are only ever compared with keys
- * that the receiver has.
+ * Enums, records and data classes are known by their simple names, and are only ever
+ * compared with keys that the receiver has.
  *
  * @param kind the kind of key
  * @param text the value of a scalar or the name of a type, with the constant of an enum
@@ -48,7 +46,17 @@ import org.springframework.util.Assert;
  */
 record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPattern> parts) {
 
-	private static final int MAX_DEPTH = 8;
+	static final String RECORD = "record";
+
+	/**
+	 * Not sent as a record, which an earlier release would look for in vain. It clears
+	 * the cache for a kind that it does not know.
+	 */
+	static final String DATA_CLASS = "data";
+
+	static final int MAX_DEPTH = 8;
+
+	static final String ADVICE = "Use strings, numbers, UUIDs, dates or enums as keys, or records or Kotlin data classes of these that do not override equals.";
 
 	private static final int MAX_BYTES = 16 * 1024;
 
@@ -71,7 +79,7 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 	/**
 	 * The kinds that cannot be rebuilt, and are found by a search of the cache's keys.
 	 */
-	private static final Set<String> SEARCHED = Set.of("enum", "record", "date", "paging");
+	private static final Set<String> SEARCHED = Set.of("enum", RECORD, DATA_CLASS, "date", "paging");
 
 	private static final Map<String, Function<String, Object>> PARSERS = SCALARS.entrySet()
 		.stream()
@@ -110,6 +118,8 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 	private static void write(@Nullable Object key, DataOutputStream out, int depth) throws IOException {
 		Assert.isTrue(depth <= MAX_DEPTH, "a key is nested too deeply");
 		String kind = kindOf(key);
+		Assert.isTrue(kind != null,
+				() -> "other instances cannot identify a key of " + Objects.requireNonNull(key).getClass());
 		List<?> parts = KeyComponents.of(key);
 		Assert.isTrue(parts.size() <= Byte.MAX_VALUE, "a key has too many components");
 		out.writeUTF(kind);
@@ -120,7 +130,10 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 		}
 	}
 
-	private static String kindOf(@Nullable Object key) {
+	/**
+	 * Return the kind of a key, or {@code null} if another JVM cannot identify it.
+	 */
+	static @Nullable String kindOf(@Nullable Object key) {
 		if (key == null) {
 			return "null";
 		}
@@ -137,19 +150,23 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 		if (KeyComponents.isPaging(key)) {
 			return "paging";
 		}
-		Assert.isTrue(key instanceof Enum || KeyComponents.isPlainRecord(key),
-				() -> "other instances cannot identify a key of " + key.getClass());
-		return (key instanceof Enum) ? "enum" : "record";
+		if (key instanceof Enum) {
+			return "enum";
+		}
+		if (KeyComponents.isPlainRecord(key)) {
+			return RECORD;
+		}
+		return DataClass.isPlain(key) ? DATA_CLASS : null;
 	}
 
-	private static String textOf(@Nullable Object key) {
+	static String textOf(@Nullable Object key) {
 		if (key instanceof Enum<?> constant) {
 			return constant.getDeclaringClass().getSimpleName() + "." + constant.name();
 		}
 		if (key instanceof Date date) {
 			return Long.toString(date.getTime());
 		}
-		if (key instanceof Record) {
+		if (key != null && KeyComponents.isNamed(key)) {
 			return key.getClass().getSimpleName();
 		}
 		return (key != null && SCALARS.containsKey(key.getClass())) ? key.toString() : "";
@@ -170,22 +187,6 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 	}
 
 	/**
-	 * Evict the entry that this describes.
-	 * @throws IllegalArgumentException if the key cannot be found in this kind of cache
-	 */
-	void evictFrom(Cache cache) {
-		if (isComplete()) {
-			Object key = toKey();
-			Assert.isTrue(key != null, "a key is null");
-			cache.evictIfPresent(key);
-			return;
-		}
-		Iterable<?> keys = CacheStore.keysOf(cache.getNativeCache());
-		Assert.isTrue(keys != null, "the cache cannot be searched for a key");
-		StreamSupport.stream(keys.spliterator(), false).filter(this::matches).toList().forEach(cache::evictIfPresent);
-	}
-
-	/**
 	 * Return whether {@link #toKey()} can rebuild the key, which spares a search.
 	 */
 	boolean isComplete() {
@@ -200,35 +201,6 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 			case "List" -> components;
 			default -> this.value;
 		};
-	}
-
-	boolean matches(@Nullable Object key) {
-		return switch (this.kind) {
-			case "enum" -> key instanceof Enum && this.text.equals(textOf(key));
-			case "record" -> key instanceof Record && this.text.equals(textOf(key)) && partsMatch(key);
-			case "date" -> key instanceof Date && this.text.equals(textOf(key));
-			case "paging" -> KeyComponents.isPaging(key) && partsMatch(key);
-			case "SimpleKey" -> key instanceof SimpleKey && partsMatch(key);
-			case "List" -> key instanceof List && partsMatch(key);
-			default -> Objects.equals(this.value, key);
-		};
-	}
-
-	/**
-	 * A record with another number of components is another version of it, and may be the
-	 * same key.
-	 */
-	private boolean partsMatch(@Nullable Object key) {
-		List<?> components = KeyComponents.of(key);
-		if (components.size() != this.parts.size()) {
-			return key instanceof Record;
-		}
-		for (int i = 0; i < components.size(); i++) {
-			if (!this.parts.get(i).matches(components.get(i))) {
-				return false;
-			}
-		}
-		return true;
 	}
 
 }

@@ -1,11 +1,13 @@
 package io.macula.gossip.cache;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -33,11 +35,15 @@ public final class LocalCaches {
 
 	private static final String LOAD_BALANCER = "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager";
 
+	static final String REGION = "Hibernate keeps such a second-level cache region itself, so other instances read old entities after a change. Use Hazelcast's Hibernate module (com.hazelcast:hazelcast-hibernate53), or do not cache entities that change.";
+
 	private static final String NOT_NAMED = "macula.gossip.cache.names does not include it.";
 
 	private final Set<String> names;
 
 	private final Supplier<Map<String, CacheManager>> managers;
+
+	private final Supplier<Set<String>> regions;
 
 	/**
 	 * Whether each cache that has been seen is covered.
@@ -56,8 +62,11 @@ public final class LocalCaches {
 	 * Create the set.
 	 * @param names the names of the caches, or {@code *} for all that are in this JVM
 	 * @param managers returns the application's cache managers by their bean names
+	 * @param regions returns the names of Hibernate's regions in this JVM
 	 */
-	public LocalCaches(Collection<String> names, Supplier<Map<String, CacheManager>> managers) {
+	public LocalCaches(Collection<String> names, Supplier<Map<String, CacheManager>> managers,
+			Supplier<Set<String>> regions) {
+		this.regions = SingletonSupplier.of(regions);
 		this.names = Set.copyOf(names);
 		this.managers = SingletonSupplier.of(() -> {
 			Map<String, CacheManager> found = new LinkedHashMap<>(managers.get());
@@ -77,9 +86,33 @@ public final class LocalCaches {
 	 * @return whether each is covered
 	 */
 	public List<CacheCoverage> coverage() {
-		return all((name) -> true).stream()
-			.map((found) -> new CacheCoverage(found.cache().getName(), found.manager(), whySkipped(found.cache())))
-			.toList();
+		List<CacheCoverage> coverage = new ArrayList<>();
+		Set<String> unlisted = new TreeSet<>(this.regions.get());
+		for (Found found : all((name) -> true)) {
+			Cache cache = found.cache();
+			// Explicit evictions reach a region, but Hibernate's own changes send none
+			boolean region = this.regions.get().contains(cache.getName())
+					&& CacheStore.isJCache(cache.getNativeCache());
+			coverage.add(new CacheCoverage(cache.getName(), found.manager(), region ? REGION : whySkipped(cache)));
+			if (region) {
+				unlisted.remove(cache.getName());
+			}
+		}
+		unlisted.forEach((name) -> coverage.add(new CacheCoverage(name, null, REGION)));
+		return coverage;
+	}
+
+	/**
+	 * Return whether an object belongs to a store that all instances share.
+	 * @param store a cache, a cache manager or a factory of them
+	 * @return whether its provider is known to be a shared one
+	 */
+	public static boolean isShared(Object store) {
+		return CacheStore.isShared(store);
+	}
+
+	List<String> includedRegions() {
+		return this.regions.get().stream().filter(this::includes).toList();
 	}
 
 	boolean includes(String name) {

@@ -1,19 +1,23 @@
 package io.macula.gossip.cache;
 
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 
 /**
- * The view of a cache that {@code @CachePut} and {@code @CacheEvict} operate on.
+ * The view of a cache that {@code @CachePut}, {@code @CacheEvict} and
+ * {@code @Cacheable(sync = true)} operate on.
  *
  * @param target the cache
  * @param changed takes each changed key, or {@code null} if all have changed
+ * @param loading tracks the entries that are being loaded
  */
-record NotifyingCache(Cache target, Consumer<@Nullable Object> changed) implements Cache {
+record NotifyingCache(Cache target, Consumer<@Nullable Object> changed, LoadingKeys loading) implements Cache {
 
 	@Override
 	public String getName() {
@@ -37,7 +41,12 @@ record NotifyingCache(Cache target, Consumer<@Nullable Object> changed) implemen
 
 	@Override
 	public <T> @Nullable T get(Object key, Callable<T> loader) {
-		return this.target.get(key, loader);
+		return this.loading.get(this.target, key, loader);
+	}
+
+	@Override
+	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+		return this.loading.retrieve(this.target, key, loader);
 	}
 
 	@Override

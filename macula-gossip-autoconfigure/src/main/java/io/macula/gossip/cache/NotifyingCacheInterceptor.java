@@ -1,18 +1,31 @@
 package io.macula.gossip.cache;
 
+import java.lang.reflect.Method;
 import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.macula.gossip.Internal;
+import io.macula.gossip.reactive.ReactiveMethod;
+import io.macula.gossip.reactive.ReactiveTransactions;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
+import org.springframework.cache.interceptor.CacheOperationInvoker;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.core.MethodClassKey;
+import org.springframework.util.ClassUtils;
 
 /**
  * Replaces Spring's cache interceptor to notify the other instances. Only here can a
@@ -22,7 +35,19 @@ import org.springframework.cache.interceptor.CacheableOperation;
 @Internal
 public final class NotifyingCacheInterceptor extends CacheInterceptor {
 
+	private static final boolean TRANSACTIONS = ClassUtils.isPresent(
+			"org.springframework.transaction.ReactiveTransactionManager",
+			NotifyingCacheInterceptor.class.getClassLoader());
+
 	private final Supplier<Optional<BroadcastCaches>> caches;
+
+	/**
+	 * Hands a reactive call's evictions to {@link #getCaches}, which Spring calls for all
+	 * operations before it invokes the method.
+	 */
+	private final ThreadLocal<@Nullable ReactiveEvictions> reactiveCall = new ThreadLocal<>();
+
+	private final Map<MethodClassKey, Boolean> reactiveWrites = new ConcurrentHashMap<>();
 
 	public NotifyingCacheInterceptor(CacheInterceptor original, BeanFactory beanFactory,
 			Supplier<Optional<BroadcastCaches>> caches) {
@@ -33,13 +58,51 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 	}
 
 	@Override
+	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+		if (!TRANSACTIONS || !isReactiveWrite(invocation)) {
+			return super.invoke(invocation);
+		}
+		ReactiveEvictions evictions = new ReactiveEvictions();
+		Object result = null;
+		this.reactiveCall.set(evictions);
+		try {
+			result = super.invoke(invocation);
+		}
+		finally {
+			this.reactiveCall.remove();
+			if (result == null) {
+				evictions.subscribed().accept(true);
+			}
+		}
+		return (result != null) ? ReactiveTransactions.follow(result, evictions::subscribed) : null;
+	}
+
+	private boolean isReactiveWrite(MethodInvocation invocation) {
+		Method method = invocation.getMethod();
+		Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis()));
+		return this.reactiveWrites.computeIfAbsent(new MethodClassKey(method, type),
+				(key) -> ReactiveMethod.of(method).isPresent() && Stream
+					.ofNullable(Objects.requireNonNull(getCacheOperationSource()).getCacheOperations(method, type))
+					.flatMap(Collection::stream)
+					.anyMatch((operation) -> !(operation instanceof CacheableOperation)));
+	}
+
+	@Override
+	protected @Nullable Object invokeOperation(CacheOperationInvoker invoker) {
+		this.reactiveCall.remove();
+		return super.invokeOperation(invoker);
+	}
+
+	@Override
 	protected Collection<? extends Cache> getCaches(CacheOperationInvocationContext<CacheOperation> context,
 			CacheResolver resolver) {
-		boolean changes = !(context.getOperation() instanceof CacheableOperation);
+		boolean observed = !(context.getOperation() instanceof CacheableOperation read) || read.isSync();
 		Collection<? extends Cache> resolved = super.getCaches(context, resolver);
 		// Absent if a test has replaced the ClusterCaches bean
 		BroadcastCaches caches = this.caches.get().orElse(null);
-		return (caches != null) ? resolved.stream().map((cache) -> caches.resolve(cache, changes)).toList() : resolved;
+		ReactiveEvictions reactive = observed ? this.reactiveCall.get() : null;
+		return (caches != null) ? resolved.stream().map((cache) -> caches.resolve(cache, observed, reactive)).toList()
+				: resolved;
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.Internal;
@@ -12,6 +13,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Item;
+import io.macula.gossip.broadcast.Receipt;
 import io.macula.gossip.broadcast.Receiver;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.broadcast.Transactions;
@@ -46,11 +48,15 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 
 	private final EventObservations observations;
 
+	private final Supplier<Boolean> reactiveTransactions;
+
 	private volatile Consumer<Object> recorder = (event) -> {
 	};
 
 	public BroadcastEventPublisher(Broadcast broadcast, EventTypes types, @Nullable GossipMessageConverter converter,
-			ApplicationEventPublisher local, @Nullable String application, ObservationRegistry observations) {
+			ApplicationEventPublisher local, @Nullable String application, ObservationRegistry observations,
+			Supplier<Boolean> reactiveTransactions) {
+		this.reactiveTransactions = reactiveTransactions;
 		this.broadcast = broadcast;
 		this.types = types;
 		this.converter = converter;
@@ -130,30 +136,48 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 	private CompletableFuture<PublishResult> sendAfterCommit(Object event, Audience audience) {
 		Item item = serialize(event);
 		PublishFuture result = new PublishFuture(this.broadcast::confirmSoon);
-		Transactions.afterCommit(() -> send(event, item, audience, result), () -> result.cancel(false));
+		if (!Transactions.afterCommit(() -> send(event, item, audience, result, Transactions.isCompleted()),
+				() -> result.cancel(false)) && this.reactiveTransactions.get()) {
+			this.broadcast.statistics()
+				.limitation(
+						"ClusterEventPublisher.publishAfterCommit published '%s' at once, because it cannot see a reactive transaction. Use ReactiveClusterEventPublisher.publishAfterCommit, or publish if there is no transaction."
+							.formatted(item.name()));
+		}
 		return result;
+	}
+
+	/**
+	 * Serialize an event now, and return what publishes it without running a listener on
+	 * the calling thread.
+	 */
+	Runnable prepare(Object event, @Nullable EventTarget target) {
+		Item item = serialize(event);
+		Audience audience = (target != null) ? target.audience() : instances();
+		return () -> send(event, item, audience, new PublishFuture(this.broadcast::confirmSoon), true);
 	}
 
 	private CompletableFuture<PublishResult> send(Object event, Item item, Audience audience) {
 		PublishFuture result = new PublishFuture(this.broadcast::confirmSoon);
-		send(event, item, audience, result);
+		send(event, item, audience, result, Transactions.isCompleted());
 		return result;
 	}
 
-	private void send(Object event, Item item, Audience audience, PublishFuture result) {
+	private void send(Object event, Item item, Audience audience, PublishFuture result, boolean afterCommit) {
 		EventObservations.run(this.observations.publishing(item.name(), item.headers()), () -> {
 			this.recorder.accept(event);
-			this.broadcast.send(item, audience).whenComplete((receipt, failure) -> {
+			CompletableFuture<Receipt> sent = this.broadcast.send(item, audience);
+			// Only after a commit can the future have callbacks already
+			sent.whenCompleteAsync((receipt, failure) -> {
 				if (failure != null) {
 					result.completeExceptionally(failure);
 				}
 				else {
 					result.complete(new PublishResult(receipt.delivered(), receipt.unreachable()));
 				}
-			});
+			}, (sent.isDone() && result.getNumberOfDependents() == 0) ? Runnable::run : this.broadcast.callbacks());
 			result.sent();
 			if (audience.includes(this.application)) {
-				publishLocally(event, item);
+				publishLocally(event, item, afterCommit);
 			}
 		});
 	}
@@ -163,10 +187,10 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 	 * transaction and lose its changes. A new transaction would need a second connection
 	 * while the first is still held, which can exhaust the pool.
 	 */
-	private void publishLocally(Object event, Item item) {
+	private void publishLocally(Object event, Item item, boolean afterCommit) {
 		NodeName self = this.broadcast.cluster().getNodeName();
 		Runnable publish = () -> this.local.publishEvent(new ClusterEventEnvelope<>(this, event, self, true));
-		if (Transactions.isCompleted()) {
+		if (afterCommit) {
 			this.broadcast.handleLater(item, this.observations.inCurrentScope(publish));
 		}
 		else {

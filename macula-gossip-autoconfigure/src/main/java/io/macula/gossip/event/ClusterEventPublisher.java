@@ -8,8 +8,13 @@ import java.util.concurrent.CompletableFuture;
  * <p>
  * Local listeners run on the publishing thread, and their exceptions reach the caller.
  * After a commit they run on the thread of remote events instead, outside the finished
- * transaction. No method waits for another node. The futures are completed by a shared
- * thread, so their callbacks must not block. Thread-safe.
+ * transaction. No method waits for another node. A callback of a future may block, but
+ * callbacks then no longer run in order.
+ * <p>
+ * While this node is joining, events are also held for the nodes that it finds. A future
+ * then completes once the target has been found, or after a few seconds. Thread-safe.
+ *
+ * @see ReactiveClusterEventPublisher
  */
 public interface ClusterEventPublisher {
 

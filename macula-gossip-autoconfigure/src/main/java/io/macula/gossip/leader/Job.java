@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.macula.gossip.reactive.ReactiveMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,13 +16,21 @@ final class Job {
 
 	private final @Nullable FirstRun firstRun;
 
+	private final @Nullable ReactiveMethod reactive;
+
 	private MakingUp makingUp = MakingUp.NO;
 
 	Job(String bean, Method method) {
 		this.name = Stream.of(method.getParameterTypes())
+			.limit(ReactiveMethod.parameterCount(method))
 			.map(Class::getSimpleName)
 			.collect(Collectors.joining(",", bean + "." + method.getName() + "(", ")"));
 		this.firstRun = FirstRun.of(method).orElse(null);
+		this.reactive = ReactiveMethod.of(method).orElse(null);
+	}
+
+	@Nullable ReactiveMethod reactive() {
+		return this.reactive;
 	}
 
 	/**

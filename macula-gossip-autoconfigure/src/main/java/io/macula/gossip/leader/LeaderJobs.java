@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.reactive.ReactiveMethod;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -66,6 +67,12 @@ final class LeaderJobs {
 	}
 
 	@Nullable Object invoke(Job job, MethodInvocation invocation) throws Throwable {
+		ReactiveMethod reactive = job.reactive();
+		if (reactive != null && invocation instanceof ProxyMethodInvocation proxied) {
+			// Spring calls a scheduled method once, and subscribes for each run
+			return reactive.guard(() -> begin(job, invocation), () -> proxied.invocableClone().proceed(),
+					() -> end(job));
+		}
 		if (!begin(job, invocation)) {
 			return null;
 		}
@@ -149,17 +156,28 @@ final class LeaderJobs {
 			return;
 		}
 		job.beginMakingUp();
-		if (Objects.requireNonNull(job.firstRun()).scheduled()) {
+		if (job.reactive() == null && Objects.requireNonNull(job.firstRun()).scheduled()) {
 			this.scheduling.get().observedCall(call.proxy(), call.method()).run();
 			return;
 		}
 		try {
 			ReflectionUtils.makeAccessible(call.method());
-			call.method().invoke(call.proxy(), call.arguments());
+			ReactiveMethod reactive = ReactiveMethod.of(call.method()).orElse(null);
+			if (reactive != null) {
+				reactive.start(call.proxy(), call.arguments()).whenComplete((result, failure) -> failed(job, failure));
+			}
+			else {
+				call.method().invoke(call.proxy(), call.arguments());
+			}
 		}
 		catch (ReflectiveOperationException ex) {
-			logger.error("The @LeaderOnly method %s failed".formatted(job.name()),
-					Objects.requireNonNullElse(ex.getCause(), ex));
+			failed(job, Objects.requireNonNullElse(ex.getCause(), ex));
+		}
+	}
+
+	private static void failed(Job job, @Nullable Throwable failure) {
+		if (failure != null) {
+			logger.error("The @LeaderOnly method %s failed".formatted(job.name()), failure);
 		}
 	}
 

@@ -8,9 +8,10 @@ import java.lang.annotation.Target;
 
 /**
  * Runs a method only on the {@link Leadership leader}, and skips it on the other
- * instances. Meant for {@code @Scheduled} methods. The method must return {@code void},
- * and must not be private, static or final. As with {@code @Transactional}, a call from
- * within the same bean is not intercepted.
+ * instances. Meant for {@code @Scheduled} methods. The method must not be private, static
+ * or final. It must return {@code void} or a type such as {@code Mono}, or be a Kotlin
+ * {@code suspend} function without a result; it counts as running until it completes. As
+ * with {@code @Transactional}, a call from within the same bean is not intercepted.
  * <p>
  * A {@code fixedDelay} or {@code fixedRate} job, or a start-up task such as a listener
  * for {@code ApplicationReadyEvent}, that an instance has skipped is run once when that

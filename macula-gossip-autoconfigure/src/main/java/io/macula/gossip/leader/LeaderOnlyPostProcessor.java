@@ -4,11 +4,13 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.Internal;
+import io.macula.gossip.reactive.ReactiveMethod;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -30,6 +32,7 @@ import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.context.ApplicationListener;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
@@ -163,8 +166,9 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
 		if (isEligible(type)) {
+			// Kotlin copies the annotation to a synthetic static method
 			ReflectionUtils.doWithMethods(type, (method) -> check(type, method),
-					(method) -> AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));
+					(method) -> !method.isSynthetic() && AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));
 		}
 		Object result = super.postProcessAfterInitialization(bean, name);
 		Advisor shared = Objects.requireNonNull(this.advisor);
@@ -190,8 +194,12 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 						.formatted(name));
 		}
 		int modifiers = method.getModifiers();
-		Assert.state(method.getReturnType() == void.class,
-				() -> "The @LeaderOnly method %s must return void, because it has no result when it is skipped."
+		Optional<ReactiveMethod> reactive = ReactiveMethod.of(method);
+		Assert.state(reactive.isPresent() || !KotlinDetector.isSuspendingFunction(method),
+				() -> "The @LeaderOnly method %s is a suspend function. %s".formatted(name,
+						ReactiveMethod.SUSPEND_ADVICE));
+		Assert.state(method.getReturnType() == void.class || reactive.filter(ReactiveMethod::mayBeEmpty).isPresent(),
+				() -> "The @LeaderOnly method %s must return void, Unit or a Mono, because it has no result when it is skipped."
 					.formatted(name));
 		Assert.state(
 				!Modifier.isPrivate(modifiers) && !Modifier.isStatic(modifiers)

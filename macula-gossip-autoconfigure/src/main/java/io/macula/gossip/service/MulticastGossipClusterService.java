@@ -255,6 +255,12 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	}
 
 	@Override
+	public boolean isJoining() {
+		GossipSession current = session();
+		return current != null && current.isJoining();
+	}
+
+	@Override
 	public void updateMetadata(Map<String, String> metadata) {
 		this.local.replaceMetadata(metadata);
 		refreshMetadata();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import reactor.core.publisher.Mono;
+import reactor.core.publisher.Flux;
 
 import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -48,7 +48,7 @@ class WrongGossipHandlerTests {
 						"TwoPayloads.quote(java.lang.String,int)' of the bean 'wrong' cannot be a @GossipHandler",
 						"one payload parameter"),
 				Arguments.of(StaticMethod.class, "it is static", "instance method"),
-				Arguments.of(Reactive.class, "reactive return types", "Mono.toFuture()"),
+				Arguments.of(Reactive.class, "it returns a stream", "Flux.collectList()"),
 				Arguments.of(TwoOfOneName.class, "messages to 'prices': ", "name or the cluster"),
 				Arguments.of(Nameless.class, "handler name ''", "1 to 255 characters"),
 				Arguments.of(Hidden.class,
@@ -81,8 +81,8 @@ class WrongGossipHandlerTests {
 	static class Reactive {
 
 		@GossipHandler("prices")
-		Mono<String> quote(String symbol) {
-			return Mono.just(symbol);
+		Flux<String> quote(String symbol) {
+			return Flux.just(symbol);
 		}
 
 	}

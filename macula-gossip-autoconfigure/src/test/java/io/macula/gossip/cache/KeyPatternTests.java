@@ -6,7 +6,9 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
+import io.macula.gossip.broadcast.Statistics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -31,10 +33,13 @@ class KeyPatternTests {
 
 	@ParameterizedTest
 	@FieldSource("KEYS")
-	void whenAKeyIsEvictedShouldRemoveOnlyItsEntry(Object key) {
+	void whenAKeyIsEvictedShouldRemoveOnlyItsEntry(Object key) throws InterruptedException {
 		ConcurrentMapCache cache = new ConcurrentMapCache("prices");
 		KEYS.forEach((other) -> cache.put(other, "value"));
-		KeyPattern.decode(KeyPattern.encode(key)).evictFrom(cache);
+		EvictionQueues queues = new EvictionQueues(new Statistics(), new LoadingKeys());
+		queues.add(cache, KeyPattern.encode(key));
+		queues.awaitIdle(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
+		queues.close();
 		assertThat(cache.getNativeCache()).hasSize(KEYS.size() - 1).doesNotContainKey(key);
 	}
 

@@ -51,6 +51,8 @@ final class Integrations {
 			}
 		}
 		this.broadcasts.addAll(context.getBeansOfType(Broadcast.class).values());
+		// A test expects a node to get only what is published after it has joined
+		this.broadcasts.forEach(Broadcast::skipJoining);
 		context.getBeansOfType(BroadcastEventPublisher.class)
 			.values()
 			.forEach((publisher) -> publisher.recordWith(this.published::add));

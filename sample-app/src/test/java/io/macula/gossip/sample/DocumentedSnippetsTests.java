@@ -60,6 +60,7 @@ class DocumentedSnippetsTests {
 			import org.springframework.context.ConfigurableApplicationContext;
 			import org.springframework.context.annotation.*;
 			import org.springframework.context.event.*;
+			import org.springframework.messaging.simp.SimpMessagingTemplate;
 			import org.springframework.scheduling.annotation.*;
 			import org.springframework.stereotype.*;
 			import org.springframework.web.bind.annotation.*;

@@ -7,8 +7,11 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.scan.AnnotatedMethods;
 import io.macula.gossip.beam.GossipPhoenixPubSub;
 import io.macula.gossip.beam.PhoenixListener;
+import io.macula.gossip.message.AsyncResults;
+import io.macula.gossip.reactive.ReactiveMethod;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -74,18 +77,35 @@ class PhoenixListenerRegistrar implements SmartInitializingSingleton, Applicatio
 	private void subscribe(GossipPhoenixPubSub pubSub, AnnotatedMethods.Found<PhoenixListener> found) {
 		Method declared = found.method();
 		String topic = resolve(found.annotation().value());
-		Assert.state(declared.getParameterCount() == 1 && declared.getReturnType() == void.class,
-				() -> "The @PhoenixListener %s must have one parameter and return void. To get the topic too, declare a PhoenixMessage."
+		Assert.state(
+				ReactiveMethod.parameterCount(declared) == 1
+						&& (declared.getReturnType() == void.class || ReactiveMethod.of(declared).isPresent()),
+				() -> "The @PhoenixListener %s must have one parameter and return void or a Mono. To get the topic too, declare a PhoenixMessage."
 					.formatted(declared));
 		Assert.state(topic.matches("(?s)[^*]+\\*?|\\*"),
 				() -> "The @PhoenixListener %s has the topic '%s'. Use a topic, or its beginning followed by *."
 					.formatted(declared, topic));
 		Method method = AopUtils.selectInvocableMethod(declared, this.beans.getType(found.bean()));
 		ReflectionUtils.makeAccessible(method);
+		ReactiveMethod reactive = ReactiveMethod.of(method).orElse(null);
 		pubSub.subscribe(topic, resolve(found.annotation().event()),
 				ResolvableType
 					.forType(GenericTypeResolver.resolveType(declared.getGenericParameterTypes()[0], found.type())),
-				(argument) -> ReflectionUtils.invokeMethod(method, this.beans.getBean(found.bean()), argument));
+				(argument) -> invoke(method, reactive, this.beans.getBean(found.bean()), argument));
+	}
+
+	/**
+	 * Waits for a reactive listener, which keeps its messages in order.
+	 */
+	private static void invoke(Method method, @Nullable ReactiveMethod reactive, Object bean,
+			@Nullable Object argument) {
+		try {
+			@Nullable Object[] arguments = { argument };
+			AsyncResults.await((reactive != null) ? reactive.start(bean, arguments) : method.invoke(bean, arguments));
+		}
+		catch (Exception ex) {
+			ReflectionUtils.handleReflectionException(ex);
+		}
 	}
 
 	private String resolve(String value) {

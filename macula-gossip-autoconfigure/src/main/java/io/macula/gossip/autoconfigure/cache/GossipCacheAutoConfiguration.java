@@ -11,6 +11,7 @@ import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
+import io.macula.gossip.broadcast.Transactions;
 import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.LocalCaches;
@@ -64,8 +65,10 @@ public final class GossipCacheAutoConfiguration {
 	BroadcastCaches gossipClusterCaches(@Qualifier("gossipCacheBroadcast") Broadcast broadcast,
 			GossipProperties properties, ListableBeanFactory beans, Environment environment) {
 		return new BroadcastCaches(broadcast,
-				new LocalCaches(properties.getCache().getNames(), () -> cacheManagers(beans)), ApplicationName
-					.expected(environment, "it shares cache evictions with every other unnamed application"));
+				new LocalCaches(properties.getCache().getNames(), () -> cacheManagers(beans),
+						() -> HibernateRegions.local(beans)),
+				ApplicationName.expected(environment, "it shares cache evictions with every other unnamed application"),
+				Transactions.areReactive(beans));
 	}
 
 	/**

@@ -9,21 +9,29 @@ import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
+import io.macula.gossip.broadcast.Transactions;
 import io.macula.gossip.event.BroadcastEventPublisher;
 import io.macula.gossip.event.ClusterEventPublisher;
+import io.macula.gossip.event.ReactiveClusterEventPublisher;
+import io.macula.gossip.event.ReactiveEventPublisher;
 import io.micrometer.observation.ObservationRegistry;
+import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.transaction.ReactiveTransactionManager;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for cluster events.
@@ -65,7 +73,21 @@ public final class GossipEventAutoConfiguration {
 			ApplicationContext context, ObjectProvider<ObservationRegistry> observations) {
 		return new BroadcastEventPublisher(broadcast, collector.types(), converter.getIfUnique(),
 				ContextTree.publisherOf(context), ApplicationName.of(context.getEnvironment()),
-				observations.getIfUnique(() -> ObservationRegistry.NOOP));
+				observations.getIfUnique(() -> ObservationRegistry.NOOP), Transactions.areReactive(context));
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ Mono.class, ReactiveTransactionManager.class })
+	@ConditionalOnSingleCandidate(GossipClusterService.class)
+	static class ReactiveConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		ReactiveClusterEventPublisher gossipReactiveClusterEventPublisher(
+				ObjectProvider<ClusterEventPublisher> events) {
+			return new ReactiveEventPublisher(SingletonSupplier.of(events::getObject));
+		}
+
 	}
 
 }

@@ -4,11 +4,13 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.util.Arrays;
 import java.util.concurrent.CompletionStage;
 
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.reactive.ReactiveMethod;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -31,7 +33,11 @@ final class HandlerMethod implements GossipMessageHandler {
 
 	private final Type[] parameters;
 
-	private HandlerMethod(BeanFactory beans, String bean, Method method, Type[] parameters) {
+	private final @Nullable ReactiveMethod reactive;
+
+	private HandlerMethod(BeanFactory beans, String bean, Method method, Type[] parameters,
+			@Nullable ReactiveMethod reactive) {
+		this.reactive = reactive;
 		this.beans = beans;
 		this.bean = bean;
 		this.method = method;
@@ -48,7 +54,7 @@ final class HandlerMethod implements GossipMessageHandler {
 	 * @throws InvalidGossipHandlerException if the method is not a valid handler
 	 */
 	static HandlerMethod of(BeanFactory beans, String bean, Class<?> type, Method method) {
-		Type[] parameters = method.getGenericParameterTypes();
+		Type[] parameters = Arrays.copyOf(method.getGenericParameterTypes(), ReactiveMethod.parameterCount(method));
 		int payloads = 0;
 		int senders = 0;
 		for (int index = 0; index < parameters.length; index++) {
@@ -67,16 +73,29 @@ final class HandlerMethod implements GossipMessageHandler {
 						.formatted(method.toGenericString(), bean, (fits) ? "is static" : "has too many parameters"),
 					"Use an instance method with at most one payload parameter and, optionally, a NodeName parameter for the sender.");
 		}
-		Class<?> returned = method.getReturnType();
-		if (KotlinDetector.isSuspendingFunction(method) || (!CompletionStage.class.isAssignableFrom(returned)
-				&& ReactiveAdapterRegistry.getSharedInstance().getAdapter(returned) != null)) {
-			throw new InvalidGossipHandlerException(
-					"The method '%s' of the bean '%s' cannot be a @GossipHandler: reactive return types are not supported."
-						.formatted(method.toGenericString(), bean),
-					"Return the value directly (the method may block), or return a CompletionStage, for example from Mono.toFuture().");
-		}
+		ReactiveMethod reactive = ReactiveMethod.of(method).orElse(null);
+		checkResult(bean, method, reactive);
 		ReflectionUtils.makeAccessible(method);
-		return new HandlerMethod(beans, bean, method, parameters);
+		return new HandlerMethod(beans, bean, method, parameters, reactive);
+	}
+
+	private static void checkResult(String bean, Method method, @Nullable ReactiveMethod reactive) {
+		String problem = "The method '%s' of the bean '%s' cannot be a @GossipHandler: "
+			.formatted(method.toGenericString(), bean);
+		Class<?> returned = method.getReturnType();
+		if (reactive != null && reactive.isMultiValue()) {
+			throw new InvalidGossipHandlerException(problem + "it returns a stream, and a call has one response.",
+					"Return one value, for example from Flux.collectList() or Flow.toList().");
+		}
+		if (reactive == null && KotlinDetector.isSuspendingFunction(method)) {
+			throw new InvalidGossipHandlerException(problem + "a suspend function needs further libraries.",
+					ReactiveMethod.SUSPEND_ADVICE);
+		}
+		if (reactive == null && !CompletionStage.class.isAssignableFrom(returned)
+				&& ReactiveAdapterRegistry.getSharedInstance().getAdapter(returned) != null) {
+			throw new InvalidGossipHandlerException(problem + "its return type is not supported.",
+					"Return the value directly (the method may block), a CompletionStage or a Mono.");
+		}
 	}
 
 	@Override
@@ -86,7 +105,9 @@ final class HandlerMethod implements GossipMessageHandler {
 			arguments[index] = argument(message, this.parameters[index]);
 		}
 		try {
-			return this.method.invoke(this.beans.getBean(this.bean), arguments);
+			Object target = this.beans.getBean(this.bean);
+			return (this.reactive != null) ? this.reactive.start(target, arguments)
+					: this.method.invoke(target, arguments);
 		}
 		catch (InvocationTargetException ex) {
 			if (ex.getCause() instanceof Error error) {

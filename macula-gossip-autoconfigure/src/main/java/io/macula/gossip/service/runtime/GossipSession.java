@@ -66,7 +66,13 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	 */
 	private static final long REGISTRATION_NANOS = Duration.ofMillis(500).toNanos();
 
+	private static final int MIN_JOIN_INTERVALS = 2;
+
+	private static final int MAX_JOIN_INTERVALS = 8;
+
 	private final String cluster;
+
+	private final long startedAt;
 
 	private final Duration interval;
 
@@ -105,6 +111,8 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 
 	private final @Nullable Links links;
 
+	private volatile boolean joining = true;
+
 	/**
 	 * Create a session on an open channel, which outlives the session.
 	 * @param settings the settings
@@ -120,6 +128,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 			LocalState local, Runnable pollNetwork) {
 		this.transport = settings.transport();
 		long now = this.transport.nanoTime();
+		this.startedAt = now;
 		this.cluster = settings.cluster();
 		this.interval = settings.interval();
 		this.cookies = settings.cookies();
@@ -269,6 +278,20 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 			.anyMatch((member) -> member.state() == NodeState.DISCOVERED
 					&& now - member.lastHeardAt() < 2 * this.interval.toNanos() && this.departures.cause(member) == null
 					&& !view.isExcluded(member.name()));
+	}
+
+	/**
+	 * Return whether this node may not have found the others yet. Once it has, it is not
+	 * joining again.
+	 */
+	public boolean isJoining() {
+		if (this.joining) {
+			long intervals = (this.transport.nanoTime() - this.startedAt) / this.interval.toNanos();
+			if (intervals >= MAX_JOIN_INTERVALS || (intervals >= MIN_JOIN_INTERVALS && !isConnecting())) {
+				this.joining = false;
+			}
+		}
+		return this.joining;
 	}
 
 	public Optional<GossipNode> node(NodeName name) {

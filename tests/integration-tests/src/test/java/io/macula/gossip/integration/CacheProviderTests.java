@@ -192,6 +192,30 @@ class CacheProviderTests {
 	}
 
 	@Test
+	void whenACacheIsClearedDuringALoadShouldNotKeepTheLoadedValue() throws Exception {
+		start(Plain.class, ALL, "spring.cache.caffeine.spec=maximumSize=10");
+		CountDownLatch loading = new CountDownLatch(1);
+		CompletableFuture<String> loaded = new CompletableFuture<>();
+		CompletableFuture<String> load = CompletableFuture
+			.supplyAsync(() -> this.there.getBean(Prices.class).slow("a", () -> {
+				loading.countDown();
+				return loaded.join();
+			}));
+		Cache slow = this.there.getBean(CacheManager.class).getCache("slow");
+		try {
+			loading.await();
+			slow.put("b", "local");
+			this.here.getBean(ClusterCaches.class).clear("slow");
+			Awaitility.await().until(() -> slow.get("b") == null);
+		}
+		finally {
+			loaded.complete("old");
+		}
+		load.join();
+		Awaitility.await().until(() -> slow.get("a") == null);
+	}
+
+	@Test
 	void whenKeysAreDatesOrPagesShouldEvictOnlyThatEntry() {
 		start(Plain.class, PRICES);
 		assertEvictsOnlyTheEntry(List.of(new Date(1), new Date(2), new Timestamp(3), new Timestamp(4),

@@ -94,12 +94,6 @@ class ShutdownTests {
 			.containsPattern("WARN.*'prices'.*has left the cluster");
 	}
 
-	@Test
-	void whenPublishedBeforeTheNodeHasJoinedShouldWarn(CapturedOutput output) {
-		this.cluster.start("orders", EarlyPublisher.class);
-		assertThat(output.getOut()).containsPattern("WARN.*'note'.*has not joined");
-	}
-
 	@ParameterizedTest
 	@ValueSource(strings = { "event", "handler", "membership", "leader" })
 	void whenClosedOnOneOfOurThreadsShouldNotInterruptIt(String closer) {
@@ -205,15 +199,6 @@ class ShutdownTests {
 			Awaitility.await().during(Duration.ofSeconds(1)).until(() -> closing.getCount() == 0);
 			this.prices.evict("ACME");
 			return this.events.publish(new Note("late"));
-		}
-
-	}
-
-	@EnableAutoConfiguration
-	static class EarlyPublisher {
-
-		EarlyPublisher(ClusterEventPublisher events) {
-			events.publish(new Note("early"));
 		}
 
 	}

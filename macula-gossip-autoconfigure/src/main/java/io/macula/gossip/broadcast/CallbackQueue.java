@@ -1,0 +1,132 @@
+package io.macula.gossip.broadcast;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+import io.macula.gossip.concurrent.OwnedThreads;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Completes the futures that publishers hold, which runs their callbacks. One thread does
+ * that in order. Threads are added only while a task has to wait, so a burst starts none
+ * and a blocked callback holds up no other. Thread-safe.
+ */
+final class CallbackQueue implements Executor {
+
+	private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+	private static final int MAX_THREADS = 1024;
+
+	private final OwnedThreads threads = new OwnedThreads();
+
+	private final ExecutorService pool;
+
+	private final ChannelTimer timer;
+
+	private final Statistics statistics;
+
+	private final Deque<Task> queue = new ArrayDeque<>();
+
+	private int workers;
+
+	private boolean watched;
+
+	CallbackQueue(Channel channel, ChannelTimer timer, Statistics statistics) {
+		this.pool = Executors
+			.newCachedThreadPool(this.threads.daemons("gossip-broadcast-" + channel.label() + "-callback-"));
+		this.timer = timer;
+		this.statistics = statistics;
+	}
+
+	@Override
+	public void execute(Runnable action) {
+		boolean first;
+		synchronized (this) {
+			this.queue.add(new Task(action, System.nanoTime()));
+			first = this.workers == 0;
+			this.workers += first ? 1 : 0;
+			if (this.queue.size() > 1 || !first) {
+				watch();
+			}
+		}
+		if (first) {
+			startWorker();
+		}
+	}
+
+	private void watch() {
+		this.watched = this.watched || this.timer.schedule(this::addWorkers, MAX_WAIT_NANOS);
+	}
+
+	/**
+	 * Double the threads if the oldest task has waited too long.
+	 */
+	private void addWorkers() {
+		int added = 0;
+		synchronized (this) {
+			this.watched = false;
+			Task oldest = this.queue.peek();
+			if (oldest == null) {
+				return;
+			}
+			if (System.nanoTime() - oldest.queuedAt() >= MAX_WAIT_NANOS) {
+				added = Math.min(Math.min(this.workers, this.queue.size()), MAX_THREADS - this.workers);
+				this.workers += added;
+			}
+			if (this.workers == MAX_THREADS) {
+				this.statistics.warn("callbacks", "",
+						"%d callbacks of published events are blocked, and delay the others. Use the Async methods of CompletableFuture with an executor."
+							.formatted(MAX_THREADS));
+			}
+			watch();
+		}
+		for (; added > 0; added--) {
+			startWorker();
+		}
+	}
+
+	private void startWorker() {
+		try {
+			this.pool.execute(this::work);
+		}
+		catch (RejectedExecutionException ex) {
+			// After shutdown, every future still completes
+			work();
+		}
+	}
+
+	private void work() {
+		for (Task task = next(); task != null; task = next()) {
+			task.action().run();
+		}
+	}
+
+	private synchronized @Nullable Task next() {
+		Task task = this.queue.poll();
+		if (task == null) {
+			this.workers--;
+			notifyAll();
+		}
+		return task;
+	}
+
+	synchronized void awaitIdle(long deadline) throws InterruptedException {
+		while (this.workers > 0 && !this.threads.includesCurrent() && deadline - System.nanoTime() > 0) {
+			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+		}
+	}
+
+	void close() {
+		this.pool.shutdown();
+		this.threads.awaitEnd();
+	}
+
+	private record Task(Runnable action, long queuedAt) {
+	}
+
+}

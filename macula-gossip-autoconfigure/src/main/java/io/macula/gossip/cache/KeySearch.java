@@ -1,0 +1,78 @@
+package io.macula.gossip.cache;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the keys of any number of patterns in one pass over a cache. Not thread-safe.
+ */
+final class KeySearch {
+
+	private final Set<KeyPattern> wanted = new HashSet<>();
+
+	/**
+	 * The numbers of components that the patterns have for each record or data class.
+	 */
+	private final Map<String, Set<Integer>> sizes = new HashMap<>();
+
+	void add(KeyPattern pattern) {
+		this.wanted.add(normalize(pattern));
+	}
+
+	boolean isEmpty() {
+		return this.wanted.isEmpty();
+	}
+
+	private KeyPattern normalize(KeyPattern pattern) {
+		KeyPattern normal = of(pattern.kind(), pattern.text(), pattern.parts().stream().map(this::normalize).toList());
+		if (normal.kind().equals(KeyPattern.RECORD)) {
+			this.sizes.computeIfAbsent(normal.text(), (name) -> new HashSet<>()).add(normal.parts().size());
+		}
+		return normal;
+	}
+
+	private static KeyPattern of(String kind, String text, List<KeyPattern> parts) {
+		return new KeyPattern(switch (kind) {
+			case "Date" -> "date";
+			case KeyPattern.DATA_CLASS -> KeyPattern.RECORD;
+			default -> kind;
+		}, text, null, parts);
+	}
+
+	boolean matches(@Nullable Object key) {
+		KeyPattern described = describe(key, 0);
+		return described == null || this.wanted.contains(described);
+	}
+
+	/**
+	 * Describe a key of the cache.
+	 * @return {@code null} if it may be one of those wanted although it cannot be
+	 * compared: it contains another version of a wanted type, or one with its own
+	 * {@code equals}
+	 */
+	private @Nullable KeyPattern describe(@Nullable Object key, int depth) {
+		String kind = (depth <= KeyPattern.MAX_DEPTH) ? KeyPattern.kindOf(key) : null;
+		String text = KeyPattern.textOf(key);
+		List<?> components = (kind != null) ? KeyComponents.of(key) : List.of();
+		Set<Integer> sizes = KeyComponents.isNamed(key) ? this.sizes.get(text) : null;
+		if (sizes != null && (kind == null || sizes.size() > 1 || !sizes.contains(components.size()))) {
+			return null;
+		}
+		List<KeyPattern> parts = new ArrayList<>(components.size());
+		for (Object component : components) {
+			KeyPattern part = describe(component, depth + 1);
+			if (part == null) {
+				return null;
+			}
+			parts.add(part);
+		}
+		return of((kind != null) ? kind : "", text, parts);
+	}
+
+}

@@ -1,0 +1,77 @@
+package io.macula.gossip.cache;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+
+/**
+ * Tracks the entries that {@code sync = true} methods are loading. A store leaves them
+ * out when it lists its keys, and Caffeine also when it is cleared. Thread-safe.
+ */
+final class LoadingKeys {
+
+	private final Set<Load> loads = ConcurrentHashMap.newKeySet();
+
+	<T> @Nullable T get(Cache cache, Object key, Callable<T> loader) {
+		Load load = new Load(cache, key);
+		try {
+			return cache.get(key, () -> {
+				this.loads.add(load);
+				return loader.call();
+			});
+		}
+		finally {
+			this.loads.remove(load);
+		}
+	}
+
+	<T> CompletableFuture<T> retrieve(Cache cache, Object key, Supplier<CompletableFuture<T>> loader) {
+		Load load = new Load(cache, key);
+		try {
+			return cache.retrieve(key, () -> {
+				this.loads.add(load);
+				return loader.get();
+			}).whenComplete((value, failure) -> this.loads.remove(load));
+		}
+		catch (RuntimeException | Error ex) {
+			this.loads.remove(load);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Return the keys that are loading. Read them before the store's keys, because a load
+	 * can end in between.
+	 */
+	List<Object> of(StoreKey store) {
+		return this.loads.stream()
+			.filter((load) -> store.equals(new StoreKey(load.cache)))
+			.map((load) -> load.key)
+			.toList();
+	}
+
+	/**
+	 * Equal only to itself, because one key can be loaded again before its previous load
+	 * is removed.
+	 */
+	private static final class Load {
+
+		private final Cache cache;
+
+		private final Object key;
+
+		Load(Cache cache, Object key) {
+			this.cache = cache;
+			this.key = key;
+		}
+
+	}
+
+}

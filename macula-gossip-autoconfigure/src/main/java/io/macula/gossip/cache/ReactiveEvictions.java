@@ -1,0 +1,55 @@
+package io.macula.gossip.cache;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Holds the evictions of one call of a reactive method until its subscriber's transaction
+ * has committed. Thread-safe.
+ */
+final class ReactiveEvictions implements Executor {
+
+	private final List<Runnable> held = new ArrayList<>();
+
+	private boolean subscribed;
+
+	private int transactions;
+
+	@Override
+	public void execute(Runnable send) {
+		synchronized (this) {
+			if (!this.subscribed || this.transactions > 0) {
+				this.held.add(send);
+				return;
+			}
+		}
+		send.run();
+	}
+
+	/**
+	 * The result has a subscriber, such as a retry.
+	 * @return takes whether its transaction was committed
+	 */
+	synchronized Consumer<Boolean> subscribed() {
+		this.subscribed = true;
+		this.transactions++;
+		return this::ended;
+	}
+
+	/**
+	 * An eviction may be another subscriber's, so it is dropped only with the last one.
+	 */
+	void ended(boolean committed) {
+		List<Runnable> sends;
+		synchronized (this) {
+			sends = committed ? List.copyOf(this.held) : List.of();
+			if (--this.transactions == 0) {
+				this.held.clear();
+			}
+		}
+		sends.forEach(Runnable::run);
+	}
+
+}
