@@ -17,6 +17,7 @@
 		<module>compatibility-tests</module>
 		<module>discovery-tests</module>
 		<module>integration-tests</module>
+		<module>kotlin-tests</module>
 	</modules>
 
 	<properties>

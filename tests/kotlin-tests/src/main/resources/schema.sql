@@ -1,0 +1,1 @@
+create table if not exists price (sku varchar(20) primary key, cents int);
