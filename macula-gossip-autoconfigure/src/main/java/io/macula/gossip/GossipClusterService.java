@@ -120,7 +120,8 @@ public interface GossipClusterService extends SmartLifecycle {
 	/**
 	 * Return whether this node has started so recently that it may not have found the
 	 * others yet. That lasts two intervals, or up to eight while nodes are
-	 * {@linkplain #isConnecting() connecting}.
+	 * {@linkplain #isConnecting() connecting}. A node that has peers, is not among them
+	 * and has found no other node waits for them first, for up to a minute.
 	 * @return whether it is still joining; {@code false} if it is not running
 	 */
 	default boolean isJoining() {

@@ -58,6 +58,11 @@ public final class ServiceMetadata {
 	 */
 	public static final String HEALTH_PATH = "health.path";
 
+	/**
+	 * Name of the Kubernetes pod, for operators. Published only in a pod.
+	 */
+	public static final String POD = "pod";
+
 	private ServiceMetadata() {
 	}
 

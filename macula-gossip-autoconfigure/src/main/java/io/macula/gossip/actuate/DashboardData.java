@@ -3,6 +3,7 @@ package io.macula.gossip.actuate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.WarningSource;
+import io.macula.gossip.service.diagnostics.Departures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,21 +56,35 @@ final class DashboardData {
 		Map<Boolean, List<GossipNode>> nodes = service.getNodes()
 			.stream()
 			.collect(Collectors.partitioningBy(GossipNode::isConnected));
-		List<GossipNode> missing = nodes.getOrDefault(false, List.of());
+		Map<Boolean, List<GossipNode>> absent = nodes.getOrDefault(false, List.of())
+			.stream()
+			.collect(Collectors.partitioningBy((node) -> Departures.LEFT.equals(node.lastError())));
+		List<GossipNode> missing = absent.getOrDefault(false, List.of());
 		return Map.of("name", service.getCluster(), "node", Objects.toString(service.getNodeName(), ""), "instances",
 				instances(service, nodes.getOrDefault(true, List.of())), "missingCount", missing.size(), "missing",
 				missing.stream()
 					.limit(MAX_MISSING)
-					.map((node) -> Map.of("node", node.name().value(), "why",
-							String.join(" ", service.explain(node.name()))))
+					.map((node) -> describeAbsent(node, String.join(" ", service.explain(node.name()))))
 					.toList(),
-				"refused",
+				"left",
+				absent.getOrDefault(true, List.of())
+					.stream()
+					.sorted(Comparator.comparing(GossipNode::lastHeardAt).reversed())
+					.limit(MAX_MISSING)
+					.map((node) -> describeAbsent(node, "Left at " + node.lastHeardAt() + "."))
+					.toList(),
+				"now", System.currentTimeMillis(), "refused",
 				status.refusals()
 					.stream()
 					.map((refusal) -> Map.of("node", refusal.source().getHostAddress(), "why",
 							"Its datagrams are refused: " + refusal.explanation()))
 					.toList(),
 				"problems", problems(service, status));
+	}
+
+	private static Map<String, String> describeAbsent(GossipNode node, String why) {
+		return Map.of("node", node.name().value(), "pod", node.metadata().getOrDefault(ServiceMetadata.POD, ""), "why",
+				why);
 	}
 
 	private List<Map<String, Object>> instances(GossipClusterService service, List<GossipNode> connected) {

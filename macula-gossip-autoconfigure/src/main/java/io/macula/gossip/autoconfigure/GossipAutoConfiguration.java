@@ -102,7 +102,9 @@ public final class GossipAutoConfiguration {
 			.protocol(properties.getProtocol())
 			.links(properties.getDistribution())
 			.metadata(metadata::values)
-			.defaultMetadata(new WebServerMetadata(context, properties.getDiscovery(), properties.getAdvertisedHost()))
+			.defaultMetadata(PodMetadata.addTo(
+					new WebServerMetadata(context, properties.getDiscovery(), properties.getAdvertisedHost()),
+					environment))
 			.ready(readiness.isReady())
 			.trustOpenCluster(properties.isTrustOpenCluster())
 			.messageConverter(messageConverter.getIfUnique())

@@ -38,11 +38,12 @@ final class KeySearch {
 	}
 
 	private static KeyPattern of(String kind, String text, List<KeyPattern> parts) {
-		return new KeyPattern(switch (kind) {
+		String normal = switch (kind) {
 			case "Date" -> "date";
 			case KeyPattern.DATA_CLASS -> KeyPattern.RECORD;
 			default -> kind;
-		}, text, null, parts);
+		};
+		return new KeyPattern(normal, text, null, parts);
 	}
 
 	boolean matches(@Nullable Object key) {

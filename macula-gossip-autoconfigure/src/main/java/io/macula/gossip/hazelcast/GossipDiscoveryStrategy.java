@@ -80,15 +80,19 @@ final class GossipDiscoveryStrategy implements DiscoveryStrategy {
 	 */
 	private List<MemberState> awaitMembers() {
 		long begun = System.nanoTime();
+		long joined = begun;
 		while (!Thread.currentThread().isInterrupted()) {
 			Duration waited = Duration.ofNanos(System.nanoTime() - begun);
 			boolean connecting = this.cluster.isConnecting();
+			boolean joining = this.cluster.isJoining();
 			Survey survey = survey();
-			if (!survey.joinable().isEmpty() || (survey.first()
+			if (!survey.joinable().isEmpty() || (survey.first() && !joining
 					&& waited.compareTo(this.initialDelay.multipliedBy(connecting ? MAX_DELAYS : 1)) >= 0)) {
 				return survey.joinable();
 			}
-			if (waited.compareTo(this.initialDelay.multipliedBy(MAX_DELAYS).plus(FOUNDER_TIMEOUT)) >= 0) {
+			joined = joining ? System.nanoTime() : joined;
+			if (System.nanoTime()
+					- joined >= this.initialDelay.multipliedBy(MAX_DELAYS).plus(FOUNDER_TIMEOUT).toNanos()) {
 				logger.warn("Founding a Hazelcast cluster after waiting %d s for another node to do so"
 					.formatted(waited.toSeconds()));
 				break;

@@ -155,6 +155,9 @@ final class Election {
 		if (!silent.isEmpty()) {
 			return "%s do not respond to the election. Check their logs and load.".formatted(silent);
 		}
+		if (!this.listened) {
+			return "this instance is still waiting for the others. Check the peers at the gossip endpoint.";
+		}
 		if (reach() < this.settings.minimumNodes()) {
 			return "%d candidate(s) are connected, but macula.gossip.leader.minimum-nodes is %d. Start more instances, or lower the minimum."
 				.formatted(reach(), this.settings.minimumNodes());
@@ -208,9 +211,10 @@ final class Election {
 	 * link
 	 * @param ready whether this node accepts traffic
 	 * @param connecting whether nodes are discovered but not connected
+	 * @param joining whether this node has yet to find the cluster
 	 * @param now the time now, in nanoseconds
 	 */
-	void step(Map<NodeName, ?> links, boolean ready, boolean connecting, long now) {
+	void step(Map<NodeName, ?> links, boolean ready, boolean connecting, boolean joining, long now) {
 		if (wasPaused(now)) {
 			this.listeningSince = now;
 			this.listened = false;
@@ -224,7 +228,7 @@ final class Election {
 			dropTicket();
 		}
 		long delay = this.settings.initialDelay().toNanos() * (connecting ? MAX_DELAYS : 1);
-		this.listened |= now - this.listeningSince >= delay || hasFoundAll();
+		this.listened |= (!joining && now - this.listeningSince >= delay) || hasFoundAll();
 		if (!this.claim.hasTicket() && ready && this.listened && isConfirmed()) {
 			setTicket(++this.highestTicket, claims().findAny().isEmpty());
 		}

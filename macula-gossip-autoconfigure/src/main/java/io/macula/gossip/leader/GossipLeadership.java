@@ -273,7 +273,8 @@ public final class GossipLeadership
 		Election election = this.election;
 		if (election != null) {
 			boolean connecting = !election.claim().hasTicket() && this.cluster.isConnecting();
-			election.step(links(election.self()), this.running && this.cluster.isReady(), connecting, now);
+			election.step(links(election.self()), this.running && this.cluster.isReady(), connecting,
+					this.cluster.isJoining(), now);
 		}
 		if (election != null && this.running) {
 			this.warnings.check(election, now);

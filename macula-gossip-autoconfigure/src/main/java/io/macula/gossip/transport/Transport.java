@@ -3,6 +3,7 @@ package io.macula.gossip.transport;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -88,6 +89,15 @@ public interface Transport {
 	 */
 	default Executor tracked(Executor executor) {
 		return executor;
+	}
+
+	/**
+	 * Return how long a starting node waits for peers that do not respond. By default
+	 * that covers 30 s in a DNS server's cache and 30 s in the JVM's.
+	 * @return the timeout
+	 */
+	default Duration peerTimeout() {
+		return Duration.ofMinutes(1);
 	}
 
 }

@@ -281,6 +281,25 @@ class ConfigurationMistakesTests {
 			.isEmpty();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "ttl=0,45892", "port=45000,45000" })
+	void whenKubernetesHasAServiceWithOurPrefixShouldIgnoreItsVariables(String line, int port) {
+		ApplicationContextRunner pod = environment(properties(line),
+				Map.of("MACULA_GOSSIP_PORT", "udp://10.96.74.138:45892", "MACULA_GOSSIP_PORT_45892_UDP",
+						"udp://10.96.74.138:45892", "MACULA_GOSSIP_PORT_45892_UDP_ADDR", "10.96.74.138",
+						"MACULA_GOSSIP_PORT_45892_UDP_PORT", "45892", "MACULA_GOSSIP_PORT_45892_UDP_PROTO", "udp",
+						"MACULA_GOSSIP_SERVICE_HOST", "10.96.74.138", "MACULA_GOSSIP_SERVICE_PORT", "45892",
+						"MACULA_GOSSIP_SERVICE_PORT_GOSSIP", "45892", "MACULA_GOSSIP_DISTRIBUTION_PORT",
+						"tcp://[fd00::1]:9100", "MACULA_GOSSIP_PEERS_PORT", "tcp://10.96.0.7:80"));
+		assertThat(warnings(pod)).isEmpty();
+		pod.run((context) -> assertThat(context.getBean(GossipProperties.class).getPort()).isEqualTo(port));
+	}
+
+	@Test
+	void whenAFileGivesAnAddressAsThePortShouldFail() {
+		properties("port=udp://10.96.74.138:45892").run((context) -> assertThat(context).hasFailed());
+	}
+
 	private List<String> warnings(ApplicationContextRunner runner) {
 		runner.run((context) -> assertThat(context).hasNotFailed());
 		return this.output.getAll()

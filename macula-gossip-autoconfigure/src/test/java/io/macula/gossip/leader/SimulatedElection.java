@@ -114,7 +114,7 @@ final class SimulatedElection {
 		followLinks(node);
 		Map<NodeName, Long> links = new HashMap<>();
 		node.links.forEach((other, link) -> links.put(other.name(), link));
-		node.election.step(links, node.ready, false, this.now);
+		node.election.step(links, node.ready, false, false, this.now);
 		if (node.election.claim().leading() && !node.election.isLeader(this.now)
 				&& this.random.nextInt(this.releaseSteps) == 0) {
 			node.election.released();

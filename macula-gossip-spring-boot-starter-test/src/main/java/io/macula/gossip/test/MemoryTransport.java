@@ -2,6 +2,7 @@ package io.macula.gossip.test;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -70,6 +71,11 @@ final class MemoryTransport implements Transport {
 	@Override
 	public Executor tracked(Executor executor) {
 		return this.activity.counting(executor);
+	}
+
+	@Override
+	public Duration peerTimeout() {
+		return Duration.ZERO;
 	}
 
 }

@@ -57,6 +57,7 @@ class DashboardTests {
 			assertThat(this.browser.text(row("page@127.0.0.1"))).contains("not ready").doesNotContain("leader");
 			victim.kill();
 			awaitText("#missing [data-node='" + name + "']", "crashed or was killed");
+			assertThat(this.browser.text("#missing")).containsPattern("went down \\d+ s ago");
 		}
 		this.browser.tabTo("#ask-name");
 		this.browser.press("nobody@127.0.0.1", Keys.ENTER);
@@ -66,6 +67,20 @@ class DashboardTests {
 		assertThat(this.browser.errors()).isEmpty();
 		page.close();
 		this.browser.await("#status[data-state=away]");
+	}
+
+	@Test
+	void whenAPodStopsNormallyShouldShowItApartWithItsNameAndAge() {
+		open(this.nodes.start("page", 0));
+		String name = "orders@127.0.0.1";
+		ConfigurableApplicationContext pod = this.nodes.startNamed(name, 0, "--spring.main.cloud-platform=kubernetes",
+				"--HOSTNAME=orders-6ccb64956-jmggd");
+		awaitText(row(name) + " .pod", "pod orders-6ccb64956-jmggd");
+		pod.close();
+		awaitText("#left", name);
+		assertThat(this.browser.text("#left")).containsPattern("\\(pod orders-6ccb64956-jmggd\\) Left \\d+ s ago\\.");
+		assertThat(this.browser.text("#missing-summary")).isEqualTo("No node is missing.");
+		assertThat(this.browser.errors()).isEmpty();
 	}
 
 	@Test

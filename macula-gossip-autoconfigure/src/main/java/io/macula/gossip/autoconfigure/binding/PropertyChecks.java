@@ -98,6 +98,12 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 				Exception error) throws Exception {
 			Setting setting = (this.gossipProperties && error instanceof ConversionFailedException)
 					? Setting.of(name, target, context) : null;
+			if (setting != null && ServiceLinks.isAddress(setting.property())) {
+				String hidden = ServiceLinks.hiddenValue(name, context, PropertyChecks.this.environment);
+				if (!setting.text().equals(hidden)) {
+					return hidden;
+				}
+			}
 			if (setting != null) {
 				checkPlaceholders(setting);
 				if (setting.text().isBlank()) {

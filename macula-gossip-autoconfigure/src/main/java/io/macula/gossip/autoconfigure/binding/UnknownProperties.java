@@ -75,7 +75,7 @@ final class UnknownProperties {
 				boolean variables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
 				names.stream()
 					.filter((name) -> isIntendedForGossip(name, variables) && !isKnown(name, variables)
-							&& !referenced.test(name))
+							&& !referenced.test(name) && !ServiceLinks.includes(source, name))
 					.forEach(
 							(name) -> warnings.putIfAbsent(name, warning(name, source.getConfigurationProperty(name))));
 			}

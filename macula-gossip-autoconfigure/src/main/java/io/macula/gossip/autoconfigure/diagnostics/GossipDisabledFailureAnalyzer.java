@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.OnGossipEnabled;
-import io.macula.gossip.service.GossipClusterBuilder;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;

@@ -282,10 +282,11 @@ public final class GossipLoop {
 	 */
 	private void queueEffect(Effect effect) {
 		if (effect instanceof Effect.Up up) {
-			this.membershipLog.add(up.member().name() + " is up");
+			this.membershipLog.add(MembershipLog.describe(up.member()) + " is up");
 		}
 		else if (effect instanceof Effect.Down down && down.reason() != NodeDownReason.STOPPED) {
-			this.membershipLog.add(down.member().name() + " is down (" + down.member().downCause() + ")");
+			this.membershipLog
+				.add(MembershipLog.describe(down.member()) + " is down (" + down.member().downCause() + ")");
 		}
 		this.effectQueue.add(() -> {
 			effect.execute(this.owner);

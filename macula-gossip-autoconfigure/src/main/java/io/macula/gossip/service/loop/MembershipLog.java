@@ -3,7 +3,10 @@ package io.macula.gossip.service.loop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
+import io.macula.gossip.ServiceMetadata;
+import io.macula.gossip.membership.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +17,8 @@ final class MembershipLog {
 	private static final long GAP_NANOS = Duration.ofSeconds(1).toNanos();
 
 	private static final int MAX_CHANGES = 10;
+
+	private static final Pattern POD_NAME = Pattern.compile("[\\w.-]{1,253}");
 
 	private final String cluster;
 
@@ -26,6 +31,14 @@ final class MembershipLog {
 	MembershipLog(String cluster, long now) {
 		this.cluster = cluster;
 		this.nextLineAt = now;
+	}
+
+	/**
+	 * Name a member for an operator.
+	 */
+	static String describe(Member member) {
+		String pod = member.published().metadata().getOrDefault(ServiceMetadata.POD, "");
+		return member.name() + (POD_NAME.matcher(pod).matches() ? " (pod " + pod + ")" : "");
 	}
 
 	void add(String change) {

@@ -3,12 +3,13 @@ package io.macula.gossip.service.peers;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 import io.macula.gossip.GossipPeer;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,13 @@ import org.jspecify.annotations.Nullable;
  * One host to announce to, whose name is resolved periodically. Thread-safe.
  */
 final class PeerHost {
+
+	/**
+	 * How long a peer may take to resolve and respond before that is reported.
+	 */
+	private static final long GRACE_NANOS = Duration.ofSeconds(10).toNanos();
+
+	private static final String POD_ADVICE = "check that the headless service is in this pod's namespace, that its selector matches the labels of this pod and the others, and that it has publishNotReadyAddresses";
 
 	private final PeerAddress peer;
 
@@ -28,7 +36,16 @@ final class PeerHost {
 
 	private volatile Set<InetSocketAddress> addresses = Set.of();
 
-	private volatile @Nullable String failure;
+	private volatile boolean unresolved;
+
+	private volatile boolean responded;
+
+	private volatile boolean overdue;
+
+	/**
+	 * When it was first reviewed. Used by the reviewing thread.
+	 */
+	private @Nullable Long listedAt;
 
 	/**
 	 * Create a host that is not resolved yet.
@@ -69,27 +86,60 @@ final class PeerHost {
 			}
 			boolean first = this.addresses.isEmpty();
 			this.addresses = found;
-			this.failure = null;
+			this.unresolved = false;
 			if (first) {
 				this.lookUps.resolved().run();
 			}
 		}
 		catch (UnknownHostException ex) {
-			this.failure = "the name does not resolve: add it to DNS or the hosts file, or correct " + this.source;
+			this.unresolved = true;
 		}
+	}
+
+	void heardFrom(InetAddress host) {
+		if (!this.responded && this.addresses.stream().anyMatch((address) -> address.getAddress().equals(host))) {
+			this.responded = true;
+		}
+	}
+
+	/**
+	 * Check whether this peer has been of use.
+	 * @param isSelf tests for this node's own addresses, which count as responding
+	 * @return whether it has just become overdue
+	 */
+	boolean review(Predicate<InetSocketAddress> isSelf, long now) {
+		if (this.responded || this.addresses.stream().anyMatch(isSelf)) {
+			this.responded = true;
+			return false;
+		}
+		this.listedAt = (this.listedAt != null) ? this.listedAt : now;
+		if (this.overdue || now - this.listedAt < GRACE_NANOS) {
+			return false;
+		}
+		this.overdue = true;
+		return true;
 	}
 
 	/**
 	 * Describe this host and its last error.
 	 * @param sendFailures the error of the last announcement to each address where
 	 * sending failed
+	 * @param inPod whether this node runs in Kubernetes
 	 */
-	GossipPeer describe(Map<InetSocketAddress, String> sendFailures) {
-		String lastError = Stream
-			.concat(Stream.ofNullable(this.failure),
-					this.addresses.stream().map(sendFailures::get).filter(PeerHost::isPresent))
+	GossipPeer describe(Map<InetSocketAddress, String> sendFailures, boolean inPod) {
+		String lastError = this.addresses.stream()
+			.map(sendFailures::get)
+			.filter(PeerHost::isPresent)
 			.findFirst()
 			.orElse(null);
+		if (this.unresolved) {
+			lastError = "the name does not resolve: correct %s, or %s".formatted(this.source,
+					inPod ? POD_ADVICE : "add the name to DNS or the hosts file");
+		}
+		else if (lastError == null && this.overdue && !this.responded) {
+			lastError = "none of its addresses has responded: " + (inPod ? POD_ADVICE + "; also " : "")
+					+ "check that a node with the same port and secret runs there, and that no firewall drops UDP";
+		}
 		return new GossipPeer(this.peer.text(), List.copyOf(this.addresses), lastError);
 	}
 

@@ -3,12 +3,14 @@ package io.macula.gossip.service.peers;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.macula.gossip.GossipPeer;
@@ -31,6 +33,10 @@ public final class Peers {
 
 	private final Map<InetSocketAddress, String> failures = new ConcurrentHashMap<>();
 
+	private volatile Predicate<InetSocketAddress> isSelf = (peer) -> false;
+
+	private volatile boolean inPod;
+
 	/**
 	 * Create the peers.
 	 * @param sources supply the hosts to announce this node to
@@ -48,6 +54,50 @@ public final class Peers {
 			.map((source) -> new SourcedPeers(source, defaultPort, maxNodes, lookUps))
 			.toList();
 		this.senders = new UnicastSenders(maxNodes, senderRetention);
+	}
+
+	/**
+	 * Describe this node.
+	 * @param isSelf tests whether a peer is this node
+	 * @param inPod whether it runs in Kubernetes
+	 */
+	public void setLocalNode(Predicate<InetSocketAddress> isSelf, boolean inPod) {
+		this.isSelf = isSelf;
+		this.inPod = inPod;
+	}
+
+	/**
+	 * Return whether there are peers and this node is not among them. A headless service
+	 * lists every pod, so its answer is then from before this node started.
+	 */
+	public boolean mayBeOutdated() {
+		return this.sources.stream().anyMatch((source) -> !source.hasAnswered() || !source.hosts().isEmpty())
+				&& sourcedTargets().stream().noneMatch(this.isSelf);
+	}
+
+	/**
+	 * Record an announcement from a host, by unicast or multicast.
+	 */
+	public void heardFrom(InetAddress host) {
+		for (SourcedPeers source : this.sources) {
+			source.hosts().forEach((peer) -> peer.heardFrom(host));
+		}
+	}
+
+	/**
+	 * Return the peers that have not resolved or responded in time, each only once.
+	 * Called by one thread at a time.
+	 */
+	public List<GossipPeer> takeOverdue(long now) {
+		List<GossipPeer> overdue = new ArrayList<>();
+		for (SourcedPeers source : this.sources) {
+			for (PeerHost host : source.hosts()) {
+				if (host.review(this.isSelf, now)) {
+					overdue.add(host.describe(this.failures, this.inPod));
+				}
+			}
+		}
+		return overdue;
 	}
 
 	/**
@@ -129,7 +179,7 @@ public final class Peers {
 	}
 
 	public List<GossipPeer> list() {
-		return this.sources.stream().flatMap((source) -> source.list(this.failures).stream()).toList();
+		return this.sources.stream().flatMap((source) -> source.list(this.failures, this.inPod).stream()).toList();
 	}
 
 	/**

@@ -36,6 +36,8 @@ public final class SourcedPeers {
 
 	private volatile List<GossipPeer> failures = List.of();
 
+	private volatile boolean answered;
+
 	/**
 	 * Create an empty set.
 	 * @param source the source
@@ -80,6 +82,17 @@ public final class SourcedPeers {
 		return this.inProgress.get() || this.hosts.values().stream().anyMatch(PeerHost::isLookingUp);
 	}
 
+	/**
+	 * Return whether the source has ever returned its peers.
+	 */
+	boolean hasAnswered() {
+		return this.answered;
+	}
+
+	Collection<PeerHost> hosts() {
+		return this.hosts.values();
+	}
+
 	void addTo(Set<InetSocketAddress> targets) {
 		this.hosts.values().forEach((host) -> targets.addAll(host.addresses()));
 	}
@@ -88,10 +101,11 @@ public final class SourcedPeers {
 	 * Describe the hosts, and any errors of the source.
 	 * @param sendFailures the error of the last announcement to each address where
 	 * sending failed
+	 * @param inPod whether this node runs in Kubernetes
 	 */
-	List<GossipPeer> list(Map<InetSocketAddress, String> sendFailures) {
+	List<GossipPeer> list(Map<InetSocketAddress, String> sendFailures, boolean inPod) {
 		List<GossipPeer> described = new ArrayList<>();
-		this.hosts.values().forEach((host) -> described.add(host.describe(sendFailures)));
+		this.hosts.values().forEach((host) -> described.add(host.describe(sendFailures, inPod)));
 		described.addAll(this.failures);
 		return described;
 	}
@@ -139,6 +153,7 @@ public final class SourcedPeers {
 		}
 		this.hosts = after;
 		this.failures = invalid;
+		this.answered = true;
 	}
 
 	private void fail(@Nullable String problem) {

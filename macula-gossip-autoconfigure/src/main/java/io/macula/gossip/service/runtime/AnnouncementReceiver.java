@@ -165,6 +165,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		if (outcome == AnnouncementOutcome.FULL || outcome == AnnouncementOutcome.CROWDED) {
 			return AnnouncementResult.FULL;
 		}
+		this.peers.heardFrom(source.getAddress());
 		if (arrival == Arrival.UNICAST && outcome != AnnouncementOutcome.LEFT) {
 			this.channel.keepReplyPath(source);
 			this.peers.unicastReceived(announcement.node(), source, this.settings.transport().nanoTime());

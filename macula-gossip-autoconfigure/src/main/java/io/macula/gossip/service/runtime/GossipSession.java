@@ -66,13 +66,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	 */
 	private static final long REGISTRATION_NANOS = Duration.ofMillis(500).toNanos();
 
-	private static final int MIN_JOIN_INTERVALS = 2;
-
-	private static final int MAX_JOIN_INTERVALS = 8;
-
 	private final String cluster;
-
-	private final long startedAt;
 
 	private final Duration interval;
 
@@ -111,7 +105,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 
 	private final @Nullable Links links;
 
-	private volatile boolean joining = true;
+	private final JoinWindow joinWindow;
 
 	/**
 	 * Create a session on an open channel, which outlives the session.
@@ -128,7 +122,6 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 			LocalState local, Runnable pollNetwork) {
 		this.transport = settings.transport();
 		long now = this.transport.nanoTime();
-		this.startedAt = now;
 		this.cluster = settings.cluster();
 		this.interval = settings.interval();
 		this.cookies = settings.cookies();
@@ -143,6 +136,8 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		this.diagnosis = new Diagnosis(settings, this.refusals, now);
 		this.loop = new GossipLoop(settings, (settings.cookies() != null) ? now + REGISTRATION_NANOS : now, reporting,
 				this, now);
+		this.joinWindow = new JoinWindow(this.interval, this.transport.peerTimeout(),
+				() -> peers.mayBeOutdated() && isAlone(), this::isConnecting, System.nanoTime());
 		this.links = (settings.cookies() != null) ? new Links(settings, settings.cookies(), self, channel, this, local,
 				this.diagnosis.registration(), reporting, peers.learned(), this::peersFound) : null;
 		this.announcer = new Announcer(settings, channel, self, (this.links != null) ? this.links::port : () -> 0,
@@ -195,6 +190,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	 * Called when the set of interfaces in use has changed.
 	 */
 	void networkChanged(List<InterfaceBinding> interfaces) {
+		this.trusted.interfaces(interfaces.stream().map(InterfaceBinding::address).toList());
 		this.diagnosis.networkChanged(interfaces, this.transport.nanoTime());
 	}
 
@@ -281,17 +277,15 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	}
 
 	/**
-	 * Return whether this node may not have found the others yet. Once it has, it is not
-	 * joining again.
+	 * Return whether this node may not have found the others yet. The time is real even
+	 * on a test network, because callers wait for it to pass.
 	 */
 	public boolean isJoining() {
-		if (this.joining) {
-			long intervals = (this.transport.nanoTime() - this.startedAt) / this.interval.toNanos();
-			if (intervals >= MAX_JOIN_INTERVALS || (intervals >= MIN_JOIN_INTERVALS && !isConnecting())) {
-				this.joining = false;
-			}
-		}
-		return this.joining;
+		return this.joinWindow.isOpen(System.nanoTime());
+	}
+
+	private boolean isAlone() {
+		return this.loop.view().members().stream().allMatch((member) -> member.state() == NodeState.DISCOVERED);
 	}
 
 	public Optional<GossipNode> node(NodeName name) {
@@ -421,6 +415,7 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	@Override
 	public void ticked(long now) {
 		this.diagnosis.ticked(now);
+		isJoining();
 		long before = this.reviewedAt.get();
 		if (this.links != null && now - before >= this.interval.toNanos() / 2
 				&& this.reviewedAt.compareAndSet(before, now)) {

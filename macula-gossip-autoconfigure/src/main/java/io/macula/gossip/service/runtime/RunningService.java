@@ -1,6 +1,7 @@
 package io.macula.gossip.service.runtime;
 
 import java.net.Inet4Address;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,11 +9,13 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipPeer;
 import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.multicast.InterfaceBinding;
@@ -126,6 +129,8 @@ public final class RunningService {
 	 */
 	public synchronized void open() {
 		checkUnicast();
+		this.peers.setLocalNode(this::isSelf, !this.settings.peerSources().isEmpty()
+				&& this.settings.defaultMetadata().get().containsKey(ServiceMetadata.POD));
 		chooseInterfaceByPeers();
 		openSession();
 		logStart();
@@ -133,6 +138,12 @@ public final class RunningService {
 		this.settings.threads().owned().add(this.networkMonitor.thread());
 		this.networkMonitor.start();
 		this.networkMonitor.wakeUp();
+	}
+
+	private boolean isSelf(InetSocketAddress peer) {
+		int port = this.settings.group().getPort();
+		return this.settings.advertised().isSelf(peer, port) || (peer.getPort() == port
+				&& (peer.getAddress().isLoopbackAddress() || this.network.addresses().contains(peer.getAddress())));
 	}
 
 	/**
@@ -235,6 +246,7 @@ public final class RunningService {
 			this.reporting.logger().info("Cluster '" + this.settings.cluster() + "': now on " + describeInterfaces());
 		}
 		logProblems();
+		logOverduePeers(now);
 		GossipSession current = this.session;
 		if (current != null) {
 			current.keepTicking();
@@ -356,6 +368,16 @@ public final class RunningService {
 				this.loggedProblems = found;
 			}
 		}
+	}
+
+	private void logOverduePeers(long now) {
+		this.peers.takeOverdue(now)
+			.stream()
+			.collect(Collectors.groupingBy((peer) -> String.valueOf(peer.lastError()),
+					Collectors.mapping(GossipPeer::name, Collectors.joining("', '"))))
+			.forEach((error, names) -> this.reporting.logger()
+				.warn("Cluster '%s': announcing to the peer '%s' fails: %s.".formatted(this.settings.cluster(), names,
+						error)));
 	}
 
 	private void logStart() {

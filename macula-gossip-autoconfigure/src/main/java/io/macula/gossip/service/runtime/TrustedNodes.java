@@ -51,6 +51,8 @@ final class TrustedNodes {
 
 	private volatile List<InetAddress> localAddresses = List.of();
 
+	private volatile List<InetAddress> interfaces = List.of();
+
 	private volatile Snapshot snapshot = new Snapshot(-1, List.of());
 
 	private Map<String, String> localMetadata = Map.of();
@@ -129,6 +131,14 @@ final class TrustedNodes {
 		}
 	}
 
+	/**
+	 * Set the addresses of the interfaces in use.
+	 */
+	void interfaces(List<InetAddress> addresses) {
+		this.interfaces = addresses;
+		this.changes.incrementAndGet();
+	}
+
 	List<GossipNode> list() {
 		Snapshot current = this.snapshot;
 		return (current.changes() == this.changes.get()) ? current.nodes() : rebuild();
@@ -165,9 +175,8 @@ final class TrustedNodes {
 				this.logger.debug("Failed to read local metadata; using the previous values", ex);
 			}
 		}
-		InetAddress named = IpLiteral.parse(this.self.host());
 		return GossipNode.builder(this.self)
-			.address((named != null && this.localAddresses.contains(named)) ? named : InetAddress.getLoopbackAddress())
+			.address(ownAddress())
 			.discoveredAt(this.startedAt)
 			.connectedAt(this.startedAt)
 			.lastHeardAt(this.startedAt)
@@ -175,6 +184,14 @@ final class TrustedNodes {
 			.application(this.settings.applicationName())
 			.ready(this.local.readiness().ready())
 			.build();
+	}
+
+	private InetAddress ownAddress() {
+		InetAddress named = IpLiteral.parse(this.self.host());
+		if (named != null && isLocal(named)) {
+			return named;
+		}
+		return this.interfaces.stream().findFirst().orElseGet(InetAddress::getLoopbackAddress);
 	}
 
 	/**

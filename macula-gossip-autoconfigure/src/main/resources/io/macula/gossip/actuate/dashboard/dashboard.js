@@ -44,6 +44,16 @@ function duration(millis) {
 	return `${Math.floor(seconds / size)} ${unit}`;
 }
 
+/**
+ * Replace the timestamps in an explanation by their age on the server's clock.
+ */
+function withAges(text, now) {
+	return text.replace(/\b(at|since) (\d{4}-\d\d-\d\dT[\d:.]+Z)/g, (all, word, time) => {
+		const age = duration(now - Date.parse(time));
+		return word === 'at' ? `${age} ago` : `for ${age}`;
+	});
+}
+
 function matches(...texts) {
 	const text = texts.join(' ').toLowerCase();
 	return byId('filter').value.toLowerCase().split(/\s+/).every((word) => text.includes(word));
@@ -51,7 +61,7 @@ function matches(...texts) {
 
 function createRow(node) {
 	const details = element('details', element('summary', node), element('dl'));
-	const row = element('tr', element('th'), element('td', details), ...Array.from({ length: 5 }, () => element('td')));
+	const row = element('tr', element('th'), element('td', details, Object.assign(element('div'), { className: 'quiet pod' })), ...Array.from({ length: 5 }, () => element('td')));
 	row.cells[0].scope = 'row';
 	row.dataset.node = node;
 	return row;
@@ -64,6 +74,7 @@ function updateRow(row, instance, self) {
 	row.hidden = !matches(instance.application, instance.node, instance.state, instance.version, instance.address,
 		instance.leader ? 'leader' : '', ...Object.values(instance.metadata ?? {}));
 	setText(application, instance.application || '(no name)');
+	setText(node.querySelector('.pod'), instance.metadata?.pod ? `pod ${instance.metadata.pod}` : '');
 	setText(state, instance.state);
 	setText(version, instance.version ?? '');
 	setText(zone, instance.metadata?.zone ?? '');
@@ -100,16 +111,24 @@ function renderInstances(cluster) {
 		+ `${count(instances.length, 'node')}, ${ready} ready, in ${count(applications.size, 'application')}`);
 }
 
-function renderMissing(cluster) {
-	const missing = [...cluster.missing ?? [], ...cluster.refused ?? []];
-	show(byId('missing'), missing.filter(({ node, why }) => matches(node, why)), ({ node, why }) => {
-		const item = element('li', element('b', node), ' ', why);
+function showAbsent(target, nodes, now) {
+	const shown = nodes.filter(({ node, pod, why }) => matches(node, pod, why))
+		.map((each) => ({ ...each, why: withAges(each.why, now) }));
+	show(target, shown, ({ node, pod, why }) => {
+		const item = element('li', element('b', node), pod ? ` (pod ${pod}) ` : ' ', why);
 		item.dataset.node = node;
 		return item;
 	});
+}
+
+function renderMissing(cluster) {
+	const missing = [...cluster.missing ?? [], ...cluster.refused ?? []];
+	showAbsent(byId('missing'), missing, cluster.now);
+	showAbsent(byId('left'), cluster.left ?? [], cluster.now);
+	byId('left-section').hidden = !cluster.left?.length;
 	const more = (cluster.missingCount ?? 0) - (cluster.missing?.length ?? 0);
 	setText(byId('missing-summary'), more > 0 ? `${more} more are not listed.`
-		: missing.length ? '' : 'Every node that was seen recently is connected.');
+		: missing.length ? '' : 'No node is missing.');
 }
 
 function render() {
@@ -158,7 +177,7 @@ async function refresh() {
 async function explain(event) {
 	event.preventDefault();
 	const path = [byId('cluster').value, byId('ask-name').value.trim()].map(encodeURIComponent).join('/');
-	setText(byId('why'), await request(path).then((sentences) => sentences.join(' '),
+	setText(byId('why'), await request(path).then((sentences) => withAges(sentences.join(' '), clusters[0].now),
 		() => 'No explanation is available. A node name has the form name@host.'));
 }
 

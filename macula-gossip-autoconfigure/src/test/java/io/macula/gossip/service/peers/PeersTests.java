@@ -68,6 +68,35 @@ class PeersTests {
 	}
 
 	@Test
+	void whenPeersNeitherResolveNorRespondShouldReportEachOnce() {
+		this.peers.refresh();
+		assertThat(this.peers.takeOverdue(0)).isEmpty();
+		assertThat(this.peers.takeOverdue(10 * SECOND)).extracting(GossipPeer::lastError)
+			.satisfiesExactly((error) -> assertThat(error).contains("does not resolve", "hosts file"),
+					(error) -> assertThat(error).contains("has responded").doesNotContain("selector"));
+		assertThat(this.peers.takeOverdue(20 * SECOND)).isEmpty();
+		this.peers.heardFrom(at("10.0.0.9", 7).getAddress());
+		assertThat(this.peers.list().get(1).lastError()).isNull();
+	}
+
+	@Test
+	void whenANameDoesNotResolveInAPodShouldAdviseCheckingTheService() {
+		this.peers.setLocalNode((peer) -> false, true);
+		this.peers.refresh();
+		assertThat(this.peers.list().get(0).lastError()).contains("namespace", "selector").doesNotContain("hosts file");
+	}
+
+	@Test
+	void whenThisNodeIsAmongThePeersShouldNotConsiderThemOutdated() {
+		this.peers.setLocalNode(at("10.0.0.1", 45892)::equals, true);
+		this.peers.refresh();
+		assertThat(this.peers.mayBeOutdated()).isTrue();
+		this.names.put("gossip", List.of("10.0.0.1"));
+		this.peers.refresh();
+		assertThat(this.peers.mayBeOutdated()).isFalse();
+	}
+
+	@Test
 	void eachAnnouncementToThisHostAloneHasOneAnswer() {
 		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 0);
 		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 1);

@@ -1,0 +1,46 @@
+package io.macula.gossip.service.runtime;
+
+import java.time.Duration;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link JoinWindow}, with an interval of one second.
+ */
+class JoinWindowTests {
+
+	@Test
+	void whenNothingIsPendingShouldCloseAfterTwoIntervals() {
+		assertThat(closesAt(0, 0)).isEqualTo(2);
+	}
+
+	@Test
+	void whenNodesAreConnectingShouldStayOpenForAtMostEightIntervals() {
+		assertThat(closesAt(0, 5)).isEqualTo(5);
+		assertThat(closesAt(0, 100)).isEqualTo(8);
+	}
+
+	@Test
+	void whenPeersWereAwaitedShouldListenAnew() {
+		assertThat(closesAt(31, 0)).isEqualTo(32);
+	}
+
+	@Test
+	void whenPeersNeverRespondShouldCloseAfterTheTimeout() {
+		assertThat(closesAt(1000, 0)).isEqualTo(61);
+	}
+
+	private static int closesAt(int awaitingUntil, int connectingUntil) {
+		int[] now = { 0 };
+		JoinWindow window = new JoinWindow(Duration.ofSeconds(1), Duration.ofMinutes(1), () -> now[0] < awaitingUntil,
+				() -> now[0] < connectingUntil, 0);
+		return IntStream.range(0, 1000).dropWhile((second) -> {
+			now[0] = second;
+			return window.isOpen(Duration.ofSeconds(second).toNanos());
+		}).findFirst().orElseThrow();
+	}
+
+}
