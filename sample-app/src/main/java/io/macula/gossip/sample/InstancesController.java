@@ -33,8 +33,8 @@ import org.springframework.web.client.RestClientResponseException;
 import org.springframework.web.server.ResponseStatusException;
 
 /**
- * Calls this application's own service through Spring Cloud LoadBalancer, and reports
- * which instances answered.
+ * Calls a service, by default this application's own, through Spring Cloud LoadBalancer,
+ * and reports which instances answered.
  */
 @RestController
 @RequestMapping("/cluster")
@@ -57,7 +57,8 @@ class InstancesController {
 	private final String service;
 
 	InstancesController(GossipClusterService cluster, ApplicationEventPublisher publisher,
-			@LoadBalanced RestClient.Builder client, @Value("${spring.application.name}") String service) {
+			@LoadBalanced RestClient.Builder client,
+			@Value("${sample.calls:${spring.application.name}}") String service) {
 		this.cluster = cluster;
 		this.publisher = publisher;
 		this.client = client.baseUrl("http://" + service).build();

@@ -3,6 +3,7 @@ package io.macula.gossip.sample;
 import java.net.http.HttpClient;
 import java.time.Duration;
 
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -16,18 +17,16 @@ import org.springframework.web.client.RestClient;
 @SpringBootApplication
 public class SampleApplication {
 
-	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
-
 	/**
 	 * Builds clients that resolve a host such as {@code http://sample} to a ready
 	 * instance of that service.
 	 */
 	@Bean
 	@LoadBalanced
-	RestClient.Builder loadBalancedRestClientBuilder() {
+	RestClient.Builder loadBalancedRestClientBuilder(@Value("${sample.timeout:1s}") Duration timeout) {
 		JdkClientHttpRequestFactory requests = new JdkClientHttpRequestFactory(
-				HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CALL_TIMEOUT).build());
-		requests.setReadTimeout(CALL_TIMEOUT);
+				HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout).build());
+		requests.setReadTimeout(timeout);
 		return RestClient.builder().requestFactory(requests);
 	}
 
