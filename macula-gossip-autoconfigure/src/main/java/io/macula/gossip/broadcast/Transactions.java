@@ -24,6 +24,15 @@ public final class Transactions {
 	}
 
 	/**
+	 * Run an action as {@link #afterCommit(Runnable, Runnable)} does, and nothing after a
+	 * rollback.
+	 */
+	public static boolean afterCommit(Runnable action) {
+		return afterCommit(action, () -> {
+		});
+	}
+
+	/**
 	 * Run an action after the commit, or at once if there is no transaction.
 	 * @param action the action, which also runs if the outcome is unknown
 	 * @param rolledBack runs instead after a rollback

@@ -86,20 +86,22 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 
 	@Override
 	public void evict(String cache, Object key) {
-		named(cache).forEach((local) -> local.evict(key));
-		send(cache, key, null);
+		List<Cache> here = named(cache);
+		here.forEach((local) -> local.evict(key));
+		send(cache, key, here, null);
 	}
 
 	@Override
 	public void evictOnOthers(String cache, Object key) {
 		check(cache);
-		send(cache, key, null);
+		send(cache, key, List.of(), null);
 	}
 
 	@Override
 	public void clear(String cache) {
-		named(cache).forEach(Cache::clear);
-		send(cache, null, null);
+		List<Cache> here = named(cache);
+		here.forEach(Cache::clear);
+		send(cache, null, here, null);
 	}
 
 	/**
@@ -109,7 +111,9 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 	 */
 	Cache resolve(Cache cache, boolean observed, @Nullable ReactiveEvictions reactive) {
 		return (this.caches.resolved(cache) && observed)
-				? new NotifyingCache(cache, (key) -> send(cache.getName(), key, reactive), this.loading) : cache;
+				? new NotifyingCache(cache, (key) -> send(cache.getName(), key, List.of(), reactive),
+						(key) -> send(cache.getName(), key, List.of(cache), reactive), this.loading)
+				: cache;
 	}
 
 	private List<Cache> named(String cache) {
@@ -123,27 +127,31 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 					.formatted(cache));
 	}
 
-	private void send(String cache, @Nullable Object key, @Nullable ReactiveEvictions reactive) {
+	/**
+	 * Send an eviction after the commit.
+	 * @param here the local caches to evict again then, because a reader may have cached
+	 * the old value meanwhile
+	 */
+	private void send(String cache, @Nullable Object key, List<Cache> here, @Nullable ReactiveEvictions reactive) {
 		Item item = new Item(cache, encode(cache, key));
+		Runnable send = () -> {
+			this.broadcast.send(item, this.instances)
+				.thenAccept((receipt) -> receipt.unreachable().forEach(this::warnOfUnreachable));
+			if (reactive != null || Transactions.isCompleted()) {
+				here.stream()
+					.filter(this.caches::resolved)
+					.forEach((key != null) ? (local) -> local.evictIfPresent(key) : Cache::invalidate);
+			}
+		};
 		if (reactive != null) {
-			reactive.execute(() -> sendAfterCommit(item));
+			reactive.execute(() -> Transactions.afterCommit(send));
 		}
-		else if (!sendAfterCommit(item) && this.reactiveTransactions.get()) {
+		else if (!Transactions.afterCommit(send) && this.reactiveTransactions.get()) {
 			this.broadcast.statistics()
 				.limitation(
-						"An eviction from the cache '%s' was sent at once, because its caller cannot see a reactive transaction. To evict after the commit, put @CacheEvict on a method that returns a Mono or is a suspend function."
+						"An eviction from the cache '%s' was sent at once. If it is part of a reactive transaction, that is before the commit: put @CacheEvict on a method that returns a Mono or Flux, or is a suspend function."
 							.formatted(cache));
 		}
-	}
-
-	/**
-	 * Send an eviction after the thread's transaction.
-	 * @return whether there is one
-	 */
-	private boolean sendAfterCommit(Item item) {
-		return Transactions.afterCommit(() -> this.broadcast.send(item, this.instances)
-			.thenAccept((receipt) -> receipt.unreachable().forEach(this::warnOfUnreachable)), () -> {
-			});
 	}
 
 	private byte[] encode(String cache, @Nullable Object key) {

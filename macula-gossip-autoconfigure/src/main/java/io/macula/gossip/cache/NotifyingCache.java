@@ -14,10 +14,12 @@ import org.springframework.cache.Cache;
  * {@code @Cacheable(sync = true)} operate on.
  *
  * @param target the cache
- * @param changed takes each changed key, or {@code null} if all have changed
+ * @param replaced takes each key that has a new value
+ * @param evicted takes each evicted key, or {@code null} if all were
  * @param loading tracks the entries that are being loaded
  */
-record NotifyingCache(Cache target, Consumer<@Nullable Object> changed, LoadingKeys loading) implements Cache {
+record NotifyingCache(Cache target, Consumer<Object> replaced, Consumer<@Nullable Object> evicted,
+		LoadingKeys loading) implements Cache {
 
 	@Override
 	public String getName() {
@@ -52,32 +54,32 @@ record NotifyingCache(Cache target, Consumer<@Nullable Object> changed, LoadingK
 	@Override
 	public void put(Object key, @Nullable Object value) {
 		this.target.put(key, value);
-		this.changed.accept(key);
+		this.replaced.accept(key);
 	}
 
 	@Override
 	public void evict(Object key) {
 		this.target.evict(key);
-		this.changed.accept(key);
+		this.evicted.accept(key);
 	}
 
 	@Override
 	public boolean evictIfPresent(Object key) {
 		boolean result = this.target.evictIfPresent(key);
-		this.changed.accept(key);
+		this.evicted.accept(key);
 		return result;
 	}
 
 	@Override
 	public void clear() {
 		this.target.clear();
-		this.changed.accept(null);
+		this.evicted.accept(null);
 	}
 
 	@Override
 	public boolean invalidate() {
 		boolean result = this.target.invalidate();
-		this.changed.accept(null);
+		this.evicted.accept(null);
 		return result;
 	}
 

@@ -100,7 +100,9 @@ class CacheEvictionTests {
 		TestTransactions.commit(() -> {
 			prices(this.here).evict("b");
 			assertThat(Cluster.count(this.here, "caches", "published")).isZero();
+			prices(this.here).get("b");
 		});
+		assertThat(has(this.here, "b")).as("cached before the commit").isFalse();
 		Awaitility.await().until(() -> !has(this.there, "b"));
 		assertThat(has(this.there, "a")).isTrue();
 	}

@@ -77,9 +77,12 @@ class ShopTests {
 			.until(() -> get(this.there, "/prices/apple").equals("0")
 					&& controller(this.there).getReceived().isEmpty());
 
+		assertThat(get(this.here, "/prices/apple")).isEqualTo("0");
+
 		controller(this.here).getMayCommit().complete(commit);
 		assertThat(change.join().statusCode()).isEqualTo(commit ? 200 : 500);
 		Awaitility.await().during(QUIET).untilAsserted(() -> {
+			assertThat(get(this.here, "/prices/apple")).isEqualTo(commit ? "7" : "0");
 			assertThat(get(this.there, "/prices/apple")).isEqualTo(commit ? "7" : "0");
 			assertThat(List.of(this.here, this.there))
 				.allSatisfy((instance) -> assertThat(controller(instance).getReceived())
