@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares cluster events with Redis pub/sub and Hazelcast's topic, and measures leader failover, the
-# forming of a Hazelcast cluster and the cost of 300 nodes. Needs redis-server on the PATH. All
+# forming of a Hazelcast cluster and the cost of 300 nodes. Needs redis-server and openssl. All
 # processes run in a network namespace that has only the loopback interface.
 # An unknown option prints the usage.
 set -euo pipefail

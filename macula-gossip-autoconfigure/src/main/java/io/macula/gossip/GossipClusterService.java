@@ -108,6 +108,15 @@ public interface GossipClusterService extends SmartLifecycle {
 	Optional<GossipNode> getNode(NodeName name);
 
 	/**
+	 * Return whether the link to a node is encrypted.
+	 * @param name name of the node
+	 * @return {@code false} if it is in clear, or there is no link
+	 */
+	default boolean isEncrypted(NodeName name) {
+		return false;
+	}
+
+	/**
 	 * Return whether a node has been discovered that is not up yet. Nodes that have gone
 	 * down, have stopped announcing themselves or belong to another environment do not
 	 * count.

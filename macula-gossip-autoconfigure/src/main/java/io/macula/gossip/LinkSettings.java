@@ -78,6 +78,12 @@ public class LinkSettings extends LinkResources {
 	private ConnectTo connectTo = ConnectTo.PROVEN;
 
 	/**
+	 * Whether links are encrypted with a key that is derived from the secret or cookie.
+	 * An SSL bundle takes precedence.
+	 */
+	private Encryption encryption = Encryption.PREFERRED;
+
+	/**
 	 * Interfaces on which this node listens for links and, if embedded, for EPMD.
 	 */
 	private ListenOn listenOn = ListenOn.CHOSEN;
@@ -111,6 +117,7 @@ public class LinkSettings extends LinkResources {
 		this.connectTimeout = other.connectTimeout;
 		this.hidden = other.hidden;
 		this.connectTo = other.connectTo;
+		this.encryption = other.encryption;
 		this.listenOn = other.listenOn;
 		this.maxMessageSize = other.maxMessageSize;
 	}
@@ -303,6 +310,23 @@ public class LinkSettings extends LinkResources {
 	 */
 	public void setHidden(boolean hidden) {
 		this.hidden = hidden;
+	}
+
+	/**
+	 * Return whether links are encrypted with the secret or cookie.
+	 * @return the policy
+	 */
+	public Encryption getEncryption() {
+		return this.encryption;
+	}
+
+	/**
+	 * Set whether links are encrypted with the secret or cookie.
+	 * @param encryption the policy; a {@linkplain #useTls TLS configuration} takes
+	 * precedence
+	 */
+	public void setEncryption(Encryption encryption) {
+		this.encryption = encryption;
 	}
 
 	/**

@@ -40,8 +40,8 @@ class ArchitectureTests {
 			"beam", "cloud", "event", "cache", "bus", "leader", "hazelcast", "broadcast", "reactive", "service",
 			"service.runtime", "service.linking", "service.loop", "service.dispatch", "service.diagnostics",
 			"service.config", "service.peers", "transport", "multicast", "distribution.node", "distribution.process",
-			"distribution.link", "distribution", "distribution.frame", "distribution.epmd", "distribution.handshake",
-			"membership", "announcement", "message", "etf", "net", "concurrent");
+			"distribution.link", "distribution", "distribution.tls", "distribution.frame", "distribution.epmd",
+			"distribution.handshake", "membership", "announcement", "message", "etf", "net", "concurrent");
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())

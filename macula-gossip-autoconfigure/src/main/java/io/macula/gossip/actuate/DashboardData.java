@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.GossipStatus;
@@ -93,16 +94,21 @@ final class DashboardData {
 		List<CompletableFuture<Map<String, Object>>> rows = new ArrayList<>();
 		trusted.stream()
 			.filter((node) -> node.name().equals(service.getNodeName()))
-			.forEach((self) -> rows.add(CompletableFuture.completedFuture(row(self, true, this.local.apply(service)))));
+			.forEach((self) -> rows
+				.add(CompletableFuture.completedFuture(row(self, true, "", this.local.apply(service)))));
+		boolean linked = service.getStatus().connectionMode() == ConnectionMode.DISTRIBUTION;
 		for (GossipNode node : connected) {
+			String link = service.isEncrypted(node.name()) ? "encrypted" : (linked ? "in clear" : "");
 			rows.add(service.getMessenger()
 				.call(node.name(), InstanceFacts.PROCESS, null, CALL_TIMEOUT)
-				.handle((facts, failure) -> row(node, trustedNames.contains(node.name()), InstanceFacts.read(facts))));
+				.handle((facts, failure) -> row(node, trustedNames.contains(node.name()), link,
+						InstanceFacts.read(facts))));
 		}
 		return rows.stream().map(CompletableFuture::join).toList();
 	}
 
-	private static Map<String, Object> row(GossipNode node, boolean trusted, @Nullable InstanceFacts facts) {
+	private static Map<String, Object> row(GossipNode node, boolean trusted, String link,
+			@Nullable InstanceFacts facts) {
 		Map<String, String> metadata = MaskedMetadata.of(node.metadata());
 		Instant connectedAt = Objects.requireNonNullElseGet(node.connectedAt(), Instant::now);
 		return Map.of("node", node.name().value(), "application", Objects.toString(node.application(), ""), "state",
@@ -110,7 +116,7 @@ final class DashboardData {
 				metadata.getOrDefault("version", (facts != null) ? facts.version() : ""), "leader",
 				facts != null && facts.leader(), "uptime",
 				(facts != null) ? facts.uptime() : Duration.between(connectedAt, Instant.now()).toMillis(),
-				"uptimeKnown", facts != null, "metadata", metadata);
+				"uptimeKnown", facts != null, "metadata", metadata, "link", link);
 	}
 
 	private static String state(GossipNode node, boolean trusted) {

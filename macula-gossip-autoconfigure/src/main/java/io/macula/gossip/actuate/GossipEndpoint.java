@@ -226,8 +226,8 @@ public class GossipEndpoint {
 					status.interfaces().stream().map(InterfaceDescriptor::of).toList(),
 					status.peers().stream().map(PeerDescriptor::of).toList(),
 					status.refusals().stream().map(RefusalDescriptor::of).toList(), status.problems(),
-					service.getNodes().stream().map(MemberDescriptor::of).toList(), service.isReady(),
-					service.getLearnedPeers().stream().map(PeerDescriptor::of).toList(), leader,
+					service.getNodes().stream().map((member) -> MemberDescriptor.of(service, member)).toList(),
+					service.isReady(), service.getLearnedPeers().stream().map(PeerDescriptor::of).toList(), leader,
 					caches.stream().map(CacheDescriptor::of).toList(), warnings);
 		}
 
@@ -262,7 +262,7 @@ public class GossipEndpoint {
 
 		static NodeDescriptor of(GossipClusterService service, NodeName name) {
 			return new NodeDescriptor(name.value(), service.explain(name),
-					service.getNode(name).map(MemberDescriptor::of).orElse(null));
+					service.getNode(name).map((member) -> MemberDescriptor.of(service, member)).orElse(null));
 		}
 
 	}
@@ -336,10 +336,18 @@ public class GossipEndpoint {
 	 * masked
 	 * @param application name of its application; {@code null} if it published none
 	 * @param ready whether it is connected and its application accepts traffic
+	 * @param encrypted whether it has a link that is encrypted
 	 */
 	public record MemberDescriptor(String name, String state, String address, Instant discoveredAt,
 			@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
-			Map<String, String> metadata, @Nullable String application, boolean ready) {
+			Map<String, String> metadata, @Nullable String application, boolean ready, boolean encrypted) {
+
+		public MemberDescriptor(String name, String state, String address, Instant discoveredAt,
+				@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
+				Map<String, String> metadata, @Nullable String application, boolean ready) {
+			this(name, state, address, discoveredAt, connectedAt, lastHeardAt, lastError, metadata, application, ready,
+					false);
+		}
 
 		public MemberDescriptor(String name, String state, String address, Instant discoveredAt,
 				@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
@@ -348,10 +356,11 @@ public class GossipEndpoint {
 					connectedAt != null);
 		}
 
-		static MemberDescriptor of(GossipNode node) {
+		static MemberDescriptor of(GossipClusterService service, GossipNode node) {
 			return new MemberDescriptor(node.name().value(), lowerCase(node.state()), node.address().getHostAddress(),
 					node.discoveredAt(), node.connectedAt(), node.lastHeardAt(), node.lastError(),
-					MaskedMetadata.of(node.metadata()), node.application(), node.isReady());
+					MaskedMetadata.of(node.metadata()), node.application(), node.isReady(),
+					service.isEncrypted(node.name()));
 		}
 
 	}

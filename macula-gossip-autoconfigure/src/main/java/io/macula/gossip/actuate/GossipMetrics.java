@@ -7,12 +7,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipEvent;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
@@ -85,8 +87,14 @@ public class GossipMetrics implements MeterBinder, ApplicationListener<GossipEve
 				.tags(tags.and("state", lowerCase(state)))
 				.register(registry);
 		}
-		Gauge.builder("macula.gossip.links", service, GossipMetrics::countLinks)
+		Gauge.builder("macula.gossip.links", service, (source) -> links(source).count())
 			.description("Open links to other nodes")
+			.tags(tags)
+			.register(registry);
+		Gauge
+			.builder("macula.gossip.links.unencrypted", service,
+					(source) -> links(source).filter((node) -> !source.isEncrypted(node)).count())
+			.description("Open links that are in clear")
 			.tags(tags)
 			.register(registry);
 		FunctionTimer
@@ -136,9 +144,9 @@ public class GossipMetrics implements MeterBinder, ApplicationListener<GossipEve
 		}
 	}
 
-	private static double countLinks(GossipClusterService service) {
+	private static Stream<NodeName> links(GossipClusterService service) {
 		boolean linked = service.getStatus().connectionMode() == ConnectionMode.DISTRIBUTION;
-		return linked ? service.getConnected().size() : 0;
+		return linked ? service.getConnected().stream() : Stream.empty();
 	}
 
 	private LongAdder counter(String cluster, GossipEvent.Kind kind) {

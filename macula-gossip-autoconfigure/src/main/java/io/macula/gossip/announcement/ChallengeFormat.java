@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  * that under the challenge's key. The MAC covers the prefix, so neither message can pass
  * for the other. The hyphens pad both to the same length, a multiple of 16 bytes.
  * <p>
+ * A nonce ends with the bytes {@code TLS?}. A node that encrypts links changes them to
+ * {@code TLS!} in its response, under the MAC. Earlier releases echo the nonce as it is,
+ * and get their own back unchanged.
+ * <p>
  * Neither message contains a {@code |}, because Erlang's macula ignores datagrams without
  * one. libcluster with a secret logs a warning for datagrams whose length is not a
  * multiple of 16 (3.5, {@code decrypt}). Immutable and thread-safe, except for the
@@ -57,6 +61,12 @@ public final class ChallengeFormat {
 
 	private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
+	private static final byte[] ENCRYPTION_QUERY = "TLS?".getBytes(StandardCharsets.US_ASCII);
+
+	private static final String ASKS = HEX.formatHex(ENCRYPTION_QUERY);
+
+	private static final String ENCRYPTS = HEX.formatHex("TLS!".getBytes(StandardCharsets.US_ASCII));
+
 	private final List<Secret> keys;
 
 	/**
@@ -87,11 +97,12 @@ public final class ChallengeFormat {
 
 	/**
 	 * Generate a nonce for a challenge.
-	 * @return {@value #NONCE_BYTES} random bytes
+	 * @return {@value #NONCE_BYTES} bytes, all but the last four random
 	 */
 	public static byte[] newNonce() {
 		byte[] nonce = new byte[NONCE_BYTES];
 		Randomness.SECURE.nextBytes(nonce);
+		System.arraycopy(ENCRYPTION_QUERY, 0, nonce, NONCE_BYTES - ENCRYPTION_QUERY.length, ENCRYPTION_QUERY.length);
 		return nonce;
 	}
 
@@ -115,15 +126,33 @@ public final class ChallengeFormat {
 	}
 
 	/**
-	 * Encode the response to a challenge.
+	 * Encode the response of a node that does not encrypt links.
 	 * @param challenge the challenge
 	 * @param port the TCP port at which this node accepts links, 1 to 65535
 	 * @param incarnation the incarnation of this node, 0 to 4294967295; 0 for none yet
 	 * @return the bytes to send, of the same length as the challenge
 	 */
 	public byte[] response(Decoded.Challenge challenge, int port, long incarnation) {
+		return response(challenge, port, incarnation, false);
+	}
+
+	/**
+	 * Encode the response to a challenge.
+	 * @param challenge the challenge
+	 * @param port the TCP port at which this node accepts links, 1 to 65535
+	 * @param incarnation the incarnation of this node, 0 to 4294967295; 0 for none yet
+	 * @param encrypts whether this node encrypts links
+	 * @return the bytes to send, of the same length as the challenge
+	 */
+	public byte[] response(Decoded.Challenge challenge, int port, long incarnation, boolean encrypts) {
 		String numbers = HEX.toHexDigits(port, PORT_DIGITS) + HEX.toHexDigits(incarnation, INCARNATION_DIGITS);
-		return signed(challenge.key(), RESPONSE_PREFIX, challenge.nonce(), numbers, challenge.node());
+		return signed(challenge.key(), RESPONSE_PREFIX,
+				encrypts ? replaceEnd(challenge.nonce(), ASKS, ENCRYPTS) : challenge.nonce(), numbers,
+				challenge.node());
+	}
+
+	private static String replaceEnd(String nonce, String end, String replacement) {
+		return nonce.endsWith(end) ? nonce.substring(0, nonce.length() - end.length()) + replacement : nonce;
 	}
 
 	/**
@@ -217,8 +246,8 @@ public final class ChallengeFormat {
 			String numbers = MaculaDecoder.text(buffer, start, end);
 			int port = HexFormat.fromHexDigits(numbers, 0, PORT_DIGITS);
 			long incarnation = HexFormat.fromHexDigitsToLong(numbers, PORT_DIGITS, PORT_DIGITS + INCARNATION_DIGITS);
-			return (port >= 1 && port <= MAX_PORT) ? new Decoded.Response(node, nonce, port, incarnation, key)
-					: Decoded.Refusal.MALFORMED;
+			return (port >= 1 && port <= MAX_PORT) ? new Decoded.Response(node, replaceEnd(nonce, ENCRYPTS, ASKS), port,
+					incarnation, key, nonce.endsWith(ENCRYPTS)) : Decoded.Refusal.MALFORMED;
 		}
 
 	}

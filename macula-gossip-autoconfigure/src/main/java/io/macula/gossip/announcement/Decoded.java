@@ -56,8 +56,17 @@ public sealed interface Decoded {
 	 * @param incarnation its incarnation, 0 to 4294967295; 0 if not reported
 	 * @param key the index of the local key that verified the response; it proves nothing
 	 * about the other keys
+	 * @param encrypts whether the node encrypts links
 	 */
-	record Response(NodeName node, String nonce, int port, long incarnation, int key) implements Decoded {
+	record Response(NodeName node, String nonce, int port, long incarnation, int key,
+			boolean encrypts) implements Decoded {
+
+		/**
+		 * Create the response of a node that does not encrypt links.
+		 */
+		public Response(NodeName node, String nonce, int port, long incarnation, int key) {
+			this(node, nonce, port, incarnation, key, false);
+		}
 
 	}
 

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * priority over other nodes
  * @param cookie the only cookie to authenticate with, or {@code null} to try each
  * outgoing cookie
+ * @param encrypts whether the node has proven that it encrypts links
  */
 public record Destination(InetAddress address, boolean exact, int port, long incarnation, boolean known,
-		@Nullable Cookie cookie) {
+		@Nullable Cookie cookie, boolean encrypts) {
 
 	/**
 	 * Return the destination of a node whose host name is to be resolved.
@@ -27,7 +28,7 @@ public record Destination(InetAddress address, boolean exact, int port, long inc
 	 * @return the destination
 	 */
 	public static Destination announcedFrom(InetAddress address) {
-		return new Destination(address, false, 0, 0, false, null);
+		return new Destination(address, false, 0, 0, false, null, false);
 	}
 
 	/**
@@ -37,7 +38,7 @@ public record Destination(InetAddress address, boolean exact, int port, long inc
 	 * @return the destination
 	 */
 	public static Destination at(InetAddress address) {
-		return new Destination(address, true, 0, 0, false, null);
+		return new Destination(address, true, 0, 0, false, null, false);
 	}
 
 	/**
@@ -48,7 +49,7 @@ public record Destination(InetAddress address, boolean exact, int port, long inc
 	 * @return the destination
 	 */
 	public static Destination at(InetAddress address, int port, long incarnation) {
-		return new Destination(address, true, port, incarnation, false, null);
+		return new Destination(address, true, port, incarnation, false, null, false);
 	}
 
 	/**
@@ -57,7 +58,8 @@ public record Destination(InetAddress address, boolean exact, int port, long inc
 	 * @return the destination
 	 */
 	public Destination known(boolean known) {
-		return new Destination(this.address, this.exact, this.port, this.incarnation, known, this.cookie);
+		return new Destination(this.address, this.exact, this.port, this.incarnation, known, this.cookie,
+				this.encrypts);
 	}
 
 	/**
@@ -66,7 +68,18 @@ public record Destination(InetAddress address, boolean exact, int port, long inc
 	 * @return the destination
 	 */
 	public Destination withCookie(Cookie cookie) {
-		return new Destination(this.address, this.exact, this.port, this.incarnation, this.known, cookie);
+		return new Destination(this.address, this.exact, this.port, this.incarnation, this.known, cookie,
+				this.encrypts);
+	}
+
+	/**
+	 * Return a copy that records whether the node encrypts links.
+	 * @param encrypts what it has said in an authenticated response
+	 * @return the destination
+	 */
+	public Destination encrypting(boolean encrypts) {
+		return new Destination(this.address, this.exact, this.port, this.incarnation, this.known, this.cookie,
+				encrypts);
 	}
 
 }

@@ -11,6 +11,7 @@ import io.macula.gossip.distribution.epmd.EpmdSettings;
 import io.macula.gossip.distribution.handshake.DistributionFlags;
 import io.macula.gossip.distribution.handshake.HandshakeMessages;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
+import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.net.ListeningScope;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +28,11 @@ import org.jspecify.annotations.Nullable;
  * host in its name
  * @param scope where this node listens
  * @param environment the name of this node's environment, if it has one
+ * @param encryption encrypts links if there is no TLS configuration
  */
 public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings links, DistributionLimits limits,
-		Executor handlers, boolean open, ListeningScope scope, @Nullable String environment) {
+		Executor handlers, boolean open, ListeningScope scope, @Nullable String environment,
+		LinkEncryption encryption) {
 
 	/**
 	 * Timeout for the handshake on either side, as in Erlang.
@@ -51,7 +54,8 @@ public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings 
 	}
 
 	/**
-	 * Create settings for a node that has a private cookie and listens on all addresses.
+	 * Create settings for a node that has a private cookie, listens on all addresses and
+	 * derives no keys.
 	 * @param name the name of the node
 	 * @param cookies the cookies that other nodes must share
 	 * @param links the link settings
@@ -60,7 +64,7 @@ public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings 
 	 */
 	public DistributionSettings(NodeName name, Cookies cookies, LinkSettings links, DistributionLimits limits,
 			Executor handlers) {
-		this(name, cookies, links, limits, handlers, false, ListeningScope.everywhere(), null);
+		this(name, cookies, links, limits, handlers, false, ListeningScope.everywhere(), null, LinkEncryption.NONE);
 	}
 
 	/**

@@ -37,6 +37,13 @@ public interface LinkLayer extends AutoCloseable {
 	long incarnation();
 
 	/**
+	 * Return whether this node encrypts links with its cookie.
+	 */
+	default boolean encrypts() {
+		return false;
+	}
+
+	/**
 	 * Connect to a node, unless a link or an attempt already exists. The listener is
 	 * notified of the link or the failure.
 	 * @param node the node

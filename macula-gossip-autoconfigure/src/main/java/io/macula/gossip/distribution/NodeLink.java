@@ -18,9 +18,18 @@ import org.jspecify.annotations.Nullable;
  * @param supportsReadiness whether it reads and acknowledges readiness
  * @param cookie the cookie that both ends have proven
  * @param environment the name of its environment, if it has one
+ * @param encrypted whether the link uses TLS
  */
 public record NodeLink(NodeName node, long incarnation, InetAddress remote, boolean hidden, boolean sendsMetadata,
-		boolean supportsReadiness, Cookie cookie, @Nullable String environment) {
+		boolean supportsReadiness, Cookie cookie, @Nullable String environment, boolean encrypted) {
+
+	/**
+	 * Describe a link in clear.
+	 */
+	public NodeLink(NodeName node, long incarnation, InetAddress remote, boolean hidden, boolean sendsMetadata,
+			boolean supportsReadiness, Cookie cookie, @Nullable String environment) {
+		this(node, incarnation, remote, hidden, sendsMetadata, supportsReadiness, cookie, environment, false);
+	}
 
 	/**
 	 * Return whether the node is compatible with an environment. It is, unless both

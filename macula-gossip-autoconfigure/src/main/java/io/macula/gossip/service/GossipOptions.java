@@ -148,9 +148,10 @@ final class GossipOptions {
 				SettingChecks.format(this.protocol, secrets, 2 * this.maxNodes), !secrets.isEmpty(),
 				SettingChecks.membership(this.connectionMode, this.interval, this.failureDetection, this.protocol,
 						this.maxNodes, !secrets.isEmpty()),
-				links, cookies, this.transport, new MessageCodec(this.messageConverter), this.messageObserver,
-				this.metadata, this.defaultMetadata, this.metadataFilter, this.ready, this.trustOpenCluster,
-				this.taskScheduler, threads, this.clock, this.listeners, this.readinessListeners);
+				links, cookies, SettingChecks.encryption(links, cookies, this.transport.requiresChallenge()),
+				this.transport, new MessageCodec(this.messageConverter), this.messageObserver, this.metadata,
+				this.defaultMetadata, this.metadataFilter, this.ready, this.trustOpenCluster, this.taskScheduler,
+				threads, this.clock, this.listeners, this.readinessListeners);
 	}
 
 }

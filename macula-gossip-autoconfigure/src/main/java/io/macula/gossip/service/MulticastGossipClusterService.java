@@ -24,6 +24,7 @@ import io.macula.gossip.LinkStatistics;
 import io.macula.gossip.MessageStatistics;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.Teardown;
+import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.diagnostics.AnnouncementCounters;
@@ -34,6 +35,7 @@ import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.dispatch.EventDispatcher;
 import io.macula.gossip.service.dispatch.Messenger;
 import io.macula.gossip.service.dispatch.RegisteredHandler;
+import io.macula.gossip.service.linking.Links;
 import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.LocalNodeName;
 import io.macula.gossip.service.runtime.RunningService;
@@ -110,6 +112,14 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 		this.local = new LocalState(settings);
 		this.reporting = new Reporting(this.counters, this.connectTimes, this.logger, this.warnings,
 				(event) -> this.dispatcher.dispatch(event.apply(this.source.get())), this.dispatcher::resume);
+		if (settings.autoStartup() && settings.encryption().isEnabled()) {
+			// Beside the application's start-up, so that the first link need not wait
+			settings.threads()
+				.owned()
+				.daemons("gossip-" + settings.cluster() + "-keys-")
+				.newThread(settings.encryption()::prepare)
+				.start();
+		}
 	}
 
 	@Override
@@ -252,6 +262,14 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	public boolean isConnecting() {
 		GossipSession current = session();
 		return current != null && current.isConnecting();
+	}
+
+	@Override
+	public boolean isEncrypted(NodeName name) {
+		GossipSession current = session();
+		Links links = (current != null) ? current.links() : null;
+		NodeLink link = (links != null) ? links.node().link(name) : null;
+		return link != null && link.encrypted();
 	}
 
 	@Override

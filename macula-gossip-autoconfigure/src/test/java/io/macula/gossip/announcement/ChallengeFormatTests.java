@@ -27,6 +27,22 @@ class ChallengeFormatTests {
 	private final ChallengeFormat format = new ChallengeFormat(List.of(this.key));
 
 	@Test
+	void whenANodeEncryptsShouldSaySoUnderTheMacToThoseThatAsk() {
+		Decoded.Challenge asking = (Decoded.Challenge) decode(this.format,
+				this.format.challenge(NODE, ChallengeFormat.newNonce(), 0));
+		byte[] response = this.format.response(asking, 4711, 17, true);
+		assertThat(decode(this.format, response))
+			.isEqualTo(new Decoded.Response(NODE, asking.nonce(), 4711, 17, 0, true));
+		String text = new String(response, StandardCharsets.US_ASCII);
+		assertThat(text).doesNotContain("|").hasSize(this.format.response(asking, 4711, 17).length);
+		assertThat(decode(this.format, text.replace("544C5321", "544C533F").getBytes(StandardCharsets.US_ASCII)))
+			.isEqualTo(Decoded.Refusal.FORGED);
+
+		Decoded.Challenge earlier = new Decoded.Challenge(NODE, NONCE_DIGITS, 0);
+		assertThat(this.format.response(earlier, 4711, 17, true)).isEqualTo(this.format.response(earlier, 4711, 17));
+	}
+
+	@Test
 	void eachQuestionHasANumberOfItsOwn() {
 		assertThat(ChallengeFormat.newNonce()).hasSize(ChallengeFormat.NONCE_BYTES)
 			.isNotEqualTo(ChallengeFormat.newNonce());

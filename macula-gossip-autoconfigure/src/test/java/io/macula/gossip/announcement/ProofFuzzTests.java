@@ -57,7 +57,7 @@ class ProofFuzzTests {
 			assertThat(proof.port()).isBetween(1, 65535);
 			assertThat(proof.incarnation()).isBetween(0L, 0xFFFFFFFFL);
 			return FORMAT.response(new Decoded.Challenge(proof.node(), proof.nonce(), 0), proof.port(),
-					proof.incarnation());
+					proof.incarnation(), proof.encrypts());
 		}
 		return null;
 	}

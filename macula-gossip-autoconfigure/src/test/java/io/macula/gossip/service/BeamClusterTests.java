@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.ConnectTo;
 import io.macula.gossip.ConnectionMode;
+import io.macula.gossip.Encryption;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipNode;
@@ -94,6 +95,19 @@ class BeamClusterTests {
 				.until(() -> jvm.getNode(NodeName.of(BEAM)).map(GossipNode::lastError).orElse("").contains("cookie"));
 			assertThat(this.recorder.events).containsExactly("NodeDiscoveredEvent " + BEAM);
 			assertThat(beam.lines()).doesNotContain("up " + JVM);
+		}
+	}
+
+	@Test
+	void whenEncryptionIsRequiredShouldRefuseABeamNodeAndExplainIt() throws Exception {
+		GossipClusterService jvm = this.cluster.node(JVM,
+				(builder) -> links(builder, "cookie").links((links) -> links.setEncryption(Encryption.REQUIRED)));
+		start(jvm);
+		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM, settings("macula", ""))) {
+			await().until(() -> jvm.explain(NodeName.of(BEAM)).toString().contains("encryption is 'required'"));
+			beam.writeLine("net_adm:ping('" + JVM + "').");
+			await().until(() -> beam.lines().contains("=> pang"));
+			assertThat(jvm.getConnected()).isEmpty();
 		}
 	}
 

@@ -15,6 +15,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.concurrent.DaemonThreads;
+import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.membership.FailureDetection;
 import io.macula.gossip.membership.MembershipSettings;
 import io.macula.gossip.message.MessageCodec;
@@ -56,9 +57,9 @@ public final class TestSettings {
 				new InetSocketAddress(IpLiteral.parse(group), PORT), 1, List.of(), peers, true, AdvertisedAddress.NONE,
 				Protocol.MACULA, new MaculaFormat(List.of(), 10), false,
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 10),
-				new LinkSettings(), null, transport, new MessageCodec(null), MessageObserver.NONE, Map::of, Map::of,
-				UnaryOperator.identity(), true, false, new ThreadPoolTaskScheduler(), new DaemonThreads(Thread::new),
-				Clock.systemUTC(), List.of(), List.of());
+				new LinkSettings(), null, LinkEncryption.NONE, transport, new MessageCodec(null), MessageObserver.NONE,
+				Map::of, Map::of, UnaryOperator.identity(), true, false, new ThreadPoolTaskScheduler(),
+				new DaemonThreads(Thread::new), Clock.systemUTC(), List.of(), List.of());
 	}
 
 	public static GossipClusterService service(GossipSettings settings) {

@@ -8,10 +8,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +59,20 @@ public final class Relay implements AutoCloseable {
 		Relay relay = new Relay(port);
 		relay.there.open();
 		relay.back.open();
+		return relay;
+	}
+
+	/**
+	 * Start to listen, and pass each chunk through a function in both directions.
+	 * @param port the target port
+	 * @param filter returns the bytes to forward
+	 * @return the relay
+	 * @throws IOException if no port is free
+	 */
+	public static Relay open(int port, UnaryOperator<byte[]> filter) throws IOException {
+		Relay relay = open(port);
+		relay.there.filter = filter;
+		relay.back.filter = filter;
 		return relay;
 	}
 
@@ -142,6 +158,8 @@ public final class Relay implements AutoCloseable {
 
 		private final CountDownLatch ended = new CountDownLatch(1);
 
+		private volatile UnaryOperator<byte[]> filter = UnaryOperator.identity();
+
 		/**
 		 * Block until there is something to hold.
 		 */
@@ -171,7 +189,7 @@ public final class Relay implements AutoCloseable {
 				for (int count = input.read(bytes); count >= 0; count = input.read(bytes)) {
 					this.held.countDown();
 					this.opened.await();
-					output.write(bytes, 0, count);
+					output.write(this.filter.apply(Arrays.copyOf(bytes, count)));
 				}
 			}
 			finally {

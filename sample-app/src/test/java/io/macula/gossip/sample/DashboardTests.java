@@ -53,7 +53,8 @@ class DashboardTests {
 			this.browser.await(row(name) + "[data-state=ready]");
 			AvailabilityChangeEvent.publish(page, ReadinessState.REFUSING_TRAFFIC);
 			awaitText(row(name), "leader");
-			assertThat(this.browser.text(row(name))).contains("sample", "1.0.0").containsPattern("leader\\s+\\d+ s");
+			assertThat(this.browser.text(row(name))).contains("sample", "1.0.0", "in clear")
+				.containsPattern("leader\\s+\\d+ s");
 			assertThat(this.browser.text(row("page@127.0.0.1"))).contains("not ready").doesNotContain("leader");
 			victim.kill();
 			awaitText("#missing [data-node='" + name + "']", "crashed or was killed");

@@ -1,9 +1,13 @@
 package io.macula.gossip.distribution.handshake;
 
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +85,22 @@ public final class Cookie {
 		catch (NoSuchAlgorithmException ex) {
 			throw new IllegalStateException("This JVM has no MD5, which Erlang's distribution needs: "
 					+ "allow it in the security settings or use connection mode 'heartbeat'", ex);
+		}
+	}
+
+	/**
+	 * Derive bytes that do not reveal the cookie.
+	 * @param label names their purpose
+	 * @return the HMAC-SHA256 of the label under the cookie
+	 */
+	public byte[] derive(String label) {
+		try {
+			Mac mac = Mac.getInstance("HmacSHA256");
+			mac.init(new SecretKeySpec(this.text, mac.getAlgorithm()));
+			return mac.doFinal(label.getBytes(StandardCharsets.US_ASCII));
+		}
+		catch (GeneralSecurityException ex) {
+			throw new IllegalStateException("This Java runtime cannot compute HmacSHA256", ex);
 		}
 	}
 

@@ -83,6 +83,12 @@ public final class DistributionFlags {
 	static final long READINESS = 1L << 59;
 
 	/**
+	 * This side encrypts links with its cookie. A private flag. It is not authenticated,
+	 * so it only serves a dialling side that has sent no UDP challenge.
+	 */
+	static final long ENCRYPTS = 1L << 58;
+
+	/**
 	 * The flags that OTP 25 requires; {@link #MANDATORY_25_DIGEST} can stand for all of
 	 * them.
 	 */

@@ -95,7 +95,12 @@ public final class HandshakeException extends IOException {
 		/**
 		 * The remote side sent one of this node's challenges as its own.
 		 */
-		RELAYED
+		RELAYED,
+
+		/**
+		 * The handshake began in clear, but both nodes encrypt.
+		 */
+		ENCRYPTION_POSSIBLE
 
 	}
 

@@ -25,6 +25,21 @@ public record HandshakeNode(NodeName name, long flags, long creation, @Nullable 
 		return ENVIRONMENT.matcher(environment).matches();
 	}
 
+	/**
+	 * Return this identity, saying whether the node encrypts links.
+	 * @param encrypts whether it does
+	 * @return the identity
+	 */
+	public HandshakeNode encrypting(boolean encrypts) {
+		return encrypts
+				? new HandshakeNode(this.name, this.flags | DistributionFlags.ENCRYPTS, this.creation, this.environment)
+				: this;
+	}
+
+	public boolean encrypts() {
+		return (this.flags & DistributionFlags.ENCRYPTS) != 0;
+	}
+
 	public boolean isHidden() {
 		return (this.flags & DistributionFlags.PUBLISHED) == 0;
 	}

@@ -4,14 +4,17 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PushbackInputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 
 import javax.net.ssl.SSLSocket;
 
 import io.macula.gossip.LinkTls;
+import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.distribution.handshake.Deadline;
 import io.macula.gossip.distribution.handshake.HandshakeChannel;
+import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.net.LocalAddresses;
 import io.macula.gossip.net.QuietClose;
 import org.jspecify.annotations.Nullable;
@@ -39,12 +42,29 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	/**
 	 * Create a connection from an accepted socket. Blocks during the TLS handshake.
 	 * @param socket the connected socket
-	 * @param tls the TLS settings, or {@code null} for plain TCP
+	 * @param tls the TLS settings, if any
+	 * @param encryption otherwise, encrypts a connection that starts as TLS does
 	 * @return the connection
 	 * @throws IOException if the socket is closed or the TLS handshake fails
 	 */
-	public static Connection accepted(Socket socket, @Nullable LinkTls tls) throws IOException {
-		return (tls != null) ? tls(TlsHandshake.run(tls, socket, false, ""), socket, tls.verifyHost()) : tcp(socket);
+	public static Connection accepted(Socket socket, @Nullable LinkTls tls, LinkEncryption encryption)
+			throws IOException {
+		socket.setTcpNoDelay(true);
+		if (tls != null) {
+			return tls(TlsHandshake.run(tls, socket, false, ""), socket, tls.verifyHost());
+		}
+		if (!encryption.isEnabled()) {
+			return tcp(socket, socket.getInputStream());
+		}
+		PushbackInputStream input = new PushbackInputStream(socket.getInputStream());
+		int first = input.read();
+		if (first == LinkEncryption.TLS_HANDSHAKE) {
+			return tls(encryption.accept(socket), socket, false);
+		}
+		if (first >= 0) {
+			input.unread(first);
+		}
+		return tcp(socket, input);
 	}
 
 	/**
@@ -57,12 +77,27 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	 * @throws IOException if the socket is closed or the TLS handshake fails
 	 */
 	public static Connection dialled(Socket socket, @Nullable LinkTls tls, String host) throws IOException {
-		return (tls != null) ? tls(TlsHandshake.run(tls, socket, true, host), socket, tls.verifyHost()) : tcp(socket);
+		socket.setTcpNoDelay(true);
+		return (tls != null) ? tls(TlsHandshake.run(tls, socket, true, host), socket, tls.verifyHost())
+				: tcp(socket, socket.getInputStream());
 	}
 
-	private static Connection tcp(Socket socket) throws IOException {
+	/**
+	 * Create a connection from a socket that this node dialled, and encrypt it with a
+	 * cookie. Blocks during the TLS handshake.
+	 * @param socket the connected socket
+	 * @param encryption the encryption
+	 * @param cookie the cookie that the peer must have
+	 * @return the connection
+	 * @throws IOException if the socket is closed or the TLS handshake fails
+	 */
+	public static Connection dialled(Socket socket, LinkEncryption encryption, Cookie cookie) throws IOException {
 		socket.setTcpNoDelay(true);
-		return new Connection(socket.getInputStream(), socket.getOutputStream(), Short.BYTES, socket.getInetAddress(),
+		return tls(encryption.dial(socket, cookie), socket, false);
+	}
+
+	private static Connection tcp(Socket socket, InputStream input) throws IOException {
+		return new Connection(input, socket.getOutputStream(), Short.BYTES, socket.getInetAddress(),
 				socket::setSoTimeout, socket);
 	}
 
@@ -72,10 +107,13 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	 * because closing the TLS socket could block on a peer that does not read.
 	 */
 	private static Connection tls(SSLSocket socket, Socket tcpSocket, boolean verifyHost) throws IOException {
-		tcpSocket.setTcpNoDelay(true);
 		return new Connection(socket.getInputStream(), socket.getOutputStream(), Integer.BYTES,
 				tcpSocket.getInetAddress(), socket::setSoTimeout, tcpSocket,
 				(verifyHost) ? (host) -> CertificateHosts.rejectionReason(socket.getSession(), host) : (host) -> null);
+	}
+
+	public boolean isEncrypted() {
+		return this.headerLength == Integer.BYTES;
 	}
 
 	/**

@@ -127,7 +127,7 @@ public final class Link {
 
 	public NodeLink toNodeLink() {
 		return new NodeLink(name(), this.peer.creation(), remote(), this.peer.isHidden(), this.peer.sendsMetadata(),
-				this.peer.supportsReadiness(), this.cookie, this.peer.environment());
+				this.peer.supportsReadiness(), this.cookie, this.peer.environment(), this.connection.isEncrypted());
 	}
 
 	/**

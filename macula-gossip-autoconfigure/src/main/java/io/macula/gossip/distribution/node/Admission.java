@@ -25,6 +25,7 @@ import io.macula.gossip.distribution.link.LinkReceiver;
 import io.macula.gossip.distribution.link.LinkTable;
 import io.macula.gossip.distribution.link.ListenerThread;
 import io.macula.gossip.distribution.process.Prober;
+import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.net.QuietClose;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -91,9 +92,11 @@ final class Admission {
 			return;
 		}
 		try {
-			Connection connection = Connection.accepted(socket, this.settings.links().tls());
-			AcceptingHandshake handshake = new AcceptingHandshake(connection.handshakeChannel(deadline), this.self,
-					this.settings.cookies().accepted(), this.challenges);
+			Connection connection = Connection.accepted(socket, this.settings.links().tls(),
+					this.settings.encryption());
+			AcceptingHandshake handshake = new AcceptingHandshake(connection.handshakeChannel(deadline),
+					this.self.encrypting(this.settings.encryption().isEnabled()), this.settings.cookies().accepted(),
+					this.challenges);
 			admit(connection, handshake, timeout, releasePermit);
 		}
 		catch (IOException ex) {
@@ -129,6 +132,10 @@ final class Admission {
 			HandshakeStatus status = this.table.registerIncoming(acceptance);
 			handshake.answer(status);
 			Authentication proof = handshake.challenge();
+			if (!connection.isEncrypted() && peer.encrypts() && this.settings.encryption().isEnabled()) {
+				// It should have dialled again with TLS
+				throw new HandshakeException(Reason.NOT_ALLOWED, "both nodes encrypt, but it connected in clear");
+			}
 			if (!this.settings.open() && proof.cookie().isWellKnown()) {
 				// While a secret is being rolled out, nodes without it are still
 				// admitted, with the host check of an open cluster
@@ -178,6 +185,10 @@ final class Admission {
 	 */
 	private @Nullable String rejectionReason(HandshakeNode peer, Connection connection)
 			throws IOException, InterruptedException {
+		LinkEncryption encryption = this.settings.encryption();
+		if (encryption.isRequired() && !connection.isEncrypted() && !(peer.encrypts() && encryption.isEnabled())) {
+			return LinkEncryption.REFUSAL;
+		}
 		String rejectionReason = this.table.rejectionReason(peer.name());
 		if (rejectionReason == null && this.settings.open()) {
 			rejectionReason = this.table.rejectionReason(peer.name(), connection.remote());

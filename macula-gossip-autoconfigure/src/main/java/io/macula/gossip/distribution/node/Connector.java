@@ -7,13 +7,17 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 
+import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.handshake.Challenges;
 import io.macula.gossip.distribution.handshake.ConnectingHandshake;
@@ -29,6 +33,7 @@ import io.macula.gossip.distribution.link.Dial;
 import io.macula.gossip.distribution.link.Link;
 import io.macula.gossip.distribution.link.LinkReceiver;
 import io.macula.gossip.distribution.link.LinkTable;
+import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.net.SocketErrors;
 import io.macula.gossip.net.Sockets;
 import org.jspecify.annotations.Nullable;
@@ -69,12 +74,28 @@ final class Connector {
 
 	void connect(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline)
 			throws IOException, InterruptedException {
+		Destination destination = dial.destination();
+		boolean encrypted = destination != null && destination.encrypts() && this.settings.encryption().isEnabled();
+		try {
+			connect(dial, self, address, deadline, encrypted);
+		}
+		catch (HandshakeException ex) {
+			if (ex.getReason() != Reason.ENCRYPTION_POSSIBLE) {
+				throw ex;
+			}
+			this.table.restart(dial);
+			connect(dial, self, address, deadline, true);
+		}
+	}
+
+	private void connect(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline, boolean encrypted)
+			throws IOException, InterruptedException {
 		String messagePrefix = dial.peer() + " at " + address.getAddress().getHostAddress() + " port "
 				+ address.getPort() + ": ";
 		HandshakeException refusal = null;
-		for (Cookie cookie : dial.cookies(this.settings.cookies())) {
+		for (Cookie cookie : cookies(dial, encrypted)) {
 			try {
-				attempt(dial, self, address, deadline, cookie);
+				attempt(dial, self, address, deadline, cookie, encrypted);
 				return;
 			}
 			catch (HandshakeException ex) {
@@ -99,6 +120,9 @@ final class Connector {
 				throw new IOException(messagePrefix + "connection timed out. " + NO_ANSWER, ex);
 			}
 			catch (SSLException ex) {
+				if (encrypted) {
+					throw new IOException(messagePrefix + "TLS handshake failed: " + ex.getMessage(), ex);
+				}
 				throw new IOException(messagePrefix
 						+ "TLS handshake failed; check that both nodes set macula.gossip.distribution.ssl.bundle and trust each other: "
 						+ ex.getMessage(), ex);
@@ -109,12 +133,37 @@ final class Connector {
 		}
 	}
 
-	private void attempt(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline, Cookie cookie)
-			throws IOException, InterruptedException {
+	/**
+	 * TLS cannot be relayed, so with it any cookie may be tried.
+	 */
+	private List<Cookie> cookies(Dial dial, boolean encrypted) {
+		List<Cookie> cookies = dial.cookies(this.settings.cookies());
+		List<Cookie> usable = this.settings.encryption().cookies();
+		return encrypted ? Stream.concat(cookies.stream().filter(usable::contains), usable.stream()).distinct().toList()
+				: cookies;
+	}
+
+	private Connection encrypt(Socket socket, Cookie cookie) throws IOException {
+		try {
+			return Connection.dialled(socket, this.settings.encryption(), cookie);
+		}
+		catch (SSLHandshakeException ex) {
+			// The alert of a node that has no key for the name that was sent
+			if (String.valueOf(ex.getMessage()).contains("handshake_failure")) {
+				throw new HandshakeException(Reason.WRONG_COOKIE,
+						HandshakeException.COOKIES_DIFFER + ": the remote node refused the TLS handshake", ex);
+			}
+			throw ex;
+		}
+	}
+
+	private void attempt(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline, Cookie cookie,
+			boolean encrypted) throws IOException, InterruptedException {
 		Socket socket = Sockets.connect(address, deadline.remainingMillis(), dial::setSocket);
 		@Nullable Closeable unused = socket;
 		try {
-			Connection connection = Connection.dialled(socket, this.settings.links().tls(), dial.peer().host());
+			Connection connection = encrypted ? encrypt(socket, cookie)
+					: Connection.dialled(socket, this.settings.links().tls(), dial.peer().host());
 			String objection = this.table.rejectionReason(dial.peer());
 			if (objection != null) {
 				throw new HandshakeException(Reason.NOT_ALLOWED, objection);
@@ -144,19 +193,32 @@ final class Connector {
 		Deadline deadline = Deadline.after(DistributionSettings.HANDSHAKE_TIMEOUT);
 		Future<?> timeout = this.timer.schedule(connection::abort, deadline.remainingNanos(), TimeUnit.NANOSECONDS);
 		try {
-			ConnectingHandshake handshake = new ConnectingHandshake(connection.handshakeChannel(deadline), self,
-					dial.peer(), this.challenges);
+			ConnectingHandshake handshake = new ConnectingHandshake(connection.handshakeChannel(deadline),
+					self.encrypting(this.settings.encryption().isEnabled()), dial.peer(), this.challenges);
 			if (handshake.sendName() == HandshakeStatus.ALIVE) {
 				handshake.respondToAlive(this.table.link(dial.peer()) == null);
 			}
 			Challenge challenge = handshake.readChallenge();
 			dial.check(challenge.node());
+			if (!connection.isEncrypted()) {
+				checkMayStayInClear(challenge.node());
+			}
 			this.table.beginAuthentication(dial, challenge.node());
 			handshake.authenticate(challenge, cookie);
 			return challenge.node();
 		}
 		finally {
 			timeout.cancel(false);
+		}
+	}
+
+	private void checkMayStayInClear(HandshakeNode peer) throws HandshakeException {
+		LinkEncryption encryption = this.settings.encryption();
+		if (peer.encrypts() && encryption.isEnabled()) {
+			throw new HandshakeException(Reason.ENCRYPTION_POSSIBLE, "both nodes encrypt");
+		}
+		if (encryption.isRequired()) {
+			throw new HandshakeException(Reason.NOT_ALLOWED, LinkEncryption.REFUSAL);
 		}
 	}
 

@@ -183,6 +183,11 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	@Override
+	public boolean encrypts() {
+		return this.settings.encryption().isEnabled();
+	}
+
+	@Override
 	public void connect(NodeName node, @Nullable Destination destination) {
 		this.dialer.connect(node, destination);
 	}

@@ -17,6 +17,7 @@ import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.announcement.AnnouncementFormat;
 import io.macula.gossip.concurrent.DaemonThreads;
+import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.membership.MembershipSettings;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
@@ -33,10 +34,10 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 		@Nullable String applicationName, @Nullable String environment, InetSocketAddress group, int ttl,
 		List<String> interfaces, List<GossipPeerSource> peerSources, boolean peerExchange, AdvertisedAddress advertised,
 		Protocol protocol, AnnouncementFormat format, boolean authenticated, MembershipSettings membership,
-		LinkSettings links, @Nullable CookieChoice cookies, Transport transport, MessageCodec codec,
-		MessageObserver observer, Supplier<Map<String, String>> metadata, Supplier<Map<String, String>> defaultMetadata,
-		UnaryOperator<Map<String, String>> metadataFilter, boolean ready, boolean trustOpenCluster,
-		TaskScheduler taskScheduler, DaemonThreads threads, Clock clock,
+		LinkSettings links, @Nullable CookieChoice cookies, LinkEncryption encryption, Transport transport,
+		MessageCodec codec, MessageObserver observer, Supplier<Map<String, String>> metadata,
+		Supplier<Map<String, String>> defaultMetadata, UnaryOperator<Map<String, String>> metadataFilter, boolean ready,
+		boolean trustOpenCluster, TaskScheduler taskScheduler, DaemonThreads threads, Clock clock,
 		List<Supplier<List<Consumer<GossipEvent>>>> listeners,
 		List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners) {
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.macula.gossip.ConnectionMode;
+import io.macula.gossip.Encryption;
 import io.macula.gossip.FailureDetectionSettings;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipPeerSource;
@@ -22,6 +23,7 @@ import io.macula.gossip.announcement.LibclusterFormat;
 import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.announcement.Secret;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
+import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.membership.FailureDetection;
 import io.macula.gossip.membership.MembershipSettings;
 import io.macula.gossip.net.IpLiteral;
@@ -231,6 +233,23 @@ public final class SettingChecks {
 		links.check();
 		return CookieChoice.choose(links.getCookie(), links.getAcceptedCookies(), secret, acceptedSecrets,
 				System::getenv, Path.of(System.getProperty("user.home")));
+	}
+
+	/**
+	 * Return how links are encrypted without a TLS configuration.
+	 * @param cookies the cookies; {@code null} if nodes do not link
+	 * @param sockets whether links use sockets, rather than a test's network
+	 */
+	public static LinkEncryption encryption(LinkSettings links, @Nullable CookieChoice cookies, boolean sockets) {
+		if (cookies == null || !sockets || links.getEncryption() == Encryption.OFF || links.tls() != null) {
+			return LinkEncryption.NONE;
+		}
+		LinkEncryption encryption = new LinkEncryption(cookies.cookies().proven(),
+				links.getEncryption() == Encryption.REQUIRED);
+		require(!encryption.isRequired() || !encryption.cookies().isEmpty(), "distribution.encryption",
+				"Encryption is required, but there is no key to encrypt with.",
+				"Set macula.gossip.secret or macula.gossip.distribution.ssl.bundle, or use 'preferred'.");
+		return encryption;
 	}
 
 	public static void metadata(Map<String, String> metadata) {

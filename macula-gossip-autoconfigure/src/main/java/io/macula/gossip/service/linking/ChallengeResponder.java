@@ -137,7 +137,8 @@ public final class ChallengeResponder {
 		}
 		remember(challenge.nonce());
 		try {
-			this.channel.reply(source, this.format.response(challenge, port, this.node.incarnation()));
+			this.channel.reply(source,
+					this.format.response(challenge, port, this.node.incarnation(), this.node.encrypts()));
 		}
 		catch (IOException ex) {
 			// The sender retries

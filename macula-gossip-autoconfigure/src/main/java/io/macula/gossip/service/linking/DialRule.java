@@ -37,6 +37,8 @@ final class DialRule {
 
 	private final boolean authenticated;
 
+	private final boolean encryptionRequired;
+
 	private final @Nullable PendingChallenges challenges;
 
 	private final List<CookieChoice.Key> keys;
@@ -57,6 +59,7 @@ final class DialRule {
 		this.node = node;
 		this.hosts = new HostCheck(settings.transport(), settings.threads());
 		this.connectTo = settings.links().getConnectTo();
+		this.encryptionRequired = settings.encryption().isRequired();
 		this.authenticated = settings.authenticated();
 		this.challenges = (this.connectTo != ConnectTo.ANNOUNCED) ? challenges : null;
 		this.keys = keys;
@@ -206,7 +209,9 @@ final class DialRule {
 			if (this.challenges.complete(response)) {
 				Cookie cookie = DialRule.this.keys.get(response.key()).cookie();
 				DialRule.this.connect(response.node(),
-						Destination.at(address, response.port(), response.incarnation()).withCookie(cookie));
+						Destination.at(address, response.port(), response.incarnation())
+							.withCookie(cookie)
+							.encrypting(response.encrypts()));
 			}
 		}
 
@@ -217,8 +222,8 @@ final class DialRule {
 				this.refused.accept(ConnectRefusal.WRONG_HOST, wrongHostProblem);
 				return;
 			}
-			this.refused.accept(ConnectRefusal.UNPROVEN,
-					UnansweredChallenge.explain(this.member.name(), DialRule.this.self));
+			this.refused.accept(ConnectRefusal.UNPROVEN, UnansweredChallenge.explain(this.member.name(),
+					DialRule.this.self, DialRule.this.encryptionRequired));
 		}
 
 	}

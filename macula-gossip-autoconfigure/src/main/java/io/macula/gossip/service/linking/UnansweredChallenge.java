@@ -17,8 +17,12 @@ final class UnansweredChallenge {
 	private UnansweredChallenge() {
 	}
 
-	static String explain(NodeName node, NodeName self) {
+	static String explain(NodeName node, NodeName self, boolean encryptionRequired) {
 		List<String> causes = new ArrayList<>();
+		if (encryptionRequired) {
+			causes.add(
+					"it is an Erlang or Elixir node, which is refused because macula.gossip.distribution.encryption is 'required'");
+		}
 		String shortName = shortNameCause(node, self);
 		if (shortName != null) {
 			causes.add(shortName);

@@ -28,6 +28,7 @@ import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.handshake.HandshakeException;
+import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.Membership;
@@ -367,12 +368,11 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 	public void connectFailed(NodeName node, String reason) {
 		this.reporting.connectTimes().failed(node);
 		String mismatch = KeyMismatch.explain(reason, this.cookies);
-		if (mismatch != null) {
-			this.reporting.warnings()
-				.warn(RateLimitedLog.Kind.LINK, () -> "Cannot link with " + node + ": " + mismatch);
+		String cause = (mismatch != null) ? mismatch : reason;
+		if (mismatch != null || reason.endsWith(LinkEncryption.REFUSAL)) {
+			this.reporting.warnings().warn(RateLimitedLog.Kind.LINK, () -> "Cannot link with " + node + ": " + cause);
 		}
-		this.loop
-			.input((membership, now) -> membership.connectFailed(node, (mismatch != null) ? mismatch : reason, now));
+		this.loop.input((membership, now) -> membership.connectFailed(node, cause, now));
 	}
 
 	@Override

@@ -61,24 +61,25 @@ function matches(...texts) {
 
 function createRow(node) {
 	const details = element('details', element('summary', node), element('dl'));
-	const row = element('tr', element('th'), element('td', details, Object.assign(element('div'), { className: 'quiet pod' })), ...Array.from({ length: 5 }, () => element('td')));
+	const row = element('tr', element('th'), element('td', details, Object.assign(element('div'), { className: 'quiet pod' })), ...Array.from({ length: 6 }, () => element('td')));
 	row.cells[0].scope = 'row';
 	row.dataset.node = node;
 	return row;
 }
 
 function updateRow(row, instance, self) {
-	const [application, node, state, version, zone, leader, uptime] = row.cells;
+	const [application, node, state, version, zone, leader, uptime, link] = row.cells;
 	row.dataset.state = instance.state;
 	row.classList.toggle('self', instance.node === self);
 	row.hidden = !matches(instance.application, instance.node, instance.state, instance.version, instance.address,
-		instance.leader ? 'leader' : '', ...Object.values(instance.metadata ?? {}));
+		instance.link, instance.leader ? 'leader' : '', ...Object.values(instance.metadata ?? {}));
 	setText(application, instance.application || '(no name)');
 	setText(node.querySelector('.pod'), instance.metadata?.pod ? `pod ${instance.metadata.pod}` : '');
 	setText(state, instance.state);
 	setText(version, instance.version ?? '');
 	setText(zone, instance.metadata?.zone ?? '');
 	setText(leader, instance.leader ? '★ leader' : '');
+	setText(link, instance.link ?? '');
 	// Other nodes report no uptime, so the age of the link is a lower bound
 	setText(uptime, (instance.uptimeKnown ? '' : '≥ ') + duration(instance.uptime ?? 0));
 	show(node.querySelector('dl'), [['address', instance.address], ...Object.entries(instance.metadata ?? {})],

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 
+import io.macula.gossip.distribution.tls.LinkEncryption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,7 +23,7 @@ class ConnectionTests {
 		InetAddress alias = InetAddress.getByName("127.0.1.1");
 		try (ServerSocket server = new ServerSocket(0, 1, alias);
 				Socket client = new Socket(alias, server.getLocalPort());
-				Connection connection = Connection.accepted(server.accept(), null)) {
+				Connection connection = Connection.accepted(server.accept(), null, LinkEncryption.NONE)) {
 			assertThat(connection.hasLostLocalAddress()).isFalse();
 			connection.shutdownOutput();
 			assertThat(connection.isClosed()).as("it is read from until the other side closes it").isFalse();

@@ -11,6 +11,7 @@ import io.macula.gossip.distribution.Cookies;
 import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.handshake.Cookie;
+import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.net.ListeningScope;
 
 /**
@@ -144,7 +145,7 @@ public final class TestNode implements AutoCloseable {
 
 		DistributionSettings settings(NodeName name) {
 			return new DistributionSettings(name, this.cookies, this.links, this.limits, this.handlers, this.open,
-					ListeningScope.everywhere(), null);
+					ListeningScope.everywhere(), null, LinkEncryption.NONE);
 		}
 
 	}

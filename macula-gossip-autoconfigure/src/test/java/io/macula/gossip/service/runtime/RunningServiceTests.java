@@ -86,9 +86,9 @@ class RunningServiceTests {
 		return new GossipSettings(loopback.cluster(), true, null, "orders", null,
 				new InetSocketAddress(loopback.group().getAddress(), Loopback.freePort()), 0, Loopback.INTERFACES,
 				List.of(), true, loopback.advertised(), loopback.protocol(), new FailingFormat(loopback.format()),
-				false, loopback.membership(), loopback.links(), null, loopback.transport(), loopback.codec(),
-				loopback.observer(), loopback.metadata(), Map::of, loopback.metadataFilter(), true, false,
-				loopback.taskScheduler(), loopback.threads(), loopback.clock(), List.of(), List.of());
+				false, loopback.membership(), loopback.links(), null, loopback.encryption(), loopback.transport(),
+				loopback.codec(), loopback.observer(), loopback.metadata(), Map::of, loopback.metadataFilter(), true,
+				false, loopback.taskScheduler(), loopback.threads(), loopback.clock(), List.of(), List.of());
 	}
 
 	/**

@@ -35,6 +35,7 @@ class MixedClusterIntegrationTests {
 					.containsExactlyInAnyOrder("orders", "sample");
 				assertThat(node.<String>read("/actuator/health", "$.components.gossip.status")).isEqualTo("UP");
 				Awaitility.await().until(() -> node.<Boolean>read("/actuator/gossip/default", "$.members[0].ready"));
+				assertThat(node.<Boolean>read("/actuator/gossip/default", "$.members[0].encrypted")).isTrue();
 				assertThat(node.<Integer>read("/actuator/health", "$.components.gossip.details.connected")).isOne();
 				assertThat(node.<Double>read("/actuator/metrics/macula.gossip.links", "$.measurements[0].value"))
 					.isOne();
@@ -57,6 +58,7 @@ class MixedClusterIntegrationTests {
 			assertThat(current.call(baseline)).startsWith(QUOTE + boot);
 			Awaitility.await().until(() -> current.<Boolean>read("/actuator/gossip/default", "$.members[0].ready"));
 			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.authenticated")).isEqualTo(secured);
+			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.members[0].encrypted")).isFalse();
 		}
 	}
 

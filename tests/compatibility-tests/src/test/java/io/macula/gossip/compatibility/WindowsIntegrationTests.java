@@ -41,6 +41,7 @@ class WindowsIntegrationTests {
 				assertThat(windows.<String>read("/actuator/health", "$.components.gossip.status")).isEqualTo("UP");
 				assertThat(linux.<String>read("/actuator/gossip/default", "$.members[0].application"))
 					.isEqualTo("sample");
+				assertThat(linux.<Boolean>read("/actuator/gossip/default", "$.members[0].encrypted")).isTrue();
 			}
 			Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> windows.connected().isEmpty());
 		}

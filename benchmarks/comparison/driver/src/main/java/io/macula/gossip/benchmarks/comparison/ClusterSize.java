@@ -14,7 +14,7 @@ final class ClusterSize {
 
 	private static final Duration RESTART_PAUSE = Duration.ofSeconds(2);
 
-	private final Table table = new Table("Peers", "Announcements", "Join (s)", "First minute (% of a core)",
+	private final Table table = new Table("Peers", "Mode", "Join (s)", "First minute (% of a core)",
 			"Idle (% of a core)", "Idle (KB/s)", "Resident (MB)", "Heap (MB)", "Threads", "Event to all (ms)",
 			"Per restart (CPU ms)", "Per restart (KB)");
 
@@ -28,9 +28,9 @@ final class ClusterSize {
 
 	void measure() throws IOException, InterruptedException {
 		for (int count : this.brief ? List.of(5) : List.of(30, 300)) {
-			for (String mode : List.of("multicast", "unicast")) {
+			for (String mode : List.of("multicast", "unicast", "encrypted")) {
 				int port = this.ports.next();
-				try (NodeProcess hub = start("HubNode", port);
+				try (NodeProcess hub = start("HubNode", port, mode);
 						NodeProcess peers = start("LightPeers", port, String.valueOf(count), mode)) {
 					hub.require("ready");
 					peers.require("ready");

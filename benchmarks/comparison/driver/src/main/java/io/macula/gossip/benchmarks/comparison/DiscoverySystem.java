@@ -22,9 +22,13 @@ record DiscoverySystem(String key, String title, int rounds, Supplier<ClassPath>
 
 	private static final String HOST = "-Deureka.instance.hostname=localhost";
 
+	private static final String SECRET = "-Dmacula.gossip.secret=secret-of-the-discovery-benchmark";
+
 	static final DiscoverySystem OURS = new DiscoverySystem("ours", "ours, with a secret", 3,
-			() -> ClassPath.of("discovery"), List.of("-Dmacula.gossip.secret=secret-of-the-discovery-benchmark"),
-			List.of());
+			() -> ClassPath.of("discovery"), List.of(SECRET, "-Dmacula.gossip.distribution.encryption=off"), List.of());
+
+	static final DiscoverySystem OURS_ENCRYPTED = new DiscoverySystem("ours-tls", "ours, encrypted", 3,
+			() -> ClassPath.of("discovery"), List.of(SECRET), List.of());
 
 	static final DiscoverySystem EUREKA_TUNED = new DiscoverySystem("eureka-tuned", "Eureka, tuned", 3,
 			DiscoverySystem::eurekaClassPath,
@@ -42,7 +46,7 @@ record DiscoverySystem(String key, String title, int rounds, Supplier<ClassPath>
 	static final DiscoverySystem EUREKA = new DiscoverySystem("eureka", "Eureka, defaults", 1,
 			DiscoverySystem::eurekaClassPath, List.of(HOST), List.of(HOST));
 
-	static final List<DiscoverySystem> ALL = List.of(OURS, EUREKA_TUNED, EUREKA);
+	static final List<DiscoverySystem> ALL = List.of(OURS, OURS_ENCRYPTED, EUREKA_TUNED, EUREKA);
 
 	static DiscoverySystem of(String key) {
 		return ALL.stream()

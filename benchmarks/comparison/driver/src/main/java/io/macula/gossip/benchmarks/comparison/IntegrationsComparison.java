@@ -1,6 +1,8 @@
 package io.macula.gossip.benchmarks.comparison;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -62,10 +64,9 @@ public final class IntegrationsComparison {
 		int count = this.brief ? 2000 : 200_000;
 		Table table = new Table("System", "Median latency (us)", "Events/s", "Largest heap (MB)",
 				"After ten times the events (MB)");
-		for (String system : List.of("ours", "redis", "hazelcast")) {
-			if (system.equals("redis")) {
-				start("redis", List.of("redis-server", "--bind", "127.0.0.1", "--save", "")).awaitPort(6379,
-						Duration.ofSeconds(20));
+		for (String system : List.of("ours", "redis", "hazelcast", "ours-tls", "redis-tls")) {
+			if (system.startsWith("redis")) {
+				startRedis(system.endsWith("-tls"));
 			}
 			List<NodeProcess> nodes = startNodes("EventNode", NODES, system);
 			for (NodeProcess node : nodes) {
@@ -89,6 +90,22 @@ public final class IntegrationsComparison {
 			table.row(system, median(latencies.build().toArray()), median(rates), heap, laterHeap);
 			stopAll();
 		}
+	}
+
+	private void startRedis(boolean tls) throws IOException, InterruptedException {
+		List<String> command = new ArrayList<>(List.of("redis-server", "--bind", "127.0.0.1", "--save", ""));
+		if (tls) {
+			Path file = Files.createTempFile("redis", ".pem");
+			file.toFile().deleteOnExit();
+			String pem = file.toString();
+			new ProcessBuilder("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=redis", "-keyout",
+					pem, "-out", pem)
+				.start()
+				.waitFor();
+			command.addAll(List.of("--port", "0", "--tls-port", "6379", "--tls-cert-file", pem, "--tls-key-file", pem,
+					"--tls-auth-clients", "no"));
+		}
+		start("redis", command).awaitPort(6379, Duration.ofSeconds(20));
 	}
 
 	private void leader() throws InterruptedException {

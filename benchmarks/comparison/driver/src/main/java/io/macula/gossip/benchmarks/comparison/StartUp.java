@@ -13,7 +13,7 @@ final class StartUp {
 	}
 
 	/**
-	 * Start the application with and without the starter, and print the times.
+	 * Start the application with and without the starter, then with and without encryption, and print the times.
 	 * @param pairs the number of starts of each kind
 	 */
 	static void measure(int pairs) throws IOException, InterruptedException {
@@ -22,7 +22,19 @@ final class StartUp {
 		}
 		JavaProgram with = JavaProgram.of("boot-web", "boot.Application")
 			.withJvmOptions("-Dmacula.gossip.interfaces=127.0.0.1", "-Dserver.port=0");
-		JavaProgram without = with.withoutStarter();
+		Table table = new Table("Spring MVC on Tomcat", "without", "with", "added, median of " + pairs + " pairs");
+		compare(table, "the starter", with.withoutStarter(), with, pairs);
+		compare(table, "encryption", withSecret("off"), withSecret("preferred"), pairs);
+	}
+
+	private static JavaProgram withSecret(String encryption) {
+		return JavaProgram.of("boot-web", "boot.Application")
+			.withJvmOptions("-Dmacula.gossip.interfaces=127.0.0.1", "-Dserver.port=0", "-Dmacula.gossip.secret=comparison",
+					"-Dmacula.gossip.distribution.encryption=" + encryption);
+	}
+
+	private static void compare(Table table, String title, JavaProgram without, JavaProgram with, int pairs)
+			throws IOException, InterruptedException {
 		double[] plain = new double[pairs];
 		double[] starter = new double[pairs];
 		double[] percent = new double[pairs];
@@ -39,8 +51,7 @@ final class StartUp {
 			percent[i] = 100 * (starter[i] / plain[i] - 1);
 		}
 		percent = Samples.sorted(percent);
-		new Table("start-up", "without the starter", "with the starter", "added, median of " + pairs + " pairs").row(
-				"Spring MVC on Tomcat", Measure.JOIN_PROCESS.summary(Samples.sorted(plain)),
+		table.row(title, Measure.JOIN_PROCESS.summary(Samples.sorted(plain)),
 				Measure.JOIN_PROCESS.summary(Samples.sorted(starter)), String.format(Locale.ROOT,
 						"%.1f %% (%.1f to %.1f)", Samples.median(percent), percent[0], percent[pairs - 1]));
 	}

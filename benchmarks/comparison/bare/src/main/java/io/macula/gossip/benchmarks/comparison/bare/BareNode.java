@@ -3,6 +3,7 @@ package io.macula.gossip.benchmarks.comparison.bare;
 import java.util.List;
 
 import io.macula.gossip.ConnectionMode;
+import io.macula.gossip.Encryption;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDownEvent;
@@ -31,7 +32,7 @@ public final class BareNode implements TimedNode, GossipListener {
 			.links((links) -> links.setEpmdPort(place.basePort()))
 			.listener(this);
 		if (place.options().contains("secret")) {
-			builder.secret("comparison");
+			builder.secret("comparison").links((links) -> links.setEncryption(Encryption.OFF));
 		}
 		if (place.options().contains("heartbeat")) {
 			builder.connectionMode(ConnectionMode.HEARTBEAT);

@@ -23,7 +23,7 @@ final class Applications {
 		System.setProperty("hazelcast.phone.home.enabled", "false");
 		return new SpringApplicationBuilder(source)
 			.properties("spring.application.name=orders", "macula.gossip.secret=" + SECRET,
-					"spring.main.keep-alive=true")
+					"macula.gossip.distribution.encryption=off", "spring.main.keep-alive=true")
 			.properties(properties)
 			.run();
 	}

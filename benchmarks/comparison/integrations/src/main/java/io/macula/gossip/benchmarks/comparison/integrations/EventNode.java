@@ -72,16 +72,17 @@ public class EventNode {
 	/**
 	 * Run a node. Number 0 publishes.
 	 * @param args see {@link Place}, followed by {@code ours}, {@code redis} or
-	 * {@code hazelcast}
+	 * {@code hazelcast}; the first two are encrypted with the suffix {@code -tls}
 	 * @throws IOException if a receiver does not acknowledge its events
 	 */
 	public static void main(String[] args) throws IOException {
 		ApplicationContext context = Applications.start(EventNode.class, "place=" + args[0] + "," + args[1],
-				"macula.gossip.enabled=" + args[2].equals("ours"));
+				"macula.gossip.enabled=" + args[2].startsWith("ours"), "macula.gossip.distribution.encryption=" + (args[2].equals("ours-tls") ? "required" : "off"));
 		EventNode node = context.getBean(EventNode.class);
 		Consumer<Tick> publisher = switch (args[2]) {
-			case "ours" -> node.ours(context);
-			case "redis" -> node.redis(context.getBean(JsonMapper.class));
+			case "ours", "ours-tls" -> node.ours(context);
+			case "redis" -> node.redis(context.getBean(JsonMapper.class), "redis://127.0.0.1");
+			case "redis-tls" -> node.redis(context.getBean(JsonMapper.class), "rediss://127.0.0.1?verifyPeer=NONE");
 			default -> node.hazelcast(context.getBean(JsonMapper.class));
 		};
 		NodeProgram.say("ready");
@@ -106,9 +107,9 @@ public class EventNode {
 		return context.getBean(ClusterEventPublisher.class)::publish;
 	}
 
-	private Consumer<Tick> redis(JsonMapper json) {
+	private Consumer<Tick> redis(JsonMapper json, String uri) {
 		byte[] topic = "ticks".getBytes(StandardCharsets.UTF_8);
-		StatefulRedisPubSubConnection<byte[], byte[]> redis = RedisClient.create("redis://127.0.0.1")
+		StatefulRedisPubSubConnection<byte[], byte[]> redis = RedisClient.create(uri)
 			.connectPubSub(ByteArrayCodec.INSTANCE);
 		if (isReceiver()) {
 			redis.addListener(new RedisPubSubAdapter<>() {

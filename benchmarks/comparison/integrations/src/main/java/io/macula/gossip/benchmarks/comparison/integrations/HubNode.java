@@ -27,13 +27,13 @@ public class HubNode {
 
 	/**
 	 * Run it.
-	 * @param args see {@link Place}
+	 * @param args see {@link Place}, followed by the mode of the {@link LightPeers}
 	 * @throws IOException if standard input fails
 	 */
 	public static void main(String[] args) throws IOException {
 		int port = Place.of(args).basePort();
 		ApplicationContext context = Applications.start(HubNode.class, "macula.gossip.node-name=" + NAME,
-				"macula.gossip.interfaces=127.0.0.1", "macula.gossip.port=" + port,
+				"macula.gossip.distribution.encryption=" + (args[2].equals("encrypted") ? "required" : "off"), "macula.gossip.interfaces=127.0.0.1", "macula.gossip.port=" + port,
 				"macula.gossip.distribution.port=" + port, "macula.gossip.distribution.epmd-port=" + (port + 1));
 		GossipClusterService cluster = context.getBean(GossipClusterService.class);
 		NodeProgram.say("ready");

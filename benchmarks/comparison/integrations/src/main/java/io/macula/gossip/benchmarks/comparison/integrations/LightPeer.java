@@ -28,6 +28,7 @@ import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.distribution.node.DistributionNode;
+import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.IntegerTerm;
 import io.macula.gossip.etf.ListTerm;
@@ -36,6 +37,7 @@ import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Readiness;
+import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.service.config.Metadata;
 
@@ -55,6 +57,8 @@ final class LightPeer implements DistributionListener, AutoCloseable {
 			(variable) -> null, Path.of(""));
 
 	private static final ChallengeFormat CHALLENGES = new ChallengeFormat(COOKIES.secrets());
+
+	private static final LinkEncryption ENCRYPTION = new LinkEncryption(COOKIES.cookies().proven(), true);
 
 	private static final Term RECEIVED_ALL = MapTerm
 		.of(Map.<Term, Term>of(AtomTerm.of("accepted"), IntegerTerm.of(Integer.MAX_VALUE), AtomTerm.of("received"),
@@ -78,18 +82,18 @@ final class LightPeer implements DistributionListener, AutoCloseable {
 
 	private volatile boolean linked;
 
-	LightPeer(int number, int hubPort, boolean multicast) throws IOException {
+	LightPeer(int number, int hubPort, String mode) throws IOException {
 		this.name = NodeName.of("orders-" + number + "@127.0.0.1");
 		this.hubPort = hubPort;
 		this.socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 		this.port = this.socket.socket().getLocalPort();
-		this.target = new InetSocketAddress(multicast ? "230.1.1.251" : "127.0.0.1", hubPort);
+		this.target = new InetSocketAddress(mode.equals("unicast") ? "127.0.0.1" : "230.1.1.251", hubPort);
 		this.announcement = new MaculaFormat(List.of(Secret.of(Applications.SECRET)), 1).announcement(this.name);
 		LinkSettings links = new LinkSettings();
 		links.setEpmdPort(hubPort + 2);
 		links.setEmbeddedEpmd(number == 0);
 		this.node = new DistributionNode(
-				new DistributionSettings(this.name, COOKIES.cookies(), links, DistributionLimits.defaults(), HANDLERS),
+				new DistributionSettings(this.name, COOKIES.cookies(), links, DistributionLimits.defaults(), HANDLERS, false, ListeningScope.everywhere(), null, mode.equals("encrypted") ? ENCRYPTION : LinkEncryption.NONE),
 				this);
 		this.node.register(ReservedNames.METADATA, (message) -> null);
 		this.node.register(Channel.EVENTS.process(), (message) -> RECEIVED_ALL);
@@ -136,11 +140,11 @@ final class LightPeer implements DistributionListener, AutoCloseable {
 				Decoded decoded = decoder.decode(buffer.array(), buffer.position());
 				if (decoded instanceof Decoded.Challenge challenge) {
 					this.socket.send(
-							ByteBuffer.wrap(CHALLENGES.response(challenge, this.node.port(), this.node.incarnation())),
+							ByteBuffer.wrap(CHALLENGES.response(challenge, this.node.port(), this.node.incarnation(), this.node.encrypts())),
 							source);
 				}
 				else if (decoded instanceof Decoded.Response response) {
-					this.node.connect(HUB, Destination.at(InetAddress.getLoopbackAddress(), response.port(), 0));
+					this.node.connect(HUB, Destination.at(InetAddress.getLoopbackAddress(), response.port(), 0).encrypting(response.encrypts()));
 				}
 			}
 		}

@@ -25,19 +25,19 @@ public final class LightPeers {
 
 	/**
 	 * Run them.
-	 * @param args see {@link Place}, followed by their number and {@code multicast} or
-	 * {@code unicast}
+	 * @param args see {@link Place}, followed by their number and {@code multicast},
+	 * {@code unicast} or {@code encrypted}, which uses multicast
 	 * @throws IOException if a socket cannot be opened
 	 */
 	public static void main(String[] args) throws IOException {
 		int port = Place.of(args).basePort();
 		int count = Integer.parseInt(args[2]);
-		boolean multicast = args[3].equals("multicast");
+		String mode = args[3];
 		List<LightPeer> peers = new CopyOnWriteArrayList<>();
 		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 		for (int i = 0; i < count; i++) {
 			int index = i;
-			peers.add(new LightPeer(i, port, multicast));
+			peers.add(new LightPeer(i, port, mode));
 			// Real nodes do not announce at the same moment
 			timer.scheduleAtFixedRate(() -> peers.get(index).announce(), INTERVAL_MILLIS * i / count, INTERVAL_MILLIS,
 					TimeUnit.MILLISECONDS);
@@ -52,7 +52,7 @@ public final class LightPeers {
 			}
 			else {
 				restarts++;
-				peers.set(restarts, new LightPeer(count + restarts, port, multicast)).close();
+				peers.set(restarts, new LightPeer(count + restarts, port, mode)).close();
 				peers.get(restarts).start();
 			}
 			NodeProgram.say(line + " " + begun);
