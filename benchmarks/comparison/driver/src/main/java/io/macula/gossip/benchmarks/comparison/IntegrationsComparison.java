@@ -98,8 +98,8 @@ public final class IntegrationsComparison {
 			Path file = Files.createTempFile("redis", ".pem");
 			file.toFile().deleteOnExit();
 			String pem = file.toString();
-			new ProcessBuilder("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=redis", "-keyout",
-					pem, "-out", pem)
+			new ProcessBuilder("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=redis",
+					"-keyout", pem, "-out", pem)
 				.start()
 				.waitFor();
 			command.addAll(List.of("--port", "0", "--tls-port", "6379", "--tls-cert-file", pem, "--tls-key-file", pem,

@@ -13,7 +13,8 @@ final class StartUp {
 	}
 
 	/**
-	 * Start the application with and without the starter, then with and without encryption, and print the times.
+	 * Start the application with and without the starter, then with and without
+	 * encryption, and print the times.
 	 * @param pairs the number of starts of each kind
 	 */
 	static void measure(int pairs) throws IOException, InterruptedException {
@@ -29,8 +30,8 @@ final class StartUp {
 
 	private static JavaProgram withSecret(String encryption) {
 		return JavaProgram.of("boot-web", "boot.Application")
-			.withJvmOptions("-Dmacula.gossip.interfaces=127.0.0.1", "-Dserver.port=0", "-Dmacula.gossip.secret=comparison",
-					"-Dmacula.gossip.distribution.encryption=" + encryption);
+			.withJvmOptions("-Dmacula.gossip.interfaces=127.0.0.1", "-Dserver.port=0",
+					"-Dmacula.gossip.secret=comparison", "-Dmacula.gossip.distribution.encryption=" + encryption);
 	}
 
 	private static void compare(Table table, String title, JavaProgram without, JavaProgram with, int pairs)

@@ -33,7 +33,8 @@ public class HubNode {
 	public static void main(String[] args) throws IOException {
 		int port = Place.of(args).basePort();
 		ApplicationContext context = Applications.start(HubNode.class, "macula.gossip.node-name=" + NAME,
-				"macula.gossip.distribution.encryption=" + (args[2].equals("encrypted") ? "required" : "off"), "macula.gossip.interfaces=127.0.0.1", "macula.gossip.port=" + port,
+				"macula.gossip.distribution.encryption=" + (args[2].equals("encrypted") ? "required" : "off"),
+				"macula.gossip.interfaces=127.0.0.1", "macula.gossip.port=" + port,
 				"macula.gossip.distribution.port=" + port, "macula.gossip.distribution.epmd-port=" + (port + 1));
 		GossipClusterService cluster = context.getBean(GossipClusterService.class);
 		NodeProgram.say("ready");

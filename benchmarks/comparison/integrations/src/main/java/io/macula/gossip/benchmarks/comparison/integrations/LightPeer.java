@@ -92,9 +92,9 @@ final class LightPeer implements DistributionListener, AutoCloseable {
 		LinkSettings links = new LinkSettings();
 		links.setEpmdPort(hubPort + 2);
 		links.setEmbeddedEpmd(number == 0);
-		this.node = new DistributionNode(
-				new DistributionSettings(this.name, COOKIES.cookies(), links, DistributionLimits.defaults(), HANDLERS, false, ListeningScope.everywhere(), null, mode.equals("encrypted") ? ENCRYPTION : LinkEncryption.NONE),
-				this);
+		this.node = new DistributionNode(new DistributionSettings(this.name, COOKIES.cookies(), links,
+				DistributionLimits.defaults(), HANDLERS, false, ListeningScope.everywhere(), null,
+				mode.equals("encrypted") ? ENCRYPTION : LinkEncryption.NONE), this);
 		this.node.register(ReservedNames.METADATA, (message) -> null);
 		this.node.register(Channel.EVENTS.process(), (message) -> RECEIVED_ALL);
 		this.node.register(ReservedNames.PEERS, (message) -> {
@@ -139,12 +139,12 @@ final class LightPeer implements DistributionListener, AutoCloseable {
 				SocketAddress source = this.socket.receive(buffer.clear());
 				Decoded decoded = decoder.decode(buffer.array(), buffer.position());
 				if (decoded instanceof Decoded.Challenge challenge) {
-					this.socket.send(
-							ByteBuffer.wrap(CHALLENGES.response(challenge, this.node.port(), this.node.incarnation(), this.node.encrypts())),
-							source);
+					this.socket.send(ByteBuffer.wrap(CHALLENGES.response(challenge, this.node.port(),
+							this.node.incarnation(), this.node.encrypts())), source);
 				}
 				else if (decoded instanceof Decoded.Response response) {
-					this.node.connect(HUB, Destination.at(InetAddress.getLoopbackAddress(), response.port(), 0).encrypting(response.encrypts()));
+					this.node.connect(HUB, Destination.at(InetAddress.getLoopbackAddress(), response.port(), 0)
+						.encrypting(response.encrypts()));
 				}
 			}
 		}
