@@ -18,4 +18,12 @@ public interface InlineMessageHandler extends GossipMessageHandler {
 	 */
 	@Nullable Object tryHandle(GossipMessage message);
 
+	/**
+	 * Note that a message for this handler exceeded a limit, and was not decoded.
+	 * @param sender the node that sent it
+	 * @param why the limit
+	 */
+	default void dropped(NodeName sender, String why) {
+	}
+
 }

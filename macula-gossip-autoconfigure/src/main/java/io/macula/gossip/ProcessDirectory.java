@@ -1,5 +1,7 @@
 package io.macula.gossip;
 
+import java.time.Duration;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,5 +24,11 @@ public interface ProcessDirectory {
 	 * @return whether it is
 	 */
 	boolean isBeamNode(NodeName node);
+
+	/**
+	 * Return how long a node can be silent before it is detected as down.
+	 * @return the time
+	 */
+	Duration failureDetectionTime();
 
 }

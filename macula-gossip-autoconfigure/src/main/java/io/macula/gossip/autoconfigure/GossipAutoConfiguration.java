@@ -94,6 +94,7 @@ public final class GossipAutoConfiguration {
 			.peers(properties.getPeers())
 			.peerSources(peerSources.orderedStream().toList())
 			.peerExchange(properties.isPeerExchange())
+			.erlangNodes(properties.getErlangNodes())
 			.advertisedHost(properties.getAdvertisedHost())
 			.advertisedPort(properties.getAdvertisedPort())
 			.maxNodes(properties.getMaxNodes())

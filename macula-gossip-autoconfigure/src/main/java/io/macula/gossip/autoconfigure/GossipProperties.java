@@ -103,6 +103,12 @@ public class GossipProperties {
 	private boolean peerExchange = true;
 
 	/**
+	 * Erlang or Elixir nodes to dial, as name@host, with the visible nodes that they
+	 * know. The host may be a DNS name whose addresses name the nodes.
+	 */
+	private List<String> erlangNodes = new ArrayList<>();
+
+	/**
 	 * Host at which other nodes reach this one, such as the address of a container's
 	 * host. Used in the default node name and in service discovery. If not set, the
 	 * address of the selected interface.
@@ -261,6 +267,14 @@ public class GossipProperties {
 
 	public void setPeers(List<String> peers) {
 		this.peers = peers;
+	}
+
+	public List<String> getErlangNodes() {
+		return this.erlangNodes;
+	}
+
+	public void setErlangNodes(List<String> erlangNodes) {
+		this.erlangNodes = erlangNodes;
 	}
 
 	public boolean isPeerExchange() {

@@ -23,6 +23,8 @@ record Envelope(Term message, @Nullable String event, Term payload) {
 
 	private static final String CHANNEL_BROADCAST = "Phoenix.Socket.Broadcast";
 
+	private static final String MODULE_PREFIX = "Elixir.";
+
 	/**
 	 * Roughly what a decoded value takes beside its content.
 	 */
@@ -32,16 +34,38 @@ record Envelope(Term message, @Nullable String event, Term payload) {
 		if (message instanceof TupleTerm pair && pair.size() == 2 && pair.get(0) instanceof AtomTerm tag) {
 			return new Envelope(message, tag.name(), pair.get(1));
 		}
-		if (message instanceof MapTerm map
-				&& AtomTerm.of("Elixir." + CHANNEL_BROADCAST).equals(map.get(ElixirValues.STRUCT))
-				&& ElixirValues.field(map, "event") instanceof BinaryTerm event) {
-			return new Envelope(message, event.utf8(), ElixirValues.field(map, "payload"));
+		if (message instanceof MapTerm map && Structs.moduleOf(map).equals(CHANNEL_BROADCAST)
+				&& Structs.field(map, "event") instanceof BinaryTerm event) {
+			return new Envelope(message, event.utf8(), Structs.field(map, "payload"));
 		}
 		return new Envelope(message, null, message);
 	}
 
+	/**
+	 * Open a message for a listener that names an event. That also recognizes
+	 * <code>{Sender, :event, payload}</code>.
+	 */
+	static Envelope openForEvent(Term message) {
+		if (message instanceof TupleTerm triple && triple.size() == 3 && isModule(triple.get(0))
+				&& triple.get(1) instanceof AtomTerm event) {
+			return new Envelope(message, event.name(), triple.get(2));
+		}
+		return open(message);
+	}
+
+	/**
+	 * Return whether the message has an event. A module as a tag names the sender.
+	 */
+	boolean hasEvent() {
+		return this.event != null && !this.event.startsWith(MODULE_PREFIX);
+	}
+
+	private static boolean isModule(Term term) {
+		return term instanceof AtomTerm atom && atom.name().startsWith(MODULE_PREFIX);
+	}
+
 	static Term forChannel(String topic, String event, Term payload) {
-		return ElixirValues.struct(CHANNEL_BROADCAST,
+		return Structs.of(CHANNEL_BROADCAST,
 				Map.<String, Object>of("topic", topic, "event", event, "payload", payload));
 	}
 

@@ -22,7 +22,8 @@ public interface ErlangRpc {
 	 * @param module an Elixir module such as {@code MyApp.Pricing}, or an Erlang module
 	 * such as {@code lists}
 	 * @param function the function's name
-	 * @param arguments the arguments, which may contain {@code null}
+	 * @param arguments the arguments, which may contain {@code null}, an
+	 * {@link ElixirStruct}, or a list of {@code Map.entry} as keyword options
 	 * @param type the result type
 	 * @param timeout the maximum time to wait
 	 * @return a future that fails with an {@link RpcException}
@@ -40,7 +41,8 @@ public interface ErlangRpc {
 	 * @param module an Elixir module such as {@code MyApp.Pricing}, or an Erlang module
 	 * such as {@code lists}
 	 * @param function the function's name
-	 * @param arguments the arguments, which may contain {@code null}
+	 * @param arguments the arguments, which may contain {@code null}, an
+	 * {@link ElixirStruct}, or a list of {@code Map.entry} as keyword options
 	 * @param type the result type
 	 * @param timeout the maximum time to wait
 	 * @return a future that fails with an {@link RpcException}
@@ -51,14 +53,15 @@ public interface ErlangRpc {
 
 	/**
 	 * Call a function that returns <code>{:ok, value}</code>, {@code :ok},
-	 * <code>{:error, reason}</code> or {@code :error}. The future has the value, or
-	 * {@code null} for {@code :ok}.
+	 * <code>{:error, reason}</code> (also with further elements) or {@code :error}. The
+	 * future has the value, or {@code null} for {@code :ok}.
 	 * @param <T> the result type
 	 * @param node a trusted Erlang or Elixir node
 	 * @param module an Elixir module such as {@code MyApp.Pricing}, or an Erlang module
 	 * such as {@code lists}
 	 * @param function the function's name
-	 * @param arguments the arguments, which may contain {@code null}
+	 * @param arguments the arguments, which may contain {@code null}, an
+	 * {@link ElixirStruct}, or a list of {@code Map.entry} as keyword options
 	 * @param type the result type
 	 * @param timeout the maximum time to wait
 	 * @return a future that fails with an {@link RpcException}
@@ -77,7 +80,8 @@ public interface ErlangRpc {
 	 * @param module an Elixir module such as {@code MyApp.Pricing}, or an Erlang module
 	 * such as {@code lists}
 	 * @param function the function's name
-	 * @param arguments the arguments, which may contain {@code null}
+	 * @param arguments the arguments, which may contain {@code null}, an
+	 * {@link ElixirStruct}, or a list of {@code Map.entry} as keyword options
 	 * @param type the result type
 	 * @param timeout the maximum time to wait
 	 * @return a future that fails with an {@link RpcException}

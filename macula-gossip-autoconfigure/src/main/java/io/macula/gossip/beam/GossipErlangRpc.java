@@ -2,7 +2,10 @@ package io.macula.gossip.beam;
 
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.CallException;
@@ -10,6 +13,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.Internal;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.beam.ElixirWriter.Use;
 import io.macula.gossip.beam.RpcException.Reason;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.etf.AtomTerm;
@@ -39,40 +43,85 @@ public final class GossipErlangRpc implements ErlangRpc {
 
 	private final GossipClusterService cluster;
 
-	private final ElixirValues values;
+	private final ElixirWriter writer;
+
+	private final ElixirReader reader;
 
 	public GossipErlangRpc(GossipClusterService cluster, @Nullable GossipMessageConverter converter) {
 		this.cluster = cluster;
-		this.values = new ElixirValues(converter);
+		this.writer = new ElixirWriter(converter);
+		this.reader = new ElixirReader(converter);
 	}
 
 	@Override
 	public <T> CompletableFuture<@Nullable T> call(NodeName node, String module, String function, List<?> arguments,
 			ParameterizedTypeReference<T> type, Duration timeout) {
 		Call call = call(node, module, function, arguments);
-		return send(call, timeout).<@Nullable T>thenApply((result) -> read(call, result, type.getType()));
+		return sendWithStructs(call, timeout).<@Nullable T>thenApply((result) -> read(call, result, type.getType()));
 	}
 
 	@Override
 	public <T> CompletableFuture<@Nullable T> callOk(NodeName node, String module, String function, List<?> arguments,
 			ParameterizedTypeReference<T> type, Duration timeout) {
 		Call call = call(node, module, function, arguments);
-		return send(call, timeout).<@Nullable T>thenApply(
+		return sendWithStructs(call, timeout).<@Nullable T>thenApply(
 				(result) -> result.equals(OK) ? null : read(call, unwrap(call, result), type.getType()));
 	}
 
 	private Call call(NodeName node, String module, String function, List<?> arguments) {
+		AtomTerm name = moduleName(module);
+		Use use = Character.isUpperCase(module.charAt(0)) ? Use.ELIXIR_CALL : Use.ERLANG_CALL;
+		List<Term> terms = new ArrayList<>();
+		Map<Integer, AtomTerm> structs = new LinkedHashMap<>();
+		for (Object argument : arguments) {
+			if (argument instanceof ElixirStruct struct) {
+				structs.put(terms.size(), moduleName(struct.module()));
+				terms.add(this.writer.fields(struct));
+			}
+			else {
+				terms.add(this.writer.write(argument, use));
+			}
+		}
+		return new Call(node, name, AtomTerm.of(function), ListTerm.of(terms), structs);
+	}
+
+	private static AtomTerm moduleName(String module) {
 		Assert.hasText(module, "'module' must not be empty");
-		boolean elixir = Character.isUpperCase(module.charAt(0));
-		String name = (elixir && !module.startsWith("Elixir.")) ? "Elixir." + module : module.replaceFirst("^:", "");
-		return new Call(node, AtomTerm.of(name), AtomTerm.of(function),
-				(ListTerm) this.values.write(arguments, elixir ? ElixirValues.NIL : AtomTerm.UNDEFINED));
+		boolean elixir = Character.isUpperCase(module.charAt(0)) && !module.startsWith("Elixir.");
+		return AtomTerm.of(elixir ? "Elixir." + module : module.replaceFirst("^:", ""));
+	}
+
+	/**
+	 * Only the other node knows a struct's defaults, so it builds the structs first.
+	 */
+	private CompletableFuture<Term> sendWithStructs(Call call, Duration timeout) {
+		if (call.structs().isEmpty()) {
+			return send(call, timeout);
+		}
+		long begin = System.nanoTime();
+		List<CompletableFuture<Term>> arguments = new ArrayList<>();
+		for (Term argument : call.arguments().elements()) {
+			AtomTerm module = call.structs().get(arguments.size());
+			arguments.add((module == null) ? CompletableFuture.completedFuture(argument)
+					: send(new Call(call.node(), AtomTerm.of("Elixir.Kernel"), AtomTerm.of("struct!"),
+							ListTerm.of(module, argument), Map.of()), timeout));
+		}
+		return CompletableFuture.allOf(arguments.toArray(CompletableFuture<?>[]::new)).thenCompose((built) -> {
+			Duration left = timeout.minusNanos(System.nanoTime() - begin);
+			return send(
+					new Call(call.node(), call.module(), call.function(),
+							ListTerm.of(arguments.stream().map(CompletableFuture::join).toList()), Map.of()),
+					(left.toMillis() > 0) ? left : Duration.ofMillis(1));
+		});
 	}
 
 	private CompletableFuture<Term> send(Call call, Duration timeout) {
 		if (this.cluster.getTrustedNodes().stream().noneMatch((node) -> node.name().equals(call.node()))) {
-			return CompletableFuture.failedFuture(call.failure(Reason.UNREACHABLE,
-					"the node is not connected, or not trusted because no secret or cookie is set", null, null));
+			return CompletableFuture
+				.failedFuture(call.failure(Reason.UNREACHABLE, this.cluster.getConnected().contains(call.node())
+						? "the node is not trusted, because no secret or cookie is set"
+						: "the node is not connected; if it does not announce itself, name it in macula.gossip.erlang-nodes",
+						null, null));
 		}
 		Term request = TupleTerm.of(AtomTerm.of("call"), AtomTerm.of("erpc"), AtomTerm.of("multicall"), ListTerm
 			.of(ListTerm.of(AtomTerm.of(call.node().value())), call.module(), call.function(), call.arguments()),
@@ -115,9 +164,10 @@ public final class GossipErlangRpc implements ErlangRpc {
 	}
 
 	private static Term unwrap(Call call, Term result) {
-		boolean pair = result instanceof TupleTerm tuple && tuple.size() == 2;
-		Term tag = pair ? ((TupleTerm) result).get(0) : result;
-		Term value = pair ? ((TupleTerm) result).get(1) : result;
+		List<Term> parts = (result instanceof TupleTerm tuple && tuple.size() >= 2) ? tuple.elements()
+				: List.of(result, result);
+		Term tag = parts.get(0);
+		Term value = (parts.size() == 2) ? parts.get(1) : new TupleTerm(parts.subList(1, parts.size()));
 		if (tag.equals(ERROR)) {
 			throw call.failure(Reason.ERROR_RESULT, "it returned an error", value, null);
 		}
@@ -130,14 +180,25 @@ public final class GossipErlangRpc implements ErlangRpc {
 	@SuppressWarnings("unchecked")
 	private <T> @Nullable T read(Call call, Term result, Type type) {
 		try {
-			return (T) this.values.read(result, type);
+			return (T) this.reader.read(result, type);
 		}
 		catch (RuntimeException | StackOverflowError ex) {
 			throw call.failure(Reason.UNREADABLE_RESULT, "its result is not a " + type.getTypeName(), result, ex);
 		}
 	}
 
-	private record Call(NodeName node, AtomTerm module, AtomTerm function, ListTerm arguments) {
+	/**
+	 * One call of a function.
+	 *
+	 * @param node the node
+	 * @param module the function's module
+	 * @param function the function's name
+	 * @param arguments its arguments
+	 * @param structs the modules of the arguments that are still only a struct's fields,
+	 * by position
+	 */
+	private record Call(NodeName node, AtomTerm module, AtomTerm function, ListTerm arguments,
+			Map<Integer, AtomTerm> structs) {
 
 		/**
 		 * Otherwise the function exists, and called one that does not.

@@ -2,10 +2,7 @@ package io.macula.gossip.beam;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -19,12 +16,12 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.WarningSource;
+import io.macula.gossip.beam.ElixirWriter.Use;
 import io.macula.gossip.broadcast.SenderTrust;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
-import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +33,6 @@ import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.ResolvableType;
 import org.springframework.scheduling.support.TaskUtils;
-import org.springframework.util.Assert;
 
 /**
  * Takes part in a Phoenix.PubSub with the default adapter, as one more node. Thread-safe.
@@ -55,13 +51,17 @@ public final class GossipPhoenixPubSub
 
 	private final PubSubName name;
 
-	private final ElixirValues values;
+	private final ElixirWriter writer;
+
+	private final ElixirReader reader;
 
 	private final Statistics statistics = new Statistics();
 
 	private final Subscriptions subscriptions;
 
 	private final PgScope scope;
+
+	private final PubSubWarnings warnings;
 
 	private final OwnedThreads threads = new OwnedThreads();
 
@@ -70,23 +70,20 @@ public final class GossipPhoenixPubSub
 	private volatile Consumer<PhoenixMessage<Object>> recorder = (message) -> {
 	};
 
-	/**
-	 * Used by the timer's thread.
-	 */
-	private List<String> previousWarnings = List.of();
-
 	public GossipPhoenixPubSub(GossipClusterService cluster, String name, int poolSize,
 			@Nullable GossipMessageConverter converter) {
 		SenderTrust trust = new SenderTrust(cluster);
 		this.cluster = cluster;
 		this.name = new PubSubName(name, poolSize);
-		this.values = new ElixirValues(converter);
+		this.writer = new ElixirWriter(converter);
+		this.reader = new ElixirReader(converter);
 		this.subscriptions = new Subscriptions(trust, this.statistics);
-		this.scope = new PgScope(cluster, trust, this.name.groups());
+		this.scope = new PgScope(cluster, trust, this::joinedGroups);
+		this.warnings = new PubSubWarnings(cluster, this.name, this.scope);
 	}
 
 	public void subscribe(String topic, String event, ResolvableType parameter, Consumer<@Nullable Object> listener) {
-		this.subscriptions.add(new Subscription(topic, event, parameter, listener, this.values, this.statistics));
+		this.subscriptions.add(new Subscription(topic, event, parameter, listener, this.reader, this.statistics));
 	}
 
 	@Override
@@ -101,14 +98,21 @@ public final class GossipPhoenixPubSub
 
 	@Override
 	public List<NodeName> broadcastToChannel(String topic, String event, Object payload) {
-		Term map = message(null, payload);
-		Assert.isTrue(map instanceof MapTerm, "The payload for a Phoenix channel must be a record or a map");
-		return send(new PhoenixMessage<>(topic, event, payload), Envelope.forChannel(topic, event, map),
+		Term pushed = (payload instanceof byte[] data) ? ChannelPayload.binary(topic, event, data)
+				: ChannelPayload.json(this.writer.write(payload, Use.CHANNEL));
+		return send(new PhoenixMessage<>(topic, event, payload), Envelope.forChannel(topic, event, pushed),
 				CHANNEL_DISPATCHER);
 	}
 
+	/**
+	 * Phoenix sends every broadcast to each member of a group.
+	 */
+	private List<String> joinedGroups() {
+		return this.subscriptions.isEmpty() ? List.of() : this.name.groups();
+	}
+
 	private Term message(@Nullable String tag, @Nullable Object payload) {
-		Term term = this.values.write(payload, ElixirValues.NIL);
+		Term term = this.writer.write(payload, Use.BROADCAST);
 		return (tag != null) ? TupleTerm.of(AtomTerm.of(tag), term) : term;
 	}
 
@@ -142,22 +146,9 @@ public final class GossipPhoenixPubSub
 		return List.copyOf(queued);
 	}
 
-	/**
-	 * Explain where the settings differ from what the BEAM nodes run.
-	 * @return one sentence or two for each difference
-	 */
-	public List<String> warnings() {
-		Map<NodeName, Set<String>> remote = new LinkedHashMap<>();
-		this.scope.otherNodes()
-			.stream()
-			.filter(this.scope::isBeamNode)
-			.forEach((node) -> remote.put(node, this.scope.groupsOf(node)));
-		return this.name.compare(remote);
-	}
-
 	@Override
 	public List<String> warnings(GossipClusterService cluster) {
-		return (cluster == this.cluster) ? warnings() : List.of();
+		return (cluster == this.cluster) ? this.warnings.list() : List.of();
 	}
 
 	public Statistics statistics() {
@@ -227,17 +218,9 @@ public final class GossipPhoenixPubSub
 		this.timer = timer;
 	}
 
-	/**
-	 * A node that is starting joins its groups one by one, so a difference is logged only
-	 * when it has lasted for a round.
-	 */
 	private void round() {
-		List<String> warnings = warnings();
-		warnings.stream()
-			.filter(this.previousWarnings::contains)
-			.forEach((warning) -> this.statistics.warn("settings", warning, warning));
-		this.previousWarnings = warnings;
 		this.scope.round();
+		this.warnings.round();
 	}
 
 	@Override
@@ -249,6 +232,7 @@ public final class GossipPhoenixPubSub
 		this.timer = null;
 		this.threads.shutDown(timer);
 		this.cluster.getMessenger().unregister(PgScope.NAME);
+		this.scope.leave();
 		this.name.groups().forEach(this.cluster.getMessenger()::unregister);
 		try {
 			this.subscriptions.awaitIdle(STOP_TIMEOUT);

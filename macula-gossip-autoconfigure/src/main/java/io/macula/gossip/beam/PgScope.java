@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessage;
@@ -41,14 +42,17 @@ final class PgScope implements GossipMessageHandler {
 
 	private final SenderTrust trust;
 
-	private final List<String> ownGroups;
+	private final Supplier<List<String>> ownGroups;
+
+	private final DisconnectTimers timers;
 
 	private final Map<NodeName, Set<String>> groups = new ConcurrentHashMap<>();
 
-	PgScope(GossipClusterService cluster, SenderTrust trust, List<String> ownGroups) {
+	PgScope(GossipClusterService cluster, SenderTrust trust, Supplier<List<String>> ownGroups) {
 		this.cluster = cluster;
 		this.trust = trust;
 		this.ownGroups = ownGroups;
+		this.timers = new DisconnectTimers(cluster);
 	}
 
 	/**
@@ -57,7 +61,31 @@ final class PgScope implements GossipMessageHandler {
 	void round() {
 		List<NodeName> nodes = otherNodes();
 		this.groups.keySet().removeIf((node) -> !nodes.contains(node) && this.cluster.getNode(node).isEmpty());
-		nodes.stream().filter(this::isBeamNode).forEach(this::discover);
+		beamNodes().forEach(this::discover);
+		this.groups.keySet().forEach(this::renewTimer);
+	}
+
+	/**
+	 * Only a member of a group can block the senders. The scope has no pid after it has
+	 * left.
+	 */
+	private synchronized void renewTimer(NodeName node) {
+		if (isBeamNode(node) && !this.ownGroups.get().isEmpty() && pid(NAME) != null) {
+			this.timers.renew(node);
+		}
+	}
+
+	/**
+	 * Keep the links when the rounds end. Called after this handler is unregistered.
+	 */
+	synchronized void leave() {
+		if (!this.ownGroups.get().isEmpty()) {
+			beamNodes().forEach(this.timers::cancel);
+		}
+	}
+
+	List<NodeName> beamNodes() {
+		return otherNodes().stream().filter(this::isBeamNode).toList();
 	}
 
 	List<NodeName> otherNodes() {
@@ -87,7 +115,7 @@ final class PgScope implements GossipMessageHandler {
 		return this.groups.getOrDefault(node, Set.of());
 	}
 
-	boolean isBeamNode(NodeName node) {
+	private boolean isBeamNode(NodeName node) {
 		return this.cluster.getMessenger() instanceof ProcessDirectory directory && directory.isBeamNode(node);
 	}
 
@@ -98,6 +126,7 @@ final class PgScope implements GossipMessageHandler {
 			return null;
 		}
 		if (tuple.get(0).equals(DISCOVER)) {
+			renewTimer(node);
 			sync(node);
 			if (!this.groups.containsKey(node)) {
 				discover(node);
@@ -116,7 +145,7 @@ final class PgScope implements GossipMessageHandler {
 	private void sync(NodeName node) {
 		Term scope = pid(NAME);
 		List<Term> joined = new ArrayList<>();
-		for (String group : this.ownGroups) {
+		for (String group : this.ownGroups.get()) {
 			Term member = pid(group);
 			if (member != null) {
 				joined.add(TupleTerm.of(AtomTerm.of(group), ListTerm.of(member)));

@@ -29,8 +29,9 @@ public @interface PhoenixListener {
 	String value();
 
 	/**
-	 * The tag of the tuples, or the event of the channel broadcasts, to receive. By
-	 * default, every message of the topic is received.
+	 * The event in <code>{:event, payload}</code> or
+	 * <code>{Module, :event, payload}</code>, or the event of the channel broadcasts, to
+	 * receive. By default, every message of the topic is received.
 	 * @return the tag or event
 	 */
 	String event() default "";

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Broadcasts to the subscribers of Phoenix.PubSub, and to the {@link PhoenixListener
- * listeners} of other JVM nodes. As in Phoenix, delivery is not confirmed. A record
- * becomes a map with atom keys in snake case. Thread-safe; no method blocks.
+ * listeners} of other JVM nodes. As in Phoenix, delivery is not confirmed. A record or
+ * other object becomes a map with atom keys in snake case. Thread-safe; no method blocks.
  */
 public interface PhoenixPubSub {
 
@@ -35,9 +35,11 @@ public interface PhoenixPubSub {
 	 * Push to the clients of a channel, as {@code Endpoint.broadcast} does.
 	 * @param topic the channel's topic
 	 * @param event the event
-	 * @param payload a record or map
+	 * @param payload a record, another object or a map, or a {@code byte[]} for a binary
+	 * push
 	 * @return the nodes for which it was queued
-	 * @throws IllegalArgumentException if the payload cannot be converted or is too large
+	 * @throws IllegalArgumentException if Phoenix could not encode the payload as JSON,
+	 * or it is too large
 	 */
 	List<NodeName> broadcastToChannel(String topic, String event, Object payload);
 

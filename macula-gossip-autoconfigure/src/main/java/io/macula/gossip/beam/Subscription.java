@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.macula.gossip.broadcast.Statistics;
@@ -37,7 +38,7 @@ final class Subscription {
 
 	private final Consumer<@Nullable Object> listener;
 
-	private final ElixirValues values;
+	private final ElixirReader values;
 
 	private final Statistics statistics;
 
@@ -49,10 +50,12 @@ final class Subscription {
 
 	private final LogThrottle failures = new LogThrottle(10, Duration.ofSeconds(1), System.nanoTime());
 
+	private final AtomicBoolean explained = new AtomicBoolean();
+
 	private long bytes;
 
 	Subscription(String pattern, String event, ResolvableType parameter, Consumer<@Nullable Object> listener,
-			ElixirValues values, Statistics statistics) {
+			ElixirReader values, Statistics statistics) {
 		this.pattern = pattern;
 		this.event = event;
 		this.parameter = parameter;
@@ -70,11 +73,14 @@ final class Subscription {
 	/**
 	 * Queue a message unless it has another event. Does not block.
 	 */
-	void offer(String topic, Envelope envelope) {
+	void offer(String topic, Term message) {
+		Envelope envelope = this.event.isEmpty() ? Envelope.open(message) : Envelope.openForEvent(message);
 		if (!this.event.isEmpty() && !this.event.equals(envelope.event())) {
+			explainUnlessAnotherEvent(envelope);
 			return;
 		}
-		long size = topic.length() + envelope.size();
+		// One large message must leave room for those that follow it
+		long size = Math.min(topic.length() + envelope.size(), MAX_BYTES / 2);
 		if (!reserve(size)) {
 			this.statistics.discarded(Statistics.Result.MISSED, this.pattern,
 					"Dropping Phoenix broadcasts on '%s', because the listener's queue is full. The meter macula.gossip.broadcasts counts them. Move slow work out of the listener."
@@ -92,8 +98,16 @@ final class Subscription {
 		});
 	}
 
+	private void explainUnlessAnotherEvent(Envelope envelope) {
+		if (!envelope.hasEvent() && this.explained.compareAndSet(false, true)) {
+			logger.warn(
+					"The @PhoenixListener for the event '%s' on '%s' skips messages without an event, such as %s. It receives {:event, payload}, {Module, :event, payload} and channel broadcasts. For other messages, remove the event and declare a Term."
+						.formatted(this.event, this.pattern, Statistics.quote(envelope.message().toString(100))));
+		}
+	}
+
 	private synchronized boolean reserve(long size) {
-		boolean room = this.bytes == 0 || this.bytes + size <= MAX_BYTES;
+		boolean room = this.bytes + size <= MAX_BYTES;
 		this.bytes += room ? size : 0;
 		return room;
 	}

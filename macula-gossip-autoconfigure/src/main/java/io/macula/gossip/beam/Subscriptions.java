@@ -6,6 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.InlineMessageHandler;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.SenderTrust;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.etf.AtomTerm;
@@ -35,6 +36,17 @@ final class Subscriptions implements InlineMessageHandler {
 
 	void add(Subscription subscription) {
 		this.all.add(subscription);
+	}
+
+	boolean isEmpty() {
+		return this.all.isEmpty();
+	}
+
+	@Override
+	public void dropped(NodeName sender, String why) {
+		this.statistics.discarded(Statistics.Result.MISSED, sender.value(),
+				"Dropping a Phoenix broadcast from %s: %s. The meter macula.gossip.broadcasts counts them. Broadcast less at once, or raise the heap size or macula.gossip.distribution.max-message-size."
+					.formatted(sender, why));
 	}
 
 	@Override
@@ -72,7 +84,7 @@ final class Subscriptions implements InlineMessageHandler {
 	void dispatch(String topic, Term message) {
 		for (Subscription subscription : this.all) {
 			if (subscription.matches(topic)) {
-				subscription.offer(topic, Envelope.open(message));
+				subscription.offer(topic, message);
 			}
 		}
 	}

@@ -18,9 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param cookie the only cookie to authenticate with, or {@code null} to try each
  * outgoing cookie
  * @param encrypts whether the node has proven that it encrypts links
+ * @param guessed whether the node at the address may have another name, under which it
+ * may be linked already
  */
 public record Destination(InetAddress address, boolean exact, int port, long incarnation, boolean known,
-		@Nullable Cookie cookie, boolean encrypts) {
+		@Nullable Cookie cookie, boolean encrypts, boolean guessed) {
 
 	/**
 	 * Return the destination of a node whose host name is to be resolved.
@@ -28,7 +30,7 @@ public record Destination(InetAddress address, boolean exact, int port, long inc
 	 * @return the destination
 	 */
 	public static Destination announcedFrom(InetAddress address) {
-		return new Destination(address, false, 0, 0, false, null, false);
+		return new Destination(address, false, 0, 0, false, null, false, false);
 	}
 
 	/**
@@ -38,7 +40,7 @@ public record Destination(InetAddress address, boolean exact, int port, long inc
 	 * @return the destination
 	 */
 	public static Destination at(InetAddress address) {
-		return new Destination(address, true, 0, 0, false, null, false);
+		return new Destination(address, true, 0, 0, false, null, false, false);
 	}
 
 	/**
@@ -49,7 +51,7 @@ public record Destination(InetAddress address, boolean exact, int port, long inc
 	 * @return the destination
 	 */
 	public static Destination at(InetAddress address, int port, long incarnation) {
-		return new Destination(address, true, port, incarnation, false, null, false);
+		return new Destination(address, true, port, incarnation, false, null, false, false);
 	}
 
 	/**
@@ -58,8 +60,8 @@ public record Destination(InetAddress address, boolean exact, int port, long inc
 	 * @return the destination
 	 */
 	public Destination known(boolean known) {
-		return new Destination(this.address, this.exact, this.port, this.incarnation, known, this.cookie,
-				this.encrypts);
+		return new Destination(this.address, this.exact, this.port, this.incarnation, known, this.cookie, this.encrypts,
+				this.guessed);
 	}
 
 	/**
@@ -68,8 +70,8 @@ public record Destination(InetAddress address, boolean exact, int port, long inc
 	 * @return the destination
 	 */
 	public Destination withCookie(Cookie cookie) {
-		return new Destination(this.address, this.exact, this.port, this.incarnation, this.known, cookie,
-				this.encrypts);
+		return new Destination(this.address, this.exact, this.port, this.incarnation, this.known, cookie, this.encrypts,
+				this.guessed);
 	}
 
 	/**
@@ -78,8 +80,18 @@ public record Destination(InetAddress address, boolean exact, int port, long inc
 	 * @return the destination
 	 */
 	public Destination encrypting(boolean encrypts) {
+		return new Destination(this.address, this.exact, this.port, this.incarnation, this.known, this.cookie, encrypts,
+				this.guessed);
+	}
+
+	/**
+	 * Return a copy that records whether the node's name is a guess.
+	 * @param guessed whether it is
+	 * @return the destination
+	 */
+	public Destination guessed(boolean guessed) {
 		return new Destination(this.address, this.exact, this.port, this.incarnation, this.known, this.cookie,
-				encrypts);
+				this.encrypts, guessed);
 	}
 
 }

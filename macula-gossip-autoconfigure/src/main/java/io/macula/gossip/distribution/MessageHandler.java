@@ -1,5 +1,6 @@
 package io.macula.gossip.distribution;
 
+import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,15 @@ public interface MessageHandler {
 	 */
 	default @Nullable Term tryHandle(Message message) {
 		return null;
+	}
+
+	/**
+	 * Note that a message for this handler was dropped before it was decoded. Called on
+	 * the link's reader thread.
+	 * @param sender the node that sent it
+	 * @param why the reason
+	 */
+	default void dropped(NodeName sender, String why) {
 	}
 
 	/**

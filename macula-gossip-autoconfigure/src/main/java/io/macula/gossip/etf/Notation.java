@@ -15,6 +15,8 @@ final class Notation {
 	// Decimal digits of an integer take time that grows faster than its length
 	private static final int LONGEST_DECIMAL = 4096;
 
+	private static final int MAX_CHARACTER_BYTES = 4;
+
 	private final StringBuilder text = new StringBuilder();
 
 	private final int limit;
@@ -70,7 +72,8 @@ final class Notation {
 	}
 
 	private void addList(ListTerm list) {
-		String characters = (list.elements().size() <= this.limit) ? QuotedText.ofCharacters(list) : null;
+		String characters = QuotedText.ofCharacters(
+				(list.elements().size() <= this.limit) ? list : ListTerm.of(list.elements().subList(0, this.limit)));
 		if (characters != null) {
 			this.text.append(characters);
 			return;
@@ -112,7 +115,7 @@ final class Notation {
 			this.text.append(Double.toString(number.value()).toLowerCase(Locale.ROOT));
 		}
 		else if (term instanceof BinaryTerm binary) {
-			String quoted = (binary.length() <= this.limit) ? QuotedText.ofBinary(binary) : null;
+			String quoted = QuotedText.ofBinary(beginning(binary));
 			if (quoted != null) {
 				this.text.append("<<").append(quoted).append(">>");
 			}
@@ -126,6 +129,23 @@ final class Notation {
 		else {
 			addOpaque(term);
 		}
+	}
+
+	/**
+	 * Return more whole characters than fit, so that the text is seen to be cut.
+	 */
+	private BinaryTerm beginning(BinaryTerm binary) {
+		if (binary.length() <= MAX_CHARACTER_BYTES * (this.limit + 1L)) {
+			return binary;
+		}
+		ByteBuffer bytes = binary.asBuffer();
+		int end = MAX_CHARACTER_BYTES * (this.limit + 1);
+		for (int step = 1; step < MAX_CHARACTER_BYTES && (bytes.get(end) & 0xC0) == 0x80; step++) {
+			end--;
+		}
+		byte[] first = new byte[end];
+		bytes.get(first);
+		return BinaryTerm.wrap(first);
 	}
 
 	private void addInteger(IntegerTerm integer) {

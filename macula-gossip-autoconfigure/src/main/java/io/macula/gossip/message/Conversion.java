@@ -33,7 +33,7 @@ import org.springframework.util.NumberUtils;
  * has that type is returned unchanged. Conversions are lossless, except that a
  * {@code double} may lose precision. Text is never converted to bytes, nor bytes to text.
  */
-final class Conversion {
+public final class Conversion {
 
 	private static final ResolvableType OBJECT = ResolvableType.forClass(Object.class);
 
@@ -50,7 +50,7 @@ final class Conversion {
 
 	private final @Nullable GossipMessageConverter converter;
 
-	Conversion(@Nullable GossipMessageConverter converter) {
+	public Conversion(@Nullable GossipMessageConverter converter) {
 		this.converter = converter;
 	}
 
@@ -58,7 +58,7 @@ final class Conversion {
 	 * Return a self-contained type. A type variable, such as the element type of a list,
 	 * is resolved, and an unresolvable type becomes {@code Object}.
 	 */
-	static ResolvableType orObject(ResolvableType type) {
+	public static ResolvableType orObject(ResolvableType type) {
 		Class<?> raw = type.resolve();
 		if (raw == null) {
 			return OBJECT;
@@ -70,14 +70,14 @@ final class Conversion {
 				: ResolvableType.forClass(raw);
 	}
 
-	static ResolvableType elementType(ResolvableType type) {
+	public static ResolvableType elementType(ResolvableType type) {
 		return orObject(type.isArray() ? type.getComponentType() : type.asCollection().getGeneric());
 	}
 
 	/**
 	 * Convert a scalar value to the given type.
 	 */
-	@Nullable Object scalar(@Nullable Object value, ResolvableType type) {
+	public @Nullable Object scalar(@Nullable Object value, ResolvableType type) {
 		Class<?> raw = raw(type);
 		if (value == null) {
 			if (type.toClass().isPrimitive()) {
@@ -136,7 +136,7 @@ final class Conversion {
 	 * @param asTerm whether it was sent as a term, in which case it stays one if the
 	 * target type is {@code Object}
 	 */
-	@Nullable Object term(Term term, boolean asTerm, ResolvableType type) {
+	public @Nullable Object term(Term term, boolean asTerm, ResolvableType type) {
 		Class<?> raw = raw(type);
 		if ((asTerm || raw != Object.class) && raw.isInstance(term)) {
 			return term;
@@ -180,7 +180,7 @@ final class Conversion {
 	 * @param values the values, already converted to the element type
 	 * @param set whether it was sent as a set
 	 */
-	@Nullable Object collection(List<@Nullable Object> values, boolean set, ResolvableType type) {
+	public @Nullable Object collection(List<@Nullable Object> values, boolean set, ResolvableType type) {
 		Class<?> raw = raw(type);
 		if (raw.isArray()) {
 			return array(values, type);
@@ -221,7 +221,7 @@ final class Conversion {
 	 * Convert a map to the given type.
 	 * @param entries the entries, already converted to the key and value types
 	 */
-	@Nullable Object map(List<Map.Entry<@Nullable Object, @Nullable Object>> entries, ResolvableType type) {
+	public @Nullable Object map(List<Map.Entry<@Nullable Object, @Nullable Object>> entries, ResolvableType type) {
 		List<@Nullable Object> keys = new ArrayList<>(entries.size());
 		entries.forEach((entry) -> keys.add(entry.getKey()));
 		checkKeyLimit(keys);
@@ -294,7 +294,7 @@ final class Conversion {
 		return digits.bitLength() > MAX_BITS;
 	}
 
-	static Map.Entry<@Nullable Object, @Nullable Object> entry(@Nullable Object key, @Nullable Object value) {
+	public static Map.Entry<@Nullable Object, @Nullable Object> entry(@Nullable Object key, @Nullable Object value) {
 		return new AbstractMap.SimpleImmutableEntry<>(key, value);
 	}
 

@@ -55,6 +55,24 @@ public final class IpLiteral {
 		return text.contains(":") ? text.replaceFirst("%[\\w.-]+$", "") : text;
 	}
 
+	/**
+	 * Format an address as in RFC 5952, which is how Erlang does. A scope is left out.
+	 * @param address the address
+	 * @return the shortest text
+	 */
+	public static String format(InetAddress address) {
+		String text = withoutScope(address.getHostAddress());
+		String padded = ":" + text + ":";
+		for (int zeros = IPV6_GROUPS; zeros >= 2; zeros--) {
+			int start = padded.indexOf(":" + "0:".repeat(zeros));
+			if (start != -1) {
+				return text.substring(0, Math.max(start - 1, 0)) + "::"
+						+ text.substring(Math.min(start + 2 * zeros, text.length()));
+			}
+		}
+		return text;
+	}
+
 	private static byte[] ipv4(String text) {
 		byte[] bytes = new byte[4];
 		int part = 0;

@@ -231,6 +231,18 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
+	 * Set Erlang or Elixir nodes to dial although they do not announce themselves. The
+	 * visible nodes that they know are dialled too.
+	 * @param erlangNodes names such as {@code my_app@10.0.0.7}; the host may be a DNS
+	 * name whose addresses name the nodes
+	 * @return this builder
+	 */
+	public GossipClusterBuilder erlangNodes(List<String> erlangNodes) {
+		this.options.erlangNodes = List.copyOf(erlangNodes);
+		return this;
+	}
+
+	/**
 	 * Set the host at which other nodes reach this one. It becomes the host of the
 	 * default node name.
 	 * @param advertisedHost a host name or IP address, or {@code null} for the address of

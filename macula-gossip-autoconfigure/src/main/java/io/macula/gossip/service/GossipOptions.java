@@ -82,6 +82,8 @@ final class GossipOptions {
 
 	boolean peerExchange = true;
 
+	List<String> erlangNodes = List.of();
+
 	@Nullable String advertisedHost;
 
 	@Nullable Integer advertisedPort;
@@ -144,6 +146,7 @@ final class GossipOptions {
 				SettingChecks.group(group, this.port, this.ttl), this.ttl,
 				SettingChecks.interfaces(group, this.interfaces),
 				SettingChecks.peerSources(this.peers, this.port, this.peerSources), this.peerExchange,
+				SettingChecks.erlangNodes(this.erlangNodes, this.connectionMode),
 				AdvertisedAddress.of(this.advertisedHost, this.advertisedPort, name), this.protocol,
 				SettingChecks.format(this.protocol, secrets, 2 * this.maxNodes), !secrets.isEmpty(),
 				SettingChecks.membership(this.connectionMode, this.interval, this.failureDetection, this.protocol,

@@ -107,7 +107,8 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 		this.eventThread = settings.threads().pool("gossip-" + settings.cluster() + "-events", 1, Integer.MAX_VALUE);
 		this.dispatcher = new EventDispatcher(settings.transport().tracked(this.eventThread), MAX_QUEUED_DISCOVERIES,
 				settings.listeners(), settings.readinessListeners(), this.logger, this.warnings);
-		this.messenger = new Messenger(settings.cluster(), settings.codec(), settings.observer());
+		this.messenger = new Messenger(settings.cluster(), settings.codec(), settings.observer(),
+				settings.membership().limits().suspectAfter().plus(settings.membership().limits().probeTimeout()));
 		this.name = new LocalNodeName(settings);
 		this.local = new LocalState(settings);
 		this.reporting = new Reporting(this.counters, this.connectTimes, this.logger, this.warnings,

@@ -18,6 +18,7 @@ import io.macula.gossip.ConnectTo;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.ListenOn;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.testing.Loopback;
@@ -69,6 +70,7 @@ class PropertyBindingTests {
 		bind("node-name", "bound@127.0.0.1", setting("nodeName", "value"), "bound@127.0.0.1");
 		bind("interfaces", "127.0.0.1", setting("interfaces"), List.of("127.0.0.1"));
 		bind("peers", "127.0.0.9", PropertyBindingTests::awaitPeer, "127.0.0.9");
+		bind("erlang-nodes", "shop@127.0.0.9", setting("erlangNodes"), List.of(NodeName.of("shop@127.0.0.9")));
 		bind("peer-exchange", "false", setting("peerExchange"), false);
 		bind("advertised-host", "127.0.0.1", setting("advertised", "host"), "127.0.0.1");
 		bind("advertised-port", 31000, setting("advertised", "port"), 31000);

@@ -2,13 +2,10 @@ package io.macula.gossip.beam;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.testing.Beam;
-import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 
@@ -17,18 +14,12 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 /**
- * Applications in this JVM and an Elixir node, on the loopback interface. The system
- * property {@code gossip.test.phoenix} names a directory with the compiled modules of
- * Phoenix.PubSub; without it, a stand-in is used.
+ * Applications in this JVM and Elixir nodes, on the loopback interface.
  */
 final class ElixirCluster implements AutoCloseable {
 
 	static final NodeName ELIXIR = NodeName.of("shop@127.0.0.1");
-
-	private static final String SCRIPTS = "src/test/resources/io/macula/gossip/beam/";
 
 	private final int port = Loopback.freePort();
 
@@ -36,28 +27,37 @@ final class ElixirCluster implements AutoCloseable {
 
 	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
 
-	private ChildProcess elixir;
+	private final List<ElixirNode> nodes = new ArrayList<>();
+
+	private ElixirNode elixir;
 
 	ConfigurableApplicationContext start(String name, Class<?> source, String... properties) {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(source).web(WebApplicationType.NONE)
-			.properties("macula.gossip.auto-startup=true", "macula.gossip.node-name=" + name + "@127.0.0.1",
-					"macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0", "macula.gossip.port=" + this.port,
-					"macula.gossip.distribution.epmd-port=" + this.epmdPort, "macula.gossip.distribution.cookie=shared",
-					"macula.gossip.phoenix.pubsub=MyApp.PubSub", "management.endpoints.web.exposure.include=gossip")
+			.properties(properties(name))
 			.registerShutdownHook(false)
 			.run(Stream.of(properties).map((property) -> "--" + property).toArray(String[]::new));
 		this.applications.add(context);
 		return context;
 	}
 
+	String[] properties(String name) {
+		return new String[] { "macula.gossip.auto-startup=true", "macula.gossip.node-name=" + name + "@127.0.0.1",
+				"macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0", "macula.gossip.port=" + this.port,
+				"macula.gossip.distribution.epmd-port=" + this.epmdPort, "macula.gossip.distribution.cookie=shared",
+				"macula.gossip.phoenix.pubsub=MyApp.PubSub", "management.endpoints.web.exposure.include=gossip" };
+	}
+
+	/**
+	 * Start the node that the other methods use.
+	 */
 	void startElixir() throws InterruptedException {
-		List<String> command = new ArrayList<>(List.of("elixir", "--name", ELIXIR.value(), "--cookie", "shared",
-				"--erl", "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}"));
-		Optional.ofNullable(System.getProperty("gossip.test.phoenix"))
-			.ifPresent((ebin) -> command.addAll(List.of("-pa", ebin)));
-		command.addAll(List.of("-r", SCRIPTS + "pubsub.exs", SCRIPTS + "node.exs"));
-		this.elixir = new ChildProcess(Beam.command(this.epmdPort, command));
-		this.elixir.awaitLine((line) -> line.equals("=> up"));
+		this.elixir = startElixir(ELIXIR);
+	}
+
+	ElixirNode startElixir(NodeName name) throws InterruptedException {
+		ElixirNode node = new ElixirNode(name, this.epmdPort);
+		this.nodes.add(node);
+		return node;
 	}
 
 	void connect(ApplicationContext context) {
@@ -68,12 +68,11 @@ final class ElixirCluster implements AutoCloseable {
 	}
 
 	String eval(String code) throws InterruptedException {
-		this.elixir.writeLine(code);
-		return this.elixir.awaitLine((line) -> line.startsWith("=> ")).substring(3);
+		return this.elixir.eval(code);
 	}
 
 	void await(String code, String expected) {
-		Awaitility.await().untilAsserted(() -> assertThat(eval(code)).as(this.elixir::toString).isEqualTo(expected));
+		this.elixir.await(code, expected);
 	}
 
 	void killElixir() throws InterruptedException {
@@ -82,9 +81,7 @@ final class ElixirCluster implements AutoCloseable {
 
 	@Override
 	public void close() {
-		if (this.elixir != null) {
-			this.elixir.close();
-		}
+		this.nodes.forEach(ElixirNode::close);
 		this.applications.forEach(ConfigurableApplicationContext::close);
 	}
 

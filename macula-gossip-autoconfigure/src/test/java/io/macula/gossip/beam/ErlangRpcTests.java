@@ -3,8 +3,11 @@ package io.macula.gossip.beam;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
@@ -93,6 +96,36 @@ class ErlangRpcTests {
 		assertFails(rpc.call(NODE, "erlang", "node", List.of(), Long.class, TIMEOUT), Reason.UNREADABLE_RESULT, "Long");
 		assertFails(rpc.call(NodeName.of("x@127.0.0.1"), "erlang", "node", List.of(), Term.class, TIMEOUT),
 				Reason.UNREACHABLE, "not connected");
+	}
+
+	@Test
+	void whenAnErrorHasSeveralElementsShouldCarryThemAsReadableText() {
+		Term error = TupleTerm.of(AtomTerm.of("error"), AtomTerm.of("charge"), Term.of("déclinée ".repeat(500)),
+				Term.of(Map.of()));
+		assertFails(rpc.callOk(NODE, "Function", "identity", List.of(error), Order.class, TIMEOUT), Reason.ERROR_RESULT,
+				"{charge,<<\"déclinée déclinée");
+	}
+
+	@Test
+	void whenArgumentsAreOptionsOrAStructShouldPassThemAsElixirDoes() {
+		assertThat(rpc
+			.call(NODE, "String", "split", List.of("a,b,c", ",", List.of(Map.entry("parts", 2))), Object.class, TIMEOUT)
+			.join()).isEqualTo(List.of("a", "b,c"));
+		assertThat(inspect(new ElixirStruct("MyApp.Order", new Order(1, null))).join())
+			.isEqualTo("%MyApp.Order{id: 1, unit_price: nil, placed_at: nil, note: nil}");
+		assertFails(inspect(new ElixirStruct("MyApp.Order", Map.of("typo", 1))), Reason.EXCEPTION, "typo");
+	}
+
+	@Test
+	void whenTheResultHasManyRowsShouldReadThem() {
+		Map<String, Object> row = new HashMap<>(Map.of("id", 1));
+		IntStream.range(0, 15).forEach((field) -> row.put("field_" + field, field));
+		assertThat(rpc.call(NODE, "List", "duplicate", List.of(row, 10_000), Order[].class, TIMEOUT).join())
+			.hasSize(10_000);
+	}
+
+	private static CompletableFuture<String> inspect(Object argument) {
+		return rpc.call(NODE, "Kernel", "inspect", List.of(argument), String.class, TIMEOUT);
 	}
 
 	@Test

@@ -162,7 +162,7 @@ class PhoenixPubSubTests {
 		this.cluster.eval("Phoenix.PubSub.broadcast(MyApp.PubSub, \"%s\", %s)".formatted(topic, message));
 	}
 
-	private static List<String> warnings(ApplicationContext context) {
+	static List<String> warnings(ApplicationContext context) {
 		return context.getBean(GossipEndpoint.class).cluster("default").warnings();
 	}
 

@@ -12,6 +12,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 class IpLiteralTests {
 
 	@ParameterizedTest
+	@ValueSource(strings = { "10.0.0.1", "::1", "::", "1::", "fdaa:0:1::2", "1::2:0:0:3:4", "1:0:0:2::3",
+			"1:2:3:4:5:6:0:8" })
+	void whenFormattingShouldUseTheShortestForm(String text) {
+		assertThat(IpLiteral.format(IpLiteral.parse(text))).isEqualTo(text);
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "230.1.1.251", "0.0.0.0", "255.255.255.255", "10.0.0.1" })
 	void addressesOfFourPartsAreRead(String text) {
 		assertThat(IpLiteral.parse(text)).extracting(InetAddress::getHostAddress).isEqualTo(text);

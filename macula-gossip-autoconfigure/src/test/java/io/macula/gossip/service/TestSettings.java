@@ -54,8 +54,8 @@ public final class TestSettings {
 	static GossipSettings of(String group, @Nullable NodeName nodeName, List<GossipPeerSource> peers,
 			Transport transport) {
 		return new GossipSettings("test", true, nodeName, "orders", null,
-				new InetSocketAddress(IpLiteral.parse(group), PORT), 1, List.of(), peers, true, AdvertisedAddress.NONE,
-				Protocol.MACULA, new MaculaFormat(List.of(), 10), false,
+				new InetSocketAddress(IpLiteral.parse(group), PORT), 1, List.of(), peers, true, List.of(),
+				AdvertisedAddress.NONE, Protocol.MACULA, new MaculaFormat(List.of(), 10), false,
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 10),
 				new LinkSettings(), null, LinkEncryption.NONE, transport, new MessageCodec(null), MessageObserver.NONE,
 				Map::of, Map::of, UnaryOperator.identity(), true, false, new ThreadPoolTaskScheduler(),

@@ -85,6 +85,18 @@ final class FieldNames {
 		return (value != null) ? this.accepted.getOrDefault(value.getClass(), Set.of()) : Set.of();
 	}
 
+	/**
+	 * Check that a value was read from at least one of the given fields, if there are
+	 * any.
+	 */
+	@Nullable Object checked(@Nullable Object value, Collection<?> fields) {
+		Set<String> accepted = of(value);
+		if (!accepted.isEmpty() && !fields.isEmpty() && fields.stream().noneMatch(accepted::contains)) {
+			throw noneMatches(value);
+		}
+		return value;
+	}
+
 	static IllegalArgumentException noneMatches(@Nullable Object value) {
 		return new IllegalArgumentException(
 				"None of the JSON's fields belongs to %s. Use the same field names on both nodes."

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.message.TreeConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;
@@ -21,7 +22,7 @@ import org.springframework.util.function.SingletonSupplier;
  * The Jackson 2 counterpart of {@code JacksonMessageConverter}, with the same rules:
  * default typing is off, and fractions are not truncated to integers.
  */
-public class Jackson2MessageConverter implements GossipMessageConverter {
+public class Jackson2MessageConverter implements GossipMessageConverter, TreeConverter {
 
 	private final Supplier<Jackson2NamingModule> naming = SingletonSupplier.of(Jackson2NamingModule::new);
 
@@ -33,6 +34,10 @@ public class Jackson2MessageConverter implements GossipMessageConverter {
 	 */
 	private final Supplier<ObjectMapper> valueMapper;
 
+	private final Supplier<Jackson2TreeWriter> treeWriter;
+
+	private final Supplier<Jackson2TreeReader> treeReader;
+
 	/**
 	 * Create a converter.
 	 * @param applicationMapper the application's mapper, which is copied; ignored unless
@@ -42,6 +47,8 @@ public class Jackson2MessageConverter implements GossipMessageConverter {
 		// An application that sends no JSON need not build them
 		this.mapper = SingletonSupplier.of(() -> createMapper(applicationMapper));
 		this.valueMapper = SingletonSupplier.of(this::createValueMapper);
+		this.treeWriter = SingletonSupplier.of(() -> new Jackson2TreeWriter(new MapperCopy(this.mapper.get())));
+		this.treeReader = SingletonSupplier.of(() -> new Jackson2TreeReader(new MapperCopy(this.mapper.get())));
 	}
 
 	private ObjectMapper createMapper(@Nullable ObjectMapper applicationMapper) {
@@ -108,6 +115,28 @@ public class Jackson2MessageConverter implements GossipMessageConverter {
 	@Override
 	public @Nullable Object convert(Object value, Type type) {
 		return read(this.valueMapper.get(), write(value), type);
+	}
+
+	@Override
+	public @Nullable Object toTree(Object value) {
+		try {
+			return this.treeWriter.get().write(value);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex.getMessage(), ex);
+		}
+	}
+
+	@Override
+	public @Nullable Object fromTree(Object tree, Type type) {
+		try {
+			return this.naming.get()
+				.names()
+				.checked(this.treeReader.get().read(tree, type), TreeCoercions.fieldNames(tree));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex.getMessage(), ex);
+		}
 	}
 
 	private @Nullable Object read(ObjectMapper mapper, byte[] json, Type type) {

@@ -67,6 +67,10 @@ public final class Jackson2NamingModule extends SimpleModule {
 		throw FieldNames.noneMatches(value);
 	}
 
+	FieldNames names() {
+		return this.names;
+	}
+
 	private static final class Aliases extends NopAnnotationIntrospector {
 
 		@Override

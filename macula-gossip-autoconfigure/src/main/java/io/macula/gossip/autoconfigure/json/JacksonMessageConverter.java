@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.message.TreeConverter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
@@ -20,7 +21,7 @@ import org.springframework.util.function.SingletonSupplier;
  * Converts messages to and from JSON with Jackson 3. It uses the application's mapper
  * settings, but does not truncate fractions to integers.
  */
-public class JacksonMessageConverter implements GossipMessageConverter {
+public class JacksonMessageConverter implements GossipMessageConverter, TreeConverter {
 
 	private final Supplier<NamingModule> naming = SingletonSupplier.of(NamingModule::new);
 
@@ -33,6 +34,10 @@ public class JacksonMessageConverter implements GossipMessageConverter {
 	private final Supplier<JsonMapper> valueMapper;
 
 	private final Map<Type, ObjectReader> lenientReaders = new ConcurrentReferenceHashMap<>();
+
+	private final Supplier<TreeWriter> treeWriter;
+
+	private final Supplier<TreeReader> treeReader;
 
 	public JacksonMessageConverter(JsonMapper mapper) {
 		// An application that sends no JSON need not build them
@@ -48,6 +53,8 @@ public class JacksonMessageConverter implements GossipMessageConverter {
 			.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
 			.addModule(new SimpleModule("macula-gossip").setDeserializerModifier(new TextToBytesGuard()))
 			.build());
+		this.treeWriter = SingletonSupplier.of(() -> new TreeWriter(this.mapper.get()));
+		this.treeReader = SingletonSupplier.of(() -> new TreeReader(this.mapper.get()));
 	}
 
 	@Override
@@ -78,6 +85,18 @@ public class JacksonMessageConverter implements GossipMessageConverter {
 	@Override
 	public @Nullable Object convert(Object value, Type type) {
 		return read(this.valueMapper.get(), write(value), type);
+	}
+
+	@Override
+	public @Nullable Object toTree(Object value) {
+		return this.treeWriter.get().write(value);
+	}
+
+	@Override
+	public @Nullable Object fromTree(Object tree, Type type) {
+		return this.naming.get()
+			.names()
+			.checked(this.treeReader.get().read(tree, type), TreeCoercions.fieldNames(tree));
 	}
 
 	private @Nullable Object read(JsonMapper mapper, byte[] json, Type type) {

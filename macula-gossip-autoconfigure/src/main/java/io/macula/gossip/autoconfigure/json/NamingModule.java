@@ -69,6 +69,10 @@ public final class NamingModule extends SimpleModule {
 		throw FieldNames.noneMatches(value);
 	}
 
+	FieldNames names() {
+		return this.names;
+	}
+
 	private static final class Aliases extends NopAnnotationIntrospector {
 
 		@Override

@@ -113,7 +113,7 @@ public final class Link {
 		return this.peer;
 	}
 
-	Cookie cookie() {
+	public Cookie cookie() {
 		return this.cookie;
 	}
 

@@ -196,7 +196,10 @@ final class Connector {
 			ConnectingHandshake handshake = new ConnectingHandshake(connection.handshakeChannel(deadline),
 					self.encrypting(this.settings.encryption().isEnabled()), dial.peer(), this.challenges);
 			if (handshake.sendName() == HandshakeStatus.ALIVE) {
-				handshake.respondToAlive(this.table.link(dial.peer()) == null);
+				// Otherwise the node would close the link that it has under its real name
+				Destination destination = dial.destination();
+				handshake.respondToAlive(
+						this.table.link(dial.peer()) == null && (destination == null || !destination.guessed()));
 			}
 			Challenge challenge = handshake.readChallenge();
 			dial.check(challenge.node());

@@ -3,7 +3,6 @@ package io.macula.gossip.distribution.process;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
 
 import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.frame.ByteBudget;
@@ -19,9 +18,7 @@ import io.macula.gossip.distribution.link.LinkMemory;
 import io.macula.gossip.distribution.link.LinkReceiver;
 import io.macula.gossip.distribution.link.LinkTable;
 import io.macula.gossip.etf.AtomTerm;
-import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.MalformedTermException;
-import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.PidTerm;
 import io.macula.gossip.etf.ReferenceTerm;
 import io.macula.gossip.etf.Term;
@@ -79,18 +76,13 @@ public final class ControlMessageHandler implements LinkReceiver {
 	 */
 	private static final long UNDECODED_VALUE_BYTES = 32;
 
-	/**
-	 * Memory overhead of each decoded value while its message waits for the handler.
-	 */
-	private static final long VALUE_BYTES = 128;
-
 	private final LinkMemory memory;
 
 	private final LinkTable table;
 
 	private final TermDecoder controls;
 
-	private final TermDecoder messages;
+	private final PayloadDecoder messages;
 
 	private final RegisteredProcesses processes;
 
@@ -105,17 +97,12 @@ public final class ControlMessageHandler implements LinkReceiver {
 		int maxBytes = limits.frameBytes();
 		this.memory = LinkMemory.of(limits);
 		this.table = table;
-		this.controls = decoder(Math.min(maxBytes, CONTROL_BYTES));
-		this.messages = decoder(maxBytes);
+		this.controls = PayloadDecoder.decoder(TermLimits.DEFAULTS.elements(), Math.min(maxBytes, CONTROL_BYTES));
+		this.messages = new PayloadDecoder(maxBytes);
 		this.processes = processes;
 		this.calls = calls;
 		this.delivery = delivery;
 		this.drops = drops;
-	}
-
-	private static TermDecoder decoder(int maxBytes) {
-		return new TermDecoder(new TermLimits(TermLimits.DEFAULTS.depth(), TermLimits.DEFAULTS.elements(), maxBytes),
-				true);
 	}
 
 	@Override
@@ -153,7 +140,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 			ControlMessage message = ControlMessage.read(beginning, this.controls);
 			Term target = message.target();
 			if (target != null) {
-				notifyCaller(link, target, message, SYSTEM_LIMIT, why);
+				notifyDropped(link, target, message, SYSTEM_LIMIT, why);
 			}
 			else {
 				receiveSignal(link, message);
@@ -219,7 +206,8 @@ public final class ControlMessageHandler implements LinkReceiver {
 		}
 		Term message;
 		try {
-			message = control.message(this.messages);
+			boolean large = !link.cookie().isWellKnown() && (counted || target.equals(this.calls.self()));
+			message = large ? this.messages.decodeLarge(control, reservation) : this.messages.decode(control);
 		}
 		catch (MalformedTermException ex) {
 			// For example, a term type that is newer than this version
@@ -227,7 +215,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 			return;
 		}
 		if (counted) {
-			reservation.lower(bytes + VALUE_BYTES * values(message));
+			reservation.lower(bytes + PayloadDecoder.memoryOf(message));
 		}
 		if (target.equals(this.calls.self())) {
 			this.calls.deliver(message);
@@ -245,17 +233,22 @@ public final class ControlMessageHandler implements LinkReceiver {
 
 	private void drop(Link link, Term target, ControlMessage control, AtomTerm reason, String why) throws IOException {
 		this.drops.undecoded(link, why);
-		notifyCaller(link, target, control, reason, why);
+		notifyDropped(link, target, control, reason, why);
 	}
 
 	/**
-	 * Fail the local or remote call that a dropped message belongs to.
+	 * Report a dropped message to its handler, and fail the local or remote call that it
+	 * belongs to.
 	 */
-	private void notifyCaller(Link link, Term target, ControlMessage control, AtomTerm reason, String why)
+	private void notifyDropped(Link link, Term target, ControlMessage control, AtomTerm reason, String why)
 			throws IOException {
 		if (target.equals(this.calls.self())) {
 			this.calls.unreadable(control.beginning(2, 1, this.controls), why);
 			return;
+		}
+		Mailbox mailbox = this.processes.mailbox(target);
+		if (mailbox != null) {
+			mailbox.handler().dropped(link.name(), why);
 		}
 		List<Term> beginning = control.beginning(3, 2, this.controls);
 		GenCall call = beginning.isEmpty() ? null
@@ -265,28 +258,10 @@ public final class ControlMessageHandler implements LinkReceiver {
 		}
 	}
 
-	private static long values(Term term) {
-		long values = 1;
-		if (term instanceof MapTerm map) {
-			for (Map.Entry<Term, Term> entry : map.entries()) {
-				values += values(entry.getKey()) + values(entry.getValue());
-			}
-		}
-		else if (term instanceof TupleTerm || term instanceof ListTerm) {
-			List<Term> elements = (term instanceof TupleTerm tuple) ? tuple.elements() : ((ListTerm) term).elements();
-			for (Term element : elements) {
-				values += values(element);
-			}
-			Term tail = (term instanceof ListTerm list) ? list.tail() : null;
-			values += (tail != null) ? values(tail) : 0;
-		}
-		return values;
-	}
-
 	// The exit must be handled even if its reason cannot be decoded
 	private Term reason(ControlMessage message) throws IOException {
 		try {
-			return message.message(this.messages);
+			return this.messages.decode(message);
 		}
 		catch (MalformedTermException ex) {
 			return UNREADABLE_REASON;

@@ -132,6 +132,16 @@ public final class SettingChecks {
 		return List.copyOf(sources);
 	}
 
+	public static List<NodeName> erlangNodes(List<String> names, ConnectionMode mode) {
+		require(names.isEmpty() || mode == ConnectionMode.DISTRIBUTION, "erlang-nodes",
+				"It needs links between the nodes, and heartbeat mode has none.",
+				"Remove it, or set macula.gossip.connection-mode=distribution.");
+		names.forEach((name) -> require(NodeName.isValid(name), "erlang-nodes",
+				"'%s' is not a node name.".formatted(name),
+				"Use name@host, as Node.self() shows it, or a DNS name for the host, as in my_app@my-app.internal."));
+		return names.stream().map(NodeName::of).toList();
+	}
+
 	public static @Nullable NodeName nodeName(@Nullable String nodeName) {
 		if (nodeName == null) {
 			return null;

@@ -37,6 +37,8 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 
 	private final MessageObserver observer;
 
+	private final Duration failureDetectionTime;
+
 	private final Map<String, RegisteredHandler> handlers = new HashMap<>();
 
 	private volatile @Nullable LinkLayer links;
@@ -49,7 +51,8 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 
 	private long droppedBefore;
 
-	public Messenger(String cluster, MessageCodec codec, MessageObserver observer) {
+	public Messenger(String cluster, MessageCodec codec, MessageObserver observer, Duration failureDetectionTime) {
+		this.failureDetectionTime = failureDetectionTime;
 		this.cluster = cluster;
 		this.codec = codec;
 		this.observer = observer;
@@ -86,6 +89,11 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 		LinkLayer links = this.links;
 		NodeLink link = (links != null) ? links.link(node) : null;
 		return link != null && !link.sendsMetadata();
+	}
+
+	@Override
+	public Duration failureDetectionTime() {
+		return this.failureDetectionTime;
 	}
 
 	/**

@@ -9,6 +9,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.InlineMessageHandler;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.MessageHandler;
 import io.macula.gossip.etf.Term;
@@ -114,6 +115,13 @@ public final class RegisteredHandler implements MessageHandler {
 		}
 		finally {
 			this.lock.release(taken);
+		}
+	}
+
+	@Override
+	public void dropped(NodeName sender, String why) {
+		if (this.handler instanceof InlineMessageHandler inline) {
+			inline.dropped(sender, why);
 		}
 	}
 

@@ -135,6 +135,10 @@ final class DialRule {
 		}
 	}
 
+	boolean wasLinked(NodeName node, InetAddress address) {
+		return this.previous.wasLinked(node, address);
+	}
+
 	void close() {
 		this.hosts.close();
 	}

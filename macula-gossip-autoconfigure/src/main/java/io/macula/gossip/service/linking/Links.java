@@ -66,6 +66,8 @@ public final class Links {
 
 	private final StalledLinks stalls;
 
+	private final ErlangNodes erlangNodes;
+
 	private final LearnedPeers learned;
 
 	private final NodeName self;
@@ -133,6 +135,7 @@ public final class Links {
 		this.rule = new DialRule(settings, self, this.node, this.challenges, cookies.keys());
 		this.peerExchange = (settings.peerExchange() && !settings.open() && format != null)
 				? new PeerExchange(settings, self, this.node, learned, announceSoon) : null;
+		this.erlangNodes = new ErlangNodes(settings, self, this.node, this.rule::wasLinked, reporting.logger());
 		this.stalls = new StalledLinks(settings, this.node, reporting.warnings());
 		this.metadataExchange = new MetadataExchange(
 				settings.threads().pool("gossip-" + settings.cluster() + "-metadata", 1, Integer.MAX_VALUE),
@@ -164,6 +167,7 @@ public final class Links {
 		this.metadataExchange.prepare();
 		try {
 			this.node.start();
+			this.erlangNodes.review();
 		}
 		catch (IOException ex) {
 			throw new GossipConfigurationException("distribution.port",
@@ -200,6 +204,10 @@ public final class Links {
 			return;
 		}
 		ThreadFaults.recordingErrors(() -> this.rule.connect(member, linkPort, refused)).run();
+	}
+
+	public void connectFailed(NodeName node, String cause) {
+		this.erlangNodes.connectFailed(node, cause);
 	}
 
 	/**
@@ -253,6 +261,7 @@ public final class Links {
 			this.peerExchange.review(members, now);
 		}
 		this.stalls.review(members, now);
+		this.erlangNodes.review();
 	}
 
 	/**
@@ -344,11 +353,12 @@ public final class Links {
 	}
 
 	public void close() {
-		Teardown.run(this.metadataExchange::close, this::sendLeaveMessage, this.node::close, this.rule::close, () -> {
-			if (this.challenges != null) {
-				this.challenges.close();
-			}
-		}, this.handlers::shutdown);
+		Teardown.run(this.erlangNodes::close, this.metadataExchange::close, this::sendLeaveMessage, this.node::close,
+				this.rule::close, () -> {
+					if (this.challenges != null) {
+						this.challenges.close();
+					}
+				}, this.handlers::shutdown);
 	}
 
 	private void sendLeaveMessage() {

@@ -372,6 +372,9 @@ public final class GossipSession implements DistributionListener, GossipLoop.Own
 		if (mismatch != null || reason.endsWith(LinkEncryption.REFUSAL)) {
 			this.reporting.warnings().warn(RateLimitedLog.Kind.LINK, () -> "Cannot link with " + node + ": " + cause);
 		}
+		if (this.links != null) {
+			this.links.connectFailed(node, cause);
+		}
 		this.loop.input((membership, now) -> membership.connectFailed(node, cause, now));
 	}
 

@@ -42,7 +42,8 @@ class MessengerTests {
 
 	private final CompletableFuture<Term> answer = new CompletableFuture<>();
 
-	private final Messenger messenger = new Messenger("default", new MessageCodec(null), MessageObserver.NONE);
+	private final Messenger messenger = new Messenger("default", new MessageCodec(null), MessageObserver.NONE,
+			Duration.ZERO);
 
 	private final LinkLayer links = mock();
 
@@ -213,8 +214,8 @@ class MessengerTests {
 
 	@Test
 	void droppedMessagesAreCountedOverAllLinksThereWere() {
-		assertThat(new Messenger("default", new MessageCodec(null), MessageObserver.NONE).statistics().dropped())
-			.isZero();
+		assertThat(new Messenger("default", new MessageCodec(null), MessageObserver.NONE, Duration.ZERO).statistics()
+			.dropped()).isZero();
 		given(this.links.droppedMessages()).willReturn(3L);
 		this.messenger.detach();
 		given(this.links.droppedMessages()).willReturn(4L);

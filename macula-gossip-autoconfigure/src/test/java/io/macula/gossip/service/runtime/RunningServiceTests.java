@@ -85,10 +85,11 @@ class RunningServiceTests {
 		GossipSettings loopback = TestSettings.of("230.1.1.251", null);
 		return new GossipSettings(loopback.cluster(), true, null, "orders", null,
 				new InetSocketAddress(loopback.group().getAddress(), Loopback.freePort()), 0, Loopback.INTERFACES,
-				List.of(), true, loopback.advertised(), loopback.protocol(), new FailingFormat(loopback.format()),
-				false, loopback.membership(), loopback.links(), null, loopback.encryption(), loopback.transport(),
-				loopback.codec(), loopback.observer(), loopback.metadata(), Map::of, loopback.metadataFilter(), true,
-				false, loopback.taskScheduler(), loopback.threads(), loopback.clock(), List.of(), List.of());
+				List.of(), true, List.of(), loopback.advertised(), loopback.protocol(),
+				new FailingFormat(loopback.format()), false, loopback.membership(), loopback.links(), null,
+				loopback.encryption(), loopback.transport(), loopback.codec(), loopback.observer(), loopback.metadata(),
+				Map::of, loopback.metadataFilter(), true, false, loopback.taskScheduler(), loopback.threads(),
+				loopback.clock(), List.of(), List.of());
 	}
 
 	/**

@@ -1,0 +1,110 @@
+package io.macula.gossip.autoconfigure.json;
+
+import java.io.IOException;
+import java.lang.reflect.Type;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
+import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.type.ArrayType;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Jackson 2 counterpart of {@code TreeReader}. Thread-safe.
+ */
+final class Jackson2TreeReader {
+
+	private final ObjectMapper plain = new ObjectMapper().registerModule(Jackson2TreeWriter.terms());
+
+	private final ObjectMapper mapper;
+
+	Jackson2TreeReader(ObjectMapper copy) {
+		copy.enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.UNWRAP_ROOT_VALUE)
+			.addHandler(new Lists())
+			.registerModule(new SimpleModule("macula-gossip-trees").setDeserializerModifier(new Scalars()));
+		this.mapper = copy.setConfig(copy.getDeserializationConfig()
+			.without(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+			.with(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS));
+	}
+
+	@Nullable Object read(Object tree, Type type) throws IOException {
+		return this.mapper.readValue(tokens(tree).asParser(), this.mapper.constructType(type));
+	}
+
+	private TokenBuffer tokens(Object tree) throws IOException {
+		TokenBuffer tokens = new TokenBuffer(this.mapper, false);
+		this.plain.writeValue(tokens, tree);
+		return tokens;
+	}
+
+	private final class Lists extends DeserializationProblemHandler {
+
+		@Override
+		public @Nullable Object handleUnexpectedToken(DeserializationContext context, JavaType type, JsonToken token,
+				JsonParser parser, String message) throws IOException {
+			if (token != JsonToken.START_ARRAY) {
+				return NOT_HANDLED;
+			}
+			Object value = TreeCoercions.list(context.readValue(parser, Object.class), type.getRawClass());
+			return context.readValue(tokens(value).asParserOnFirstToken(), type);
+		}
+
+	}
+
+	private static final class Scalars extends BeanDeserializerModifier {
+
+		@Override
+		public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription description,
+				JsonDeserializer<?> deserializer) {
+			return coercing(description.getBeanClass(), deserializer);
+		}
+
+		@Override
+		public JsonDeserializer<?> modifyArrayDeserializer(DeserializationConfig config, ArrayType type,
+				BeanDescription description, JsonDeserializer<?> deserializer) {
+			return coercing(type.getRawClass(), deserializer);
+		}
+
+		private static JsonDeserializer<?> coercing(Class<?> type, JsonDeserializer<?> deserializer) {
+			return TreeCoercions.SCALARS.contains(type) ? new Coercing(type, deserializer) : deserializer;
+		}
+
+	}
+
+	private static final class Coercing extends DelegatingDeserializer {
+
+		private final Class<?> type;
+
+		Coercing(Class<?> type, JsonDeserializer<?> delegate) {
+			super(delegate);
+			this.type = type;
+		}
+
+		@Override
+		protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> delegate) {
+			return new Coercing(this.type, delegate);
+		}
+
+		@Override
+		public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+			Object value = TreeCoercions.scalar(
+					parser.hasToken(JsonToken.VALUE_STRING) ? parser.getText() : parser.getEmbeddedObject(), this.type);
+			return (value != null) ? value : super.deserialize(parser, context);
+		}
+
+	}
+
+}

@@ -1,0 +1,68 @@
+package io.macula.gossip.autoconfigure.json;
+
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+
+import io.macula.gossip.message.ErlangForms;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the declared type decides what a value of a tree means, for both versions of
+ * Jackson.
+ */
+final class TreeCoercions {
+
+	/**
+	 * The types that {@link #scalar} applies to.
+	 */
+	static final Set<Class<?>> SCALARS = Set.of(String.class, byte[].class, ByteBuffer.class, BigDecimal.class);
+
+	private static final int MAX_DIGITS = 1000;
+
+	private TreeCoercions() {
+	}
+
+	/**
+	 * Convert text or an embedded value. A binary is text if it is valid UTF-8, and a
+	 * channel payload has decimals as text.
+	 * @return the result, or {@code null} to leave the value to Jackson
+	 */
+	static @Nullable Object scalar(@Nullable Object value, Class<?> type) {
+		if (value == null) {
+			return null;
+		}
+		if (type == byte[].class || type == ByteBuffer.class) {
+			Object bytes = (value instanceof String text) ? text.getBytes(StandardCharsets.UTF_8) : value;
+			if (bytes instanceof byte[] array) {
+				return (type == byte[].class) ? array : ByteBuffer.wrap(array);
+			}
+		}
+		else if (value instanceof String text) {
+			return (type == BigDecimal.class && text.length() <= MAX_DIGITS) ? new BigDecimal(text) : null;
+		}
+		throw new IllegalArgumentException(
+				"Expected a %s but found raw bytes, a pid or another value without a JSON form"
+					.formatted(type.getSimpleName()));
+	}
+
+	/**
+	 * Reinterpret a list that Jackson has refused for a type.
+	 */
+	static Object list(@Nullable Object list, Class<?> type) {
+		Object value = (type == String.class) ? ErlangForms.charlist(list) : ErlangForms.keywords(list);
+		if (value == null) {
+			throw new IllegalArgumentException("Expected a %s but found a list".formatted(type.getSimpleName()));
+		}
+		return value;
+	}
+
+	static Collection<?> fieldNames(Object tree) {
+		Map<?, ?> fields = (tree instanceof Map<?, ?> map) ? map : ErlangForms.keywords(tree);
+		return (fields != null) ? fields.keySet() : Set.of();
+	}
+
+}

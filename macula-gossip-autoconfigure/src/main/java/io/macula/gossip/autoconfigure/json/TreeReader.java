@@ -1,0 +1,112 @@
+package io.macula.gossip.autoconfigure.json;
+
+import java.lang.reflect.Type;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.deser.DeserializationProblemHandler;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.type.ArrayType;
+import tools.jackson.databind.util.TokenBuffer;
+
+/**
+ * Converts trees to objects with Jackson 3. Thread-safe.
+ */
+final class TreeReader {
+
+	private final JsonMapper plain = JsonMapper.builder().addModule(TreeWriter.terms()).build();
+
+	private final JsonMapper mapper;
+
+	TreeReader(JsonMapper mapper) {
+		this.mapper = mapper.rebuild()
+			.disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+			.enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+			.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.UNWRAP_ROOT_VALUE)
+			.addHandler(new Lists())
+			.addModule(new SimpleModule("macula-gossip-trees").setDeserializerModifier(new Scalars()))
+			.build();
+	}
+
+	@Nullable Object read(Object tree, Type type) {
+		return this.mapper.readValue(tokens(tree), this.mapper.constructType(type));
+	}
+
+	private TokenBuffer tokens(Object tree) {
+		TokenBuffer tokens = TokenBuffer.forGeneration();
+		this.plain.writeValue(tokens, tree);
+		return tokens;
+	}
+
+	private final class Lists extends DeserializationProblemHandler {
+
+		@Override
+		public @Nullable Object handleUnexpectedToken(DeserializationContext context, JavaType type, JsonToken token,
+				JsonParser parser, String message) {
+			if (token != JsonToken.START_ARRAY) {
+				return NOT_HANDLED;
+			}
+			Object value = TreeCoercions.list(context.readValue(parser, Object.class), type.getRawClass());
+			return context.readValue(tokens(value).asParserOnFirstToken(context), type);
+		}
+
+	}
+
+	private static final class Scalars extends ValueDeserializerModifier {
+
+		@Override
+		public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config,
+				BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
+			return coercing(description.getBeanClass(), deserializer);
+		}
+
+		@Override
+		public ValueDeserializer<?> modifyArrayDeserializer(DeserializationConfig config, ArrayType type,
+				BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
+			return coercing(type.getRawClass(), deserializer);
+		}
+
+		private static ValueDeserializer<?> coercing(Class<?> type, ValueDeserializer<?> deserializer) {
+			return TreeCoercions.SCALARS.contains(type) ? new Coercing(type, deserializer) : deserializer;
+		}
+
+	}
+
+	private static final class Coercing extends DelegatingDeserializer {
+
+		private final Class<?> type;
+
+		Coercing(Class<?> type, ValueDeserializer<?> delegate) {
+			super(delegate);
+			this.type = type;
+		}
+
+		@Override
+		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> delegate) {
+			return new Coercing(this.type, delegate);
+		}
+
+		@Override
+		public Object deserialize(JsonParser parser, DeserializationContext context) {
+			Object value = TreeCoercions.scalar(
+					parser.hasToken(JsonToken.VALUE_STRING) ? parser.getString() : parser.getEmbeddedObject(),
+					this.type);
+			return (value != null) ? value : super.deserialize(parser, context);
+		}
+
+	}
+
+}

@@ -1,0 +1,110 @@
+package io.macula.gossip.beam;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.ListTerm;
+import io.macula.gossip.etf.PidTerm;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TupleTerm;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains why this node misses broadcasts: its settings differ from those of the BEAM
+ * nodes, or it is not linked with all of them. Thread-safe.
+ */
+final class PubSubWarnings {
+
+	private static final Log logger = LogFactory.getLog(PhoenixPubSub.class);
+
+	/**
+	 * A node that is starting links and joins its groups one by one, so a warning is
+	 * logged only when it has lasted for this many rounds.
+	 */
+	private static final int ROUNDS = 6;
+
+	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
+
+	private final GossipClusterService cluster;
+
+	private final PubSubName name;
+
+	private final PgScope scope;
+
+	/**
+	 * The nodes with this PubSub that each linked BEAM node knows.
+	 */
+	private final Map<NodeName, List<String>> known = new ConcurrentHashMap<>();
+
+	/**
+	 * Used by the thread that runs the rounds.
+	 */
+	private final Map<String, Long> ages = new HashMap<>();
+
+	PubSubWarnings(GossipClusterService cluster, PubSubName name, PgScope scope) {
+		this.cluster = cluster;
+		this.name = name;
+		this.scope = scope;
+	}
+
+	List<String> list() {
+		Map<NodeName, Set<String>> remote = new LinkedHashMap<>();
+		this.scope.beamNodes().forEach((node) -> remote.put(node, this.scope.groupsOf(node)));
+		List<String> warnings = new ArrayList<>(this.name.compare(remote));
+		if (remote.isEmpty() && this.cluster.isRunning()) {
+			warnings.add(
+					"macula.gossip.phoenix.pubsub is set, but no Elixir node is linked. Name one in macula.gossip.erlang-nodes, and set macula.gossip.distribution.cookie to its cookie.");
+		}
+		Set<String> missing = new TreeSet<>();
+		remote.keySet().forEach((node) -> missing.addAll(this.known.getOrDefault(node, List.of())));
+		this.cluster.getTrustedNodes().forEach((node) -> missing.remove(node.name().value()));
+		if (!missing.isEmpty()) {
+			warnings.add(
+					"%s also runs on %s. This node is not linked with those nodes, so it misses their broadcasts and their subscribers. Set macula.gossip.erlang-nodes, and check that this node can reach them."
+						.formatted(this.name.name(), Statistics.quote(missing.toString())));
+		}
+		return warnings;
+	}
+
+	void round() {
+		List<String> warnings = list();
+		this.ages.keySet().retainAll(warnings);
+		for (String warning : warnings) {
+			if (this.ages.merge(warning, 1L, Long::sum) == ROUNDS) {
+				logger.warn(warning);
+			}
+		}
+		List<NodeName> nodes = this.scope.beamNodes();
+		this.known.keySet().retainAll(nodes);
+		nodes.stream().filter((node) -> this.scope.groupsOf(node).contains(this.name.group(1))).forEach(this::ask);
+	}
+
+	private void ask(NodeName node) {
+		Term request = TupleTerm.of(AtomTerm.of("call"), AtomTerm.of("pg"), AtomTerm.of("get_members"),
+				ListTerm.of(AtomTerm.of(PgScope.NAME), AtomTerm.of(this.name.group(1))), AtomTerm.of("user"));
+		this.cluster.getMessenger()
+			.call(node, "rex", request, Term.class, CALL_TIMEOUT)
+			.thenAccept((members) -> this.known.put(node, nodesOf(members)));
+	}
+
+	private static List<String> nodesOf(@Nullable Term members) {
+		return ((members instanceof ListTerm list) ? list.elements() : List.<Term>of()).stream()
+			.filter(PidTerm.class::isInstance)
+			.map((pid) -> ((PidTerm) pid).node().name())
+			.toList();
+	}
+
+}

@@ -1,0 +1,156 @@
+package io.macula.gossip.beam;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.autoconfigure.json.Jackson2MessageConverter;
+import io.macula.gossip.autoconfigure.json.JacksonMessageConverter;
+import io.macula.gossip.beam.ElixirWriter.Use;
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.ListTerm;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TupleTerm;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
+
+/**
+ * Tests for {@link ElixirWriter} and {@link ElixirReader}, with both versions of Jackson.
+ */
+class ElixirConversionTests {
+
+	static Stream<GossipMessageConverter> converters() {
+		return Stream.of(new JacksonMessageConverter(new JsonMapper()), new Jackson2MessageConverter(null),
+				new JacksonMessageConverter(JsonMapper.builder()
+					.propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE)
+					.changeDefaultPropertyInclusion((value) -> value.withValueInclusion(JsonInclude.Include.NON_NULL))
+					.build()));
+	}
+
+	@ParameterizedTest
+	@MethodSource("converters")
+	void whenARecordIsPlainShouldMatchTheResultWithoutJackson(GossipMessageConverter converter) {
+		Plain plain = new Plain(null, true, 'x', 0.1f, new byte[] { -1 }, new BigDecimal("1.10"),
+				Map.of(1, List.of(AtomTerm.of("a"))), Map.of(AtomTerm.of("k"), "v"), Map.of("camelCase", 1L << 40));
+		assertThat(write(converter, plain)).isEqualTo(write(null, plain));
+	}
+
+	@ParameterizedTest
+	@MethodSource("converters")
+	void whenValuesHaveATextFormShouldSendTextAndReadItBack(GossipMessageConverter converter) {
+		Texts texts = new Texts(Status.PAID, new UUID(0, 1), Map.of(Status.PAID, 1));
+		Term term = write(converter, texts);
+		assertThat(term).hasToString("#{status => <<\"PAID\">>,id => <<\"00000000-0000-0000-0000-000000000001\">>,"
+				+ "counts => #{<<\"PAID\">> => 1}}");
+		assertThat(new ElixirReader(converter).read(term, Texts.class)).isEqualTo(texts);
+	}
+
+	@ParameterizedTest
+	@MethodSource("converters")
+	void whenATypeHasAnnotationsShouldApplyThem(GossipMessageConverter converter) {
+		assertThat(write(converter, List.of(new User("Ann", "hash", "a"), new Code("c"), new Card(1)))).hasToString(
+				"[#{name => <<\"Ann\">>,eMail => <<\"a\">>},<<\"c\">>,#{type => <<\"ElixirConversionTests$Card\">>,"
+						+ "number => 1,<<\"from input\">> => 2}]");
+	}
+
+	@ParameterizedTest
+	@MethodSource("converters")
+	void whenAValueContainsItselfShouldRefuseIt(GossipMessageConverter converter) {
+		assertThatIllegalArgumentException().isThrownBy(() -> write(converter, new Cycle()));
+	}
+
+	@ParameterizedTest
+	@MethodSource("converters")
+	void whenTheTypeDecidesShouldReadTheTermAsDeclared(GossipMessageConverter converter) {
+		Term keywords = ListTerm.of(TupleTerm.of(AtomTerm.of("limit"), Term.of(5)));
+		Term term = Term.of(Map.of("text", List.of(104, 105), "bytes", "hi", "price", "9.90", "status",
+				AtomTerm.of("paid"), "options", keywords, "pairs", keywords, "undeclared", new byte[] { -1 }));
+		assertThat(new ElixirReader(converter).read(term, Declared.class)).usingRecursiveComparison()
+			.isEqualTo(new Declared("hi", new byte[] { 104, 105 }, new BigDecimal("9.90"), Status.PAID,
+					Map.of("limit", 5), List.of(List.of("limit", 5))));
+	}
+
+	@ParameterizedTest
+	@MethodSource("converters")
+	void whenADeclaredFieldDoesNotFitShouldFail(GossipMessageConverter converter) {
+		for (Map<String, ?> fields : List.<Map<String, ?>>of(Map.of("text", new byte[] { -1 }),
+				Map.of("text", List.of("a")), Map.of("status", 0), Map.of("other", 1),
+				Map.of("text", ListTerm.withTail(List.of(Term.of(1)), Term.of(2))))) {
+			assertThatRuntimeException().as(fields.toString())
+				.isThrownBy(() -> new ElixirReader(converter).read(Term.of(fields), Declared.class));
+		}
+	}
+
+	private static Term write(GossipMessageConverter converter, Object value) {
+		return new ElixirWriter(converter).write(value, Use.BROADCAST);
+	}
+
+	enum Status {
+
+		PAID, PARTLY_PAID
+
+	}
+
+	record Plain(String homeURL, boolean isNew, char xAxis, float ratio, byte[] bytes, BigDecimal unitPrice,
+			Map<Integer, List<Term>> byNumber, Map<Term, String> byAtom, Map<String, Object> byText) {
+	}
+
+	record Texts(Status status, UUID id, Map<Status, Integer> counts) {
+	}
+
+	record User(String name, @JsonIgnore String passwordHash, @JsonProperty("eMail") String address) {
+	}
+
+	record Code(@JsonValue String value) {
+	}
+
+	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+	record Card(int number) {
+
+		@JsonAnyGetter
+		Map<String, Integer> others() {
+			return Map.of("from input", 2);
+		}
+
+	}
+
+	record Declared(String text, byte[] bytes, BigDecimal price, Status status, Map<String, Integer> options,
+			List<List<Object>> pairs) {
+	}
+
+	public static class Account {
+
+		public String getOwnerName() {
+			return null;
+		}
+
+		public BigDecimal getBalance() {
+			return new BigDecimal("12345678901234567.89");
+		}
+
+	}
+
+	public static class Cycle {
+
+		public List<Cycle> getSelf() {
+			return List.of(this);
+		}
+
+	}
+
+}

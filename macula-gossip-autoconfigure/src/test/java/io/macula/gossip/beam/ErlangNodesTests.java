@@ -1,0 +1,110 @@
+package io.macula.gossip.beam;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.beam.PhoenixPubSubTests.Listeners;
+import io.macula.gossip.testing.RequiresBeam;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+/**
+ * Tests for {@code macula.gossip.erlang-nodes}, with Elixir nodes that do not announce
+ * themselves.
+ */
+@RequiresBeam
+@Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
+class ErlangNodesTests {
+
+	private static final NodeName SECOND = NodeName.of("second@127.0.0.1");
+
+	private static final NodeName THIRD = NodeName.of("third@127.0.0.1");
+
+	private static final String START_PUBSUB = "PubSubs.start_scope(); PubSubs.start(MyApp.PubSub, 1)";
+
+	private final ElixirCluster cluster = new ElixirCluster();
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "shop@127.0.0.1", "shop@localhost" })
+	void whenANodeIsNamedShouldLinkWithItAndWithThoseItKnows(String name) throws Exception {
+		ApplicationContext jvm = start("macula.gossip.erlang-nodes=" + name);
+		this.cluster.startElixir();
+		awaitLinks(jvm, ElixirCluster.ELIXIR);
+		ElixirNode second = this.cluster.startElixir(SECOND);
+		second.eval("Node.connect(:\"shop@127.0.0.1\")");
+		awaitLinks(jvm, ElixirCluster.ELIXIR, SECOND);
+		this.cluster.killElixir();
+		this.cluster.startElixir(THIRD).eval("Node.connect(:\"second@127.0.0.1\")");
+		awaitLinks(jvm, SECOND, THIRD);
+		this.cluster.startElixir();
+		awaitLinks(jvm, ElixirCluster.ELIXIR, SECOND, THIRD);
+	}
+
+	@Test
+	void whenALinkedNodeIsDialledUnderAnotherNameShouldKeepItsLink(CapturedOutput output) throws Exception {
+		ConfigurableApplicationContext jvm = start("macula.gossip.erlang-nodes=shop@127.0.0.1");
+		List<Object> downs = new CopyOnWriteArrayList<>();
+		NodeName realName = NodeName.of("shop@127.0.0.2");
+		this.cluster.startElixir(realName).await("Node.connect(:\"a@127.0.0.1\")", "true");
+		awaitLinks(jvm, realName);
+		jvm.addApplicationListener((event) -> {
+			if (event instanceof NodeDownEvent) {
+				downs.add(event);
+			}
+		});
+		Awaitility.await().untilAsserted(() -> assertThat(output).contains("Cannot link with shop@127.0.0.1"));
+		Awaitility.await().during(Duration.ofSeconds(3)).until(downs::isEmpty);
+	}
+
+	@Test
+	void whenElixirNodesAreNotLinkedShouldWarn(CapturedOutput output) throws Exception {
+		ApplicationContext jvm = start();
+		assertThat(PhoenixPubSubTests.warnings(jvm)).singleElement().asString().contains("no Elixir node is linked");
+		this.cluster.startElixir();
+		this.cluster.eval(START_PUBSUB);
+		this.cluster.startElixir(SECOND).eval(START_PUBSUB + "; Node.connect(:\"shop@127.0.0.1\")");
+		this.cluster.connect(jvm);
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(output).contains("MyApp.PubSub also runs on [second@127.0.0.1]"));
+		assertThat(PhoenixPubSubTests.warnings(jvm)).singleElement().asString().contains("erlang-nodes");
+	}
+
+	@Test
+	void whenANameIsInvalidShouldFailAtStartUp() {
+		assertThatException().isThrownBy(() -> start("macula.gossip.erlang-nodes=shop"))
+			.withStackTraceContaining("'shop' is not a node name");
+	}
+
+	private ConfigurableApplicationContext start(String... properties) {
+		return this.cluster.start("a", Listeners.class, properties);
+	}
+
+	private static void awaitLinks(ApplicationContext jvm, NodeName... nodes) {
+		GossipClusterService service = jvm.getBean(GossipClusterService.class);
+		Awaitility.await().untilAsserted(() -> assertThat(service.getConnected()).containsExactlyInAnyOrder(nodes));
+	}
+
+}
