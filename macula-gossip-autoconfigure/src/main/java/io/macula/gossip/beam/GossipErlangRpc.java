@@ -183,7 +183,7 @@ public final class GossipErlangRpc implements ErlangRpc {
 			return (T) this.reader.read(result, type);
 		}
 		catch (RuntimeException | StackOverflowError ex) {
-			throw call.failure(Reason.UNREADABLE_RESULT, "its result is not a " + type.getTypeName(), result, ex);
+			throw call.failure(Reason.UNREADABLE_RESULT, "its result is not a %s (%s)".formatted(type.getTypeName(), Statistics.quote(ex.getMessage())), result, ex);
 		}
 	}
 

@@ -214,6 +214,10 @@ public final class ControlMessageHandler implements LinkReceiver {
 			drop(link, target, control, Delivery.REQUEST_UNREADABLE, String.valueOf(ex.getMessage()));
 			return;
 		}
+		if (message == null) {
+			drop(link, target, control, SYSTEM_LIMIT, "the values in its %d bytes exceed the memory limit for incoming messages; send fewer, or raise the heap size".formatted(bytes));
+			return;
+		}
 		if (counted) {
 			reservation.lower(bytes + PayloadDecoder.memoryOf(message));
 		}

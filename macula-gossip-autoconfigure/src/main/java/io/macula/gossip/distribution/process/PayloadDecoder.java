@@ -13,6 +13,7 @@ import io.macula.gossip.etf.TermDecoder;
 import io.macula.gossip.etf.TermLimitException;
 import io.macula.gossip.etf.TermLimits;
 import io.macula.gossip.etf.TupleTerm;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes the payloads of messages, and estimates the memory that they take. Immutable.
@@ -46,8 +47,9 @@ final class PayloadDecoder {
 
 	/**
 	 * Decode a payload with as many values as the reservation can be raised for.
+	 * @return the payload, or {@code null} if there is no memory for its values
 	 */
-	Term decodeLarge(ControlMessage control, ByteBudget.Reservation reservation) throws IOException {
+	@Nullable Term decodeLarge(ControlMessage control, ByteBudget.Reservation reservation) throws IOException {
 		long bytes = control.messageBytes();
 		TermDecoder decoder = this.standard;
 		long values = TermLimits.DEFAULTS.elements();
@@ -62,7 +64,7 @@ final class PayloadDecoder {
 				}
 				values += values / 2;
 				if (!reservation.raise(bytes + VALUE_BYTES * values)) {
-					throw ex;
+					return null;
 				}
 				decoder = decoder((int) values, this.maxBytes);
 			}
