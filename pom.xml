@@ -45,7 +45,6 @@
 		<module>macula-gossip-spring-boot-starter</module>
 		<module>macula-gossip-spring-boot-starter-test</module>
 		<module>sample-app</module>
-		<module>benchmarks</module>
 	</modules>
 
 	<properties>
@@ -73,7 +72,6 @@
 		<spring-cloud-bus.version>5.1.0</spring-cloud-bus.version>
 		<archunit.version>1.5.0</archunit.version>
 		<jazzer.version>0.24.0</jazzer.version>
-		<jmh.version>1.37</jmh.version>
 		<jqwik.version>1.9.3</jqwik.version>
 
 		<!-- 2.42.0 is the last Error Prone that runs on JDK 17 -->
@@ -130,11 +128,6 @@
 				<groupId>net.jqwik</groupId>
 				<artifactId>jqwik</artifactId>
 				<version>${jqwik.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>org.openjdk.jmh</groupId>
-				<artifactId>jmh-core</artifactId>
-				<version>${jmh.version}</version>
 			</dependency>
 		</dependencies>
 	</dependencyManagement>

@@ -28,12 +28,10 @@
 		<module>hazelcast</module>
 		<module>scalecube</module>
 		<module>pekko</module>
-		<module>jmdns</module>
 		<module>eureka-client</module>
 		<module>eureka-server</module>
 		<module>discovery</module>
 		<module>integrations</module>
-		<module>../scale</module>
 	</modules>
 
 	<properties>

@@ -18,7 +18,7 @@ final class Systems {
 
 	private static final Map<String, String> MODULES = new TreeMap<>(
 			Map.of("ours", "boot", "Eureka", "eureka-client", "Hazelcast", "hazelcast", "JGroups", "jgroups",
-					"ScaleCube Cluster", "scalecube", "Pekko Cluster", "pekko", "mDNS (JmDNS)", "jmdns"));
+					"ScaleCube Cluster", "scalecube", "Pekko Cluster", "pekko"));
 
 	private Systems() {
 	}
@@ -35,7 +35,6 @@ final class Systems {
 		systems.add(java("hazelcast", "Hazelcast", "hazelcast.HazelcastNode"));
 		systems.add(java("scalecube", "ScaleCube Cluster", "scalecube.ScaleCubeNode"));
 		systems.add(java("pekko", "Pekko Cluster", "pekko.PekkoNode"));
-		systems.add(java("jmdns", "mDNS (JmDNS)", "jmdns.JmDnsNode"));
 		systems.add(eureka(options.isShort()));
 		if (options.has("--former")) {
 			systems.addAll(former(options.path("--former")));
@@ -126,7 +125,6 @@ final class Systems {
 				"Hazelcast " + ClassPath.of("hazelcast").version("hazelcast"),
 				"ScaleCube " + ClassPath.of("scalecube").version("scalecube-cluster"),
 				"Pekko " + ClassPath.of("pekko").version("pekko-cluster-typed_2.13"),
-				"JmDNS " + ClassPath.of("jmdns").version("jmdns"),
 				"Spring Cloud Netflix " + ClassPath.of("eureka-client").version("spring-cloud-netflix-eureka-client"),
 				"Spring Boot " + ClassPath.of("boot").version("spring-boot"));
 	}

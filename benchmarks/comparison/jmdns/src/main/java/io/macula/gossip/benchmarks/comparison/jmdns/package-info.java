@@ -1,4 +1,0 @@
-/**
- * JmDNS, as it comes.
- */
-package io.macula.gossip.benchmarks.comparison.jmdns;

@@ -1,4 +1,0 @@
-/**
- * What the product costs.
- */
-package io.macula.gossip.benchmarks;
