@@ -48,9 +48,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Somebody without the key wants to be let in, by what nodes prove that he makes connect
- * to him. Where {@code connect-to} is {@code announced} he succeeds, which shows that the
- * scripts can.
+ * Tests for an attacker without the key who makes nodes dial him and relays their
+ * handshakes. With {@code connect-to=announced} the attack succeeds, which shows that the
+ * scripts work.
  */
 @Tag("timed")
 @Tag("once")
@@ -72,7 +72,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void aNodeThatConnectsToWhoeverAnnouncesHimselfStillDoesNotAnswerItsOwnChallenge() throws Exception {
+	void whenAttackerReflectsTheHandshakeShouldNotAnswerOwnChallenge() throws Exception {
 		startVictim((builder) -> builder.links((links) -> links.setConnectTo(ConnectTo.ANNOUNCED)));
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			announce("MACULA_GOSSIP:evil@127.0.0.1");
@@ -83,7 +83,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void nobodyIsConnectedToWhoOnlyAnnouncesHimselfToAClusterWithACookie() throws Exception {
+	void whenClusterHasACookieShouldNotDialAnUnauthenticatedHost() throws Exception {
 		GossipClusterService victim = startVictim((builder) -> builder);
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			for (int i = 0; i < 3; i++) {
@@ -97,7 +97,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whatOneNodeProvesToWhoOnlyAnnouncesHimselfWouldOpenAnother() throws Exception {
+	void whenConnectToIsAnnouncedShouldBeOpenToARelayedHandshake() throws Exception {
 		startVictim((builder) -> builder.links((links) -> links.setConnectTo(ConnectTo.ANNOUNCED)));
 		node("other@127.0.0.1", (builder) -> builder).start();
 		await().until(() -> this.recorder.events.contains("NodeUpEvent other@127.0.0.1"));
@@ -110,7 +110,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void byDefaultNeitherOfTwoNodesProvesAnythingThatWouldOpenTheOther() throws Exception {
+	void whenConnectToIsDefaultShouldGiveAnAttackerNoHandshakeToRelay() throws Exception {
 		GossipClusterService victim = startVictim((builder) -> builder);
 		GossipClusterService other = node("other@127.0.0.1", (builder) -> builder);
 		other.start();
@@ -124,18 +124,18 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whoRepeatsARecordedAnnouncementAndTakesTheNameIsNotConnectedTo() throws Exception {
+	void whenAnnouncementIsReplayedShouldNotDialTheSender() throws Exception {
 		replay(ConnectTo.PROVEN, false);
 		replay(ConnectTo.PROVEN_EACH_TIME, false);
 	}
 
 	@Test
-	void whereAnnouncementsAreEnoughHeIs() throws Exception {
+	void whenConnectToIsAnnouncedShouldDialTheSenderOfAReplay() throws Exception {
 		replay(ConnectTo.ANNOUNCED, true);
 	}
 
 	@Test
-	void whoProvesThatHeHasTheOldCookieIsProvenTheOldOneAndNoOther() throws Exception {
+	void whenPeerRespondsWithTheOldCookieShouldDialWithThatCookieOnly() throws Exception {
 		rotating().start();
 		try (ServerSocket server = this.script.listenAs("evil"); DatagramChannel evil = Loopback.openSender()) {
 			ChallengeFormat old = new ChallengeFormat(List.of(ChallengeFormat.key("", "old")));
@@ -151,7 +151,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whoLinkedWithTheOldCookieIsProvenTheOldOneAndNoOtherWhenHisLinkBreaks() throws Exception {
+	void whenPeerLinkedWithTheOldCookieShouldRedialWithThatCookieOnly() throws Exception {
 		GossipClusterService victim = rotating();
 		victim.start();
 		await().until(() -> victim.getAnnouncementCount(AnnouncementResult.SENT) > 0);
@@ -171,7 +171,7 @@ class AdmissionAttackTests {
 	 * nothing beforehand: else who takes its name later would be proven the cookie.
 	 */
 	@Test
-	void whoLinkedAsJvmNodesDoIsNotConnectedToUnprovenWhenItsLinkBreaks() throws Exception {
+	void whenLinkToAJvmNodeBreaksShouldNotRedialWithoutAChallengeResponse() throws Exception {
 		GossipClusterService victim = startVictim((builder) -> builder);
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			Socket link = this.script.linkAsJvm(this.script.portOf("victim"), EVIL.value(),

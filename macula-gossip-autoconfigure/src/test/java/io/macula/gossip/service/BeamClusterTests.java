@@ -87,7 +87,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void aWrongCookieIsToldInWordsAndNobodyIsUp() throws Exception {
+	void whenCookieIsWrongShouldExplainItAndReportNoNodeUp() throws Exception {
 		GossipClusterService jvm = jvm("macula", "", "another");
 		start(jvm);
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM, settings("macula", ""))) {
@@ -126,7 +126,7 @@ class BeamClusterTests {
 
 	@ParameterizedTest
 	@CsvSource({ "macula, '', true", "macula, hush, false", "libcluster, hush, true" })
-	void aBeamNodeThatLinkedByItselfAndNeverConnectsAgainIsConnectedTo(String format, String secret, boolean hidden)
+	void whenBeamNodeDialledOnceAndNeverRedialsShouldDialIt(String format, String secret, boolean hidden)
 			throws Exception {
 		GossipClusterService jvm = jvm(format, secret, "cookie", (links) -> links.setHidden(hidden));
 		start(jvm);
@@ -141,7 +141,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void whereTheKeyHasToBeProvenEachTimeSuchANodeHasToConnectByItself() throws Exception {
+	void whenConnectToIsProvenEachTimeShouldWaitForTheBeamNodeToRedial() throws Exception {
 		GossipClusterService jvm = jvm("macula", "hush", "cookie",
 				(links) -> links.setConnectTo(ConnectTo.PROVEN_EACH_TIME));
 		start(jvm);
@@ -169,7 +169,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void aStoppedProcessIsDownWithinFiveSecondsAndAPauseOfThreeTakesNobodyDown() throws Exception {
+	void whenProcessIsPausedShouldTolerateThreeSecondsAndReportDownWithinFive() throws Exception {
 		GossipClusterService jvm = this.cluster.node(JVM,
 				(builder) -> links(builder, "cookie").interval(Duration.ofMillis(1500)).listener(this.recorder));
 		start(jvm);
@@ -194,7 +194,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void aPauseOfThreeSecondsUnderFullLoadTakesNobodyDown() throws Exception {
+	void whenPausedForThreeSecondsUnderFullLoadShouldReportNoNodeDown() throws Exception {
 		GossipClusterService jvm = this.cluster.node(JVM,
 				(builder) -> links(builder, "cookie").interval(Duration.ofMillis(1500)).listener(this.recorder));
 		start(jvm);

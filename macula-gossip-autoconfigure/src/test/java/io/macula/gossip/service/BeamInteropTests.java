@@ -32,9 +32,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A JVM node and a BEAM node that announces itself as the originals do see each other
- * come and go, whatever becomes of either: in both formats, with a secret and without,
- * hidden and visible.
+ * Tests that a JVM node and a BEAM node that announces itself like the original
+ * implementations detect each other's joins and departures: in both formats, with and
+ * without a secret, hidden and visible.
  */
 @RequiresBeam
 @Timeout(120)
@@ -110,7 +110,7 @@ class BeamInteropTests {
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, hidden {1}")
 	@CsvSource({ "MACULA, true", "MACULA, false", "LIBCLUSTER, true", "LIBCLUSTER, false" })
-	void aConnectionThatIsResetOnTheWayIsMadeAgain(Protocol protocol, boolean hidden) throws Exception {
+	void whenConnectionIsResetShouldReconnect(Protocol protocol, boolean hidden) throws Exception {
 		int epmdOfJvm = Loopback.freePort();
 		GossipClusterService jvm = jvm(protocol, "hush", hidden, epmdOfJvm);
 		GossipClusterService other = other(protocol);
@@ -186,7 +186,7 @@ class BeamInteropTests {
 
 	@ParameterizedTest(name = "{0}")
 	@ValueSource(strings = { "", "hush" })
-	void theOriginalConnectsToAHiddenNameOnceAndTheNodeSaysSo(String secret) throws Exception {
+	void whenHiddenNodeRestartsAndTheOriginalDoesNotRedialShouldExplainIt(String secret) throws Exception {
 		GossipClusterService other = other(Protocol.MACULA);
 		other.start();
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings(Protocol.MACULA, secret))) {
@@ -208,7 +208,7 @@ class BeamInteropTests {
 	 * fails here ends it.
 	 */
 	@Test
-	void anOriginalWithASecretOutlivesAnAnnouncementThatTellsAPort() throws Exception {
+	void whenAnnouncementCarriesAPortShouldNotCrashTheOriginalsSignatureCheck() throws Exception {
 		// Serves the EPMD
 		other(Protocol.MACULA).start();
 		byte[] datagram = new MaculaFormat(List.of(), 1).announcement(JVM, 45_892);

@@ -9,9 +9,9 @@ import io.macula.gossip.testing.Beam;
 import io.macula.gossip.testing.ChildProcess;
 
 /**
- * A live Erlang or Elixir node on 127.0.0.1 that announces itself, connects to what it
- * hears and tells who comes and goes. See {@code gossip_peer.erl}. It starts no EPMD: the
- * one that a JVM node of the test embeds must be there. It prints {@code up name},
+ * A live Erlang or Elixir node on 127.0.0.1 that announces itself, dials the nodes that
+ * it discovers and reports membership changes. See {@code gossip_peer.erl}. It starts no
+ * EPMD, so a JVM node of the test must embed one. It prints {@code up name},
  * {@code down name}, {@code => value} and {@code got message}.
  */
 final class BeamPeer extends ChildProcess {

@@ -31,8 +31,8 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 
 /**
- * A node is announced while its ticks are held up. The test is clock and scheduler; the
- * interval is 1500 ms.
+ * Tests that a node still announces itself while its ticks are delayed. The test acts as
+ * the clock and the scheduler. The interval is 1500 ms.
  */
 class BusyLoopTests {
 
@@ -68,7 +68,7 @@ class BusyLoopTests {
 	}
 
 	@Test
-	void aNodeIsAnnouncedBetweenEffectsThatTakeLong() {
+	void whenEffectsAreSlowShouldAnnounceBetweenThem() {
 		start();
 		willAnswer((invocation) -> this.millis += 1000).given(this.owner).up(any());
 		hear(6);
@@ -76,7 +76,7 @@ class BusyLoopTests {
 	}
 
 	@Test
-	void whoReceivesAnnouncesOnlyWhatIsOverdueAndALateTickDoesNotRepeatIt() {
+	void whenAnnouncementIsOverdueShouldSendItFromTheReceiverAndNotAgainOnTheLateTick() {
 		start();
 		listenAt(1650);
 		listenAt(1651);
@@ -94,7 +94,7 @@ class BusyLoopTests {
 	}
 
 	@Test
-	void nothingIsAnnouncedBetweenTheEffectsOfTheEnd() {
+	void whenStoppingShouldNotAnnounceBetweenEffects() {
 		start();
 		hear(2);
 		this.millis = 5000;
@@ -104,7 +104,7 @@ class BusyLoopTests {
 	}
 
 	@Test
-	void anAnnouncementThatFailsIsLoggedAndCostsNoTick() {
+	void whenAnnouncementFailsShouldLogItAndKeepTicking() {
 		RuntimeException failure = new IllegalStateException("not today");
 		willThrow(failure).given(this.owner).announce();
 		start();

@@ -25,7 +25,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A wall clock that is set: people read other times, and nothing else happens.
+ * Tests that a jump of the wall clock changes only the reported timestamps.
  */
 @Timeout(60)
 class ClockJumpTests {
@@ -53,7 +53,7 @@ class ClockJumpTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void aDayForwardAndBackTakesNobodyDown(ConnectionMode mode) {
+	void whenClockJumpsADayForwardAndBackShouldReportNoNodeDown(ConnectionMode mode) {
 		this.scheduler.setClock(this.clock);
 		this.scheduler.initialize();
 		GossipClusterService node = this.cluster.node("a@127.0.0.1", this.scheduler,

@@ -21,8 +21,8 @@ import com.sun.jdi.request.BreakpointRequest;
 import com.sun.jdi.request.EventRequest;
 
 /**
- * Has the threads of a {@link PeerProgram} throw an error where no seam of the product
- * reaches.
+ * Makes the threads of a {@link PeerProgram} throw an error at places that have no test
+ * seam.
  */
 final class Debugger implements AutoCloseable {
 

@@ -26,21 +26,21 @@ class DistinctClustersTests {
 	private final Map<String, GossipClusterService> services = new LinkedHashMap<>();
 
 	@Test
-	void twoOfOneNameAreRefused() {
+	void whenTwoClustersHaveTheSameNameShouldFail() {
 		add("first", (builder) -> builder.cluster("orders"));
 		add("second", (builder) -> builder.cluster("orders").port(1));
 		assertRefused("cluster: ", "'first' and 'second'", "'orders'", "cluster(name)");
 	}
 
 	@Test
-	void twoOpenOnesOnOneGroupAndPortAreRefused() {
+	void whenTwoOpenClustersShareGroupAndPortShouldFail() {
 		add("first", (builder) -> builder);
 		add("second", (builder) -> builder.cluster("audit"));
 		assertRefused("port: ", "'default' and 'audit'", "230.1.1.251", "45892");
 	}
 
 	@Test
-	void twoWithOneSecretOnOneGroupAndPortAreRefusedThoughOnlyOneSignsWithIt() {
+	void whenTwoClustersShareGroupPortAndAnAcceptedSecretShouldFail() {
 		add("first", (builder) -> builder.secret("old"));
 		add("second", (builder) -> builder.cluster("audit").secret("new").acceptedSecrets(List.of("old")));
 		// The derived cookies are as many as the secrets
@@ -48,14 +48,14 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void anOpenOneHearsAClosedOneInHeartbeatMode() {
+	void whenOpenAndKeyedClustersShareAPortInHeartbeatModeShouldFail() {
 		add("first", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT));
 		add("second", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT).cluster("audit").secret("s"));
 		assertRefused("port: ", "'default' and 'audit'", "230.1.1.251", "45892");
 	}
 
 	@Test
-	void otherKeysPortsGroupsProtocolsAndInterfacesAreTaken() {
+	void whenKeysPortsGroupsProtocolsOrInterfacesDifferShouldAccept() {
 		add("first", (builder) -> builder.secret("one").interfaces(List.of("10.0.0.1")));
 		add("key", (builder) -> builder.cluster("key").secret("two"));
 		add("port", (builder) -> builder.cluster("port").secret("one").port(1));
@@ -68,7 +68,7 @@ class DistinctClustersTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void twoWithPeersOnOnePortAreWarnedOf(CapturedOutput output) {
+	void whenClusterWithPeersSharesItsPortShouldWarn(CapturedOutput output) {
 		add("first", (builder) -> builder.secret("one").peers(List.of("10.0.0.1")));
 		add("second", (builder) -> builder.cluster("audit").secret("two"));
 		assertThatNoException().isThrownBy(() -> DistinctClusters.check(this.services));
@@ -76,7 +76,7 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void twoThatShareWhatOnlyOneCanHaveAreRefused() {
+	void whenTwoClustersShareAnExclusiveResourceShouldFail() {
 		add("first", (builder) -> builder.nodeName("a@10.0.0.1"));
 		add("second", (builder) -> builder.cluster("audit").port(1).nodeName("a@10.1.0.1"));
 		assertRefused("node-name: ", "'default' and 'audit'", "'a'", "nodeName(name)");
@@ -87,7 +87,7 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void oneNameIsTakenWhereEachHasAnEpmdOfItsOwn() {
+	void whenEachClusterHasItsOwnEpmdShouldAcceptTheSameNodeName() {
 		add("first", (builder) -> builder.nodeName("a@10.0.0.1"));
 		add("second",
 				(builder) -> builder.cluster("audit")
@@ -98,7 +98,7 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void whatIsOfNoUseWithoutLinksIsShared() {
+	void whenInHeartbeatModeShouldAcceptTheSameNodeName() {
 		add("first", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT).nodeName("a@10.0.0.1"));
 		add("second",
 				(builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT)
@@ -109,14 +109,14 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void anOpenOneAndAClosedOneCannotLink() {
+	void whenOpenAndKeyedClustersShareAPortWithLinksShouldAccept() {
 		add("first", (builder) -> builder);
 		add("second", (builder) -> builder.cluster("audit").secret("s"));
 		assertThatNoException().isThrownBy(() -> DistinctClusters.check(this.services));
 	}
 
 	@Test
-	void servicesOfOthersAreNotLookedAt() {
+	void whenServicesAreOtherImplementationsShouldSkipThem() {
 		this.services.put("first", mock());
 		this.services.put("second", mock());
 		assertThatNoException().isThrownBy(() -> DistinctClusters.check(this.services));

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A node of an open cluster lets in who has the cookie of its user's
- * {@code .erlang.cookie}, and proves it to nobody that makes it connect: he could pass it
- * on to the BEAM nodes of this user.
+ * Tests that a node of an open cluster accepts the cookie in its user's
+ * {@code .erlang.cookie}, but never dials with it. An attacker could relay that handshake
+ * to the user's BEAM nodes.
  */
 @Timeout(60)
 class ErlangCookieFileTests {
@@ -62,14 +62,14 @@ class ErlangCookieFileTests {
 	}
 
 	@Test
-	void whoeverRefusesTheOpenClustersCookieIsProvenNoOther() throws Exception {
+	void whenPeerRefusesTheOpenClusterCookieShouldTryNoOther() throws Exception {
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			assertThatOnlyTheOpenClustersCookieIsProven(server);
 		}
 	}
 
 	@Test
-	void whoHasProvenTheFilesCookieIsNotProvenItInTurnWhenHisLinkBreaks() throws Exception {
+	void whenPeerLinkedWithTheFileCookieShouldNotRedialWithIt() throws Exception {
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			this.script.link(this.script.portOf("victim"), EVIL, "from-file").close();
 			assertThatOnlyTheOpenClustersCookieIsProven(server);

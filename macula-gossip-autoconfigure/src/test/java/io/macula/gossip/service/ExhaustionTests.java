@@ -24,8 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * Processes that have used up their file descriptors or most of their heap, at the
- * default interval, each with a node that links and one that goes by heartbeats.
+ * Tests for processes that have run out of file descriptors or most of their heap. Each
+ * runs one node with links and one in heartbeat mode, at the default interval.
  */
 @Tag("timed")
 @Timeout(90)
@@ -42,7 +42,7 @@ class ExhaustionTests {
 	}
 
 	@Test
-	void nobodyIsDownForWantOfDescriptorsOrWithAHeapThatIsNearlyFull() throws Exception {
+	void whenDescriptorsOrHeapRunLowShouldReportNoNodeDown() throws Exception {
 		JvmPeer observer = this.hosts.startOnLoopback("observer");
 		await().until(observer::isReady);
 		JvmPeer descriptors = this.hosts.startOnLoopback("descriptors",
@@ -84,7 +84,7 @@ class ExhaustionTests {
 	 */
 	@Test
 	@Tag("once")
-	void whoHadNoHeapLeftWhileOthersCameIsLinkedWithThem() {
+	void whenNodesJoinWhileHeapIsExhaustedShouldLinkWithThemAfterwards() {
 		List<Integer> ports = IntStream.range(0, 8).mapToObj((i) -> Loopback.freePort()).toList();
 		JvmPeer starved = startInAll("starved", ports);
 		await().until(starved::isReady);

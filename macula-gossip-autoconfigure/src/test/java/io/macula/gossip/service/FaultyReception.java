@@ -25,7 +25,8 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.withSettings;
 
 /**
- * The network of this machine for nodes that receive announcements as a test has it.
+ * The network of this machine, with the reception of announcements controlled by the
+ * test.
  */
 final class FaultyReception implements Transport {
 

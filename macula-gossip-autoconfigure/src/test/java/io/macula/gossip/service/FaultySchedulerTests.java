@@ -29,7 +29,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a scheduler that throws, loses or delays tasks does to a node: nothing that lasts.
+ * Tests that a node recovers from a scheduler that throws, loses or delays tasks.
  */
 @Tag("once")
 @Tag("timed")
@@ -61,7 +61,7 @@ class FaultySchedulerTests {
 	}
 
 	@Test
-	void whenTheSchedulerThrowsShouldAnswerAndStopAndGoOnOnceItDoesNot() {
+	void whenTheSchedulerThrowsShouldStillAnswerAndStopAndLaterRecover() {
 		this.fault = (task, time) -> {
 			throw new IllegalStateException("not today");
 		};
@@ -96,7 +96,7 @@ class FaultySchedulerTests {
 	}
 
 	@Test
-	void whenTheSchedulerLosesATaskAndNobodyIsHeardShouldReplaceItAllTheSame() {
+	void whenTheSchedulerLosesATaskAndNothingIsReceivedShouldStillReplaceIt() {
 		this.fault = (task, time) -> (this.scheduled.incrementAndGet() == 1) ? bring(() -> {
 		}, time) : bring(task, time);
 		GossipClusterService node = node();
@@ -107,7 +107,7 @@ class FaultySchedulerTests {
 	}
 
 	@Test
-	void whenTheSchedulerIsASecondLateShouldGoOn() {
+	void whenTheSchedulerIsASecondLateShouldKeepRunning() {
 		this.fault = (task, time) -> bring(task, time.plusSeconds(1));
 		GossipClusterService node = node();
 		GossipClusterService other = other();
@@ -121,7 +121,7 @@ class FaultySchedulerTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whileTheApplicationBlocksTheOnlyThreadOfTheSchedulerHealthIsDownAndNobodyIs(ConnectionMode mode)
+	void whenTheOnlySchedulerThreadIsBlockedShouldReportHealthDownButNoNodeDown(ConnectionMode mode)
 			throws Exception {
 		TestCluster.Recorder seen = new TestCluster.Recorder();
 		TestCluster.Recorder seenByOther = new TestCluster.Recorder();

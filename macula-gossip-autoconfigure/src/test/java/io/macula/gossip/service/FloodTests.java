@@ -13,10 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Whatever one core can send beside five linked nodes of a keyed cluster loses none of
- * them, takes none down, keeps no newcomer out, and costs no more than so much heap, so
- * many threads, descriptors and lines of the log. Where the flood needs the keys it has
- * them.
+ * Tests five linked nodes of a keyed cluster under a flood from one core. No node goes
+ * down, a new node can join, and heap, threads, descriptors and log lines stay bounded. A
+ * flood that needs the keys has them.
  */
 @Tag("alone")
 @Tag("once")
@@ -49,7 +48,7 @@ class FloodTests {
 
 	@ParameterizedTest
 	@EnumSource(names = "TARPIT", mode = EnumSource.Mode.EXCLUDE)
-	void aFloodChangesNothing(Flood.Kind kind) throws Exception {
+	void whenFloodedShouldKeepMembershipAndBoundResourceUse(Flood.Kind kind) throws Exception {
 		scenario.survives(kind);
 	}
 

@@ -37,20 +37,20 @@ class GossipClusterBuilderTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "10.0.0.1", "localhost", "", "230.1.1", "fe80::1" })
-	void whatIsNoMulticastAddressIsRefused(String addr) {
+	void whenGroupIsNotAMulticastAddressShouldFail(String addr) {
 		assertRefused((builder) -> builder.addr(addr), "addr: '%s'".formatted(addr), "multicast address",
 				"224.0.0.0/4");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "ff15::6d61:6375", "ff02::251%eth7", "255.255.255.255" })
-	void groupsOfEitherFamilyAndBroadcastsAreTaken(String addr) {
+	void whenGroupIsIpv4Ipv6OrBroadcastShouldAccept(String addr) {
 		assertThat(this.builder.addr(addr).build().getStatus().group().getAddress())
 			.isEqualTo(IpLiteral.parse(addr.replace("%eth7", "")));
 	}
 
 	@Test
-	void aClusterIsOpenUntilThereIsAKeyForWhatMakesANodeCount() {
+	void whenNoPrivateKeyGuardsMembershipShouldReportTheClusterOpen() {
 		assertThat(isOpen((builder) -> builder)).isTrue();
 		assertThat(isOpen((builder) -> builder.secret("s"))).isFalse();
 		assertThat(isOpen((builder) -> builder.links((links) -> links.setCookie("cookie")))).isFalse();
@@ -77,7 +77,7 @@ class GossipClusterBuilderTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { " ", "192.168.1", "192.168.1.256", "192.168.0.0/33", "fd00::/8/8", "eth0/24" })
-	void whatCanBeNoInterfaceIsRefused(String pattern) {
+	void whenInterfaceIsInvalidShouldFail(String pattern) {
 		assertRefused((builder) -> builder.interfaces(List.of(pattern)), "interfaces: '%s'".formatted(pattern),
 				"not a network interface");
 	}
@@ -93,25 +93,25 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void aBroadcastThatMustNotLeaveTheMachineIsRefused() {
+	void whenBroadcastIsLimitedToThisMachineShouldFail() {
 		assertRefused((builder) -> builder.addr("255.255.255.255").ttl(0), "ttl: ", "broadcast", "macula.gossip.addr");
 	}
 
 	@Test
-	void whatIsNoPeerIsRefused() {
+	void whenPeerIsInvalidShouldFail() {
 		assertRefused((builder) -> builder.peers(List.of("db.example", "10.0.0.300")), "peers: '10.0.0.300'",
 				"not a host name or address");
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { -1, 0, 65536 })
-	void whatIsNoPortIsRefused(int port) {
+	void whenPortIsInvalidShouldFail(int port) {
 		assertRefused((builder) -> builder.port(port), "port: " + port, "1 to 65535");
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { -1, 256 })
-	void whatIsNoTimeToLiveIsRefused(int ttl) {
+	void whenTtlIsInvalidShouldFail(int ttl) {
 		assertRefused((builder) -> builder.ttl(ttl), "ttl: " + ttl, "255");
 	}
 
@@ -154,7 +154,7 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void limitsOfSilenceThatCannotWorkAreRefused() {
+	void whenFailureDetectionTimeoutsAreInvalidShouldFail() {
 		assertRefused((builder) -> builder.failureDetection((limits) -> limits.setDownAfter(Duration.ofSeconds(1))),
 				"failure-detection.down-after: PT1S", "PT1.5S", "three intervals");
 		assertRefused((builder) -> builder.failureDetection((limits) -> {
@@ -169,7 +169,7 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void secretsAreNeverInAMessage() {
+	void errorMessagesShouldNotContainSecrets() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> this.builder.secret("hush").ttl(-1).build())
 			.withMessageNotContaining("hush");

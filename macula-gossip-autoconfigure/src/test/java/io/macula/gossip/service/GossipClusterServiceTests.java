@@ -71,7 +71,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void aNewcomerIsAnsweredLongBeforeTheNextInterval() {
+	void whenNodeJoinsShouldAnswerItBeforeTheNextInterval() {
 		Duration hour = Duration.ofHours(1);
 		GossipClusterService slow = this.cluster.node("slow@127.0.0.1", (builder) -> builder.interval(hour));
 		GossipClusterService newcomer = this.cluster.node("newcomer@127.0.0.1", (builder) -> builder.interval(hour));
@@ -82,7 +82,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void eventsComeFromTheObjectThatWasStartedThoughATestSpiesOnIt() {
+	void whenServiceIsASpyShouldUseTheSpyAsEventSource() {
 		CopyOnWriteArrayList<Object> sources = new CopyOnWriteArrayList<>();
 		GossipClusterService spy = spy(this.cluster.node("spied@127.0.0.1",
 				(builder) -> builder.listener(GossipListener.of((event) -> sources.add(event.getSource())))));
@@ -98,7 +98,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void stopTellsTheOthersAtOnceAndStartBringsTheNodeBack() {
+	void whenStoppedShouldNotifyOtherNodesAtOnceAndRejoinOnStart() {
 		this.a.start();
 		this.b.start();
 		await().until(() -> this.a.getConnected().contains(B));
@@ -165,7 +165,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void onlyNodesWithTheSecretAreHeard() {
+	void whenSecretIsSetShouldDiscoverOnlyNodesThatHaveIt() {
 		GossipClusterService member = this.cluster.node("member@127.0.0.1", (builder) -> builder.secret("right"));
 		GossipClusterService friend = this.cluster.node("friend@127.0.0.1", (builder) -> builder.secret("right"));
 		GossipClusterService stranger = this.cluster.node("stranger@127.0.0.1", (builder) -> builder.secret("wrong"));
@@ -179,7 +179,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void twoNodesWithOneNameAreBothToldSoAndNobodyTakesThemDown() {
+	void whenTwoNodesShareANameShouldWarnBothAndReportNeitherDown() {
 		GossipClusterService twin = this.cluster.node("a@127.0.0.1");
 		TestCluster.Recorder witnessed = new TestCluster.Recorder();
 		this.cluster.node("witness@127.0.0.1", (builder) -> builder.listener(witnessed)).start();
@@ -209,7 +209,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void whileAllIsWellTheStatusSaysSo() {
+	void whenHealthyShouldReportNoProblemsInTheStatus() {
 		assertThat(this.a.getStatus().running()).isFalse();
 		this.a.start();
 		await().until(() -> this.a.getAnnouncementCount(AnnouncementResult.OWN) > 3);
@@ -265,7 +265,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void aFarewellFromTheWrongTimeIsRefused() throws Exception {
+	void whenLeaveMessageHasTheWrongTimestampShouldRefuseIt() throws Exception {
 		Clock ahead = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(5));
 		GossipClusterService skewed = this.cluster.node("skewed@127.0.0.1", (builder) -> builder.clock(ahead));
 		this.a.start();

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * As {@link FloodTests}, of nodes without links: whatever datagrams one core can send
- * beside them, none of them is lost or down for another one, and a newcomer is let in.
+ * Like {@link FloodTests}, for nodes in heartbeat mode. Under a flood of datagrams from
+ * one core, no node goes down and a new node can join.
  */
 @Tag("alone")
 @Tag("once")
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class HeartbeatFloodTests {
 
 	@Test
-	void aFloodChangesNothing() throws Exception {
+	void whenFloodedShouldKeepMembership() throws Exception {
 		survive((builder) -> builder.secret(FloodTests.SECRET), Flood.Kind.JUNK, Flood.Kind.FORGED_NAMES,
 				Flood.Kind.FAREWELLS);
 	}
@@ -35,12 +35,12 @@ class HeartbeatFloodTests {
 	 */
 	@Test
 	@EnabledIfSystemProperty(named = "gossip.flood.seconds", matches = "..+")
-	void aMemberThatAnnouncesThousandsOfNamesKeepsANewcomerOutNoLongerThanUntilTheyAreSilent() throws Exception {
+	void whenMemberAnnouncesThousandsOfNamesShouldAdmitANewNodeOnceTheyExpire() throws Exception {
 		survive((builder) -> builder.secret(FloodTests.SECRET), Flood.Kind.NAMES);
 	}
 
 	@Test
-	void whoeverAnnouncesNamesInAnOpenClusterChangesNothing() throws Exception {
+	void whenOpenClusterIsFloodedWithNamesShouldKeepMembership() throws Exception {
 		survive(UnaryOperator.identity(), Flood.Kind.FORGED_NAMES);
 	}
 

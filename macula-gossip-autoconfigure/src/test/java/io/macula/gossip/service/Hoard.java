@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.GossipClusterService;
 
 /**
- * Takes what a process has of something, and for a while whatever becomes free of it.
+ * Exhausts a resource of the process, and for a while also takes whatever is released.
  */
 final class Hoard {
 

@@ -77,7 +77,7 @@ class HostileDatagramTests {
 	}
 
 	@Test
-	void whoeverSaysFarewellInTheNameOfALiveNodeFromAnotherAddressTakesItDownForNobody() throws Exception {
+	void whenLeaveMessageIsForgedFromAnotherAddressShouldKeepTheNodeUp() throws Exception {
 		TestCluster.Recorder events = new TestCluster.Recorder();
 		MaculaFormat format = new MaculaFormat(List.of(), 1);
 		try (TestCluster cluster = new TestCluster(); DatagramChannel attacker = Loopback.openSender("127.0.0.2")) {

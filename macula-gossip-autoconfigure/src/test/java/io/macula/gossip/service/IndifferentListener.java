@@ -5,7 +5,7 @@ import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.NodeLink;
 
 /**
- * Cares for nothing.
+ * A listener that ignores every callback.
  */
 final class IndifferentListener implements DistributionListener {
 

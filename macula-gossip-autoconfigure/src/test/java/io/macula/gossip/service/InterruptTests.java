@@ -23,9 +23,8 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An application whose threads are interrupted when they come to the service, and whose
- * listeners, handlers and scheduled tasks leave theirs so: none of it closes a socket or
- * ends a thread.
+ * Tests that interrupts close no socket and end no thread. Callers arrive interrupted,
+ * and listeners, handlers and scheduled tasks leave their threads interrupted.
  */
 @Timeout(60)
 class InterruptTests {
@@ -45,7 +44,7 @@ class InterruptTests {
 	}
 
 	@Test
-	void nothingIsLostByAnInterrupt() {
+	void whenThreadsAreInterruptedShouldKeepSocketsAndThreadsWorking() {
 		this.interrupted.initialize();
 		GossipClusterService node = this.cluster.node("a@127.0.0.1", this.interrupted,
 				(builder) -> TestCluster.linked(builder).listener(new Interrupting()).listener(this.recorder));

@@ -19,7 +19,7 @@ import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Nodes of ours in a process of its own that tell who comes and goes. See
+ * JVM nodes in a separate process that report membership changes. See
  * {@link PeerProgram}.
  */
 final class JvmPeer implements AutoCloseable {

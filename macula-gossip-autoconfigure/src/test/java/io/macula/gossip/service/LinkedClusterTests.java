@@ -40,7 +40,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Connected means a link that both ends authenticated: JVM nodes among themselves.
+ * Tests for links between JVM nodes. A node is connected once both ends have
+ * authenticated the link.
  */
 @Timeout(60)
 class LinkedClusterTests {
@@ -96,7 +97,7 @@ class LinkedClusterTests {
 	}
 
 	@Test
-	void connectionsThatAreDroppedAmidTheirHandshakeAreCountedOverARestart() throws Exception {
+	void whenHandshakesAreDroppedShouldKeepTheCountAcrossARestart() throws Exception {
 		this.a.start();
 		try (WireScript script = new WireScript(this.cluster.epmdPort())) {
 			connectManyTimes(script);
@@ -144,7 +145,7 @@ class LinkedClusterTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void messagesThatFindNoRoomAreCountedAndToldInTheLog(CapturedOutput output) {
+	void whenMailboxIsFullShouldCountAndLogDroppedMessages(CapturedOutput output) {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		CountDownLatch begun = new CountDownLatch(1);
 		CountDownLatch end = new CountDownLatch(1);
@@ -235,7 +236,7 @@ class LinkedClusterTests {
 	}
 
 	@Test
-	void aSecretIsChangedNodeByNodeAndTheLinksStand() {
+	void whenSecretIsRotatedNodeByNodeShouldKeepTheLinks() {
 		GossipClusterService before = rotating("before@127.0.0.1", "old", List.of("new"));
 		GossipClusterService after = rotating("after@127.0.0.1", "new", List.of("old"));
 		before.start();
@@ -249,7 +250,7 @@ class LinkedClusterTests {
 	}
 
 	@Test
-	void whileALinkAnswersProbesSilenceTakesNobodyDown() throws Exception {
+	void whenAnnouncementsStopButProbesAreAnsweredShouldReportNoNodeDown() throws Exception {
 		this.a.start();
 		await().until(() -> this.a.getAnnouncementCount(AnnouncementResult.SENT) > 0);
 		try (DistributionNode silent = this.cluster.distributionNode(B)) {
@@ -277,7 +278,7 @@ class LinkedClusterTests {
 	}
 
 	@Test
-	void nobodyIsConnectedToWhereTheAnnouncementDidNotComeFrom() throws Exception {
+	void whenNameHasAnotherHostThanTheAnnouncementsSourceShouldNotDial() throws Exception {
 		this.a.start();
 		NodeName elsewhere = NodeName.of("x@203.0.113.9");
 		await().until(() -> {

@@ -39,7 +39,7 @@ class LogMessagesTests {
 	}
 
 	@Test
-	void whenOnlyOneNodeHasTheSecretShouldTellBoth(CapturedOutput output) {
+	void whenOnlyOneNodeHasTheSecretShouldLogItOnBoth(CapturedOutput output) {
 		GossipClusterService closed = node("a", "hush");
 		GossipClusterService open = node("b", null);
 		closed.start();

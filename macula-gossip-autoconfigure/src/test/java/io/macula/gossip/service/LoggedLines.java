@@ -10,8 +10,8 @@ import io.macula.gossip.testing.Flood;
 import org.slf4j.LoggerFactory;
 
 /**
- * The lines that the nodes log, but for those that say who starts, comes and goes, which
- * they log without a flood as well.
+ * The lines that the nodes log, except the start-up and membership lines that they also
+ * log without a flood.
  */
 final class LoggedLines extends AppenderBase<ILoggingEvent> {
 

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * How large a message may be is what the service was told, more or less than by default.
+ * Tests for a maximum message size that is configured above or below the default.
  */
 @Timeout(60)
 class MessageSizeTests {
@@ -32,7 +32,7 @@ class MessageSizeTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 64 * 1024, 20 * 1024 * 1024 })
-	void whatIsLargerIsRefusedBySizeAndLimitAndWhatIsNotArrives(int limit) {
+	void whenMessageExceedsTheLimitShouldRefuseItAndDeliverSmallerOnes(int limit) {
 		try (TestCluster cluster = new TestCluster()) {
 			UnaryOperator<GossipClusterBuilder> limited = (builder) -> builder
 				.links((links) -> links.setMaxMessageSize(DataSize.ofBytes(limit)));

@@ -18,8 +18,7 @@ import net.jqwik.api.lifecycle.BeforeContainer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What one JVM node sends to another, over a link, arrives as what it was, whatever the
- * data.
+ * Tests that any value sent over a link between two JVM nodes arrives unchanged.
  */
 class MessageTypePropertyTests {
 
@@ -44,7 +43,7 @@ class MessageTypePropertyTests {
 	}
 
 	@Property(tries = 500)
-	void eachValueArrivesAsWhatItWas(@ForAll("values") Object value) throws Exception {
+	void anyValueShouldArriveUnchanged(@ForAll("values") Object value) throws Exception {
 		Object arrived = echo(value);
 		assertThat(SentValues.isSame(arrived, value)).as("%s arrived as %s", value, arrived).isTrue();
 	}

@@ -88,7 +88,7 @@ class MessageTypesTests {
 	}
 
 	@Test
-	void aRecordOfWhichNobodySaysTheTypeIsAMap() {
+	void whenNoTypeIsGivenShouldReadARecordAsAMap() {
 		assertThat(call("echo", new Quote("ACME"), Object.class).join()).isEqualTo(Map.of("symbol", "ACME"));
 		assertThat(call("echo", List.of(new Quote("ACME"), 7L), Object.class).join())
 			.isEqualTo(List.of(Map.of("symbol", "ACME"), 7L));
@@ -121,14 +121,14 @@ class MessageTypesTests {
 	}
 
 	@Test
-	void whatCannotBeSentIsRefusedAtOnce() {
+	void whenValueCannotBeEncodedShouldFailAtOnce() {
 		GossipMessenger messenger = a.getMessenger();
 		assertThatIllegalArgumentException().isThrownBy(() -> messenger.send(B, "echo", "\uD800"));
 		assertThatIllegalArgumentException().isThrownBy(() -> messenger.call(B, "echo", "\uD800", Object.class));
 	}
 
 	@Test
-	void aMalformedMessageIsAnErrorToItselfAlone() throws Exception {
+	void whenMessageIsMalformedShouldFailOnlyThatMessage() throws Exception {
 		try (DistributionNode c = linked()) {
 			a.getMessenger().register("mirror", GossipMessage::body);
 			Term mark = AtomTerm.of("$java");

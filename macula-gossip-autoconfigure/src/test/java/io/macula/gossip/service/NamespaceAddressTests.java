@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What nodes announce to: IPv6 groups, everyone by broadcast, and peers one by one where
- * the network carries no multicast; and hosts on two LANs.
+ * Tests for the destinations of announcements (IPv6 groups, broadcast, and unicast peers
+ * on networks without multicast), and for hosts on two LANs.
  */
 @Requires(Lan.Possible.class)
 @Timeout(120)
@@ -121,7 +121,7 @@ class NamespaceAddressTests {
 	 * announcements.
 	 */
 	@Test
-	void whoAnswersOnlyWhatIsSentToItAloneIsNotDown() {
+	void whenNodeAnswersOnlyUnicastShouldNotReportItDown() {
 		List<Settings> clusters = List.of(Settings.of("open", "port=15901"),
 				Settings.of("keyed", "port=15902", "secret=s3cret"));
 		try (HostLan lan = new HostLan(2)) {
@@ -137,7 +137,7 @@ class NamespaceAddressTests {
 	}
 
 	@Test
-	void aNodeWhoseFirewallDropsWhatComesFromTheGroupSaysSoAndStaysLinked() {
+	void whenFirewallDropsMulticastShouldReportItAndStayLinked() {
 		Settings links = Settings.of("links", "port=15901");
 		try (HostLan lan = new HostLan(2)) {
 			List<JvmPeer> hosts = startAll(lan, 2, List.of(links));
@@ -193,7 +193,7 @@ class NamespaceAddressTests {
 	 * socket joined it.
 	 */
 	@Test
-	void aNodeOnOneOfTwoIpv6LansHearsNobodyOfTheOtherAndOneOnBothHearsEachOnce() {
+	void whenThereAreTwoIpv6LansShouldDiscoverOnlyNodesOnAttachedOnesAndEachOnce() {
 		String[] group = { "addr=ff15::6d61:6375", "port=15901", "mode=HEARTBEAT" };
 		Settings near = Settings.of("near", group).with("interfaces=eth0");
 		Settings far = Settings.of("far", group).with("interfaces=eth1");

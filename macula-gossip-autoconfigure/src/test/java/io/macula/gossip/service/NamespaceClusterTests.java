@@ -52,7 +52,7 @@ class NamespaceClusterTests extends NamespaceFixture {
 	}
 
 	@Test
-	void oneWayLossTakesBothDownOnceInLinksAndOnlyTheUnheardOneInHeartbeats() {
+	void whenLossIsOneWayShouldReportBothDownWithLinksAndOnlyTheSilentOneWithHeartbeats() {
 		forgetGaps();
 		List<JvmPeer> unheard = this.hosts.subList(0, 1);
 		List<JvmPeer> deaf = this.hosts.subList(1, 2);
@@ -82,7 +82,7 @@ class NamespaceClusterTests extends NamespaceFixture {
 	}
 
 	@Test
-	void theLossOfOnePacketInSevenTakesNobodyDownThatLinks() {
+	void whenOnePacketInSevenIsLostShouldReportNoLinkedNodeDown() {
 		this.lan.run("loss", 7);
 		ClusterView.assertNothingSeenFor(Duration.ofSeconds(30), this.links);
 		long healed = HostCluster.now();

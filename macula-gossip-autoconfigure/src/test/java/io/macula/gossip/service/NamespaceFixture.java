@@ -13,8 +13,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
- * Tests on hosts that they share, as a JVM takes seconds to start: each begins and ends
- * with a whole cluster.
+ * Base class for tests that share their hosts, because a JVM takes seconds to start. Each
+ * test begins and ends with a complete cluster.
  */
 @Requires(Lan.Possible.class)
 abstract class NamespaceFixture {

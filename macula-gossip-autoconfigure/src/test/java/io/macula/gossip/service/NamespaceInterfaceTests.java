@@ -31,7 +31,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void anotherAddressIsAnotherNameThatComesOnceAsTheOldOneGoesOnce() {
+	void whenAddressChangesShouldReportTheNewNameUpAndTheOldNameDownOnce() {
 		JvmPeer moving = this.hosts.get(2);
 		List<JvmPeer> others = List.of(this.hosts.get(0), this.hosts.get(1), this.hosts.get(3));
 		List<String> before = this.links.names(List.of(moving));
@@ -158,7 +158,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void aNodeThatStartsWithoutARouteIsHeardAndLinksWhenThereIsOne() throws Exception {
+	void whenStartedWithoutARouteShouldBeDiscoveredAndLinkOnceItHasOne() throws Exception {
 		this.lan.run("exec", 5, "ip", "route", "flush", "dev", "eth0");
 		try (JvmPeer late = HostCluster.startOnHost(this.lan, 5)) {
 			ClusterView linked = new ClusterView("links", List.of(this.hosts.get(0), this.hosts.get(1), late));

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A node on another host under the name of one that lives: the first one stays, nobody
- * takes it for down, and both are told.
+ * Tests for a node that uses the name of a live node on another host. The first node
+ * stays up, and both nodes report the conflict.
  */
 @Tag("timed")
 @Tag("once")
@@ -25,7 +25,7 @@ class NamespaceNameTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whoUsesTheNameOfALiveNodeOnAnotherHostIsRefusedAndBothAreTold() throws Exception {
+	void whenNameIsInUseOnAnotherHostShouldRefuseTheSecondNodeAndWarnBoth() throws Exception {
 		JvmPeer owner = this.hosts.get(0);
 		JvmPeer witness = this.hosts.get(1);
 		try (JvmPeer twin = this.lan.start(3, "cluster=links", "name=" + owner.name("links"), "--", "cluster=heartbeat",

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A host that means well, and another one on its LANs that does not: it uses names of
- * other hosts, and what is for programs of the first host alone or for one LAN.
+ * Tests for a hostile host on the same LANs. It uses the names of other hosts, and tries
+ * services that are meant only for local programs or for one LAN.
  */
 @Tag("timed")
 @Tag("once")
@@ -72,7 +72,7 @@ class NamespaceTrustTests {
 	}
 
 	@Test
-	void withoutAKeyNobodyIsConnectedToOrLetInUnderANameOfAnotherHost() {
+	void whenClusterIsOpenShouldNeitherDialNorAcceptANameOfAnotherHost() {
 		awaitErrors("open",
 				"local@127.0.0.1 DISCOVERED its announcement came from 10.77.0.2, but its host '127.0.0.1' is",
 				"local@127.0.0.1 DISCOVERED the node connects from 10.77.0.2, but its host '127.0.0.1'",
@@ -82,7 +82,7 @@ class NamespaceTrustTests {
 	}
 
 	@Test
-	void withASecretNobodyIsConnectedToUnderANameOfAnotherHost() {
+	void whenClusterHasASecretShouldNotDialANameOfAnotherHost() {
 		awaitErrors("keyed",
 				"keyed-local@127.0.0.1 DISCOVERED its announcement came from 10.77.0.2, but its host '127.0.0.1' is",
 				"keyed-billing@10.77.0.9 DISCOVERED its announcement came from 10.77.0.2, but its host '10.77.0.9' is");
@@ -90,14 +90,14 @@ class NamespaceTrustTests {
 	}
 
 	@Test
-	void namesAreGivenInEpmdToProgramsOfItsOwnHostAlone() {
+	void epmdShouldRegisterOnlyLocalPrograms() {
 		awaitErrors("open");
 		assertThat(lan.run("exec", 2, "bash", "-c", REGISTER)).as("closed without an answer").isBlank();
 		assertThat(lan.run("exec", 1, "bash", "-c", REGISTER)).isEqualToIgnoringWhitespace("76 00");
 	}
 
 	@Test
-	void whoComesByAnInterfaceThatWasNotChosenIsNotServed() {
+	void whenConnectionArrivesOnAnUnselectedInterfaceShouldRefuseIt() {
 		awaitErrors("open");
 		lan.run("plug", 1, 2);
 		lan.run("plug", 2, 2);

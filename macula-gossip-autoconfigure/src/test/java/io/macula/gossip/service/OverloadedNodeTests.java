@@ -17,7 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * A node without links at whose socket twice as many datagrams come as it reads.
+ * Tests for a node in heartbeat mode whose socket receives twice as many datagrams as the
+ * node can read.
  */
 @Tag("alone")
 @Tag("once")
@@ -32,7 +33,7 @@ class OverloadedNodeTests {
 	private final TestCluster.Recorder recorder = new TestCluster.Recorder();
 
 	@Test
-	void takesNobodyDownWhoseAnnouncementsItLoses() {
+	void whenOverloadDropsAnnouncementsShouldReportNoNodeDown() {
 		try (TestCluster cluster = new TestCluster()) {
 			GossipClusterService node = cluster.node("a@127.0.0.1",
 					(builder) -> builder.interval(INTERVAL).transport(this.network).listener(this.recorder));

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Processes that the system stops and lets go on, at the default interval. Each has a
- * node that links and one that goes by heartbeats; those of one LAN have nothing to do,
- * those of the other send each other five hundred kilobytes a second on each link.
+ * Tests for processes that the operating system pauses and resumes, at the default
+ * interval. Each runs one node with links and one in heartbeat mode. The nodes of one LAN
+ * are idle, and those of the other send 500 kB a second on each link.
  */
 @Tag("alone")
 @Tag("once")
@@ -36,7 +36,7 @@ class PauseTests {
 	}
 
 	@Test
-	void aPauseOfOneOrThreeSecondsTakesNobodyDownAndOneOfTenIsDownAndUpOnce() {
+	void whenPausedShouldStayUpForThreeSecondsAndGoDownAndUpOnceForTen() {
 		this.lans.add(new Lan(0));
 		this.lans.add(new Lan(LOAD_AT_ONCE));
 		this.lans.forEach(Lan::awaitWhole);

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The process of a JVM node that is sent messages is stopped for a while: each arrives of
- * which the sender was told that it is on its way, and the link stands.
+ * Tests for a JVM node whose process is paused while it is sent messages. Each message
+ * that the sender accepted arrives or is counted as dropped, and the link stays open.
  */
 @Tag("alone")
 @Tag("once")
@@ -67,7 +67,7 @@ class PausedReceiverTests {
 	}
 
 	@Test
-	void whatItsMailboxHasRoomForArrivesToTheLastMessage() {
+	void whenMessagesFitTheMailboxShouldDeliverAll() {
 		int sent = send(MAILBOX / 4);
 		long begun = stop();
 		sent += send(MAILBOX / 4);
@@ -84,7 +84,7 @@ class PausedReceiverTests {
 	 * What the mailbox has no room for is dropped there, and counted.
 	 */
 	@Test
-	void ofMoreThanTheSystemAndTheLinkHoldWhatWasTakenArrivesOrIsCountedThere() throws Exception {
+	void whenMessagesExceedTheBuffersShouldDeliverOrCountEachAcceptedOne() throws Exception {
 		long begun = stop();
 		int sent = 0;
 		boolean refused = false;

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Nodes that do not hear each other's multicasts: each has a port of its own.
+ * Tests for nodes that cannot receive each other's multicasts, because each has its own
+ * port.
  */
 @Timeout(60)
 class PeerClusterTests {
@@ -40,7 +41,7 @@ class PeerClusterTests {
 	}
 
 	@Test
-	void aNodeThatIsAnnouncedToAnswersThoughItWasToldOfNobody() {
+	void whenNodeWithoutPeersReceivesUnicastShouldAnswer() {
 		GossipClusterService told = told("told@127.0.0.1", ConnectionMode.HEARTBEAT);
 		GossipClusterService other = this.cluster.node("other@127.0.0.1", (builder) -> builder.listener(this.recorder));
 		other.start();
@@ -60,7 +61,7 @@ class PeerClusterTests {
 	}
 
 	@Test
-	void ofSeveralNodesAtOnePortOfOneHostOneHearsWhatIsSentToItAlone() {
+	void whenNodesShareAHostAndPortShouldDeliverUnicastToOnlyOne() {
 		List<GossipClusterService> multicast = List.of(this.cluster.node("a@127.0.0.1"),
 				this.cluster.node("b@127.0.0.1"));
 		multicast.forEach(GossipClusterService::start);
@@ -95,7 +96,7 @@ class PeerClusterTests {
 	 * What a user writes to have hosts told by something of their own.
 	 */
 	@Test
-	void aSourceThatReadsAFileIsOneClassAndIsReadAgain(@TempDir Path directory) throws Exception {
+	void whenPeerSourceReadsAFileShouldPickUpChanges(@TempDir Path directory) throws Exception {
 		record HostsFile(Path file) implements GossipPeerSource {
 
 			@Override

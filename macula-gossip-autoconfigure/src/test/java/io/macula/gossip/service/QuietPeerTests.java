@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A member that has no gossip and gives no answer to what a node is asked, though it has
- * agreed to monitors, is up for as long as it ticks.
+ * Tests for a member that supports monitors but answers no probes. If it never announced
+ * itself, it stays up for as long as it sends ticks.
  */
 @Tag("timed")
 @Timeout(60)
@@ -79,7 +79,7 @@ class QuietPeerTests {
 	}
 
 	@Test
-	void whoNeverAnnouncedItselfIsAskedNothingAndUpUntilItTicksNoMore() throws Exception {
+	void whenPeerNeverAnnouncedShouldNotProbeItAndKeepItUpWhileItTicks() throws Exception {
 		Thread ticking = link();
 		await().until(() -> this.ticks.get() == 5);
 		assertThat(this.recorder.events).containsExactly("NodeDiscoveredEvent " + QUIET, "NodeUpEvent " + QUIET);
@@ -93,7 +93,7 @@ class QuietPeerTests {
 	}
 
 	@Test
-	void whoDidIsAskedAndDownWhenItDoesNotAnswer() throws Exception {
+	void whenPeerAnnouncedAndIgnoresProbesShouldReportItDown() throws Exception {
 		Thread ticking = link();
 		try (DatagramChannel sender = Loopback.openSender()) {
 			Loopback.send(sender, this.cluster.port(), ("MACULA_GOSSIP:" + QUIET).getBytes(StandardCharsets.UTF_8));
@@ -107,7 +107,7 @@ class QuietPeerTests {
 
 	@Test
 	@RequiresBeam
-	void anErlangNodeWithoutGossipIsAskedNothingAndUpUntilItEnds() throws Exception {
+	void whenErlangNodeHasNoGossipShouldNotProbeItAndKeepItUpUntilItExits() throws Exception {
 		try (BeamNode beam = BeamNode.start(this.cluster.epmdPort(), "-name", QUIET.value(), "-kernel", "net_ticktime",
 				"4")) {
 			assertThat(beam.eval("net_adm:ping('node@127.0.0.1')")).isEqualTo("pong");

@@ -44,10 +44,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Two nodes of an open cluster whose connection is reset are linked again within two
- * seconds, whatever becomes of connections to others that they hear, and whether they
- * hear each other. Each has an EPMD of its own, which tells it where the way to the other
- * begins.
+ * Tests that two nodes of an open cluster relink within two seconds of a connection
+ * reset, even if other dials hang or announcements are lost. Each node has its own EPMD,
+ * which gives it the port that leads to the other node.
  */
 @Tag("alone")
 @Timeout(120)
@@ -149,7 +148,7 @@ class RelinkTests {
 	 * Fifty of its names are announced in a second.
 	 */
 	@Test
-	void besideAHostWhoseNamesLeadToConnectionsThatSayNothing() throws Exception {
+	void whenAnotherHostIsATarpitShouldRelink() throws Exception {
 		CountDownLatch caughtA = tarpit(this.scriptOfA);
 		CountDownLatch caughtB = tarpit(this.scriptOfB);
 		DatagramChannel sender = sender("127.0.0.2");
@@ -168,7 +167,7 @@ class RelinkTests {
 	 * Each is a host of its own, which announces itself once in an interval.
 	 */
 	@Test
-	void besideHostsThatAreHeardAndCannotBeConnectedTo() throws Exception {
+	void whenOtherAnnouncedHostsAreUnreachableShouldRelink() throws Exception {
 		int silent = silentPort();
 		register("far", UNREACHABLE_NODES, silent, this.scriptOfA);
 		register("far", UNREACHABLE_NODES, silent, this.scriptOfB);
@@ -192,7 +191,7 @@ class RelinkTests {
 	}
 
 	@Test
-	void whileNoAnnouncementComesThrough() throws Exception {
+	void whenNoAnnouncementArrivesShouldRelink() throws Exception {
 		Set<AnnouncementChannel> deaf = ConcurrentHashMap.newKeySet();
 		this.network.receiveBy((channel, buffer, patience, handler) -> {
 			deaf.add(channel);

@@ -29,9 +29,9 @@ import org.springframework.core.convert.ConversionException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whatever somebody writes as an address, an interface, a peer, a name or a duration is
- * one, with which a node can start, or a {@link GossipConfigurationException} that names
- * the property.
+ * Tests that any text given as an address, interface, peer, name or duration either lets
+ * the node start or causes a {@link GossipConfigurationException} that names the
+ * property.
  */
 class SettingsFuzzTests {
 
@@ -46,7 +46,7 @@ class SettingsFuzzTests {
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void everyTextIsASettingOrARefusalThatNamesIt(byte[] bytes) {
+	void anyTextShouldBeAcceptedOrFailNamingTheProperty(byte[] bytes) {
 		String text = new String(bytes, StandardCharsets.UTF_8);
 		COST.of(bytes, 0, () -> check(() -> SettingChecks.group(text, PORT, 1), "addr"),
 				() -> check(() -> SettingChecks.interfaces(text, List.of()), "interfaces"),

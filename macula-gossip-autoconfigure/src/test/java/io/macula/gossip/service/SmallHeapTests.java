@@ -32,8 +32,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A node in a process of 64 MB survives what its members can send at most: scripts that
- * know the wire and none of the product's classes.
+ * Tests that a node with a 64 MB heap survives the largest input that its members can
+ * send. The members are scripts that use the wire format and none of the product's
+ * classes.
  */
 @Tag("alone")
 @Tag("once")
@@ -87,7 +88,7 @@ class SmallHeapTests {
 	}
 
 	@Test
-	void seventeenLinksWithFramesOfFifteenMegabytesThatDoNotEnd() throws Exception {
+	void whenSeventeenLinksSendUnfinishedLargeFramesShouldSurvive() throws Exception {
 		byte[] frame = new byte[15 * MEGABYTE];
 		for (int i = 0; i < 17; i++) {
 			Socket link = link("frames" + i);
@@ -98,7 +99,7 @@ class SmallHeapTests {
 	}
 
 	@Test
-	void sixteenFramesThatInflateToSixteenMegabytes() throws Exception {
+	void whenSixteenFramesInflateToSixteenMegabytesShouldSurvive() throws Exception {
 		byte[] body = new byte[16 * MEGABYTE - 1000];
 		ByteArrayOutputStream deflated = new ByteArrayOutputStream();
 		DataOutputStream term = new DataOutputStream(new DeflaterOutputStream(deflated));
@@ -119,7 +120,7 @@ class SmallHeapTests {
 	}
 
 	@Test
-	void nineteenHundredChangesOfMetadataBeforeAListenerThatTakesItsTime() throws Exception {
+	void whenMetadataChangesPileUpBehindASlowListenerShouldSurvive() throws Exception {
 		String name = "changes@127.0.0.1";
 		Socket link = link("changes");
 		for (int i = 0; i < 1900; i++) {
@@ -142,7 +143,7 @@ class SmallHeapTests {
 	}
 
 	@Test
-	void twentyThousandNamesThatAreConnectedToInVain() throws Exception {
+	void whenTwentyThousandUnreachableNamesAreAnnouncedShouldSurvive() throws Exception {
 		try (DatagramChannel sender = DatagramChannel.open(StandardProtocolFamily.INET)) {
 			sender.bind(new InetSocketAddress("127.0.0.2", 0));
 			sender.setOption(StandardSocketOptions.IP_MULTICAST_IF,

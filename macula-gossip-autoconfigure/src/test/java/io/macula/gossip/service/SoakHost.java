@@ -12,7 +12,8 @@ import io.macula.gossip.testing.ChildProcess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host with one process that has several nodes of one cluster, and what they tell.
+ * A host with one process that runs several nodes of one cluster, and the events that
+ * they report.
  */
 final class SoakHost implements AutoCloseable {
 

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Thirty linked nodes on ten hosts, to which at random this and that happens: after every
- * change each node knows the truth within the stated bound, nobody is down who is there,
- * and what a process uses does not grow. A host has one process with three nodes, since
- * thirty processes would have two cores do nothing else; what is lost is lost by the
- * switch between them, of datagrams and links alike.
+ * Tests thirty linked nodes on ten hosts under random faults. After each fault, every
+ * node has the correct membership within the stated bound, no live node is down, and
+ * resource use does not grow. Each host runs three nodes in one process, because thirty
+ * processes would saturate two cores. The switch between the hosts drops packets of
+ * datagrams and links alike.
  */
 @Tag("alone")
 @Tag("once")
@@ -93,7 +93,7 @@ class SoakTests {
 	}
 
 	@Test
-	void whateverHappensEachNodeKnowsTheTruthWithinTheBound() throws Exception {
+	void whenFaultsAreRandomShouldConvergeWithinTheBound() throws Exception {
 		this.scenario = new SoakScenario(HOSTS, NODES_EACH);
 		// What is made once is made before anything is counted
 		kill(true);

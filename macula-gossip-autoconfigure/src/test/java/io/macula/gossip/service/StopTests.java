@@ -41,7 +41,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What a stop takes, leaves behind and has others say.
+ * Tests for stopping a node: how long it takes, what it releases, and what other nodes
+ * report.
  */
 @Timeout(60)
 class StopTests {
@@ -64,7 +65,7 @@ class StopTests {
 	}
 
 	@Test
-	void whatIsBeingHandledIsAnsweredAndWhatWaitsIsToldToGoElsewhere() throws Exception {
+	void whenStoppingShouldAnswerRunningCallsAndRejectQueuedOnes() throws Exception {
 		startLinkedNodes();
 		CountDownLatch begun = new CountDownLatch(1);
 		CountDownLatch go = new CountDownLatch(1);
@@ -95,7 +96,7 @@ class StopTests {
 	}
 
 	@Test
-	void whatIsBeingHandledIsAnsweredThoughItsNodeIsSentMessagesAllTheTime() throws Exception {
+	void whenStoppingUnderConstantTrafficShouldAnswerRunningCalls() throws Exception {
 		startLinkedNodes();
 		Semaphore begun = new Semaphore(0);
 		Semaphore go = new Semaphore(0);
@@ -186,7 +187,7 @@ class StopTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whoServesEpmdStopsAndNoOtherSaysThatItCannotBeConnectedTo(CapturedOutput output) throws Exception {
+	void whenNodeThatServesEpmdStopsOthersShouldLogNoConnectionProblem(CapturedOutput output) throws Exception {
 		try (WireScript script = new WireScript(this.cluster.epmdPort())) {
 			GossipClusterService serving = node("serving");
 			GossipClusterService other = node("other");

@@ -13,10 +13,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A thousand names that are announced as fast as one core can, and lead to connections on
- * which nobody says a word, beside five nodes of an open cluster, which connects to
- * whoever announces his own host: none is lost, and one that leaves and returns is linked
- * to each again.
+ * Tests five nodes of an open cluster while one core announces a thousand names whose
+ * connections never respond. An open cluster dials any node that announces its own host.
+ * No node goes down, and a node that leaves and returns links with all others again.
  */
 @Tag("alone")
 @Tag("once")
@@ -26,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TarpitFloodTests {
 
 	@Test
-	void aThousandNamesThatLeadToATarpitChangeNothing() throws Exception {
+	void whenAThousandNamesLeadToATarpitShouldKeepMembership() throws Exception {
 		try (FloodScenario scenario = new FloodScenario(ConnectionMode.DISTRIBUTION,
 				(builder) -> builder.links((links) -> links.setCookie(CookieChoice.OPEN_CLUSTER)))) {
 			assertThat(scenario.survives(Flood.Kind.TARPIT)).as("what the tarpit did")

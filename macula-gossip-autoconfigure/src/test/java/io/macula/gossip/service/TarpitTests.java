@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * In an open cluster, where whoever announces his own host is connected to, a host with
- * hundreds of names accepts connections and says nothing.
+ * Tests for a host with hundreds of names that accepts connections and never responds.
+ * The cluster is open, so it dials any node that announces its own host.
  */
 @Tag("alone")
 @Timeout(90)
@@ -48,7 +48,7 @@ class TarpitTests {
 	private final CountDownLatch over = new CountDownLatch(1);
 
 	@Test
-	void itKeepsNoTwoNodesApartBeforeTheyWereLinkedOrAfter() throws Exception {
+	void whenHostIsATarpitShouldStillLinkAndRelinkOtherNodes() throws Exception {
 		try (TestCluster cluster = new TestCluster();
 				WireScript script = new WireScript(cluster.epmdPort());
 				ServerSocket tarpit = new ServerSocket(0, NAMES, InetAddress.getByName("127.0.0.2"))) {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
- * Settings of nodes in heartbeat mode, for tests of what takes part in one.
+ * Settings of a node in heartbeat mode, for tests of its components.
  */
 public final class TestSettings {
 

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TrustTests {
 
 	@Test
-	void whenClusterIsOpenShouldTrustOnlyThisMachineUnlessTold() {
+	void whenClusterIsOpenShouldTrustOnlyThisMachineUnlessConfigured() {
 		try (HostLan lan = new HostLan(2)) {
 			JvmPeer careful = lan.start(1, "cookie=");
 			JvmPeer neighbour = lan.start(1, "cookie=");

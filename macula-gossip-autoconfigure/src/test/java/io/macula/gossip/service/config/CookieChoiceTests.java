@@ -34,7 +34,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void theEnvironmentComesNextInItsOrder() {
+	void whenNoCookieIsConfiguredShouldReadEnvironmentVariablesInOrder() {
 		assertThat(choose(null, List.of(), List.of("secret"), Map.of("ERLANG_COOKIE", "e", "RELEASE_COOKIE", "r"))
 			.cookies()
 			.proven()).containsExactly(Cookie.of("r"));
@@ -76,7 +76,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void aKeyIsMadeOfWhateverThereIs() {
+	void keyShouldBeDerivedFromTheAvailableSecretsAndCookies() {
 		assertThat(choose("mine", List.of(), List.of(), Map.of()).keys()).hasSize(1);
 		assertThat(choose("macula", List.of(), List.of("secret"), Map.of()).keys()).hasSize(1);
 		assertThat(choose(null, List.of(), List.of("new", "old"), Map.of()).keys()).as("each with its own cookie")
@@ -90,7 +90,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void aCookieThatCannotBeOneIsReportedWithItsSource() {
+	void whenCookieIsInvalidShouldNameItsSource() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> choose(null, List.of(), List.of(), Map.of("ERLANG_COOKIE", "x".repeat(300))))
 			.withMessageStartingWith("distribution.cookie: ")

@@ -14,8 +14,8 @@ import io.macula.gossip.testing.ParserCost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whatever a node sends as its metadata is metadata within the limits, which can be sent
- * again, or nothing.
+ * Tests that any received metadata is either rejected, or is within the limits and can be
+ * sent again.
  */
 class MetadataFuzzTests {
 
@@ -26,7 +26,7 @@ class MetadataFuzzTests {
 	private final TermDecoder decoder = new TermDecoder(new TermLimits(64, 5_000, 100_000));
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void everyMapIsMetadataOrNothing(byte[] bytes) {
+	void anyMapShouldBeReadWithinTheLimitsOrRejected(byte[] bytes) {
 		Term term;
 		try {
 			term = this.decoder.decode(bytes);

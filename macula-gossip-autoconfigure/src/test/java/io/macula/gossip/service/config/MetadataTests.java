@@ -20,7 +20,7 @@ class MetadataTests {
 	private static final NodeName NODE = NodeName.of("a@h");
 
 	@Test
-	void whatIsWrittenIsRead() {
+	void whenWrittenShouldBeReadBack() {
 		PublishedMetadata introduction = new PublishedMetadata("orders", Map.of("zone", "a", "http.port", "8080"));
 		assertThat(Metadata.read(NODE, Metadata.message(NODE, introduction))).isEqualTo(introduction);
 		assertThat(Metadata.read(NODE, Metadata.message(NODE, PublishedMetadata.NONE)))
@@ -28,7 +28,7 @@ class MetadataTests {
 	}
 
 	@Test
-	void theApplicationTakesNoPlaceOfTheMetadata() {
+	void applicationNameShouldBeReservedAndNotCountAsAnEntry() {
 		Map<String, String> most = new HashMap<>();
 		for (int i = 0; i < Metadata.MAX_ENTRIES; i++) {
 			most.put("key" + i, "value");
@@ -40,7 +40,7 @@ class MetadataTests {
 	}
 
 	@Test
-	void anApplicationWithTooLongANameIsToldByItsBeginning() {
+	void whenApplicationNameIsTooLongShouldTruncateIt() {
 		PublishedMetadata introduction = new PublishedMetadata("x".repeat(Metadata.MAX_CHARACTERS + 1), Map.of());
 		assertThat(Metadata.read(NODE, Metadata.message(NODE, introduction)).application())
 			.isEqualTo("x".repeat(Metadata.MAX_CHARACTERS));
@@ -58,7 +58,7 @@ class MetadataTests {
 	}
 
 	@Test
-	void whatIsTooMuchOrNoTextIsRefused() {
+	void whenMetadataIsTooLargeOrNotTextShouldRefuseIt() {
 		assertThat(read(Map.of("key", "x".repeat(Metadata.MAX_CHARACTERS)))).isNotNull();
 		assertThat(read(Map.of("key", "x".repeat(Metadata.MAX_CHARACTERS + 1)))).isNull();
 		assertThat(read(Map.of("key", BigInteger.ONE.shiftLeft(8_000_000)))).isNull();
@@ -75,7 +75,7 @@ class MetadataTests {
 	}
 
 	@Test
-	void whatIsTakenFitsIntoTheSmallestMessageThatANodeMayTake() {
+	void acceptedMetadataShouldFitTheSmallestMessageSize() {
 		Map<String, String> most = new HashMap<>();
 		for (int i = 0; i < 15; i++) {
 			most.put("key" + i, "\u20ac".repeat(Metadata.MAX_CHARACTERS));

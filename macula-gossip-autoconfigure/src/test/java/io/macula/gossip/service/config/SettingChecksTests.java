@@ -19,7 +19,7 @@ class SettingChecksTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "MACULA, 1500, 1500", "LIBCLUSTER, 1500, 5000", "LIBCLUSTER, 8000, 8000" })
-	void theSilenceThatIsAllowedSuitsTheLongestIntervalOfTheProtocol(Protocol protocol, int interval, int longest) {
+	void defaultTimeoutsShouldSuitTheLongestIntervalOfTheProtocol(Protocol protocol, int interval, int longest) {
 		FailureDetection limits = SettingChecks
 			.membership(ConnectionMode.HEARTBEAT, Duration.ofMillis(interval), new FailureDetectionSettings(), protocol,
 					10, true)

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Attempts to link are measured, and what they take is kept for none that is over.
+ * Tests that {@link ConnectTimes} times link attempts and keeps no state for finished
+ * ones.
  */
 class ConnectTimesTests {
 
@@ -24,7 +25,7 @@ class ConnectTimesTests {
 	private final ConnectTimes times = new ConnectTimes();
 
 	@Test
-	void itTellsWhatBecameOfEachAttempt() {
+	void whenAttemptEndsShouldReportItsOutcome() {
 		this.times.begin(NODE);
 		this.times.linked(NODE);
 		this.times.begin(NODE);
@@ -40,7 +41,7 @@ class ConnectTimesTests {
 	}
 
 	@Test
-	void aLinkThatTheOtherSideMadeIsNoAttempt() {
+	void whenLinkIsInboundShouldNotCountAnAttempt() {
 		this.times.linked(NODE);
 		this.times.failed(NODE);
 		assertThat(this.times.statistics()).satisfies((statistics) -> {
@@ -55,7 +56,7 @@ class ConnectTimesTests {
 	 */
 	@ParameterizedTest
 	@EnumSource
-	void nothingIsKeptOfNamesWhoseAttemptIsOver(End end) {
+	void whenAttemptEndsShouldKeepNoStateForTheName(End end) {
 		for (int i = 0; i < MAX; i++) {
 			NodeName forged = NodeName.of("forged-" + i + "@10.0.0.9");
 			this.times.begin(forged);
@@ -68,7 +69,7 @@ class ConnectTimesTests {
 	}
 
 	@Test
-	void noMoreAreMeasuredAtOnceThanMayBe() {
+	void whenTooManyAttemptsArePendingShouldTimeOnlyUpToTheLimit() {
 		for (int i = 0; i <= MAX; i++) {
 			this.times.begin(NodeName.of("node-" + i + "@10.0.0.9"));
 		}

@@ -78,7 +78,7 @@ class DiagnosisTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "127.0.0.1, true", "10.0.0.9, false" })
-	void onlyThisHostHasANamesake(String from, boolean taken) {
+	void whenConflictComesFromAnotherHostShouldNotConsiderTheNameTaken(String from, boolean taken) {
 		this.diagnosis.registration().unregistered("the name is taken", true, System.nanoTime() - seconds(60));
 		this.diagnosis.received(AnnouncementResult.CONFLICT, new InetSocketAddress(from, 5), Origin.OTHER);
 		assertThat(this.diagnosis.registration().isNameTaken(System.nanoTime())).isEqualTo(taken);
@@ -93,7 +93,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whereAnnouncementsNeedNotComeBackShouldNotMissThem() {
+	void whenLoopbackIsNotExpectedShouldReportNoProblem() {
 		Diagnosis withPeers = create(false);
 		withPeers.ticked(seconds(9));
 		assertThat(withPeers.problems(seconds(9))).isEmpty();
@@ -110,7 +110,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenOwnAnnouncementsComeBackShouldTellWhenOnEachInterface() {
+	void whenOwnAnnouncementsComeBackShouldReportTheTimePerInterface() {
 		long now = System.nanoTime();
 		this.diagnosis.ownReceived(ETH1, now);
 		this.diagnosis.sent(ETH0, "no");
@@ -121,7 +121,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whileTheTableIsFullShouldSayWhatHelps() {
+	void whenTheTableIsFullShouldSuggestAFix() {
 		this.diagnosis.tableFull(seconds(1));
 		assertThat(this.diagnosis.problems(seconds(2))).singleElement()
 			.asString()

@@ -21,7 +21,7 @@ class DroppedMessageLogTests {
 	private final DroppedMessageLog log = new DroppedMessageLog(new RateLimitedLog(this.logger, this.now::get));
 
 	@Test
-	void aSeriesIsToldWhenItBeginsAndHowManyItWereWhenItHasEnded() {
+	void whenMessagesAreDroppedShouldLogTheStartAndThenTheTotal() {
 		InOrder lines = inOrder(this.logger);
 		began();
 		passSeconds(2);
@@ -32,7 +32,7 @@ class DroppedMessageLogTests {
 	}
 
 	@Test
-	void manySeriesAreToldSeldomAndLoseNoCount() {
+	void whenDropsComeInManyBurstsShouldLimitLogLinesAndKeepTheCount() {
 		InOrder lines = inOrder(this.logger);
 		for (int i = 0; i < 10; i++) {
 			passSeconds(2);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the operator reads who asks why a node is not here.
+ * Tests for {@link Explanation}, which tells an operator why a node is not a member.
  */
 class ExplanationTests {
 
@@ -43,7 +43,7 @@ class ExplanationTests {
 	private List<String> problems = List.of();
 
 	@Test
-	void aNodeThatWasNeverHeardThoughAllIsWellHere() {
+	void whenNodeIsUnknownAndLoopbackWorksShouldListLikelyCauses() {
 		assertThat(explain(NEAR)).singleElement()
 			.asString()
 			.contains("'lo' with 127.0.0.1", "own announcements loop back", "1) it is not running",
@@ -51,19 +51,19 @@ class ExplanationTests {
 	}
 
 	@Test
-	void aNodeThatWasNeverHeardAndNeitherWasThisOne() {
+	void whenOwnAnnouncementsDoNotLoopBackShouldSaySo() {
 		this.ownHeardAt = null;
 		assertThat(explain(NEAR)).singleElement().asString().contains("do not loop back");
 	}
 
 	@Test
-	void aNodeThatIsNotHeardSinceNothingCanBe() {
+	void whenThereIsALocalProblemShouldReportOnlyThat() {
 		this.problems = List.of("The cable is cut.");
 		assertThat(explain(NEAR)).containsExactly("The cable is cut.");
 	}
 
 	@Test
-	void aNodeWhoseDatagramsAreRefused() {
+	void whenDatagramsAreRefusedShouldGiveTheSourceAndTheReason() {
 		this.refusals = List.of(refusal(AnnouncementResult.FORGED, "127.0.0.2"),
 				refusal(AnnouncementResult.FOREIGN, "127.0.0.3"), refusal(AnnouncementResult.CONFLICT, "127.0.0.2"));
 		assertThat(explain(NEAR)).singleElement()
@@ -74,14 +74,14 @@ class ExplanationTests {
 	}
 
 	@Test
-	void aNodeOnAnotherNetwork() {
+	void whenNodeIsOnAnotherNetworkShouldSuggestInterfacesAndPeers() {
 		assertThat(explain(FAR)).singleElement()
 			.asString()
 			.contains("10.77.0.9 is outside", "'lo' with 127.0.0.1", "macula.gossip.interfaces", "macula.gossip.peers");
 	}
 
 	@Test
-	void aNodeThatIsAPeer() {
+	void whenNodeIsAPeerShouldGiveUnicastAdvice() {
 		this.peers = List.of(
 				new GossipPeer("c", List.of(new InetSocketAddress(IpLiteral.parse("10.77.0.9"), 45892)), null),
 				new GossipPeer("db.example", List.of(), "the name is not known"));
@@ -94,7 +94,7 @@ class ExplanationTests {
 	}
 
 	@Test
-	void aNodeThatWasHeardButNotLinkedTo() {
+	void whenNodeIsDiscoveredButNotLinkedShouldGiveTheLastError() {
 		assertThat(explain(node(NodeState.DISCOVERED, "wrong cookie"))).singleElement()
 			.asString()
 			.contains("2026-11-23T10:00:02Z", "127.0.0.2", "not up: wrong cookie");
@@ -102,7 +102,7 @@ class ExplanationTests {
 	}
 
 	@Test
-	void aNodeThatIsUp() {
+	void whenNodeIsUpOrSuspectedShouldSaySinceWhen() {
 		assertThat(explain(node(NodeState.CONNECTED, null))).singleElement()
 			.asString()
 			.contains("up since 2026-11-23T10:00:01Z", "2026-11-23T10:00:02Z from 127.0.0.2");
@@ -112,12 +112,12 @@ class ExplanationTests {
 	}
 
 	@Test
-	void thisNodeItself() {
+	void whenNodeIsTheLocalNodeShouldSaySo() {
 		assertThat(explain(SELF)).containsExactly("It is this node itself.");
 	}
 
 	@Test
-	void aServiceThatDoesNotRun() {
+	void whenServiceIsNotRunningShouldSaySo() {
 		GossipStatus stopped = GossipStatus.builder(GROUP).running(false).build();
 		assertThat(Explanation.of(NEAR, null, null, stopped)).singleElement().asString().contains("not running");
 	}

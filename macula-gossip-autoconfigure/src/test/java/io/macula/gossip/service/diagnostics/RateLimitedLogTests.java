@@ -32,7 +32,7 @@ class RateLimitedLogTests {
 	}
 
 	@Test
-	void whatIsNotedIsLoggedByWhoeverMayWaitForTheLog() {
+	void whenMessageIsDeferredShouldLogItOnceOnFlush() {
 		this.log.defer(RateLimitedLog.Kind.FORGED, () -> "forged");
 		IllegalStateException failure = new IllegalStateException();
 		this.log.defer("failed", failure);
@@ -45,7 +45,7 @@ class RateLimitedLogTests {
 	}
 
 	@Test
-	void whenAFloodEndsShouldTellOnceHowManyWereNotLogged() {
+	void whenAFloodEndsShouldLogTheSuppressedCountOnce() {
 		for (int i = 0; i < 100; i++) {
 			this.log.defer(RateLimitedLog.Kind.FORGED, () -> "forged");
 		}
@@ -63,7 +63,7 @@ class RateLimitedLogTests {
 	}
 
 	@Test
-	void differentKindsAreASecondApart() {
+	void whenKindsDifferShouldLogThemASecondApart() {
 		this.log.warn(RateLimitedLog.Kind.FORGED, () -> "forged");
 		this.log.warn(RateLimitedLog.Kind.FULL, () -> "full");
 		this.now += Duration.ofSeconds(1).toNanos();

@@ -27,7 +27,7 @@ class RefusalsTests {
 	private final Refusals refusals = new Refusals(this.warnings, new WallClock(Clock.systemUTC(), System::nanoTime));
 
 	@Test
-	void whatIsRefusedIsCountedByHostAndReason() {
+	void refusalsShouldBeCountedByHostAndReason() {
 		this.refusals.received(AnnouncementResult.FORGED, HERE);
 		this.refusals.received(AnnouncementResult.FORGED, new InetSocketAddress("10.0.0.1", 50000));
 		this.refusals.received(AnnouncementResult.UNSIGNED, HERE);
@@ -46,7 +46,7 @@ class RefusalsTests {
 			FULL | macula.gossip.max-nodes.*macula.gossip.secret
 			CONFLICT | own name.*macula.gossip.node-name
 			""")
-	void theLogSaysWhyAndWhatHelps(AnnouncementResult result, String facts) {
+	void whenDatagramIsRefusedShouldLogTheCauseAndTheFix(AnnouncementResult result, String facts) {
 		this.refusals.received(result, HERE);
 		then(this.log).shouldHaveNoInteractions();
 		this.warnings.flush();
@@ -57,7 +57,7 @@ class RefusalsTests {
 	}
 
 	@Test
-	void whatOtherProgramsSendIsNoFaultButIsListed() {
+	void whenDatagramIsForeignShouldListItWithoutLogging() {
 		this.refusals.received(AnnouncementResult.FOREIGN, HERE);
 		this.warnings.flush();
 		then(this.log).shouldHaveNoInteractions();
@@ -68,7 +68,7 @@ class RefusalsTests {
 	}
 
 	@Test
-	void strangersCannotMakeTheListGrowAndTheLastOnesStay() {
+	void whenManyHostsAreRefusedShouldKeepOnlyTheMostRecent() {
 		for (int i = 0; i < 1000; i++) {
 			this.refusals.received(AnnouncementResult.FOREIGN, HERE);
 			this.refusals.received(AnnouncementResult.FORGED,

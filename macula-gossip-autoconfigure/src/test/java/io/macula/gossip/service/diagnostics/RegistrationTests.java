@@ -11,7 +11,7 @@ class RegistrationTests {
 	private final Registration registration = new Registration(Duration.ofMillis(1500));
 
 	@Test
-	void whenAnotherTakesOverInTimeShouldSayNothing() {
+	void whenAnotherEpmdTakesOverInTimeShouldLogNothing() {
 		this.registration.unregistered("the connection to EPMD ended", false, 0);
 		assertThat(this.registration.takeUnreportedProblem(millis(9))).isNull();
 		assertThat(this.registration.problem(millis(9))).isNull();
@@ -20,7 +20,7 @@ class RegistrationTests {
 	}
 
 	@Test
-	void whenItIsMissingForLongShouldSaySoOnceAndWhenItIsSolved() {
+	void whenUnregisteredForLongShouldLogOnceAndAgainOnRecovery() {
 		this.registration.unregistered("the connection to EPMD ended", false, 0);
 		this.registration.unregistered("EPMD does not answer", false, millis(1000));
 		assertThat(this.registration.takeUnreportedProblem(millis(2000))).contains("not registered with EPMD",
@@ -33,7 +33,7 @@ class RegistrationTests {
 	}
 
 	@Test
-	void theNameIsTakenWhileEpmdRefusesItAndTheOtherIsHeard() {
+	void whenEpmdRefusesTheNameAndItsOwnerAnnouncesShouldReportItTaken() {
 		this.registration.duplicateNameReceived(0);
 		assertThat(this.registration.isNameTaken(0)).as("anybody can send that").isFalse();
 		this.registration.unregistered("the name is taken", true, millis(1000));

@@ -95,7 +95,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void whenThereIsNoThreadForAWhileShouldDeliverOnceThereIs() {
+	void whenThreadCannotBeStartedShouldDeliverOnceItCan() {
 		AtomicInteger broken = new AtomicInteger(2);
 		EventDispatcher dispatcher = new EventDispatcher((task) -> {
 			if (broken.getAndDecrement() > 0) {
@@ -115,7 +115,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void whenTheLogFailsTooShouldDeliverOn() {
+	void whenLoggingAlsoFailsShouldKeepDelivering() {
 		willThrow(new IllegalStateException("disk full")).given(this.logger).error(any(), any());
 		EventDispatcher dispatcher = dispatcher(10, List.of((event) -> {
 			throw new IllegalStateException("listener");
@@ -127,7 +127,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void failuresOnDiscoveriesWhichStrangersCanCauseDoNotFillTheLog() {
+	void whenListenerFailsOnDiscoveryEventsShouldRateLimitTheLog() {
 		EventDispatcher dispatcher = dispatcher(1000, List.of((event) -> {
 			throw new IllegalStateException("listener");
 		}));

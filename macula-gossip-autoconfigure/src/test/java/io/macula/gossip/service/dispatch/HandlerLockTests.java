@@ -17,7 +17,7 @@ class HandlerLockTests {
 	private final AtomicInteger stuck = new AtomicInteger();
 
 	@Test
-	void whoIsStuckIsWaitedForOnce() {
+	void whenHolderIsStuckShouldWaitForItOnlyOnce() {
 		HandlerLock turn = new HandlerLock(SECOND / 10);
 		ReentrantLock former = turn.acquire(this.stuck::incrementAndGet);
 		for (int i = 0; i < 10; i++) {
@@ -28,7 +28,7 @@ class HandlerLockTests {
 	}
 
 	@Test
-	void whoGetsOnIsWaitedForHoweverLongItTakes() throws Exception {
+	void whenHolderMakesProgressShouldWaitBeyondTheTimeout() throws Exception {
 		HandlerLock turn = new HandlerLock(SECOND);
 		ReentrantLock former = turn.acquire(this.stuck::incrementAndGet);
 		CompletableFuture<ReentrantLock> next = CompletableFuture
@@ -45,7 +45,7 @@ class HandlerLockTests {
 	}
 
 	@Test
-	void anInterruptIsKeptForLater() {
+	void whenInterruptedShouldAcquireAndKeepTheInterruptFlag() {
 		HandlerLock turn = new HandlerLock(SECOND);
 		Thread.currentThread().interrupt();
 		turn.release(turn.acquire(this.stuck::incrementAndGet));

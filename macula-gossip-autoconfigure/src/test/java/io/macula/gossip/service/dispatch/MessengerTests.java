@@ -66,14 +66,14 @@ class MessengerTests {
 	}
 
 	@Test
-	void anAnswerIsAJavaValue() {
+	void whenCallIsAnsweredShouldDecodeTheReplyToAJavaValue() {
 		CompletableFuture<Object> call = call();
 		this.answer.complete(Term.of("text"));
 		assertThat(call).isCompletedWithValue("text");
 	}
 
 	@Test
-	void aFailureIsTheSameOne() {
+	void whenCallFailsShouldPropagateTheException() {
 		CompletableFuture<Object> call = call();
 		CallException failure = new CallException(CallException.Reason.TIMED_OUT, "for the test");
 		this.answer.completeExceptionally(failure);
@@ -81,13 +81,13 @@ class MessengerTests {
 	}
 
 	@Test
-	void whoCancelsACallEndsIt() {
+	void whenFutureIsCancelledShouldCancelTheCall() {
 		call().cancel(false);
 		assertThat(this.answer).isCancelled();
 	}
 
 	@Test
-	void whatAHandlerReturnsIsSentToCallersAlone() throws Exception {
+	void whenHandlerReturnsAValueShouldReplyOnlyToCalls() throws Exception {
 		this.messenger.register("thing", (message) -> Thread.currentThread());
 		MessageHandler handler = registered(this.links);
 		NodeName sender = NodeName.of("b@127.0.0.1");
@@ -99,7 +99,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void whatAHandlerReturnsMayBeYetToCome() throws Exception {
+	void whenHandlerReturnsAFutureShouldReplyOnCompletion() throws Exception {
 		this.messenger.register("thing", (message) -> CompletableFuture.supplyAsync(() -> message.body(int.class) + 1));
 		MessageHandler handler = registered(this.links);
 		Message call = new Message(NodeName.of("b@127.0.0.1"), Message.Kind.CALL, Term.of(1), false);
@@ -107,7 +107,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void whatAHandlerFailsWithLaterIsItsFailure() {
+	void whenHandlersFutureFailsShouldReportAHandlerFailure() {
 		this.messenger.register("thing", (message) -> CompletableFuture.failedFuture(new IOException("for the test")));
 		MessageHandler handler = registered(this.links);
 		Message call = new Message(NodeName.of("b@127.0.0.1"), Message.Kind.CALL, Term.of(1), false);
@@ -115,7 +115,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void namesThatEachNodeHasAreTakenAndNotTakenAway() {
+	void whenNameIsReservedShouldNeitherRegisterNorUnregisterIt() {
 		assertThat(ReservedNames.ALL).containsExactlyInAnyOrder("macula_gossip", "net_kernel", "global_name_server",
 				"macula_gossip_nobody", "macula_gossip_drained", "macula_gossip_peers", "macula_gossip_stalled");
 		for (String name : ReservedNames.ALL) {
@@ -127,7 +127,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void aHandlerHasOneMessageAtATimeWhateverLinksTheyCameBy() throws Exception {
+	void whenMessagesArriveOnSeveralLinksShouldHandleOneAtATime() throws Exception {
 		this.messenger.register("thing", this::handleOnceReleased);
 		MessageHandler former = registered(this.links);
 		LinkLayer next = mock();
@@ -149,7 +149,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void onceStoppedNothingThatWaitsIsHandledAnyMore() throws Exception {
+	void whenStoppedShouldNotHandleQueuedMessages() throws Exception {
 		this.messenger.register("thing", (message) -> {
 			handleOnceReleased(message);
 			assertThat(awaitStopped(Duration.ofDays(1))).as("it does not wait for itself").isFalse();
@@ -173,7 +173,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void onceUnregisteredNothingThatWaitsIsHandledAnyMore() {
+	void whenUnregisteredShouldNotHandleQueuedMessages() {
 		this.released.countDown();
 		this.messenger.register("thing", this::handleOnceReleased);
 		MessageHandler handler = registered(this.links);
@@ -213,7 +213,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void droppedMessagesAreCountedOverAllLinksThereWere() {
+	void droppedMessageCountShouldIncludeEarlierLinks() {
 		assertThat(new Messenger("default", new MessageCodec(null), MessageObserver.NONE, Duration.ZERO).statistics()
 			.dropped()).isZero();
 		given(this.links.droppedMessages()).willReturn(3L);

@@ -14,7 +14,7 @@ class PriorityEventQueueTests {
 	private final PriorityEventQueue lanes = new PriorityEventQueue(100, 10);
 
 	@Test
-	void whoComesAndGoesWhileManyWaitShouldTakeNoMemory() {
+	void whenBacklogIsLargeShouldDropEventsOfNodesThatCameAndWent() {
 		up("known@h");
 		assertThat(next()).isEqualTo("UP known@h");
 		for (int i = 0; i < 10; i++) {
@@ -36,7 +36,7 @@ class PriorityEventQueueTests {
 	}
 
 	@Test
-	void whoComesAndGoesWhileFewWaitShouldBeTold() {
+	void whenBacklogIsSmallShouldDeliverEveryUpAndDown() {
 		up("a@h");
 		down("a@h");
 		up("a@h");

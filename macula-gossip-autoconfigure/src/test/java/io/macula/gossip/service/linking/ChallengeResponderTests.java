@@ -24,7 +24,8 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Whose questions are answered within a second.
+ * Tests for which challenges {@link ChallengeResponder} answers within its per-second
+ * quotas.
  */
 class ChallengeResponderTests {
 
@@ -52,7 +53,7 @@ class ChallengeResponderTests {
 	}
 
 	@Test
-	void aQuestionThatIsRepeatedUsesUpNothingOfWhatNewOnesHave() {
+	void whenChallengeIsRepeatedShouldNotUseTheQuotaForNewOnes() {
 		byte[] recorded = question();
 		for (int i = 0; i < MANY; i++) {
 			ask(recorded, "10.0.0.2");
@@ -63,7 +64,7 @@ class ChallengeResponderTests {
 	}
 
 	@Test
-	void oneThatIsRepeatedAsDatagramsGetLostIsAnsweredEachTime() {
+	void whenChallengeIsRetriedAfterLossShouldRespondEachTime() {
 		byte[] question = question();
 		for (int i = 0; i < 8; i++) {
 			assertThat(ask(question, "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
@@ -71,7 +72,7 @@ class ChallengeResponderTests {
 	}
 
 	@Test
-	void whoAsksTooMuchUsesUpHisShareAlone() {
+	void whenHostSendsTooManyChallengesShouldLimitOnlyThatHost() {
 		for (int i = 0; i < MANY; i++) {
 			ask(question(), "10.0.0.2");
 		}
@@ -80,7 +81,7 @@ class ChallengeResponderTests {
 	}
 
 	@Test
-	void whoHasAWholeIpv6NetworkUsesUpTheShareOfOneNetwork() {
+	void whenChallengesComeFromOneIpv6NetworkShouldApplyOneQuota() {
 		for (int i = 0; i < MANY; i++) {
 			ask(question(), "2001:db8:0:1::" + Integer.toHexString(i + 1));
 		}
@@ -89,7 +90,7 @@ class ChallengeResponderTests {
 	}
 
 	@Test
-	void whoGivesAProofIsAlive() {
+	void whenResponseIsReceivedShouldMarkTheNodeAlive() {
 		Decoded.Challenge asked = (Decoded.Challenge) this.format.newDecoder().decode(question(), question().length);
 		assertThat(ask(this.format.response(asked, 4711, 1), "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
 		assertThat(this.alive).containsExactly(SELF);
@@ -99,7 +100,7 @@ class ChallengeResponderTests {
 	 * An open node is asked by those that have a cookie alone, as they hear it.
 	 */
 	@Test
-	void inAnOpenClusterQuestionsAreAnsweredAndThoseWithAKeyAreSomebodyElses() {
+	void whenClusterIsOpenShouldAnswerOnlyChallengesWithoutAKey() {
 		ChallengeFormat open = new ChallengeFormat(new CookieChoice(null, "", true, List.of()).secrets());
 		ChallengeResponder answers = new ChallengeResponder(open, SELF, () -> 4711, this.node, mock(), null, () -> 0);
 		byte[] question = open.challenge(SELF, ChallengeFormat.newNonce(), 0);
@@ -108,7 +109,7 @@ class ChallengeResponderTests {
 	}
 
 	@Test
-	void onlyTheLastQuestionsAreKnownWhenTheyComeAgain() {
+	void whenTooManyChallengesAreRememberedShouldTreatTheOldestAsNew() {
 		AtomicLong now = new AtomicLong();
 		ChallengeResponder answers = new ChallengeResponder(this.format, SELF, () -> 4711, this.node, mock(), mock(),
 				now::get);

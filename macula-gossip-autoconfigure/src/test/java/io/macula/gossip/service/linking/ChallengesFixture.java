@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * Two nodes on the loopback interface, one of which asks.
+ * Two nodes on the loopback interface, one of which sends challenges.
  */
 abstract class ChallengesFixture {
 

@@ -38,8 +38,8 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 
 /**
- * Whom a node with a cookie connects to, and where: its questions and the answers go by
- * the hands of the test.
+ * Tests for which nodes {@link DialRule} dials, and at which address. The test passes the
+ * challenges and responses itself.
  */
 @Timeout(30)
 class DialRuleTests {
@@ -89,7 +89,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whoHasProvenTheKeyAtTheHostOfHisNameIsConnectedToAtTheProvenPortOnce() throws Exception {
+	void whenResponseComesFromTheNamedHostShouldDialItsPortOnce() throws Exception {
 		Decoded.Response proof = askAndProve();
 		this.asks.responseReceived(proof, ANNOUNCING.getAddress());
 		this.asks.responseReceived(proof, ANNOUNCING.getAddress());
@@ -102,7 +102,7 @@ class DialRuleTests {
 	 * Who hears a question can pass it on, and be the first to bring the answer.
 	 */
 	@Test
-	void aProofThatComesFromAnotherHostUsesUpNoQuestion() throws Exception {
+	void whenResponseComesFromAnotherHostShouldKeepTheChallengePending() throws Exception {
 		Decoded.Response proof = askAndProve();
 		for (int i = 1; i < 100; i++) {
 			this.asks.responseReceived(proof, InetAddress.getByName("10.0.1." + i));
@@ -115,7 +115,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whereThereIsNoOtherItSaysWhereItCameFrom() throws Exception {
+	void whenOnlyAnotherHostRespondsShouldRefuseAndNameIt() throws Exception {
 		this.asks.responseReceived(askAndProve(), InetAddress.getByName("10.0.1.1"));
 		assertThat(this.refused.poll(20, TimeUnit.SECONDS))
 			.startsWith("WRONG_HOST: its announcement came from 10.0.1.1, but its host '10.0.0.2' is 10.0.0.2");
@@ -127,7 +127,7 @@ class DialRuleTests {
 	 * question.
 	 */
 	@Test
-	void whoseNameNoLinkCanHaveIsNotAsked() {
+	void whenNameIsInvalidForALinkShouldSendNoChallenge() {
 		NodeName name = NodeName.of("\u4e01@10.0.0.2");
 		connect(name, ANNOUNCING);
 		verify(this.links).connect(name, null);
@@ -135,7 +135,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whoHasLinkedMeanwhileIsNotWaitedFor() throws Exception {
+	void whenNodeLinksMeanwhileShouldCancelItsChallenge() throws Exception {
 		willDoNothing().given(this.channel).wakeUp();
 		Decoded.Response proof = askAndProve();
 		this.rule.linked(link("10.0.0.2", true));
@@ -143,7 +143,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whoDoesNotAnswerIsNotConnectedTo() throws Exception {
+	void whenNodeDoesNotRespondShouldNotDial() throws Exception {
 		askAndProve();
 		assertThat(this.refused.poll(20, TimeUnit.SECONDS))
 			.startsWith("UNPROVEN: orders@10.0.0.2 did not answer the UDP challenge");
@@ -151,7 +151,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whoHasMoreNamesThanMayBeAskedAtOnceIsRefusedTheNextOneAndNobodyElseIs() throws Exception {
+	void whenHostExceedsItsChallengeQuotaShouldRefuseOnlyThatHost() throws Exception {
 		// Without rounds none of them is silent, and leaves its place, meanwhile
 		willDoNothing().given(this.channel).wakeUp();
 		InetSocketAddress many = new InetSocketAddress("10.0.0.9", 40_000);
@@ -171,7 +171,7 @@ class DialRuleTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10.0.0.2, true", "10.0.0.3, false" })
-	void whoWasLinkedAtThatHostComesFirst(String host, boolean first) throws Exception {
+	void whenNodeWasLinkedAtTheSameHostShouldDialItWithPriority(String host, boolean first) throws Exception {
 		this.rule.linked(link(host, true));
 		this.asks.responseReceived(askAndProve(), ANNOUNCING.getAddress());
 		assertThat(this.dialled.take()).returns(ANNOUNCING.getAddress(), Destination::address)
@@ -179,7 +179,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whoCannotProveTheKeyIsConnectedToWhereHeWasLinkedAndComesFirst() throws Exception {
+	void whenLinkedNodeCannotAnswerChallengesShouldRedialItsLastAddressWithPriority() throws Exception {
 		this.rule.linked(link("10.0.0.3", false));
 		connect();
 		assertThat(this.dialled.take())
@@ -189,7 +189,7 @@ class DialRuleTests {
 
 	@ParameterizedTest
 	@CsvSource({ "4711", "0" })
-	void whereNobodyHasAKeyIsConnectedToAtTheAnnouncedPort(int port) throws Exception {
+	void whenClusterIsOpenShouldDialTheAnnouncedPort(int port) throws Exception {
 		DialRule open = new DialRule(TestSettings.of("230.1.1.251", null), NodeName.of("self@127.0.0.1"), this.links,
 				null, List.of());
 		open.connect(member(NODE, ANNOUNCING), port, (reason, words) -> this.refused.add(words));

@@ -22,8 +22,9 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Names are checked against where they were heard, beside a name service that answers
- * some at once and others not before the test is over.
+ * Tests for {@link HostCheck}, which compares the host in a node name with the source of
+ * its announcement. The resolver answers some names at once and blocks on others until
+ * the test ends.
  */
 @Timeout(30)
 class HostCheckTests {
@@ -52,7 +53,7 @@ class HostCheckTests {
 	}
 
 	@Test
-	void aHostWhoseNamesNobodyAnswersForHoldsNobodyElseUp() throws Exception {
+	void whenLookUpsOfOneHostHangShouldNotDelayOtherHosts() throws Exception {
 		for (int i = 0; i < MANY; i++) {
 			check("slow-" + i, "10.0.0.66", false);
 		}
@@ -61,7 +62,7 @@ class HostCheckTests {
 	}
 
 	@Test
-	void whoseNamesAreMoreThanMayWaitIsToldThatTheNewestWillNotBeLookedUp() throws Exception {
+	void whenHostHasTooManyQueuedLookUpsShouldRefuseTheNewest() throws Exception {
 		for (int i = 0; i < MANY; i++) {
 			check("slow-" + i, "10.0.0.66", false);
 		}
@@ -69,7 +70,7 @@ class HostCheckTests {
 	}
 
 	@Test
-	void whoseNamesAreAddressesHoldsNobodyUpEither() throws Exception {
+	void whenHostSendsManyLiteralAddressesShouldNotDelayOtherHosts() throws Exception {
 		for (int i = 0; i < MANY; i++) {
 			check("10.1.1.1", "10.0.0.66", false);
 		}
@@ -78,7 +79,7 @@ class HostCheckTests {
 	}
 
 	@Test
-	void whoWasLinkedThereIsLookedUpHoweverManyAddressesOthersUse() throws Exception {
+	void whenManyHostsFillTheQueueShouldStillLookUpAPreviouslyLinkedNode() throws Exception {
 		for (int i = 0; i < MANY; i++) {
 			check("slow-" + i, "10.0." + i / 250 + "." + i % 250, false);
 		}
@@ -88,13 +89,13 @@ class HostCheckTests {
 	}
 
 	@Test
-	void whereANameHasSeveralAddressesTheOneWhereItWasHeardIsMeant() throws Exception {
+	void whenNameHasSeveralAddressesShouldUseTheSourceOfTheAnnouncement() throws Exception {
 		check("several.example", "10.0.0.3", false);
 		assertThat(outcomeOf("several.example")).isEqualTo("10.0.0.3");
 	}
 
 	@Test
-	void anErrorInALookUpIsWhatIsWrongWithTheNode() throws Exception {
+	void whenLookUpThrowsAnErrorShouldRefuseAsUnknownHost() throws Exception {
 		check("broken.example", "10.0.0.2", false);
 		assertThat(outcomeOf("broken.example")).isEqualTo(
 				"UNKNOWN_HOST its host 'broken.example' cannot be looked up: java.lang.NoClassDefFoundError: gone");

@@ -41,7 +41,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void aNodeIsToldAtOnceWhatWasAskedBeforeAndAgainIfThatHasChanged() {
+	void whenMetadataIsCachedShouldSendItAtOnceAndAgainIfItChanged() {
 		this.introductions.prepare();
 		run();
 		this.introductions.sendInitial(A);
@@ -56,7 +56,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void whatIsNotKnownYetIsNotTold() {
+	void whenMetadataIsNotYetReadShouldWaitBeforeSending() {
 		this.introductions.sendInitial(A);
 		this.introductions.sendInitial(B);
 		assertThat(this.told).isEmpty();
@@ -66,7 +66,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void metadataThatIsTheSameIsToldIfItIsToBe() {
+	void whenSendIsRequestedShouldSendEvenUnchangedMetadata() {
 		this.introductions.send(List.of(A));
 		run();
 		this.introductions.send(List.of(A));
@@ -75,7 +75,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void whereTheApplicationFailsTheNameIsToldAndWhatWasKnown() {
+	void whenSupplierFailsShouldSendTheNameAndThePreviousValues() {
 		this.metadata = () -> {
 			throw new IllegalStateException("for the test");
 		};
@@ -94,7 +94,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void aNodeThatCannotBeToldHoldsUpNoOther() {
+	void whenSendingToOneNodeFailsShouldStillSendToOthers() {
 		this.untellable = A;
 		this.introductions.send(List.of(A, B));
 		assertThatIllegalStateException().isThrownBy(this::run);
@@ -104,7 +104,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void aNodeThatHasNoLinkAnyMoreIsNotTold() {
+	void whenNodeIsNoLongerLinkedShouldNotSendToIt() {
 		this.introductions.sendInitial(A);
 		this.introductions.sendInitial(B);
 		this.introductions.forget(A);
@@ -113,7 +113,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void afterTheEndNobodyIsTold() {
+	void whenClosedShouldSendNothing() {
 		this.introductions.sendInitial(A);
 		this.introductions.close();
 		run();

@@ -23,13 +23,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Where and with which keys a node is asked to prove that it has one.
+ * Tests for where {@link PendingChallenges} sends a challenge, and with which keys.
  */
 @Timeout(30)
 class PendingChallengesTests extends ChallengesFixture {
 
 	@Test
-	void aNodeIsAskedWhereItAnnouncesItselfAndAnswersFromThere() throws Exception {
+	void whenNodeHasAnnouncedShouldChallengeItAtTheSourceAddress() throws Exception {
 		InetSocketAddress announcing = announce();
 		assertThat(askUntilProven(announcing)).isEqualTo(NODE + " at 127.0.0.1 port 4711");
 		assertThat(this.questions.remove().arrival()).isEqualTo(Arrival.DIRECT);
@@ -40,7 +40,7 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
-	void whereNoAnswerComesItIsAskedAtThePortAndAnswersThere() throws Exception {
+	void whenSourceAddressDoesNotRespondShouldChallengeAtTheGossipPort() throws Exception {
 		this.answered = Set.of(Arrival.UNICAST);
 		assertThat(askUntilProven(deaf())).isEqualTo(NODE + " at 127.0.0.1 port 4711");
 		Received question = this.questions.remove();
@@ -49,14 +49,14 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
-	void whereNoAnswerComesFromThePortEitherItIsAskedAtTheGroupAndAnswersThere() throws Exception {
+	void whenGossipPortDoesNotRespondShouldChallengeByMulticast() throws Exception {
 		this.answered = Set.of(Arrival.GROUP);
 		assertThat(askUntilProven(deaf())).isEqualTo(NODE + " at 127.0.0.1 port 4711");
 		assertThat(this.proofs.remove().arrival()).isEqualTo(Arrival.GROUP);
 	}
 
 	@Test
-	void whoIsSlowIsNotAskedAtTheGroupBeforeTheLastQuestionOfEachKey() throws Exception {
+	void whenNodeIsSlowShouldUseMulticastOnlyForTheLastTryOfEachKey() throws Exception {
 		InetSocketAddress announcing = announce();
 		NodeName slow = NodeName.of("slow@127.0.0.1");
 		this.asks.challenge(slow, LOOPBACK, announcing, this.answer);
@@ -75,7 +75,7 @@ class PendingChallengesTests extends ChallengesFixture {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 7, 8, 9 })
-	void whoIsSlowIsAskedWithEachKeyInEachWay(int keys) throws Exception {
+	void whenNodeIsSlowShouldTryEachKeyOnEachRoute(int keys) throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges asks = asksWithAClock(KEYS.subList(0, keys), Duration.ofMillis(100));
 		asks.challenge(NodeName.of("slow@127.0.0.1"), LOOPBACK, announcing, settling(asks));
@@ -93,7 +93,7 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
-	void questionsToThePortLeaveTheGroupItsShare() throws Exception {
+	void challengesToTheGossipPortShouldNotUseTheMulticastQuota() throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges asks = asksWithAClock();
 		for (int i = 0; i < ChallengeSender.FALLBACK_PER_SECOND_AND_HOST + 1; i++) {
@@ -110,7 +110,7 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
-	void whoeverIsNamedAsTheSourceOfManyNamesGetsFewQuestions() throws Exception {
+	void whenOneSourceAnnouncesManyNamesShouldRateLimitChallengesToIt() throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges asks = asksWithAClock(KEYS, Duration.ofMinutes(1));
 		for (int i = 0; i < 2 * ChallengeSender.DIRECT_PER_SECOND_AND_HOST; i++) {

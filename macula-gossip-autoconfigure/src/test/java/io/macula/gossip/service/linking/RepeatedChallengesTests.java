@@ -27,8 +27,8 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 
 /**
- * Questions are repeated no faster than what arrives is read. The test is the timer, and
- * the thread that receives.
+ * Tests that challenges are retried no faster than incoming datagrams are read. The test
+ * acts as the timer and the receiving thread.
  */
 class RepeatedChallengesTests {
 
@@ -73,7 +73,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whileNothingIsReadNobodyIsAskedAgainOrSilent() {
+	void whenNothingIsReadShouldNeitherRetryNorTimeOut() {
 		ask(39);
 		for (int i = 0; i < 5; i++) {
 			pass(EACH_TRY);
@@ -83,7 +83,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void oneIsAskedAgainAfterEachRoundAndNoRoundWaitsUntilAllAre() {
+	void whenRetriesAreDueShouldSendOnePerRoundAndWakeTheReceiverUntilDone() {
 		List<Decoded.Challenge> first = ask(39);
 		pass(EACH_TRY);
 		assertThat(roundsWhileWoken()).isEqualTo(39);
@@ -91,7 +91,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whoseAnswerWaitedToBeReadIsNotAskedAgainAndTakesNoTurn() {
+	void whenResponseWasWaitingToBeReadShouldRetryTheNextChallengeInstead() {
 		List<Decoded.Challenge> first = ask(2);
 		pass(EACH_TRY);
 		assertThat(this.asks.complete(proof(first.get(0)))).isTrue();
@@ -100,14 +100,14 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whoHasAnsweredInTimeWakesNobody() {
+	void whenResponseArrivesInTimeShouldNotWakeTheReceiver() {
 		this.asks.complete(proof(ask(1).get(0)));
 		pass(EACH_TRY);
 		assertThat(this.woken).isFalse();
 	}
 
 	@Test
-	void whoIsLinkedIsNotAskedAgainAndLeavesHisPlace() {
+	void whenChallengeIsCancelledShouldStopRetryingAndReleaseItsPermit() {
 		NodeName linked = ask(PendingChallenges.MAX_PER_HOST).get(0).node();
 		this.questions.clear();
 		pass(Duration.ofSeconds(1));
@@ -121,7 +121,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void aHostWithManyNamesHoldsUpNoOther() {
+	void whenOneHostHasManyNamesShouldNotDelayOtherHosts() {
 		ask(PendingChallenges.MAX_PER_HOST);
 		NodeName other = NodeName.of("other@10.0.0.3");
 		InetSocketAddress socket = new InetSocketAddress("10.0.0.3", SOCKET.getPort());
@@ -134,7 +134,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whereRoundsAreTooSlowForAllSomeAreAskedInEveryWay() {
+	void whenRoundsAreTooSlowForAllRetriesShouldStillTryEveryRouteForSome() {
 		ask(39);
 		while (this.now < LIFETIME.toNanos()) {
 			pass(EACH_TRY);
@@ -145,7 +145,7 @@ class RepeatedChallengesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "-1, 1", "0, 0" })
-	void whoHoldsUpTheReceiverHasNoProofCountForLonger(int nanosBeyond, int told) {
+	void whenReceiverIsDelayedShouldNotExtendTheChallengeLifetime(int nanosBeyond, int told) {
 		Decoded.Response proof = proof(ask(1).get(0));
 		pass(LIFETIME.plusNanos(nanosBeyond));
 		this.asks.responseReceived(proof, HOST);
@@ -153,7 +153,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whoseProofWouldNotCountAnyMoreIsSilentWithoutAnotherQuestion() {
+	void whenChallengeHasExpiredShouldTimeOutWithoutARetry() {
 		ask(1);
 		pass(LIFETIME);
 		roundsWhileWoken();

@@ -21,7 +21,7 @@ import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
 
 /**
- * When a loop whose first announcement is far away has its node announced.
+ * Tests for {@link GossipLoop}, with the first scheduled announcement an hour away.
  */
 class GossipLoopTests {
 
@@ -53,7 +53,7 @@ class GossipLoopTests {
 	}
 
 	@Test
-	void onDemandTheNodeIsAnnouncedAtOnce() {
+	void whenExpeditedShouldAnnounceAtOnce() {
 		this.loop.expedite();
 		verify(this.owner, timeout(LIMIT_MILLIS)).announce();
 	}

@@ -36,7 +36,7 @@ class LoopTicksTests {
 	 * stopped: nobody is to be alarmed by each stop.
 	 */
 	@Test
-	void whatIsRefusedForAMomentIsToldNobody() {
+	void whenSchedulerRejectsTicksBrieflyShouldReportNothing() {
 		refuse();
 		wantTick();
 		wantTick();
@@ -44,7 +44,7 @@ class LoopTicksTests {
 	}
 
 	@Test
-	void whatIsRefusedForLongIsTold() {
+	void whenSchedulerRejectsTicksForAnIntervalShouldReportIt() {
 		refuse();
 		wantTick();
 		this.now = INTERVAL.toNanos();
@@ -53,7 +53,7 @@ class LoopTicksTests {
 	}
 
 	@Test
-	void whatWasTakenMeanwhileBeginsAnew() {
+	void whenSchedulerAcceptsATickShouldResetTheRejectionPeriod() {
 		refuse();
 		wantTick();
 		take();

@@ -12,7 +12,7 @@ class MembershipLogTests {
 	private final MembershipLog log = new MembershipLog("default", 0);
 
 	@Test
-	void theFirstChangeIsTakenAtOnceAndThoseOfTheNextSecondTogether() {
+	void whenChangesComeWithinASecondShouldLogTheFirstAtOnceAndBatchTheRest() {
 		assertThat(change(0, "a@h is up")).isEqualTo("Cluster 'default': a@h is up");
 		assertThat(change(1, "b@h is up")).isNull();
 		assertThat(change(999, "c@h is up")).isNull();
@@ -24,7 +24,7 @@ class MembershipLogTests {
 	}
 
 	@Test
-	void aFloodIsOneLine() {
+	void whenThereAreManyChangesShouldSummarizeThemInOneLine() {
 		change(0, "first");
 		for (int i = 0; i < 1000; i++) {
 			change(1, "n");
@@ -34,7 +34,7 @@ class MembershipLogTests {
 	}
 
 	@Test
-	void theLastLineDoesNotWait() {
+	void whenLastLineIsTakenShouldReturnPendingChangesAtOnce() {
 		change(0, "first");
 		change(1, "second");
 		assertThat(this.log.takeLastLine()).isEqualTo("Cluster 'default': second");

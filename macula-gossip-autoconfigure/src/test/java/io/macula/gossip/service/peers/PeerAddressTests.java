@@ -15,7 +15,7 @@ class PeerAddressTests {
 			"db.example:1, db.example, 1", "10.0.0.7, 10.0.0.7, 45892", "10.0.0.7:45893, 10.0.0.7, 45893",
 			"fd00::7, fd00::7, 45892", "[fd00::7], fd00::7, 45892", "[fd00::7]:65535, fd00::7, 65535",
 			"[fe80::7%eth7]:45893, fe80::7%eth7, 45893", "fe80::7%eth7, fe80::7%eth7, 45892" })
-	void namesAndAddressesArePeers(String text, String host, int port) {
+	void whenTextIsAHostNameOrAddressShouldParseIt(String text, String host, int port) {
 		PeerAddress peer = PeerAddress.parse(text, 45892);
 		assertThat(peer.host()).isEqualTo((host != null) ? host : text);
 		assertThat(peer.port()).isEqualTo(port);
@@ -25,7 +25,7 @@ class PeerAddressTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", " ", "a b", "10.0.0.300", "10.0.0", "1", "db.example:", "db.example:x", ":45892",
 			"[10.0.0.7]:1", "[fd00::7", "fd00::7::8", "-db", "http://db" })
-	void everythingElseIsNoneAndNeverLookedUp(String text) {
+	void whenTextIsInvalidShouldRefuseItWithoutALookUp(String text) {
 		assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(() -> PeerAddress.parse(text, 45892))
 			.withMessageStartingWith("peers: '" + text + "' is not a valid peer: not a host name");
 	}

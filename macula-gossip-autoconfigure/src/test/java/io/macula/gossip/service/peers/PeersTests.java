@@ -42,7 +42,7 @@ class PeersTests {
 	}
 
 	@Test
-	void aNameIsLookedUpAgainAndItsFirstAddressIsTold() {
+	void whenRefreshedShouldResolveAgainAndNotifyOnlyOfTheFirstAddress() {
 		this.peers.refresh();
 		int before = this.resolved.get();
 		this.names.put("gossip", List.of("10.0.0.1"));
@@ -55,7 +55,7 @@ class PeersTests {
 	}
 
 	@Test
-	void whatANameStoodForIsKeptWhileNobodyKnowsIt() {
+	void whenNameStopsResolvingShouldKeepItsLastAddresses() {
 		this.names.put("gossip", List.of("10.0.0.1"));
 		this.peers.refresh();
 		this.names.clear();
@@ -97,7 +97,7 @@ class PeersTests {
 	}
 
 	@Test
-	void eachAnnouncementToThisHostAloneHasOneAnswer() {
+	void whenUnicastIsReceivedShouldAnswerItOnce() {
 		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 0);
 		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 1);
 		assertThat(this.peers.targets(0)).contains(at("10.0.0.3", 50000));
@@ -107,7 +107,7 @@ class PeersTests {
 	}
 
 	@Test
-	void aFarewellGoesToAllWhoWereAnswered() {
+	void leaveMessageShouldGoToEveryAnsweredNode() {
 		this.peers.refresh();
 		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 0);
 		this.peers.unicastReceived(node(50000), at("10.0.0.4", 50000), 5 * SECOND);
@@ -123,7 +123,7 @@ class PeersTests {
 	}
 
 	@Test
-	void aPeerThatHearsWhatIsSentToItsHostIsNotAnsweredAsWell() {
+	void whenPeerReceivesAtItsConfiguredPortShouldNotAlsoAnswerIt() {
 		this.peers.refresh();
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 0);
 		assertThat(this.peers.targets(0)).contains(at("10.0.0.9", 50000));
@@ -139,7 +139,7 @@ class PeersTests {
 	}
 
 	@Test
-	void twoThatArePeersOfEachOtherSendOneAnnouncementEach() {
+	void whenTwoNodesListEachOtherShouldSendOneAnnouncementEach() {
 		Peers one = create(10, "10.0.0.2:7");
 		Peers other = create(10, "10.0.0.1:7");
 		List<Integer> sent = new ArrayList<>();
@@ -172,7 +172,7 @@ class PeersTests {
 	}
 
 	@Test
-	void whenAnotherNodeTakesItsPlaceAtThePortAPeerIsAnsweredAgain() {
+	void whenAnotherNodeTakesOverThePortShouldAnswerThePeerAgain() {
 		this.peers.refresh();
 		this.peers.answered(node(50000), at("10.0.0.9", 50000), 0);
 		this.peers.answered(node(50001), at("10.0.0.9", 50001), SECOND);
@@ -183,7 +183,7 @@ class PeersTests {
 	}
 
 	@Test
-	void strangersCannotMakeTheTableGrow() {
+	void whenManyUnknownHostsSendUnicastShouldBoundTheTable() {
 		for (int port = 1; port <= 100; port++) {
 			this.peers.unicastReceived(node(port), at("10.0.0.3", port), port);
 		}
@@ -191,7 +191,7 @@ class PeersTests {
 	}
 
 	@Test
-	void whatCouldNotBeSentIsToldUntilItCan() {
+	void whenSendingFailsShouldReportItUntilItSucceeds() {
 		this.names.put("gossip", List.of("10.0.0.1"));
 		this.peers.refresh();
 		this.peers.sent(at("10.0.0.1", 45892), "Network is unreachable");
@@ -201,7 +201,7 @@ class PeersTests {
 	}
 
 	@Test
-	void aSourceIsAskedAgainAndWhatItNoLongerTellsIsNotAnnouncedTo() {
+	void whenSourceDropsAPeerShouldStopAnnouncingToIt() {
 		List<String> told = new ArrayList<>(List.of("10.0.0.1", "10.0.0.2:7"));
 		Peers sourced = create(10, () -> told);
 		sourced.refresh();
@@ -213,7 +213,7 @@ class PeersTests {
 	}
 
 	@Test
-	void whileASourceFailsWhatItToldLastIsKeptAndTheFailureIsTold() {
+	void whenSourceFailsShouldKeepItsLastPeersAndReportTheFailure() {
 		AtomicBoolean broken = new AtomicBoolean();
 		Peers sourced = create(10, named("the machines of the cloud", () -> {
 			if (broken.get()) {
@@ -238,7 +238,7 @@ class PeersTests {
 	}
 
 	@Test
-	void anErrorOfASourceIsToldAsWell() {
+	void whenSourceThrowsAnErrorShouldReportIt() {
 		Peers sourced = create(10, () -> {
 			throw new NoClassDefFoundError("com/cloud/Api");
 		});
@@ -250,7 +250,7 @@ class PeersTests {
 	}
 
 	@Test
-	void whatIsNoHostIsToldWithItsSource() {
+	void whenSourceReturnsAnInvalidHostShouldReportItWithTheSource() {
 		Peers sourced = create(10, named("hosts.txt", () -> List.of("10.0.0.1", "no host")));
 		sourced.refresh();
 		assertThat(sourced.targets(0)).containsExactly(at("10.0.0.1", 45892));
@@ -259,14 +259,14 @@ class PeersTests {
 	}
 
 	@Test
-	void whoIsConfiguredIsAnnouncedToHoweverFewNodesThereMayBe() {
+	void whenNodeLimitIsLowShouldStillAnnounceToEveryConfiguredPeer() {
 		Peers configured = create(2, "10.0.0.1", "10.0.0.2", "10.0.0.3");
 		configured.refresh();
 		assertThat(configured.targets(0)).hasSize(3);
 	}
 
 	@Test
-	void aSourceCannotNameMoreHostsThanThereMayBeNodes() {
+	void whenSourceReturnsMoreHostsThanTheNodeLimitShouldCapThem() {
 		Peers sourced = create(2, named("hosts.txt", () -> List.of("10.0.0.1", "10.0.0.2", "10.0.0.3")));
 		sourced.refresh();
 		assertThat(sourced.targets(0)).isEmpty();
@@ -277,7 +277,7 @@ class PeersTests {
 	}
 
 	@Test
-	void aSourceThatReturnsNullIsToldWhatToReturn() {
+	void whenSourceReturnsNullShouldExplainWhatToReturn() {
 		List<Collection<String>> told = new ArrayList<>(List.of(List.of("10.0.0.1")));
 		told.add(null);
 		told.add(Arrays.asList("10.0.0.2", null));
@@ -293,7 +293,7 @@ class PeersTests {
 	}
 
 	@Test
-	void aSourceThatFailsToTellItsNameIsKnownByItsClass() {
+	void whenSourceCannotGiveItsNameShouldUseItsClassName() {
 		Peers sourced = create(10, new GossipPeerSource() {
 
 			@Override
@@ -315,7 +315,7 @@ class PeersTests {
 	}
 
 	@Test
-	void aSourceThatIsALambdaIsKnownByTheClassThatHoldsIt() {
+	void whenSourceIsALambdaShouldUseTheEnclosingClassName() {
 		GossipPeerSource source = () -> List.of();
 		assertThat(source.getName()).isEqualTo("a lambda of PeersTests");
 	}

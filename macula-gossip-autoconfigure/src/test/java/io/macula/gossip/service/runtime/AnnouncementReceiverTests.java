@@ -94,7 +94,7 @@ class AnnouncementReceiverTests {
 	}
 
 	@Test
-	void whatWeAnnouncedIsNotTakenForAnotherNode() {
+	void whenOwnAnnouncementArrivesShouldNotDiscoverANode() {
 		receive(this.format.announcement(SELF), BY_INTERFACE);
 		receive(this.format.announcement(SELF), Origin.OWN);
 		assertThat(members()).isEmpty();
@@ -102,7 +102,7 @@ class AnnouncementReceiverTests {
 	}
 
 	@Test
-	void whatWeAnnouncedUnderAnEarlierNameIsNotTakenForAnotherNodeHoweverLateItComes() {
+	void whenOwnAnnouncementUnderAnEarlierNameArrivesLateShouldNotDiscoverANode() {
 		receive(this.format.announcement(FORMER_SELF), BY_INTERFACE);
 		receive(this.format.announcement(FORMER_SELF), Origin.OWN);
 		assertThat(members()).isEmpty();
@@ -110,14 +110,14 @@ class AnnouncementReceiverTests {
 	}
 
 	@Test
-	void ourFarewellToAnEarlierNameIsNoRefusal() {
+	void whenOwnLeaveMessageForAnEarlierNameArrivesShouldNotCountARefusal() {
 		receive(this.format.leave(FORMER_SELF, 0), Origin.OWN);
 		assertThat(count(AnnouncementResult.OWN)).isOne();
 		assertThat(this.refusals.list()).isEmpty();
 	}
 
 	@Test
-	void anotherNodeThatHasOurNameIsAConflictAndNoProblemSinceAnybodyCanSendThat() {
+	void whenAnotherNodeAnnouncesOurNameShouldCountAConflictButReportNoProblem() {
 		receive(this.format.announcement(SELF), Origin.OTHER);
 		receive(this.format.leave(SELF, System.currentTimeMillis()), Origin.OTHER);
 		assertThat(count(AnnouncementResult.CONFLICT)).isEqualTo(2);

@@ -21,7 +21,7 @@ class DefaultNodeNamesTests {
 	private final DefaultNodeNames names = new DefaultNodeNames();
 
 	@Test
-	void aNameSaysWhichApplicationProcessAndAddress() throws Exception {
+	void nameShouldContainApplicationProcessAndAddress() throws Exception {
 		assertThat(acquire("orders", "192.168.1.17")).hasToString("orders-4711@192.168.1.17");
 	}
 
@@ -44,7 +44,7 @@ class DefaultNodeNamesTests {
 	}
 
 	@Test
-	void twoNodesOfOneProcessHaveTwoNamesWhereverTheyAre() throws Exception {
+	void whenTwoNodesShareAProcessShouldGiveThemDifferentNames() throws Exception {
 		NodeName first = acquire("orders", "10.0.0.1");
 		assertThat(acquire("orders", "10.0.0.1")).hasToString("orders-4711-2@10.0.0.1");
 		assertThat(acquire("orders", "10.1.0.1")).hasToString("orders-4711-3@10.1.0.1");
@@ -53,7 +53,7 @@ class DefaultNodeNamesTests {
 	}
 
 	@Test
-	void whatNoNameMayHoldIsReplaced() throws Exception {
+	void whenCharactersAreInvalidShouldReplaceThem() throws Exception {
 		assertThat(acquire("my app|of @all\nthings: \u0141", "10.0.0.1"))
 			.hasToString("my-app-of-all-things--4711@10.0.0.1");
 	}
@@ -66,7 +66,7 @@ class DefaultNodeNamesTests {
 	}
 
 	@Test
-	void theScopeOfAnAddressStaysAtHome() throws Exception {
+	void whenAddressHasAScopeShouldOmitIt() throws Exception {
 		InetAddress scoped = Inet6Address.getByAddress(null, InetAddress.getByName("fe80::1").getAddress(), 3);
 		assertThat(this.names.acquire("a", scoped).host()).isEqualTo("fe80:0:0:0:0:0:0:1");
 	}

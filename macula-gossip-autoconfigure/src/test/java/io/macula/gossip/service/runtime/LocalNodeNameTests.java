@@ -41,7 +41,7 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void whereThereIsNoInterfaceTheNameIsOfThisMachineAlone() {
+	void whenThereIsNoInterfaceShouldUseALoopbackName() {
 		assertThat(take().host()).isEqualTo("127.0.0.1");
 		LocalNodeName ipv6 = new LocalNodeName(TestSettings.of("ff15::251", null));
 		assertThat(ipv6.acquire(network(Set.of())).host()).isEqualTo("0:0:0:0:0:0:0:1");
@@ -64,7 +64,7 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void anAddressThatIsNewTakesThePlaceOfOneThatIsGoneAtOnce() {
+	void whenAddressIsReplacedShouldRenameAtOnce() {
 		take(ETH0, ETH1);
 		assertThat(outdated(0, ETH0, ETH1)).isFalse();
 		assertThat(outdated(1, at("eth0", "192.168.1.18"), ETH1)).isTrue();
@@ -73,7 +73,7 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void anotherInterfaceGivesItsAddressToTheNameOnceTheFirstHadTimeToReturn() {
+	void whenInterfaceDisappearsShouldMoveToAnotherAfterAGracePeriod() {
 		take(ETH0, ETH1);
 		assertThat(outdated(9, ETH0, ETH1)).isFalse();
 		assertThat(outdated(10, ETH1)).isFalse();
@@ -86,13 +86,13 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void aNameOfThisMachineAloneGivesWayToAnAddressOfANetwork() {
+	void whenNetworkAddressAppearsShouldReplaceTheLoopbackName() {
 		take(LO);
 		assertThat(outdated(0, ETH0)).isTrue();
 	}
 
 	@Test
-	void aNameOfThisMachineAloneGivesWayToAnAddressThatWasHereButNotReadyForUse() {
+	void whenExistingAddressBecomesUsableShouldReplaceTheLoopbackName() {
 		this.name.acquire(network(addresses(ETH0)));
 		assertThat(this.name.isOutdated(network(addresses(ETH0), ETH0), 0)).isTrue();
 	}
@@ -116,7 +116,7 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void anotherInterfaceThatWasNotInUseWaitsAsWell() {
+	void whenOtherInterfaceWasUnusedShouldAlsoWaitForTheGracePeriod() {
 		take(ETH0);
 		assertThat(this.name.isOutdated(network(addresses(ETH0, ETH1), ETH0), 0)).isFalse();
 		assertThat(outdated(1, ETH1)).isFalse();

@@ -37,7 +37,7 @@ class NetworkMonitorTests {
 	}
 
 	@Test
-	void aWakeUpHasItLookAtOnceAndASettledNetworkIsSeldomLookedAt() throws Exception {
+	void whenNetworkIsStableShouldPollRarelyButAtOnceOnWakeUp() throws Exception {
 		this.follower.start();
 		for (int i = 0; i < 3; i++) {
 			this.follower.wakeUp();
@@ -47,7 +47,7 @@ class NetworkMonitorTests {
 	}
 
 	@Test
-	void whileSomethingIsMissingItLooksOften() throws Exception {
+	void whenNetworkIsIncompleteShouldPollOften() throws Exception {
 		this.settled = () -> false;
 		this.follower.start();
 		this.follower.wakeUp();
@@ -80,7 +80,7 @@ class NetworkMonitorTests {
 	}
 
 	@Test
-	void afterTheEndItLooksNoMore() throws Exception {
+	void whenClosedShouldStopPolling() throws Exception {
 		this.settled = () -> false;
 		this.follower.start();
 		this.follower.wakeUp();

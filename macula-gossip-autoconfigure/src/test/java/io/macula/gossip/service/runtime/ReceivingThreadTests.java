@@ -39,7 +39,7 @@ class ReceivingThreadTests {
 	}
 
 	@Test
-	void goesOnWhateverHandlingADatagramEndsWith() throws Exception {
+	void whenHandlingADatagramThrowsShouldReportItAndContinue() throws Exception {
 		Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
 		RuntimeException exception = new IllegalStateException("a fault in a handler");
 		Error error = new StackOverflowError();
@@ -61,7 +61,7 @@ class ReceivingThreadTests {
 	}
 
 	@Test
-	void goesOnWhereNotEvenThatCanBeTold() throws Exception {
+	void whenReportingAFailureAlsoThrowsShouldContinue() throws Exception {
 		willThrow(new OutOfMemoryError()).given(this.receiver).receiveFailed(any());
 		given(this.channel.receive(any(), any(), any())).willAnswer((invocation) -> {
 			if (this.rounds.incrementAndGet() == 1) {
@@ -75,7 +75,7 @@ class ReceivingThreadTests {
 	}
 
 	@Test
-	void anInterruptIsForgotten() throws Exception {
+	void whenInterruptedShouldClearTheFlagAndContinue() throws Exception {
 		given(this.channel.receive(any(), any(), any())).willAnswer((invocation) -> {
 			if (this.rounds.getAndIncrement() == 0) {
 				Thread.currentThread().interrupt();
@@ -91,7 +91,7 @@ class ReceivingThreadTests {
 	}
 
 	@Test
-	void aSocketThatFailsIsToldAndKeepsNobodyFromListening() throws Exception {
+	void whenOneSocketFailsShouldReportItAndKeepReceiving() throws Exception {
 		IOException failure = new IOException("one socket of several");
 		given(this.channel.receive(any(), any(), any())).willAnswer((invocation) -> {
 			LockSupport.parkNanos(ROUND.toNanos());

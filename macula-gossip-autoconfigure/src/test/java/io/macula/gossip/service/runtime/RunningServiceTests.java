@@ -45,7 +45,7 @@ class RunningServiceTests {
 	}
 
 	@Test
-	void aNameUnderWhichAnErrorKeepsItFromTakingPartIsAProblemThatHealthShowsAndIsTriedAgain() {
+	void whenRenameFailsShouldReportHealthDownAndRetry() {
 		((ThreadPoolTaskScheduler) this.settings.taskScheduler()).initialize();
 		this.service.start();
 		this.broken.set(true);
@@ -66,7 +66,7 @@ class RunningServiceTests {
 	}
 
 	@Test
-	void whatFailsWhileItStopsIsThrownOnceAllTheRestIsClosed() throws Exception {
+	void whenStopFailsShouldCloseEverythingElseBeforeThrowing() throws Exception {
 		((ThreadPoolTaskScheduler) this.settings.taskScheduler()).initialize();
 		this.service.start();
 		this.broken.set(true);

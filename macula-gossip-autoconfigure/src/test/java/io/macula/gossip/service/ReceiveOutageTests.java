@@ -23,10 +23,11 @@ import org.springframework.boot.health.contributor.Status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A node that hears nothing for a while, and then all at once or what comes from then on.
+ * Tests for a node that receives nothing for a while, and then receives either the
+ * backlog or only new datagrams.
  */
 @Timeout(60)
-class DeafNodeTests {
+class ReceiveOutageTests {
 
 	private final TestCluster cluster = new TestCluster();
 
@@ -40,7 +41,7 @@ class DeafNodeTests {
 	}
 
 	@Test
-	void whileTheReceivingThreadIsHeldNobodyIsTakenDown() throws Exception {
+	void whenReceivingThreadIsBlockedShouldReportNoNodeDown() throws Exception {
 		GossipClusterService node = node(TestCluster.INTERVAL);
 		GossipClusterService other = this.cluster.node("b@127.0.0.1");
 		node.start();
@@ -65,7 +66,7 @@ class DeafNodeTests {
 	 * farewell that followed it.
 	 */
 	@Test
-	void whoIsHeardInTwoWaysAndLeavesIsDownOnceAndDoesNotComeBack() throws Exception {
+	void whenNodeReceivedOnTwoPathsLeavesShouldReportItDownOnceAndNotUpAgain() throws Exception {
 		GossipClusterService node = node(Duration.ofSeconds(1));
 		GossipClusterService other = this.cluster.node("b@127.0.0.1",
 				(builder) -> builder.peers(List.of("127.0.0.1:" + this.cluster.port())));
@@ -92,7 +93,7 @@ class DeafNodeTests {
 	}
 
 	@Test
-	void whileReceivingFailsAgainAndAgainHealthIsDownAndSaysWhyAndThenItIsUp() {
+	void whenReceivingKeepsFailingShouldReportHealthDownWithTheCauseUntilItRecovers() {
 		GossipClusterService node = node(TestCluster.INTERVAL);
 		GossipHealthIndicator health = new GossipHealthIndicator(node, 0);
 		AtomicInteger failures = new AtomicInteger();

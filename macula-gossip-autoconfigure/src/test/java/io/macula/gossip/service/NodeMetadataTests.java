@@ -29,11 +29,11 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * NodeUp of a JVM node has its application and its metadata, whatever the application at
- * either end does.
+ * Tests that the up event of a JVM node carries its application name and metadata, even
+ * if the application at either end is slow or fails.
  */
 @Timeout(60)
-class IntroducedNodeTests {
+class NodeMetadataTests {
 
 	private static final NodeName A = NodeName.of("a@127.0.0.1");
 
@@ -73,7 +73,7 @@ class IntroducedNodeTests {
 	}
 
 	@Test
-	void metadataThatChangesIsToldAfterwards() {
+	void whenMetadataChangesShouldPublishTheChange() {
 		GossipClusterService a = node("a@127.0.0.1", null, Map::of, this.seenByA);
 		GossipClusterService b = node("b@127.0.0.1", "orders", () -> Map.of("load", "1"), this.seenByB);
 		a.start();
@@ -90,7 +90,7 @@ class IntroducedNodeTests {
 	}
 
 	@Test
-	void anApplicationThatDoesNotAnswerDelaysNothingButItsMetadata() {
+	void whenMetadataSupplierBlocksShouldDelayOnlyTheMetadata() {
 		CountDownLatch answer = new CountDownLatch(1);
 		GossipClusterService a = node("a@127.0.0.1", "billing", () -> Map.of("zone", "a"), this.seenByA);
 		GossipClusterService b = node("b@127.0.0.1", "orders", afterTheFirst(() -> {
@@ -112,7 +112,7 @@ class IntroducedNodeTests {
 	}
 
 	@Test
-	void anApplicationThatFailsToAnswerIsKnownByItsNameAndWhatItToldBefore() {
+	void whenMetadataSupplierFailsShouldSendTheNameAndThePreviousValues() {
 		AtomicBoolean fails = new AtomicBoolean();
 		GossipClusterService a = node("a@127.0.0.1", null, Map::of, this.seenByA);
 		GossipClusterService b = node("b@127.0.0.1", "orders", () -> {
@@ -134,7 +134,7 @@ class IntroducedNodeTests {
 	}
 
 	@Test
-	void aNodeThatTellsNothingThatCanBeReadIsUpAndToldOfOnceItDoes() throws Exception {
+	void whenMetadataIsUnreadableShouldReportUpAndPublishLaterMetadata() throws Exception {
 		GossipClusterService a = node("a@127.0.0.1", null, Map::of, this.seenByA);
 		a.start();
 		try (DistributionNode b = this.cluster.distributionNode(B)) {
@@ -157,7 +157,7 @@ class IntroducedNodeTests {
 	}
 
 	@Test
-	void whoAsksANodeIsToldTheSame() throws Exception {
+	void whenMetadataIsRequestedShouldReplyWithThePublishedValues() throws Exception {
 		GossipClusterService a = node("a@127.0.0.1", null, Map::of, this.seenByA);
 		GossipClusterService b = node("b@127.0.0.1", "orders", () -> Map.of("zone", "b"), this.seenByB);
 		a.start();

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What takes no silence to be noticed is told within a second, at the default interval:
- * processes that join, stop, are killed, and come back under their names.
+ * Tests that changes which need no timeout are reported within a second at the default
+ * interval: processes that join, stop, are killed, and restart under the same name.
  */
 @Tag("alone")
 @Timeout(90)
-class AtOnceTests {
+class DetectionTimeTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(1);
 
@@ -35,7 +35,7 @@ class AtOnceTests {
 	}
 
 	@Test
-	void whoJoinsStopsOrIsKilledIsToldWithinASecondAndItsNameIsFreeAtOnce() throws Exception {
+	void whenNodeJoinsStopsOrIsKilledShouldReportItWithinASecondAndFreeItsName() throws Exception {
 		// Whoever is first serves EPMD
 		JvmPeer first = this.hosts.startOnLoopback("first");
 		Awaitility.await().atMost(Duration.ofSeconds(20)).until(first::isReady);

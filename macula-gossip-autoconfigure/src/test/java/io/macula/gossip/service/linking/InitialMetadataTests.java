@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class GreetingTests {
+class InitialMetadataTests {
 
 	private static final NodeName NODE = NodeName.of("b@127.0.0.1");
 
@@ -28,7 +28,7 @@ class GreetingTests {
 	private boolean ready;
 
 	@Test
-	void whenNodeBecomesReadyDuringTheGreetingShouldSendThatToo() {
+	void whenNodeBecomesReadyWhileSendingInitialMetadataShouldSendTheUpdate() {
 		this.introductions.readMetadata();
 		this.introductions.sendInitial(NODE);
 		this.background.forEach(Runnable::run);

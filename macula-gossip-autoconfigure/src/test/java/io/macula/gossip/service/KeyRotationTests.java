@@ -24,13 +24,13 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Another secret and another cookie for five nodes that have work to do, node by node:
- * nobody goes down but who is restarted.
+ * Tests for rotating the secret and the cookie of five nodes under load, node by node.
+ * Only the node that is restarted goes down.
  */
 @Tag("timed")
 @Tag("once")
 @Timeout(90)
-class RotationTests {
+class KeyRotationTests {
 
 	private static final Duration LOAD_PERIOD = Duration.ofMillis(10);
 
@@ -65,7 +65,7 @@ class RotationTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void nobodyIsDownButWhoIsRestartedAndWhoWasAbsentIsThereAgain(ConnectionMode mode) {
+	void whenKeysAreRotatedShouldReportOnlyRestartedNodesDownAndReadmitAnAbsentNode(ConnectionMode mode) {
 		NAMES.forEach((name) -> start(name, mode, OLD));
 		awaitWhole();
 		this.load.initialize();

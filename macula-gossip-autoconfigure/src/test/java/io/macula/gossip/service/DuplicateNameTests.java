@@ -27,11 +27,11 @@ import org.springframework.boot.health.contributor.Status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Two live nodes with one name on one host: the first one stays, and the second is told
- * why it is not let in, until the name is free.
+ * Tests for two live nodes with the same name on one host. The first one stays. The
+ * second one is refused, with an explanation, until the name is free.
  */
 @Timeout(60)
-class NameTests {
+class DuplicateNameTests {
 
 	private static final NodeName NAME = NodeName.of("a@127.0.0.1");
 
@@ -45,7 +45,7 @@ class NameTests {
 	}
 
 	@Test
-	void whereNodesLinkTheSecondIsRefusedUntilTheFirstStops() {
+	void whenNameIsInUseShouldRefuseTheSecondNodeUntilTheFirstStops() {
 		GossipClusterService first = node(NAME.value(), new TestCluster.Recorder());
 		GossipClusterService witness = node("witness@127.0.0.1", this.witnessed);
 		TestCluster.Recorder seenBySecond = new TestCluster.Recorder();
@@ -81,7 +81,7 @@ class NameTests {
 	@ParameterizedTest
 	@NullSource
 	@ValueSource(strings = "cookie")
-	void newcomersLinkWithTheFirstOne(@Nullable String cookie) throws Exception {
+	void whenNameIsDuplicatedShouldLinkNewNodesWithTheFirstOwner(@Nullable String cookie) throws Exception {
 		GossipClusterService first = patient(NAME.value(), cookie);
 		GossipClusterService second = patient(NAME.value(), cookie);
 		first.start();

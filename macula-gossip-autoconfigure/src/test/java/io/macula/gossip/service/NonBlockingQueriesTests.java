@@ -22,10 +22,10 @@ import org.springframework.test.util.ReflectionTestUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whoever asks how things stand waits for nobody.
+ * Tests that status queries never wait for the state lock.
  */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class QueriesTests {
+class NonBlockingQueriesTests {
 
 	private final TestCluster cluster = new TestCluster();
 
@@ -35,7 +35,7 @@ class QueriesTests {
 	}
 
 	@Test
-	void whileTheStateIsLockedHealthEndpointMetersAndQueriesAnswer() throws Exception {
+	void whenStateIsLockedShouldStillAnswerHealthEndpointMetersAndQueries() throws Exception {
 		GossipClusterService node = this.cluster.node("a@127.0.0.1",
 				(builder) -> builder.interval(Duration.ofSeconds(5)));
 		GossipClusterService other = this.cluster.node("b@127.0.0.1",

@@ -22,12 +22,12 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A key is given to a cluster that had none of its kind, node by node: those that have it
- * and those that do not yet stay one cluster.
+ * Tests for adding a first secret or cookie to a cluster, node by node. Nodes with and
+ * without the new key stay in one cluster.
  */
 @Timeout(60)
 @ExtendWith(OutputCaptureExtension.class)
-class RollOutTests {
+class KeyRollOutTests {
 
 	private static final String WARNING = "accepts the public cookie 'macula'";
 
@@ -41,7 +41,7 @@ class RollOutTests {
 	}
 
 	@Test
-	void aSecretForAClusterWithACookie(CapturedOutput output) {
+	void whenSecretIsAddedToAClusterWithACookieShouldStayOneCluster(CapturedOutput output) {
 		Consumer<LinkSettings> cookie = (links) -> links.setCookie("cookie");
 		UnaryOperator<GossipClusterBuilder> before = (builder) -> builder.links(cookie);
 		UnaryOperator<GossipClusterBuilder> first = (builder) -> builder.links(cookie).acceptedSecrets(List.of("hush"));
@@ -52,7 +52,7 @@ class RollOutTests {
 	}
 
 	@Test
-	void aSecretForAnOpenCluster(CapturedOutput output) {
+	void whenSecretIsAddedToAnOpenClusterShouldStayOneCluster(CapturedOutput output) {
 		UnaryOperator<GossipClusterBuilder> after = (builder) -> builder.secret("hush");
 		UnaryOperator<GossipClusterBuilder> meanwhile = (builder) -> after.apply(builder)
 			.links((links) -> links.setAcceptedCookies(List.of(CookieChoice.OPEN_CLUSTER)));
@@ -62,7 +62,7 @@ class RollOutTests {
 	}
 
 	@Test
-	void aCookieForAnOpenCluster(CapturedOutput output) {
+	void whenCookieIsAddedToAnOpenClusterShouldStayOneCluster(CapturedOutput output) {
 		UnaryOperator<GossipClusterBuilder> after = (builder) -> builder.links((links) -> links.setCookie("cookie"));
 		UnaryOperator<GossipClusterBuilder> meanwhile = (builder) -> after.apply(builder)
 			.links((links) -> links.setAcceptedCookies(List.of(CookieChoice.OPEN_CLUSTER)));
@@ -72,7 +72,7 @@ class RollOutTests {
 	}
 
 	@Test
-	void aSecretBesideTheCookieThatEverybodyKnowsIsNoReasonToKeepQuiet(CapturedOutput output) {
+	void whenSecretIsCombinedWithThePublicCookieShouldWarn(CapturedOutput output) {
 		node("a", (builder) -> builder.secret("hush").links((links) -> links.setCookie(CookieChoice.OPEN_CLUSTER)))
 			.start();
 		assertThat(output).contains(WARNING);

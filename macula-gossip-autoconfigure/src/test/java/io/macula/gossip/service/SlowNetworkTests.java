@@ -28,14 +28,14 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Two nodes that hear nothing of each other are linked over a wire of 16 Mbit/s, and send
- * each other for eight intervals as much as it carries: 24 MB in the twelve seconds that
- * this takes at the default interval, two thirds of both here.
+ * Tests for two nodes that receive no announcements from each other and saturate a 16
+ * Mbit/s link for eight intervals. That is 24 MB in twelve seconds at the default
+ * interval, and two thirds of both here.
  */
 @Tag("timed")
 @Tag("once")
 @Timeout(90)
-class SlowWireTests {
+class SlowNetworkTests {
 
 	private static final NodeName A = NodeName.of("a@127.0.0.1");
 
@@ -56,7 +56,7 @@ class SlowWireTests {
 	private final AtomicLong received = new AtomicLong();
 
 	@Test
-	void whatFillsASlowWireTakesNobodyDownThoughNoAnnouncementComes() throws Exception {
+	void whenSlowLinkIsSaturatedAndNoAnnouncementArrivesShouldReportNoNodeDown() throws Exception {
 		try (TestCluster here = new TestCluster();
 				TestCluster there = new TestCluster();
 				WireScript known = new WireScript(here.epmdPort());

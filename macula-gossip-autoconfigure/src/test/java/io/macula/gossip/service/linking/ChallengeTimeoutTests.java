@@ -17,10 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What becomes of questions that nobody answers in time.
+ * Tests for challenges that get no response in time.
  */
 @Timeout(30)
-class SilentNodesTests extends ChallengesFixture {
+class ChallengeTimeoutTests extends ChallengesFixture {
 
 	/**
 	 * Four of 100 ms, during which the clock of the test stands.
@@ -28,7 +28,7 @@ class SilentNodesTests extends ChallengesFixture {
 	private static final Duration ALL_TRIES = Duration.ofMillis(400);
 
 	@Test
-	void whoDoesNotAnswerIsSilentOnce() throws Exception {
+	void whenNodeDoesNotRespondShouldTimeOutAndReleaseItsPermit() throws Exception {
 		NodeName absent = NodeName.of("absent@127.0.0.1");
 		this.asks.challenge(absent, LOOPBACK, null, this.answer);
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
@@ -36,7 +36,7 @@ class SilentNodesTests extends ChallengesFixture {
 	}
 
 	@Test
-	void aProofThatComesLateCountsOnce() throws Exception {
+	void whenResponseArrivesWithinTheGracePeriodShouldAcceptItOnce() throws Exception {
 		PendingChallenges asks = asksWithAClock();
 		Decoded.Response proof = silentUntilNow(asks);
 		this.now.addAndGet(ALL_TRIES.plus(PendingChallenges.GRACE_PERIOD).toNanos() - 1);
@@ -49,7 +49,7 @@ class SilentNodesTests extends ChallengesFixture {
 	}
 
 	@Test
-	void aProofThatComesTooLateSaysNothing() throws Exception {
+	void whenResponseArrivesAfterTheGracePeriodShouldIgnoreIt() throws Exception {
 		PendingChallenges asks = asksWithAClock();
 		Decoded.Response proof = silentUntilNow(asks);
 		this.now.addAndGet(ALL_TRIES.plus(PendingChallenges.GRACE_PERIOD).toNanos());
@@ -61,7 +61,7 @@ class SilentNodesTests extends ChallengesFixture {
 
 	@ParameterizedTest
 	@CsvSource({ "-1, 1", "0, 0" })
-	void ofThoseThatMayBeLateTheOldestIsForgottenFirst(int moreThanMayBe, int told) throws Exception {
+	void whenTooManyChallengesHaveTimedOutShouldForgetTheOldest(int moreThanMayBe, int told) throws Exception {
 		PendingChallenges asks = asksWithAClock(Duration.ofMillis(20));
 		Decoded.Response proof = silentUntilNow(asks);
 		int others = PendingChallenges.MAX + moreThanMayBe;
@@ -79,7 +79,7 @@ class SilentNodesTests extends ChallengesFixture {
 	}
 
 	@Test
-	void aProofOfWhatNobodyAskedOrOfAnotherNodeSaysNothing() throws Exception {
+	void whenResponseHasAnotherNonceOrNodeShouldIgnoreIt() throws Exception {
 		NodeName absent = NodeName.of("absent@127.0.0.1");
 		this.asks.challenge(absent, LOOPBACK, null, this.answer);
 		Decoded.Challenge ask = (Decoded.Challenge) this.questions.take().decoded();
@@ -89,7 +89,7 @@ class SilentNodesTests extends ChallengesFixture {
 	}
 
 	@Test
-	void oneHostUsesUpItsShareAlone() {
+	void whenHostExceedsItsQuotaShouldRefuseOnlyThatHost() {
 		ChallengeFormat one = new ChallengeFormat(List.of(ChallengeFormat.key("", "one")));
 		PendingChallenges patient = new PendingChallenges(one, this.asking, this.port,
 				new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS, Duration.ofMinutes(1), System::nanoTime);
