@@ -12,9 +12,9 @@
 	<artifactId>comparison</artifactId>
 	<packaging>pom</packaging>
 	<name>comparison</name>
-	<description>This and other systems side by side; a build of its own, so that no other build brings them in</description>
+	<description>Benchmarks against other systems; a separate build, to keep their dependencies out of the main build</description>
 
-	<!-- One module for each class path: what systems bring along does not go together -->
+	<!-- One module for each class path, because the systems' dependencies conflict -->
 	<modules>
 		<module>../../macula-gossip-autoconfigure</module>
 		<module>../../macula-gossip-boot3</module>

@@ -10,7 +10,7 @@
 
 	<artifactId>comparison-eureka-client</artifactId>
 	<name>comparison-eureka-client</name>
-	<description>An application that registers with Eureka</description>
+	<description>The class path with which the discovery applications use Eureka</description>
 
 	<dependencies>
 		<dependency>

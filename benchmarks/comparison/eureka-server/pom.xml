@@ -10,7 +10,7 @@
 
 	<artifactId>comparison-eureka-server</artifactId>
 	<name>comparison-eureka-server</name>
-	<description>The registry that those register with</description>
+	<description>The Eureka server of the discovery benchmark</description>
 
 	<dependencies>
 		<dependency>

@@ -12,7 +12,7 @@
 	<name>comparison-scalecube</name>
 	<description>A node of ScaleCube Cluster</description>
 
-	<!-- The versions that it was built with, and not those of Spring Boot -->
+	<!-- Use the versions that ScaleCube was built with, instead of Spring Boot's -->
 	<dependencyManagement>
 		<dependencies>
 			<dependency>

@@ -18,7 +18,7 @@ final class Beam {
 	}
 
 	/**
-	 * Return macula.
+	 * Return macula as a compared system.
 	 * @param ebin the compiled modules of macula
 	 * @param directory a temporary directory
 	 */
@@ -32,7 +32,7 @@ final class Beam {
 	}
 
 	/**
-	 * Return libcluster.
+	 * Return libcluster as a compared system.
 	 * @param ebin the compiled modules of libcluster
 	 * @param directory a temporary directory
 	 */

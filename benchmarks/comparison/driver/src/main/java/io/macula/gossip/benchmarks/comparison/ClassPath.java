@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The jars of one module of this build, its own among them.
+ * The jars of one module of this build: its own jar and its dependencies.
  *
  * @param jars the jars
  */
@@ -21,7 +21,7 @@ record ClassPath(List<Path> jars) {
 	private static final Path HOME = home();
 
 	/**
-	 * Return what a module's build has left.
+	 * Return the jars in a module's target directory.
 	 * @param module the module's folder
 	 * @return its class path
 	 * @throws IllegalStateException if it was not built
@@ -51,33 +51,15 @@ record ClassPath(List<Path> jars) {
 	}
 
 	/**
-	 * Return it without some jars.
-	 * @param excluded which by their names
+	 * Return a copy without some jars.
+	 * @param excluded selects the jars to omit, by file name
 	 */
 	ClassPath without(Predicate<String> excluded) {
 		return new ClassPath(this.jars.stream().filter((jar) -> !excluded.test(jar.getFileName().toString())).toList());
 	}
 
 	/**
-	 * Return it with a jar in the place of the one of the same artifact.
-	 * @param jar the jar
-	 * @throws IllegalArgumentException if there is none that it could replace
-	 */
-	ClassPath with(Path jar) {
-		ClassPath others = new ClassPath(this.jars.stream().filter((each) -> !name(each).equals(name(jar))).toList());
-		if (others.jars.size() == this.jars.size()) {
-			throw new IllegalArgumentException(
-					"%s is no jar of another version of one of %s".formatted(jar, this.jars));
-		}
-		if (!Files.exists(jar)) {
-			throw new IllegalArgumentException("There is no file " + jar);
-		}
-		return new ClassPath(Stream.concat(others.jars.stream(), Stream.of(jar)).toList());
-	}
-
-	/**
-	 * Return what this has that another does not, in whichever version, and without what
-	 * is only here to measure.
+	 * Return the jars that the other class path lacks, ignoring versions and the benchmark's own jars.
 	 */
 	ClassPath beyond(ClassPath other) {
 		Set<String> names = other.jars.stream().map(ClassPath::name).collect(Collectors.toSet());

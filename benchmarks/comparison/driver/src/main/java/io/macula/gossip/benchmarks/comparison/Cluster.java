@@ -5,8 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A cluster of one system: its processes, and when they see each other come and go. Times
- * are seconds, infinite where nothing came in the time that was given.
+ * Runs the processes of one cluster, and times their joins and departures. Times are in seconds, and infinite after a timeout.
  */
 final class Cluster implements AutoCloseable {
 
@@ -25,10 +24,10 @@ final class Cluster implements AutoCloseable {
 	private int last;
 
 	/**
-	 * Make an empty one.
-	 * @param system whose nodes it has
-	 * @param basePort a port that is its own, as are the hundred after it
-	 * @param bound how long to wait for who comes
+	 * Create a cluster without nodes.
+	 * @param system the system to run
+	 * @param basePort the first of 100 ports reserved for this cluster
+	 * @param bound the timeout for a join
 	 */
 	Cluster(ComparedSystem system, int basePort, Duration bound) throws InterruptedException {
 		this.system = system;
@@ -43,8 +42,8 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Start nodes at once.
-	 * @return the time from the last start call until all see all
+	 * Start several nodes at the same time.
+	 * @return the time from the last start call until every node has a full view
 	 */
 	double startTogether(int count) throws Exception {
 		List<NodeProcess> together = new ArrayList<>();
@@ -98,11 +97,11 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until all others have missed a node.
+	 * Wait until all other nodes have detected a node as down.
 	 * @param node the node
-	 * @param since since when it is gone
-	 * @param limit how long to wait from then on
-	 * @return how long it took
+	 * @param since when the node was stopped, killed or frozen
+	 * @param limit the timeout, counted from {@code since}
+	 * @return the detection time
 	 */
 	double gone(NodeProcess node, long since, Duration limit) throws InterruptedException {
 		this.members.remove(node);
@@ -120,7 +119,7 @@ final class Cluster implements AutoCloseable {
 		long before = node.spawned();
 		long ready = node.require("ready", LIMIT);
 		if (ready < before || ready > System.nanoTime()) {
-			throw new IllegalStateException("The clock of %s is not ours: %d is not between %d and %d"
+			throw new IllegalStateException("%s does not share the driver's clock: %d is not between %d and %d"
 				.formatted(node.name(), ready, before, System.nanoTime()));
 		}
 		return node;
@@ -130,13 +129,13 @@ final class Cluster implements AutoCloseable {
 		long last = last(waits, System.nanoTime() + this.bound.toNanos());
 		if (last == Long.MAX_VALUE) {
 			throw new IllegalStateException(
-					"Not in %d s: %s".formatted(this.bound.toSeconds(), waits.stream().filter(Wait::lacks).toList()));
+					"Events not reported within %d s: %s".formatted(this.bound.toSeconds(), waits.stream().filter(Wait::lacks).toList()));
 		}
 		return last;
 	}
 
 	/**
-	 * Wait until all are true at once, and return since when.
+	 * Wait until all conditions hold together, and return the time of the latest event.
 	 */
 	private static long last(List<Wait> waits, long deadline) throws InterruptedException {
 		long last = 0;
@@ -162,13 +161,13 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * How one node joined.
+	 * The times of one join.
 	 *
-	 * @param node the newcomer
-	 * @param sees from its start call until it sees all
+	 * @param node the joining node
+	 * @param sees from its start call until it has a full view
 	 * @param seen from its start call until all others see it
-	 * @param call what the start call took
-	 * @param process from its process's start until it sees all
+	 * @param call the duration of the start call
+	 * @param process from process start until it has a full view
 	 */
 	record Join(NodeProcess node, double sees, double seen, double call, double process) {
 	}
@@ -181,7 +180,7 @@ final class Cluster implements AutoCloseable {
 
 		@Override
 		public String toString() {
-			return this.node.name() + " says " + this.what;
+			return this.node.name() + ": " + this.what;
 		}
 
 	}

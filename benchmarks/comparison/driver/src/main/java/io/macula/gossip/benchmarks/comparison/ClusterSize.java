@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Measures what one application pays for its place in a large cluster. The other nodes
+ * Measures the resources that one application uses in a large cluster. The other nodes
  * are simulated.
  */
 final class ClusterSize {

@@ -7,9 +7,8 @@ import java.util.List;
  *
  * @param key its name on the command line and in files of samples
  * @param title its name in the table
- * @param launcher tells how to start its nodes
- * @param beside tells the command of what must be running beside the nodes and listens at
- * the cluster's base port; none for most
+ * @param launcher provides the command line of a node
+ * @param beside provides the command line of a supporting process, such as EPMD, that listens on the cluster's base port; empty for most systems
  * @param starter starts the process of a node
  */
 record ComparedSystem(String key, String title, Launcher launcher, Beside beside, Starter starter) {
@@ -27,7 +26,7 @@ record ComparedSystem(String key, String title, Launcher launcher, Beside beside
 	}
 
 	/**
-	 * Tells the command of a node.
+	 * Provides the command line of a node.
 	 */
 	interface Launcher {
 
@@ -45,7 +44,7 @@ record ComparedSystem(String key, String title, Launcher launcher, Beside beside
 	}
 
 	/**
-	 * Tells the command of what runs beside the nodes.
+	 * Provides the command line of a supporting process.
 	 */
 	interface Beside {
 

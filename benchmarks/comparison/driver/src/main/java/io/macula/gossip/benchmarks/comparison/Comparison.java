@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Runs clusters of this and of other systems, each node a process, in a network of their
- * own, and prints one table of how long they take to see who comes and goes, and of what
- * they need.
+ * Compares the join time, failure detection time and resource use of this library and other systems. Each node is a process, and all run in one network namespace.
  */
 public final class Comparison {
 
@@ -22,7 +20,7 @@ public final class Comparison {
 	/**
 	 * Measure, and print the table.
 	 * @param args see {@link Options#USAGE}
-	 * @throws Exception if no network or no directory can be made
+	 * @throws Exception if the network namespace or a temporary directory cannot be created
 	 */
 	public static void main(String[] args) throws Exception {
 		try {
@@ -48,8 +46,8 @@ public final class Comparison {
 			new SideBySide(options, samples).measure(systems, ports);
 			System.out.println(now + ", " + Machine.describe());
 			System.out.println(Systems.versions());
-			System.out.println("Load of the machine before and after: %s, %s".formatted(load, Machine.load()));
-			System.out.println("From a node's reading of the clock to the driver's of its line: "
+			System.out.println("Load average before and after: %s, %s".formatted(load, Machine.load()));
+			System.out.println("Delay from a node's timestamp until the driver reads it: "
 					+ Measure.KILL.summary(NodeProcess.delays()));
 			Report report = new Report(samples, System.out);
 			report.printSystems(Systems.withIdle(systems));

@@ -8,9 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An agent of Consul, whose log tells who comes and goes. Each has an address of its own,
- * the first is the server. Its process is made by the start call, and times are those at
- * which its lines get here.
+ * A Consul agent, whose membership events are parsed from its log. Each agent has its own loopback address, and the first is the server. The start command launches the agent. An event's time is when the driver reads the log line.
  */
 final class ConsulAgent extends NodeProcess {
 
@@ -21,9 +19,9 @@ final class ConsulAgent extends NodeProcess {
 	}
 
 	/**
-	 * Return Consul.
-	 * @param program the agent
-	 * @param directory for its data
+	 * Return Consul as a compared system.
+	 * @param program the Consul executable
+	 * @param directory the parent of the agents' data directories
 	 */
 	static ComparedSystem system(Path program, Path directory) {
 		return new ComparedSystem("consul", "Consul", (index, basePort) -> command(program, directory, index, basePort),

@@ -16,7 +16,7 @@ public final class DiscoveryComparison {
 
 	private static final String USAGE = """
 			Options:
-			  --only KEYS  comma-separated systems: ours, eureka-tuned, eureka; default: all
+			  --only KEYS  comma-separated systems: ours, ours-tls, eureka-tuned, eureka; default: all
 			  --short      one round, of ours alone unless --only is given""";
 
 	/** Seconds between two requests to one of two instances. */

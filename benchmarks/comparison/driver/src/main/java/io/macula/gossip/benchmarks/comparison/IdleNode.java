@@ -9,7 +9,7 @@ public final class IdleNode implements TimedNode {
 	}
 
 	/**
-	 * Run it.
+	 * Run the program.
 	 * @param args see {@link Place}
 	 * @throws Exception if standard input fails
 	 */

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The command of a node that is a JVM like this one, with no options but those given.
+ * The command line of a Java node. It uses the driver's JDK, with only the given options.
  *
- * @param classPath its class path, asked for when it is needed
+ * @param classPath its class path, resolved lazily
  * @param mainClass its main class
  * @param jvmOptions options for the JVM
  * @param options options for the node
@@ -23,14 +23,6 @@ record JavaProgram(Supplier<ClassPath> classPath, String mainClass, List<String>
 
 	JavaProgram withJvmOptions(String... jvmOptions) {
 		return new JavaProgram(this.classPath, this.mainClass, List.of(jvmOptions), this.options);
-	}
-
-	/**
-	 * Return the same with another version of an artifact.
-	 * @param jar its jar
-	 */
-	JavaProgram withJar(Path jar) {
-		return new JavaProgram(() -> this.classPath.get().with(jar), this.mainClass, this.jvmOptions, this.options);
 	}
 
 	JavaProgram withoutStarter() {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * What the table was measured on.
+ * Describes the machine that runs the benchmark.
  */
 final class Machine {
 
@@ -14,8 +14,7 @@ final class Machine {
 	}
 
 	/**
-	 * Return how many threads wanted to run in the last minute, these nodes' and all
-	 * others'.
+	 * Return the one-minute load average of the whole machine.
 	 */
 	static String load() throws IOException {
 		return Files.readString(Path.of("/proc/loadavg")).split(" ")[0];

@@ -3,17 +3,17 @@ package io.macula.gossip.benchmarks.comparison;
 import java.util.Locale;
 
 /**
- * What is measured, each a column of the table.
+ * The measured quantities. Each is a column of the table.
  */
 enum Measure {
 
 	COLD_START("cold start"),
 
-	JOIN_SEES("newcomer sees all"),
+	JOIN_SEES("start call to full view"),
 
-	JOIN_SEEN("all see newcomer"),
+	JOIN_SEEN("start call to seen by all"),
 
-	JOIN_CALL("its start call"),
+	JOIN_CALL("start call duration"),
 
 	JOIN_PROCESS("process start to full view"),
 
@@ -25,7 +25,7 @@ enum Measure {
 
 	HEAP("added heap MB"),
 
-	CPU("CPU s a minute"),
+	CPU("CPU s per minute"),
 
 	RESIDENT("resident MB");
 
@@ -56,7 +56,7 @@ enum Measure {
 	}
 
 	/**
-	 * Write a value of this measure, with its unit if that is one of time.
+	 * Format a value of this measure. Only times include their unit.
 	 * @param value seconds, CPU seconds or megabytes
 	 * @return the text
 	 */

@@ -8,8 +8,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A network of the driver's and its nodes' own, which has the loopback interface alone:
- * no packet leaves the machine, and nobody else's node is found.
+ * A network namespace for the driver and its nodes. It has only the loopback interface, so no packet leaves the machine and no unrelated node is discovered.
  */
 final class NetworkNamespace {
 
@@ -19,7 +18,7 @@ final class NetworkNamespace {
 	}
 
 	/**
-	 * Return whether this process is in such a network.
+	 * Return whether this process is in such a namespace.
 	 */
 	static boolean here() throws SocketException {
 		List<NetworkInterface> interfaces = Collections.list(NetworkInterface.getNetworkInterfaces());
@@ -27,14 +26,14 @@ final class NetworkNamespace {
 	}
 
 	/**
-	 * Run this program once more, in a network of its own.
-	 * @return its exit status, or 2 if such a network cannot be made
+	 * Run this program again in a new network namespace.
+	 * @return its exit status, or 2 if the namespace cannot be created
 	 */
 	static int run(Class<?> mainClass, String... args) throws IOException, InterruptedException {
 		String refusal = refusal();
 		if (refusal != null) {
-			System.err.println("A network namespace of its own could not be made, which takes Linux with unshare "
-					+ "(util-linux) and ip (iproute2), and root or the right to make user namespaces: " + refusal);
+			System.err.println("Failed to create a network namespace. This needs Linux with unshare "
+					+ "(util-linux) and ip (iproute2), and root or permission to create user namespaces: " + refusal);
 			return 2;
 		}
 		Process process = within(NodeProcess.javaCommand(mainClass, args)).inheritIO().start();

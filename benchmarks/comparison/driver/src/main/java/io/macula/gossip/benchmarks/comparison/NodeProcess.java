@@ -26,10 +26,10 @@ import java.util.stream.Stream;
  */
 public class NodeProcess implements AutoCloseable {
 
-	/** The unit of times in {@code /proc}, the same on every Linux of today. */
+	/** The unit of times in {@code /proc}, the same on all current Linux systems. */
 	private static final double TICKS_PER_SECOND = 100;
 
-	/** How long lines take to the driver: most of what a time may be wrong by. */
+	/** Delays until the driver reads an event: the main measurement error. */
 	private static final Queue<Long> delays = new ConcurrentLinkedQueue<>();
 
 	private static volatile Duration defaultTimeout = Duration.ofMinutes(2);
@@ -40,7 +40,7 @@ public class NodeProcess implements AutoCloseable {
 
 	private final long spawned = System.nanoTime();
 
-	/** When what is true now came about: of up and down of one node the later one. */
+	/** Latest time of each event. A node's up and down events replace each other. */
 	private final Map<String, Long> times = new HashMap<>();
 
 	/** The rest of the latest event, by its first word. */
@@ -58,7 +58,7 @@ public class NodeProcess implements AutoCloseable {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		// Whatever ends the driver ends its nodes
+		// Kill the node when the driver exits
 		Runtime.getRuntime().addShutdownHook(new Thread(this.process::destroyForcibly));
 		Thread reader = new Thread(() -> read(this.process.inputReader()));
 		reader.setDaemon(true);
@@ -116,11 +116,11 @@ public class NodeProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until something is true.
-	 * @param what the line that says so
+	 * Wait for an event.
+	 * @param what the event
 	 * @param deadline when to give up
-	 * @return since when, or {@link Long#MAX_VALUE} if it is not by the deadline
-	 * @throws IllegalStateException if the process ends before
+	 * @return the time of the event, or {@link Long#MAX_VALUE} if the deadline passes
+	 * @throws IllegalStateException if the process exits first
 	 */
 	synchronized long await(String what, long deadline) throws InterruptedException {
 		return await(this.times, what, deadline) ? this.times.get(what) : Long.MAX_VALUE;
@@ -208,7 +208,7 @@ public class NodeProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Ask the process to end, by SIGTERM. It can write until it does.
+	 * Send SIGTERM. The output of the process stays readable until it exits.
 	 */
 	void terminate() {
 		this.process.toHandle().destroy();
@@ -228,7 +228,7 @@ public class NodeProcess implements AutoCloseable {
 	}
 
 	/**
-	 * End the process by ending its input, so that it ends as it would by itself.
+	 * Close standard input, and wait for the process to exit normally.
 	 */
 	void finish() throws IOException, InterruptedException {
 		this.process.getOutputStream().close();
@@ -236,7 +236,7 @@ public class NodeProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Return whether the process lives for some time.
+	 * Return whether the process is still running after the given time.
 	 * @param time how long to wait
 	 * @return whether it is still running
 	 * @throws InterruptedException if the thread is interrupted
@@ -246,7 +246,7 @@ public class NodeProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Return the processor time that it has used, in seconds, to a hundredth.
+	 * Return the CPU time used, in seconds, with a resolution of 10 ms.
 	 * @return the time
 	 * @throws IOException if the process has ended
 	 */
@@ -282,7 +282,7 @@ public class NodeProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Return how long lines took, in seconds and ascending.
+	 * Return the delays until the driver read each event, in seconds and ascending order.
 	 */
 	static double[] delays() {
 		return delays.stream().mapToDouble((nanos) -> nanos / 1e9).sorted().toArray();
@@ -320,9 +320,9 @@ public class NodeProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Take note of what happened.
-	 * @param what what
-	 * @param time when
+	 * Record an event.
+	 * @param what the event
+	 * @param time the time of the event
 	 */
 	final synchronized void happened(String what, long time) {
 		this.times.remove(opposite(what));

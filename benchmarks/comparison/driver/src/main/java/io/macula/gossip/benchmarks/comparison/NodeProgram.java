@@ -8,11 +8,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What the main class of every node does: prints lines of {@code @}, the time and what
- * happens, and obeys {@code start}, {@code stop} and {@code heap} on standard input,
- * until that ends. The time is {@link System#nanoTime()}, on Linux the monotonic clock
- * that all processes of a machine share. It loads few classes, so that the system finds a
- * cold JVM.
+ * The main loop of every node. It runs the commands {@code start}, {@code stop} and {@code heap} until standard input ends. It prints each event as a line with {@code @}, the time and the event. The time is {@link System#nanoTime()}, on Linux the monotonic clock
+ * that all processes of a machine share. It loads few classes, so that the measured system starts in a cold JVM.
  */
 public final class NodeProgram {
 
@@ -24,7 +21,7 @@ public final class NodeProgram {
 	/**
 	 * Run a node until standard input ends.
 	 * @param args the arguments of the process
-	 * @param system makes the node, which has not joined yet
+	 * @param system creates the node without starting it
 	 * @throws Exception if the system fails
 	 */
 	public static void run(String[] args, Factory system) throws Exception {
@@ -61,7 +58,7 @@ public final class NodeProgram {
 	}
 
 	/**
-	 * Tell that this node sees another one.
+	 * Report that another node is up.
 	 * @param node its name
 	 */
 	public static void up(String node) {
@@ -69,7 +66,7 @@ public final class NodeProgram {
 	}
 
 	/**
-	 * Tell that this node sees another one no longer.
+	 * Report that another node is down.
 	 * @param node its name
 	 */
 	public static void down(String node) {
@@ -77,8 +74,8 @@ public final class NodeProgram {
 	}
 
 	/**
-	 * Tell what changed, where the system tells its whole list and not who came and went.
-	 * @param nodes the names of all whom this node sees, without its own
+	 * Report the changes in a member list, for systems that provide only whole views.
+	 * @param nodes the names of all members except this node
 	 */
 	public static synchronized void sees(Collection<String> nodes) {
 		for (String node : nodes) {
@@ -95,12 +92,12 @@ public final class NodeProgram {
 	}
 
 	/**
-	 * Tell that something happens now.
-	 * @param what what happens
+	 * Report an event with the current time.
+	 * @param what the event
 	 */
 	public static void say(String what) {
 		String time = Long.toString(System.nanoTime());
-		// Not with +, whose first use in a process takes some ten milliseconds
+		// Avoid +, whose first use in a process takes about 10 ms
 		System.out.println("@".concat(time).concat(" ").concat(what));
 	}
 
@@ -116,13 +113,13 @@ public final class NodeProgram {
 	}
 
 	/**
-	 * Makes a node that has not joined yet: whatever can be made before its start call.
+	 * Creates a node, doing all the set-up that is possible before its start call.
 	 */
 	public interface Factory {
 
 		/**
-		 * Make the node.
-		 * @param place which node of its cluster it is
+		 * Create the node.
+		 * @param place the node's index, ports and options
 		 * @return the node
 		 * @throws Exception if the system fails
 		 */

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the command line says.
+ * The command-line options of {@link Comparison}.
  *
  * @param values the options and their values
  */
@@ -19,30 +19,29 @@ record Options(Map<String, String> values) {
 			Map.entry("--nodes", "5"), Map.entry("--rounds", "10"), Map.entry("--bound", "120"),
 			Map.entry("--freezes", "3"), Map.entry("--missed-bound", "120"), Map.entry("--settle", "60"),
 			Map.entry("--steady", "60"), Map.entry("--start-up", "15"), Map.entry("--links", "10"),
-			Map.entry("--former", ""), Map.entry("--original", ""), Map.entry("--libcluster", ""),
+			Map.entry("--original", ""), Map.entry("--libcluster", ""),
 			Map.entry("--consul", ""), Map.entry("--keep", ""));
 
 	private static final Map<String, String> SHORT = Map.of("--short", "", "--nodes", "1", "--rounds", "1", "--bound",
 			"60", "--missed-bound", "3", "--freezes", "0", "--steady", "0", "--start-up", "1", "--links", "1");
 
 	static final String USAGE = """
-			Options, and what holds without them; times are in seconds:
-			  --only KEYS         these systems alone, with commas between; all
-			  --nodes N           nodes that are started together; 5
-			  --rounds N          of cold start, join, leave and kill; 10
-			  --bound TIME        how long to wait for who comes; without him it fails; 120
-			  --freezes N         of nodes by SIGSTOP; 3
-			  --missed-bound TIME how long to wait until one is missed who is gone; 120
-			  --settle TIME       from the start to the measurement of the steady state; 60
-			  --steady TIME       how long the steady state is measured, 0 not at all; 60
-			  --start-up N        starts of a web application with and without the starter; 15
-			  --links N           peers of a node whose added heap is measured, 0 to skip; 10
-			  --former JAR        measure a former version as well, with this jar of macula-gossip-autoconfigure
+			Options (times are in seconds):
+			  --only KEYS         comma-separated systems to measure; default: all
+			  --nodes N           nodes that start together; default: 5
+			  --rounds N          rounds of cold start, join, orderly stop and crash; default: 10
+			  --bound TIME        timeout for a join, after which the system fails; default: 120
+			  --freezes N         rounds of freezing a node with SIGSTOP; default: 3
+			  --missed-bound TIME timeout for detecting a node as down; default: 120
+			  --settle TIME       wait before measuring the steady state; default: 60
+			  --steady TIME       duration of the steady-state measurement, 0 to skip; default: 60
+			  --start-up N        starts of a web application with and without the starter; default: 15
+			  --links N           peers of a node whose added heap is measured, 0 to skip; default: 10
 			  --original DIR      also measure macula, from this directory of compiled modules (ebin)
 			  --libcluster DIR    also measure libcluster, from this directory of compiled modules (ebin)
-			  --consul FILE       measure agents of Consul as well, which this program is
-			  --keep FILE         append to this file, and print the table of all that is in it
-			  --short             one join and one kill of each: does this command work?""";
+			  --consul FILE       also measure Consul agents, using this executable
+			  --keep FILE         append the samples to this file, and report all samples in it
+			  --short             smoke test: one join and one crash for each system""";
 
 	static Options parse(String... args) {
 		Map<String, String> values = new HashMap<>(DEFAULTS);
@@ -53,7 +52,7 @@ record Options(Map<String, String> values) {
 				values.putAll(SHORT);
 			}
 			else if (!DEFAULTS.containsKey(option) || words.isEmpty()) {
-				throw new IllegalArgumentException("%s is no option, or has no value%n%s".formatted(option, USAGE));
+				throw new IllegalArgumentException("Unknown option or missing value: %s%n%s".formatted(option, USAGE));
 			}
 			else {
 				values.put(option, words.pop());
@@ -71,7 +70,7 @@ record Options(Map<String, String> values) {
 	}
 
 	/**
-	 * Return the keys of the systems that are wanted; none means all.
+	 * Return the keys of the selected systems; an empty list means all.
 	 */
 	List<String> only() {
 		return has("--only") ? List.of(this.values.get("--only").split(",")) : List.of();

@@ -3,16 +3,16 @@ package io.macula.gossip.benchmarks.comparison;
 import java.util.List;
 
 /**
- * Which node of its cluster a process is.
+ * The index, ports and options of a node in its cluster.
  *
  * @param index its number, from 1
- * @param basePort a port that is the cluster's own, as are the hundred after it
- * @param options what tells variants of a system apart
+ * @param basePort the first of 100 ports reserved for the cluster
+ * @param options the arguments that select a variant of the system
  */
 public record Place(int index, int basePort, List<String> options) {
 
 	/**
-	 * Read it from the arguments of a process.
+	 * Parse the arguments of a process.
 	 * @param args index, base port and options
 	 * @return the place
 	 */
@@ -37,8 +37,7 @@ public record Place(int index, int basePort, List<String> options) {
 	}
 
 	/**
-	 * Return the port of the cluster's first node, for systems that must be given one to
-	 * turn to.
+	 * Return the port of the cluster's first node, for systems that need a seed node.
 	 * @return the port
 	 */
 	public int firstPort() {

@@ -1,14 +1,14 @@
 package io.macula.gossip.benchmarks.comparison;
 
 /**
- * Ports for clusters: in a network of our own all are free.
+ * Allocates port ranges to clusters. All ports are free in a new network namespace.
  */
 final class Ports {
 
 	private int next = 10_000;
 
 	/**
-	 * Return a port that begins a hundred which nobody else has.
+	 * Return the first port of an unused range of 100.
 	 */
 	synchronized int next() {
 		this.next += 100;

@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Clusters that are made for one round each: started together, joined, left, and one of
- * their nodes killed. The systems take turns, so that what else the machine does meets
- * all of them.
+ * Measures cold start, join, orderly stop and crash, with a new cluster for each round. The systems alternate, so that background load affects all of them alike.
  */
 final class Rounds {
 
@@ -25,8 +23,7 @@ final class Rounds {
 
 	void measure(List<ComparedSystem> systems) {
 		for (int round = 0; round < this.options.number("--rounds"); round++) {
-			// Those that only show that they work need not have the machine for
-			// themselves
+			// A smoke test needs no accurate times, so its systems run in parallel
 			Stream<ComparedSystem> turns = this.options.isShort() ? systems.parallelStream() : systems.stream();
 			turns.forEach((system) -> this.samples.attempt(system.key(), () -> round(system)));
 		}

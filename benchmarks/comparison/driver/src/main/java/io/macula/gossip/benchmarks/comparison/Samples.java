@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * All that was measured: in this run and, from a file, in those before it. Ratios compare
+ * The measurements of this run, and optionally those of earlier runs from a file. Ratios compare
  * values of the same runs.
  */
 final class Samples {
@@ -29,8 +29,8 @@ final class Samples {
 	private final Path file;
 
 	/**
-	 * Make it, without a file.
-	 * @param run what tells this run apart from others
+	 * Create an instance that keeps its samples in memory only.
+	 * @param run the identifier of this run
 	 */
 	Samples(String run) {
 		this.run = run;
@@ -38,9 +38,9 @@ final class Samples {
 	}
 
 	/**
-	 * Make it, with all that earlier runs have left in a file.
-	 * @param run what tells this run apart from those before it
-	 * @param file the file, which need not be there yet; each value is appended at once
+	 * Create an instance that loads the samples of earlier runs from a file.
+	 * @param run the identifier of this run
+	 * @param file the file, which need not exist yet; each value is appended at once
 	 */
 	Samples(String run, Path file) throws IOException {
 		this.run = run;
@@ -65,8 +65,7 @@ final class Samples {
 	}
 
 	/**
-	 * Do something for a system, if nothing has failed that was done for it before; if it
-	 * fails, it is among the failures.
+	 * Run a step for a system, unless one of its earlier steps failed. An exception is recorded as the system's failure.
 	 */
 	void attempt(String system, Attempt attempt) {
 		if (!this.failures.containsKey(system)) {
@@ -106,8 +105,7 @@ final class Samples {
 	}
 
 	/**
-	 * Return how many times the median of another system this one's is, of the runs that
-	 * have both.
+	 * Return one system's median divided by another's, over the runs that measured both.
 	 */
 	OptionalDouble ratio(String system, String other, Measure measure) {
 		Set<String> both = runs(system, measure);
@@ -121,7 +119,7 @@ final class Samples {
 	}
 
 	/**
-	 * Return the median: of an even number of values the mean of the two in the middle.
+	 * Return the median. For an even count, this is the mean of the two middle values.
 	 * @param sorted the values, in ascending order; at least one
 	 * @return the median
 	 */
@@ -136,7 +134,7 @@ final class Samples {
 	}
 
 	/**
-	 * Something that may fail.
+	 * A measurement step that may fail.
 	 */
 	interface Attempt {
 

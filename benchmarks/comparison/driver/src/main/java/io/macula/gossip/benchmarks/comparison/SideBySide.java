@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Clusters of all systems that stand side by side at the same time, and a JVM that does
- * nothing beside them: what they need when nothing happens, and how long each takes to
- * miss a node that is frozen. Waiting for one of them costs nothing then.
+ * Measures idle resource use and the time to detect a frozen node. The clusters of all systems run at the same time, so that the long waits overlap. An idle JVM is the baseline.
  */
 final class SideBySide {
 
@@ -76,13 +74,12 @@ final class SideBySide {
 
 	private void wait(Cluster idle, String option) throws InterruptedException {
 		if (!idle.members().get(0).lives(this.options.seconds(option))) {
-			throw new IllegalStateException("The JVM that does nothing has ended");
+			throw new IllegalStateException("The idle JVM exited");
 		}
 	}
 
 	/**
-	 * Freeze one node of each, after all have joined, and wait for one cluster after the
-	 * other: who was missed when is in the lines that have come meanwhile.
+	 * Add a node to every cluster, then freeze those nodes. Events carry timestamps, so waiting for the clusters in sequence does not affect the times.
 	 */
 	private void freeze() {
 		Map<ComparedSystem, NodeProcess> joined = new LinkedHashMap<>();

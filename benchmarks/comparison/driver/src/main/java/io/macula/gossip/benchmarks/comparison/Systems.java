@@ -8,25 +8,25 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What is compared.
+ * The systems of the membership comparison.
  */
 final class Systems {
 
-	/** An empty program, for what a JVM takes that does nothing. */
-	static final ComparedSystem IDLE = new ComparedSystem("idle", "a JVM that does nothing",
+	/** An empty program, as the baseline for resource use. */
+	static final ComparedSystem IDLE = new ComparedSystem("idle", "idle JVM",
 			JavaProgram.of("bare", "IdleNode"));
 
 	private static final Map<String, String> MODULES = new TreeMap<>(
-			Map.of("ours", "boot", "Eureka", "eureka-client", "Hazelcast", "hazelcast", "JGroups", "jgroups",
+			Map.of("ours", "boot", "Hazelcast", "hazelcast", "JGroups", "jgroups",
 					"ScaleCube Cluster", "scalecube", "Pekko Cluster", "pekko"));
 
 	private Systems() {
 	}
 
 	/**
-	 * Return all that can be run here.
-	 * @param options says where the originals are
-	 * @param directory for what must be made before
+	 * Return the systems that the options select.
+	 * @param options the selection, and the paths of external systems
+	 * @param directory a temporary directory for compiled modules and data
 	 */
 	static List<ComparedSystem> all(Options options, Path directory) {
 		List<ComparedSystem> systems = new ArrayList<>(ours());
@@ -35,10 +35,6 @@ final class Systems {
 		systems.add(java("hazelcast", "Hazelcast", "hazelcast.HazelcastNode"));
 		systems.add(java("scalecube", "ScaleCube Cluster", "scalecube.ScaleCubeNode"));
 		systems.add(java("pekko", "Pekko Cluster", "pekko.PekkoNode"));
-		systems.add(eureka(options.isShort()));
-		if (options.has("--former")) {
-			systems.addAll(former(options.path("--former")));
-		}
 		if (options.has("--consul")) {
 			systems.add(ConsulAgent.system(options.path("--consul"), directory));
 		}
@@ -50,7 +46,7 @@ final class Systems {
 		}
 		List<String> keys = systems.stream().map(ComparedSystem::key).toList();
 		options.only().stream().filter((key) -> !keys.contains(key)).findFirst().ifPresent((key) -> {
-			throw new IllegalArgumentException("There is no system '%s' here, but %s".formatted(key, keys));
+			throw new IllegalArgumentException("Unknown system '%s'; available: %s".formatted(key, keys));
 		});
 		return systems.stream()
 			.filter((system) -> options.only().isEmpty() || options.only().contains(system.key()))
@@ -60,39 +56,8 @@ final class Systems {
 	private static List<ComparedSystem> ours() {
 		JavaProgram bare = JavaProgram.of("bare", "bare.BareNode");
 		JavaProgram boot = JavaProgram.of("boot", "boot.BootNode");
-		JavaProgram secret = JavaProgram.of("bare", "bare.BareNode", "secret");
-		JavaProgram heartbeat = JavaProgram.of("bare", "bare.BareNode", "heartbeat");
 		return List.of(new ComparedSystem("ours", "ours", bare),
-				new ComparedSystem("ours-secret", "ours, with a secret", secret),
-				new ComparedSystem("ours-heartbeat", "ours, heartbeat mode", heartbeat),
 				new ComparedSystem("ours-boot", "ours, in Spring Boot", boot));
-	}
-
-	/**
-	 * A version whose interface is that which the nodes here are compiled for.
-	 */
-	private static List<ComparedSystem> former(Path jar) {
-		// Now, rather than with the first node
-		ClassPath.of("bare").with(jar);
-		return List.of(
-				new ComparedSystem("former", "ours, former version",
-						JavaProgram.of("bare", "bare.BareNode").withJar(jar)),
-				new ComparedSystem("former-boot", "ours, former version, in Spring Boot",
-						JavaProgram.of("boot", "boot.BootNode").withJar(jar)));
-	}
-
-	/**
-	 * With its defaults it takes a minute and more: in a hurry, looks come more often.
-	 */
-	private static ComparedSystem eureka(boolean hurry) {
-		JavaProgram node = JavaProgram.of("eureka-client", "eureka.EurekaNode");
-		JavaProgram registry = JavaProgram.of("eureka-server", "eureka.EurekaRegistry");
-		if (hurry) {
-			node = node.withJvmOptions("-Deureka.client.registry-fetch-interval-seconds=1");
-			registry = registry.withJvmOptions("-Deureka.server.response-cache-update-interval-ms=1000");
-		}
-		JavaProgram beside = registry;
-		return new ComparedSystem("eureka", "Eureka", node, (basePort) -> beside.command(0, basePort));
 	}
 
 	static List<ComparedSystem> withIdle(List<ComparedSystem> systems) {
@@ -104,8 +69,7 @@ final class Systems {
 	}
 
 	/**
-	 * Print what each brings into an application of Spring Boot that has Spring MVC, in
-	 * jars and megabytes.
+	 * Print the number and size of the jars that each system adds to a Spring MVC application.
 	 */
 	static void printJars() {
 		ClassPath web = ClassPath.of("boot-web");
@@ -118,14 +82,13 @@ final class Systems {
 	}
 
 	/**
-	 * Return the versions of what the modules hold, as their jars' names tell.
+	 * Return the versions of the compared libraries, taken from their jar names.
 	 */
 	static String versions() {
 		return String.join(", ", "JGroups " + ClassPath.of("jgroups").version("jgroups"),
 				"Hazelcast " + ClassPath.of("hazelcast").version("hazelcast"),
 				"ScaleCube " + ClassPath.of("scalecube").version("scalecube-cluster"),
 				"Pekko " + ClassPath.of("pekko").version("pekko-cluster-typed_2.13"),
-				"Spring Cloud Netflix " + ClassPath.of("eureka-client").version("spring-cloud-netflix-eureka-client"),
 				"Spring Boot " + ClassPath.of("boot").version("spring-boot"));
 	}
 

@@ -1,19 +1,18 @@
 package io.macula.gossip.benchmarks.comparison;
 
 /**
- * A node of one system, in a process of its own. It tells {@link NodeProgram} whom it
- * sees come and go, from the system's own events where it has them.
+ * A node of one system, in its own process. It reports the system's membership events to {@link NodeProgram}.
  */
 public interface TimedNode {
 
 	/**
-	 * Join, and return when the system's own call does.
+	 * Join the cluster. Returns when the system's start call returns.
 	 * @throws Exception if the system fails
 	 */
 	void start() throws Exception;
 
 	/**
-	 * Leave, as an orderly stop does.
+	 * Leave the cluster with an orderly stop.
 	 * @throws Exception if the system fails
 	 */
 	void stop() throws Exception;

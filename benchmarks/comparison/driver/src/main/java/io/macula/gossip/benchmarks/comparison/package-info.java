@@ -1,4 +1,4 @@
 /**
- * This and other systems side by side: one driver, and what their nodes have in common.
+ * The driver that compares this library with other systems, and the code that their nodes share.
  */
 package io.macula.gossip.benchmarks.comparison;

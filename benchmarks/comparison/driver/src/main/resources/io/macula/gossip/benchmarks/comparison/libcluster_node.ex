@@ -1,4 +1,4 @@
-# A node of libcluster, that prints and obeys as NodeProgram does. :os.perf_counter/1 is
+# A libcluster node with the commands and output of NodeProgram. :os.perf_counter/1 is
 # CLOCK_MONOTONIC on Linux; the driver checks that it is.
 defmodule :libcluster_node do
   def run(port) do
@@ -52,7 +52,7 @@ defmodule :libcluster_node do
   defp say(what), do: IO.puts("@#{:os.perf_counter(:nanosecond)} #{what}")
 end
 
-# Stands for the library that libcluster reports to, to which nobody listens here
+# A stub for the telemetry library, which libcluster calls
 defmodule :telemetry do
   def execute(_event, _measurements, _metadata), do: :ok
 end

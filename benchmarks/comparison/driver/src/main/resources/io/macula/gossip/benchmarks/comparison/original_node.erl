@@ -1,4 +1,4 @@
-%% A node of the original, that prints and obeys as NodeProgram does. os:perf_counter/1 is
+%% A macula node with the commands and output of NodeProgram. os:perf_counter/1 is
 %% CLOCK_MONOTONIC on Linux; the driver checks that it is.
 -module(original_node).
 -export([run/1]).

@@ -1,44 +1,32 @@
 package io.macula.gossip.benchmarks.comparison;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 class ClassPathTests {
 
 	@Test
-	void whatOneBringsBeyondAnotherDoesNotDependOnVersions() {
+	void whenComparingClassPathsShouldIgnoreVersions() {
 		ClassPath boot = of("slf4j-api-2.0.17.jar", "spring-core-7.0.1.jar");
 		ClassPath other = of("comparison-other-0.1.0.jar", "slf4j-api-1.7.36.jar", "other-1.0.jar");
 		assertThat(other.beyond(boot)).isEqualTo(of("other-1.0.jar"));
 	}
 
 	@Test
-	void aVersionIsWhatFollowsTheName() {
+	void versionShouldBeReadFromJarName() {
 		ClassPath pekko = of("pekko-cluster_2.13-1.6.0.jar", "pekko-cluster-typed_2.13-1.7.0.jar");
 		assertThat(pekko.version("pekko-cluster-typed_2.13")).isEqualTo("1.7.0");
 	}
 
 	@Test
-	void aModuleThatWasNotBuiltIsToldWithTheCommand() {
+	void whenModuleIsNotBuiltShouldNameTheBuildCommand() {
 		assertThatIllegalStateException().isThrownBy(() -> ClassPath.of("nowhere"))
 			.withMessageContaining("mvn package -f benchmarks/comparison");
-	}
-
-	@Test
-	void aFormerVersionTakesThePlaceOfThisOne(@TempDir Path folder) throws Exception {
-		Path former = Files.createFile(folder.resolve("gossip-0.1.0.jar"));
-		assertThat(of("gossip-0.2.0.jar", "spring-core-7.0.1.jar").with(former).jars())
-			.containsExactly(Path.of("spring-core-7.0.1.jar"), former);
-		assertThatIllegalArgumentException().isThrownBy(() -> of("spring-core-7.0.1.jar").with(former))
-			.withMessageContaining("gossip-0.1.0.jar");
 	}
 
 	private static ClassPath of(String... jars) {

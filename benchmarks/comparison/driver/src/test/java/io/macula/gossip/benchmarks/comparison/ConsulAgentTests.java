@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ConsulAgentTests {
 
 	@Test
-	void itsLogTellsWhoComesAndGoes() throws Exception {
+	void shouldParseMembershipEventsFromLog() throws Exception {
 		try (NodeProcess agent = new ConsulAgent("n1", List.of("cat"))) {
 			agent.line("ready");
 			agent.command("start");
@@ -29,7 +29,7 @@ class ConsulAgentTests {
 			}
 			assertThat(agent.has("up n3")).isFalse();
 			agent.command("stop");
-			assertThat(agent.lives(Duration.ofSeconds(30))).as("it is asked to end").isFalse();
+			assertThat(agent.lives(Duration.ofSeconds(30))).as("running after SIGTERM").isFalse();
 		}
 	}
 

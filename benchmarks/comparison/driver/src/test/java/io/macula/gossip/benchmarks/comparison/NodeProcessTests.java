@@ -19,13 +19,13 @@ class NodeProcessTests {
 	}
 
 	@Test
-	void aLineIsWhatHappensAndWhen() throws Exception {
+	void shouldParseEventAndTimeFromLine() throws Exception {
 		this.process.command("@42 up n2");
 		assertThat(this.process.require("up n2", Duration.ofSeconds(30))).isEqualTo(42);
 	}
 
 	@Test
-	void whoIsDownIsNoLongerUp() throws Exception {
+	void downEventShouldReplaceUpEvent() throws Exception {
 		this.process.line("@42 up n2");
 		this.process.line("@43 down n2");
 		assertThat(this.process.await("up n2", System.nanoTime())).isEqualTo(Long.MAX_VALUE);
@@ -33,7 +33,7 @@ class NodeProcessTests {
 	}
 
 	@Test
-	void whoeverWaitsForAProcessThatEndsIsToldItsLastWords() throws Exception {
+	void whenProcessExitsDuringWaitShouldFailWithItsLastOutput() throws Exception {
 		this.process.command("no such port");
 		this.process.finish();
 		assertThatIllegalStateException().isThrownBy(() -> this.process.require("ready", Duration.ofSeconds(30)))
@@ -43,7 +43,7 @@ class NodeProcessTests {
 	}
 
 	@Test
-	void processorTimeIsThatOfUserAndSystem() {
+	void cpuTimeShouldSumUserAndSystemTime() {
 		String stat = "7 (a (b) c) S 1 7 7 0 -1 4194304 100 0 0 0 250 50 0 0 20 0 9 0 100 1 1";
 		assertThat(NodeProcess.cpuSeconds(stat)).isEqualTo(3.0);
 	}

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class OptionsTests {
 
 	@Test
-	void withoutOptionsAllIsMeasured() {
+	void whenNoOptionIsGivenShouldUseDefaults() {
 		Options options = Options.parse();
 		assertThat(options.only()).isEmpty();
 		assertThat(options.number("--rounds")).isEqualTo(10);
@@ -24,7 +24,7 @@ class OptionsTests {
 	}
 
 	@Test
-	void aSystemThatIsNotHereIsToldWithThoseThatAre(@TempDir Path directory) {
+	void whenSystemIsUnknownShouldListAvailableSystems(@TempDir Path directory) {
 		Options options = Options.parse("--only", "zookeeper");
 		assertThatIllegalArgumentException().isThrownBy(() -> Systems.all(options, directory))
 			.withMessageContaining("'zookeeper'")
@@ -42,16 +42,16 @@ class OptionsTests {
 	}
 
 	@Test
-	void whatIsGivenAfterShortHolds() {
+	void optionAfterShortShouldOverrideIt() {
 		Options options = Options.parse("--short", "--bound", "5");
 		assertThat(options.number("--rounds")).isOne();
 		assertThat(options.seconds("--bound")).hasSeconds(5);
 	}
 
 	@Test
-	void aWrongOptionIsToldWithAllThatThereAre() {
+	void whenOptionIsInvalidShouldExplainTheError() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Options.parse("--round", "5"))
-			.withMessageContaining("--round is no option")
+			.withMessageContaining("Unknown option or missing value: --round")
 			.withMessageContaining("--rounds N");
 		assertThatIllegalArgumentException().isThrownBy(() -> Options.parse("--rounds"));
 		assertThatIllegalArgumentException().isThrownBy(() -> Options.parse("--rounds", "many").number("--rounds"))

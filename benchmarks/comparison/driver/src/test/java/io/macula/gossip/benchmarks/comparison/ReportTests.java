@@ -21,7 +21,7 @@ class ReportTests {
 	private final Report report = new Report(this.samples, new PrintStream(this.output));
 
 	@Test
-	void aRowHasMedianLeastAndGreatest() {
+	void rowShouldShowMedianAndRange() {
 		this.samples.add("ours", Measure.KILL, 0.005);
 		for (double value : new double[] { 0.02, 0.01, 12 }) {
 			this.samples.add("other", Measure.KILL, value);
@@ -47,7 +47,7 @@ class ReportTests {
 	}
 
 	@Test
-	void aSystemThatFailsSaysSoInItsRow() {
+	void whenSystemFailsShouldShowTheErrorInItsRow() {
 		this.samples.attempt("other", () -> {
 			throw new IllegalStateException("a|b\nc");
 		});
@@ -56,7 +56,7 @@ class ReportTests {
 	}
 
 	@Test
-	void whatMostRoundsDidNotSeeWasNotSeen() {
+	void timeoutShouldBeShownAsNotSeen() {
 		assertThat(Measure.FREEZE.summary(Double.POSITIVE_INFINITY)).isEqualTo("not seen");
 		assertThat(Measure.FREEZE.summary(1, 2, Double.POSITIVE_INFINITY)).isEqualTo("2000 ms (1000 ms to not seen)");
 	}

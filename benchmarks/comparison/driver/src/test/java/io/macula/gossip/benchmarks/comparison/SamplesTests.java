@@ -12,29 +12,29 @@ class SamplesTests {
 	private final Samples samples = new Samples("today");
 
 	@Test
-	void theMedianIsTheMiddleOne() {
+	void medianOfOddCountShouldBeTheMiddleValue() {
 		assertThat(Samples.median(Samples.sorted(3, 1, 2))).isEqualTo(2);
 	}
 
 	@Test
-	void theMedianOfAnEvenNumberIsTheMeanOfTheTwoInTheMiddle() {
+	void medianOfEvenCountShouldBeTheMeanOfTheMiddleValues() {
 		assertThat(Samples.median(Samples.sorted(4, 1, 2, 3))).isEqualTo(2.5);
 	}
 
 	@Test
-	void theMedianIsInfiniteWhereHalfWasNotSeen() {
+	void whenHalfTheRoundsTimeOutMedianShouldBeInfinite() {
 		assertThat(Samples.median(Samples.sorted(1, Double.POSITIVE_INFINITY))).isInfinite();
 	}
 
 	@Test
-	void aRatioIsOfTheMedians() {
+	void ratioShouldCompareMedians() {
 		add(this.samples, "other", 3, 4, 5);
 		add(this.samples, "ours", 2);
 		assertThat(this.samples.ratio("other", "ours", Measure.KILL)).hasValue(2);
 	}
 
 	@Test
-	void thereIsNoRatioToWhatWasNotMeasuredOrNotSeen() {
+	void whenSamplesAreMissingOrTimedOutRatioShouldBeEmpty() {
 		add(this.samples, "other", 3);
 		add(this.samples, "unseen", Double.POSITIVE_INFINITY);
 		assertThat(this.samples.ratio("other", "ours", Measure.KILL)).isEmpty();
@@ -42,7 +42,7 @@ class SamplesTests {
 	}
 
 	@Test
-	void aRatioIsOfRunsThatHaveBoth(@TempDir Path directory) throws Exception {
+	void ratioShouldUseOnlyRunsThatMeasuredBothSystems(@TempDir Path directory) throws Exception {
 		Path file = directory.resolve("samples");
 		add(new Samples("yesterday", file), "ours", 100);
 		Samples samples = new Samples("today", file);
@@ -53,7 +53,7 @@ class SamplesTests {
 	}
 
 	@Test
-	void whatFailsIsAmongTheFailuresWithItsReason() {
+	void whenAttemptThrowsShouldRecordTheFailure() {
 		this.samples.attempt("other", () -> {
 			throw new IllegalStateException("no such thing");
 		});

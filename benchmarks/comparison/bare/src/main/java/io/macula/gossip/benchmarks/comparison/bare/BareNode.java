@@ -2,8 +2,6 @@ package io.macula.gossip.benchmarks.comparison.bare;
 
 import java.util.List;
 
-import io.macula.gossip.ConnectionMode;
-import io.macula.gossip.Encryption;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDownEvent;
@@ -16,8 +14,7 @@ import io.macula.gossip.service.GossipClusterBuilder;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
- * A node of this system: bound to the loopback interface, with ports of its cluster's
- * own. Options are {@code secret} and {@code heartbeat}.
+ * A node of this library without Spring Boot, bound to the loopback interface and its cluster's ports.
  */
 public final class BareNode implements TimedNode, GossipListener {
 
@@ -31,12 +28,6 @@ public final class BareNode implements TimedNode, GossipListener {
 			.interfaces(List.of("127.0.0.1"))
 			.links((links) -> links.setEpmdPort(place.basePort()))
 			.listener(this);
-		if (place.options().contains("secret")) {
-			builder.secret("comparison").links((links) -> links.setEncryption(Encryption.OFF));
-		}
-		if (place.options().contains("heartbeat")) {
-			builder.connectionMode(ConnectionMode.HEARTBEAT);
-		}
 		this.service = builder.build();
 	}
 

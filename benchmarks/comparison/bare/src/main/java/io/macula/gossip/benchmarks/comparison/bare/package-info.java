@@ -1,4 +1,4 @@
 /**
- * This system, in a JVM without Spring Boot.
+ * This library in a JVM without Spring Boot.
  */
 package io.macula.gossip.benchmarks.comparison.bare;

@@ -1,4 +1,4 @@
 /**
- * This system, in an application of Spring Boot.
+ * This library in a Spring Boot application.
  */
 package io.macula.gossip.benchmarks.comparison.boot;

@@ -7,7 +7,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.netflix.eureka.server.EnableEurekaServer;
 
 /**
- * Eureka's registry, alone, at the cluster's base port.
+ * A standalone Eureka server that listens on the base port.
  */
 @EnableAutoConfiguration
 @EnableEurekaServer

@@ -1,4 +1,4 @@
 /**
- * Eureka's registry, as it comes.
+ * The Eureka server of the discovery benchmark.
  */
 package io.macula.gossip.benchmarks.comparison.eureka;

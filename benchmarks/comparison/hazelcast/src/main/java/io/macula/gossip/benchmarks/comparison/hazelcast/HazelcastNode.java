@@ -15,8 +15,7 @@ import io.macula.gossip.benchmarks.comparison.Place;
 import io.macula.gossip.benchmarks.comparison.TimedNode;
 
 /**
- * A node of Hazelcast with its defaults, which find the others by multicast, bound to the
- * loopback interface. It tells its name by an attribute.
+ * A Hazelcast member with default settings and multicast discovery, bound to the loopback interface. It publishes its name as a member attribute.
  */
 public final class HazelcastNode implements TimedNode, InitialMembershipListener {
 
@@ -46,7 +45,7 @@ public final class HazelcastNode implements TimedNode, InitialMembershipListener
 			.getInterfaces()
 			.setEnabled(true)
 			.setInterfaces(Collections.singletonList("127.0.0.1"));
-		// Else members on one machine's loopback interface do not hear each other
+		// Otherwise members on the loopback interface receive no multicast packets
 		config.getNetworkConfig().getJoin().getMulticastConfig().setLoopbackModeEnabled(true);
 		config.setProperty("hazelcast.phone.home.enabled", "false");
 		config.getMemberAttributeConfig().setAttribute(NAME, this.name);

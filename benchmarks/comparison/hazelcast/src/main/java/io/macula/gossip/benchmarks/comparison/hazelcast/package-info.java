@@ -1,4 +1,4 @@
 /**
- * Hazelcast, as it comes.
+ * Hazelcast with default settings.
  */
 package io.macula.gossip.benchmarks.comparison.hazelcast;

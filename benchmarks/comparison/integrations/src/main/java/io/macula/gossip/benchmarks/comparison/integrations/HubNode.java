@@ -26,7 +26,7 @@ public class HubNode {
 	static final String NAME = "hub@127.0.0.1";
 
 	/**
-	 * Run it.
+	 * Run the application.
 	 * @param args see {@link Place}, followed by the mode of the {@link LightPeers}
 	 * @throws IOException if standard input fails
 	 */

@@ -24,7 +24,7 @@ public final class LightPeers {
 	}
 
 	/**
-	 * Run them.
+	 * Run the peers.
 	 * @param args see {@link Place}, followed by their number and {@code multicast},
 	 * {@code unicast} or {@code encrypted}, which uses multicast
 	 * @throws IOException if a socket cannot be opened

@@ -26,7 +26,7 @@ public class PhoenixNode {
 	}
 
 	/**
-	 * Run it.
+	 * Run the application.
 	 * @param args see {@link Place}
 	 */
 	public static void main(String[] args) {

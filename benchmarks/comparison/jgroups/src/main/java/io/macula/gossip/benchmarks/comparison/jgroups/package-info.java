@@ -1,4 +1,4 @@
 /**
- * JGroups, as it comes.
+ * JGroups with default settings.
  */
 package io.macula.gossip.benchmarks.comparison.jgroups;

@@ -14,9 +14,7 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Subscribe;
 
 /**
- * A node of Pekko Cluster with its defaults, on the loopback interface. It must be told a
- * port and whom to turn to: the first node. By default nobody is removed who does not
- * leave: unreachable counts as down.
+ * A node of Pekko Cluster with its defaults, on the loopback interface. It needs a fixed port, and uses the first node as its seed. By default Pekko does not remove unreachable members, so the benchmark counts them as down.
  */
 public final class PekkoNode implements TimedNode {
 

@@ -1,4 +1,4 @@
 /**
- * Pekko Cluster, as it comes.
+ * Pekko Cluster with default settings.
  */
 package io.macula.gossip.benchmarks.comparison.pekko;

@@ -1,4 +1,4 @@
 /**
- * ScaleCube Cluster, as it comes.
+ * ScaleCube Cluster with default settings.
  */
 package io.macula.gossip.benchmarks.comparison.scalecube;
