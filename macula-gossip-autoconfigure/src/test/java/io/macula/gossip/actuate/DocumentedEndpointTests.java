@@ -35,7 +35,10 @@ class DocumentedEndpointTests {
 	/** First cells of the table of fields: {@code `peers[].addresses`, `problems[]`}. */
 	private static final Pattern FIELD = Pattern.compile("`(\\w+)\\[\\](?:\\.(\\w+))?`");
 
-	private static final Pattern ROW = Pattern.compile("(?m)^\\| `([\\w.\\[\\]]+)` \\|");
+	private static final Pattern ROW = Pattern.compile("(?m)^\\| `([\\w.\\[\\]]+)` \\|(.*)");
+
+	/** A field of a list's items, in the row of that list: {@code `.name`}. */
+	private static final Pattern ITEM_FIELD = Pattern.compile("`(\\.\\w+)`");
 
 	private final List<String> unknown = new ArrayList<>();
 
@@ -108,12 +111,20 @@ class DocumentedEndpointTests {
 	}
 
 	/**
-	 * Return the first cells of the table that follows some words.
+	 * Return the fields in the table that follows some words.
 	 */
 	private static List<String> documented(String words) throws IOException {
 		String document = Files.readString(PROJECT.resolve("docs/operations.md"));
 		String table = document.substring(document.indexOf(words)).split("\n\n", 3)[1];
-		return ROW.matcher(table).results().map((row) -> row.group(1)).toList();
+		return ROW.matcher(table).results().flatMap((row) -> fieldsOfRow(row).stream()).toList();
+	}
+
+	private static List<String> fieldsOfRow(MatchResult row) {
+		String name = row.group(1);
+		if (!name.endsWith("[]")) {
+			return List.of(name);
+		}
+		return ITEM_FIELD.matcher(row.group(2)).results().map((field) -> name + field.group(1)).toList();
 	}
 
 	/**
