@@ -4,8 +4,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Knows what is under way on other threads, so that a test can go on when all of it is
- * done. Thread-safe.
+ * Tracks tasks that run on other threads, so that a test can wait until all of them are
+ * complete. Thread-safe.
  */
 final class Activity {
 
@@ -16,7 +16,7 @@ final class Activity {
 	private long count;
 
 	/**
-	 * Return an executor whose tasks count.
+	 * Wrap an executor so that its tasks are tracked.
 	 */
 	Executor counting(Executor executor) {
 		return (task) -> {
@@ -35,14 +35,14 @@ final class Activity {
 	}
 
 	/**
-	 * Say whether this thread runs what counts, and would wait for itself.
+	 * Return whether the current thread is running a tracked task, and so must not wait.
 	 */
 	boolean isWithin() {
 		return this.within.get();
 	}
 
 	/**
-	 * Return how often something began.
+	 * Return the total number of tasks submitted so far.
 	 */
 	synchronized long count() {
 		return this.count;
@@ -59,7 +59,7 @@ final class Activity {
 	}
 
 	/**
-	 * Wait until nothing is under way.
+	 * Wait until no tracked task is queued or running.
 	 * @param deadline when to give up, by {@link System#nanoTime()}
 	 */
 	synchronized void awaitQuiet(long deadline) throws InterruptedException {

@@ -4,7 +4,8 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
 /**
- * Has the nodes of one test leave before the next one, which may share its context.
+ * Removes the simulated nodes after each test, because the next test may share the
+ * application context.
  */
 class ClearNetworkTestExecutionListener implements TestExecutionListener {
 

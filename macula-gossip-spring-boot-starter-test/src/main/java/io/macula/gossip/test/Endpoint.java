@@ -7,37 +7,37 @@ import io.macula.gossip.distribution.Message;
 import io.macula.gossip.etf.Term;
 
 /**
- * A node that links: a service of an application, or one that a test made.
+ * One end of an in-memory link: an application's service or a simulated node.
  */
 interface Endpoint {
 
 	NodeName name();
 
 	/**
-	 * Say whether it accepts links, and answers.
+	 * Return whether this endpoint accepts links and responds to probes.
 	 */
 	boolean isAlive();
 
 	/**
-	 * Say whether it has a key that the other accepts.
+	 * Return whether this endpoint accepts one of the other endpoint's cookies.
 	 */
 	boolean accepts(Endpoint other);
 
 	/**
-	 * A link stands. Called on the network's thread.
+	 * Called on the network's thread when a link is established.
 	 */
 	void linkUp(Endpoint other);
 
 	/**
-	 * A link has ended. Called on the network's thread.
+	 * Called on the network's thread when a link is closed.
 	 */
 	void linkDown(Endpoint other, String reason);
 
 	/**
-	 * Take a message.
-	 * @param process the name it is for
+	 * Receive a message.
+	 * @param process the handler name
 	 * @param message the message
-	 * @return the answer, if it is a call
+	 * @return the response, if the message is a call
 	 */
 	CompletableFuture<Term> receive(String process, Message message);
 

@@ -55,17 +55,19 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	private static final long STEP_NANOS = Duration.ofMillis(50).toNanos();
 
 	/**
-	 * Where nobody announces himself but services, which say when they are due.
+	 * Time step while there are no simulated nodes. It can be longer because services
+	 * schedule their own announcements.
 	 */
 	private static final long LONG_STEP_NANOS = Duration.ofSeconds(1).toNanos();
 
 	/**
-	 * Twice as long as services do with the settings that they have by default.
+	 * Twice the default time after which a service forgets a node.
 	 */
 	private static final Duration FORGET_AFTER = Duration.ofMinutes(1);
 
 	/**
-	 * How long is waited at most until services forget a node.
+	 * Maximum simulated time, in minutes, that {@link #clear()} waits for services to
+	 * forget a node.
 	 */
 	private static final int MOST_MINUTES = 60;
 
@@ -92,7 +94,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	private final List<MemoryChannel> channels = new CopyOnWriteArrayList<>();
 
 	/**
-	 * Whom services may know since they last forgot all.
+	 * Names of the simulated nodes that have joined since the last {@link #clear()}.
 	 */
 	private final Set<NodeName> joined = ConcurrentHashMap.newKeySet();
 
@@ -105,7 +107,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	private final AtomicInteger nextPort = new AtomicInteger(FIRST_PORT);
 
 	/**
-	 * Have nodes read and write records and beans as the application does.
+	 * Use the application's message converter for the messages of simulated nodes.
 	 */
 	@Autowired
 	void useConverter(ObjectProvider<GossipMessageConverter> converter) {
@@ -233,7 +235,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	/**
 	 * Make the application the leader, which on this network it otherwise never is. Its
 	 * listeners have run when this method returns. Of several applications that share the
-	 * network, the first is meant.
+	 * network, the first becomes the leader.
 	 * @throws IllegalStateException if {@code macula.gossip.leader.enabled} is not set
 	 */
 	public void grantLeadership() {
@@ -263,7 +265,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
-	 * Say whether a service knows a node that is not here.
+	 * Return whether any service still lists a node that has left the network.
 	 */
 	private boolean isRemembered(NodeName name) {
 		return node(name) == null && this.services.values()
@@ -308,7 +310,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	void leave(GossipTestNode node) {
 		boolean linked = !this.table.peers(node).isEmpty();
 		this.table.remove(node, "the node left the cluster");
-		// Where nodes link, the end of the link is farewell enough
+		// A linked node needs no leave message: closing its links reports it as down
 		if (!linked) {
 			this.channels.forEach((channel) -> channel.farewell(node.name(), node.address()));
 		}
@@ -321,7 +323,8 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
-	 * Carry a datagram of a service to the others, and back to itself.
+	 * Deliver a service's datagram to every channel that matches the destination,
+	 * including the sender's.
 	 */
 	void deliver(MemoryChannel from, InetSocketAddress destination, byte[] datagram) {
 		for (MemoryChannel to : this.channels) {
@@ -335,7 +338,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
-	 * Have time pass until something is so.
+	 * Advance the simulated time until the condition holds or the step limit is reached.
 	 */
 	void passUntil(BooleanSupplier condition) {
 		for (int i = 0; i < MOST_STEPS && !condition.getAsBoolean() && !this.activity.isWithin(); i++) {
@@ -344,7 +347,8 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
-	 * Wait until nothing is under way any more, unless this thread is a part of it.
+	 * Wait until all pending work is complete. Returns immediately on a thread that runs
+	 * such work, which would otherwise wait for itself.
 	 */
 	void settle() {
 		if (this.activity.isWithin()) {
@@ -389,7 +393,8 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
-	 * Return the service of a node, if it has told of any other.
+	 * Return the service with the given node name, or {@code null} if it has not
+	 * published an event yet.
 	 */
 	@Nullable GossipClusterService service(NodeName name) {
 		return this.services.get(name);
@@ -400,8 +405,8 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	/**
-	 * Return threads that end when there is nothing to do, so that nobody has to close a
-	 * network.
+	 * Create an executor whose threads exit when idle, so that the network does not need
+	 * to be closed.
 	 */
 	private static Executor threads(int most) {
 		ThreadPoolExecutor executor = new ThreadPoolExecutor(most, most, 1, TimeUnit.SECONDS,

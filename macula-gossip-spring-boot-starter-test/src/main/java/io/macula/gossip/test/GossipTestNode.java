@@ -41,7 +41,7 @@ public final class GossipTestNode implements Endpoint {
 	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
 	/**
-	 * The key under which nodes tell the name of their application.
+	 * Metadata key of the application name.
 	 */
 	private static final String APPLICATION = "spring.application.name";
 
@@ -60,7 +60,8 @@ public final class GossipTestNode implements Endpoint {
 	private final List<GossipMessage> received = new ArrayList<>();
 
 	/**
-	 * What it does with the message that came last: one is taken at a time.
+	 * Completes when the latest message has been handled. Messages are chained to it so
+	 * that they are handled one at a time.
 	 */
 	private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 

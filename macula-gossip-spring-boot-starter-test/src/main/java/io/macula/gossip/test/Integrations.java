@@ -115,7 +115,7 @@ final class Integrations {
 	}
 
 	/**
-	 * Wait until the listeners have had what has arrived.
+	 * Wait until the listeners have processed all received events.
 	 */
 	void awaitIdle() throws InterruptedException {
 		for (Broadcast broadcast : this.broadcasts) {

@@ -13,8 +13,8 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is there, and who is linked to whom. What happens is told on one thread, in order.
- * Thread-safe.
+ * The endpoints of the network and the links between them. Endpoints are notified of
+ * changes in order, on one thread. Thread-safe.
  */
 final class LinkTable {
 
@@ -27,7 +27,7 @@ final class LinkTable {
 	}
 
 	/**
-	 * A service has started: the nodes that tests made link to it.
+	 * Add a service that has started, and link every live simulated node to it.
 	 */
 	synchronized void add(MemoryLinks service, Runnable added) {
 		this.links.put(service, new LinkedHashSet<>());
@@ -40,7 +40,7 @@ final class LinkTable {
 	}
 
 	/**
-	 * A node that a test made is there, and links to all services.
+	 * Add a simulated node, and link it to every running service.
 	 */
 	synchronized void add(GossipTestNode node) {
 		this.links.put(node, new LinkedHashSet<>());
@@ -97,7 +97,7 @@ final class LinkTable {
 	}
 
 	/**
-	 * A node tells of itself, as long as it is linked.
+	 * Deliver a node's metadata, unless its link has closed.
 	 */
 	synchronized void introduce(Endpoint to, NodeName from, Runnable told) {
 		if (peer(to, from) != null) {
@@ -114,7 +114,7 @@ final class LinkTable {
 	}
 
 	/**
-	 * Return the nodes that tests made.
+	 * Return the simulated nodes.
 	 */
 	synchronized List<GossipTestNode> nodes() {
 		List<GossipTestNode> nodes = new ArrayList<>();

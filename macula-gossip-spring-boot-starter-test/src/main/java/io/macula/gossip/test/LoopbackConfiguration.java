@@ -16,7 +16,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
 /**
- * What {@link EnableGossip} brings.
+ * Configuration imported by {@link EnableGossip}.
  */
 @Configuration(proxyBeanMethods = false)
 class LoopbackConfiguration {
@@ -28,7 +28,7 @@ class LoopbackConfiguration {
 	GossipClusterBuilderCustomizer gossipOnLoopback() {
 		int port = freePort();
 		int epmdPort = freeEpmdPort();
-		// All that leads to others, and what cannot be had twice on one machine
+		// Override every setting that could reach another host or cause a port conflict
 		return (builder) -> builder.addr(null)
 			.interfaces(List.of(LOOPBACK))
 			.ttl(0)

@@ -21,7 +21,7 @@ import io.macula.gossip.multicast.Origin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the datagrams of one service. Thread-safe.
+ * The in-memory announcement channel of one service. Thread-safe.
  */
 final class MemoryChannel implements AnnouncementChannel {
 
@@ -89,8 +89,8 @@ final class MemoryChannel implements AnnouncementChannel {
 	}
 
 	/**
-	 * Have an announcement of a node that a test made heard here, by the key of this
-	 * service.
+	 * Queue an announcement from a simulated node, encoded with this service's format and
+	 * secret.
 	 */
 	void announce(NodeName node, InetAddress address) {
 		take(new Datagram(this.format.announcement(node), new InetSocketAddress(address, this.source.getPort()),
@@ -98,7 +98,7 @@ final class MemoryChannel implements AnnouncementChannel {
 	}
 
 	/**
-	 * Have the farewell of a node that a test made heard here.
+	 * Queue a leave message from a simulated node, if the format has one.
 	 */
 	void farewell(NodeName node, InetAddress address) {
 		byte[] farewell = this.format.leave(node, System.currentTimeMillis());
@@ -109,7 +109,7 @@ final class MemoryChannel implements AnnouncementChannel {
 	}
 
 	/**
-	 * Have a datagram of a service heard here.
+	 * Queue a datagram sent by a service.
 	 */
 	void take(byte[] datagram, MemoryChannel from, Arrival arrival) {
 		take(new Datagram(datagram, from.source, arrival, (from == this) ? this.own : Origin.OTHER));
@@ -159,7 +159,7 @@ final class MemoryChannel implements AnnouncementChannel {
 	}
 
 	/**
-	 * Wait until what waits was received, and it was said that there is no more.
+	 * Wait until the service has processed all queued datagrams and is waiting for more.
 	 * @param deadline when to give up, by {@link System#nanoTime()}
 	 */
 	synchronized void flush(long deadline) throws InterruptedException {
@@ -189,19 +189,19 @@ final class MemoryChannel implements AnnouncementChannel {
 	}
 
 	/**
-	 * A datagram on its way.
+	 * A queued datagram.
 	 *
-	 * @param bytes its bytes
-	 * @param source where it comes from
-	 * @param arrival how it arrives
-	 * @param origin whose it is
+	 * @param bytes the payload
+	 * @param source the sender's address
+	 * @param arrival whether it was sent to the group or as a reply
+	 * @param origin whether this channel sent it
 	 */
 	private record Datagram(byte[] bytes, InetSocketAddress source, Arrival arrival, Origin origin) {
 
 	}
 
 	/**
-	 * The one interface that there is.
+	 * The channel's only network interface.
 	 */
 	final class Interface implements AnnouncementChannel.Sender {
 

@@ -47,7 +47,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	private final Map<String, Mailbox> mailboxes = new ConcurrentHashMap<>();
 
 	/**
-	 * The calls that await their answer, and from whom.
+	 * Pending calls and their target nodes.
 	 */
 	private final Map<CompletableFuture<Term>, NodeName> calls = new ConcurrentHashMap<>();
 
@@ -245,7 +245,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	}
 
 	/**
-	 * Has one handler take one message at a time.
+	 * Passes messages to one handler, one at a time.
 	 */
 	private static final class Mailbox {
 
@@ -254,7 +254,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 		private final Executor executor;
 
 		/**
-		 * What callers await.
+		 * Responses that are still pending.
 		 */
 		private final Set<CompletableFuture<Term>> answers = ConcurrentHashMap.newKeySet();
 

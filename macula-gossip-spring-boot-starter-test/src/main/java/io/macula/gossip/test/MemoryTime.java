@@ -18,7 +18,7 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 
 /**
- * A time that stands still until a test has it pass, and a scheduler that goes by it.
+ * A simulated clock that advances only on request, and a scheduler driven by it.
  * Thread-safe.
  */
 final class MemoryTime implements TaskScheduler {
@@ -42,8 +42,8 @@ final class MemoryTime implements TaskScheduler {
 	}
 
 	/**
-	 * Let time pass until something is due, or for a step if nothing is before.
-	 * @param step the most that may pass, in nanoseconds
+	 * Advance the time by one step, or to the next scheduled task if that is sooner.
+	 * @param step the maximum advance, in nanoseconds
 	 */
 	void pass(long step) {
 		synchronized (this.waiting) {
@@ -54,7 +54,7 @@ final class MemoryTime implements TaskScheduler {
 	}
 
 	/**
-	 * Run what is due.
+	 * Submit the tasks that are due to the executor.
 	 */
 	void runDue() {
 		synchronized (this.waiting) {
@@ -109,7 +109,7 @@ final class MemoryTime implements TaskScheduler {
 	}
 
 	/**
-	 * The wall clock of this time.
+	 * A wall clock that follows the simulated time.
 	 */
 	private final class TimeClock extends Clock {
 

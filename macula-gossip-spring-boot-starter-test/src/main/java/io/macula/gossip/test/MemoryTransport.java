@@ -17,7 +17,8 @@ import io.macula.gossip.transport.Transport;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * What services have of a network in memory. Thread-safe.
+ * The {@link Transport} that connects services to a {@link GossipTestNetwork}.
+ * Thread-safe.
  */
 final class MemoryTransport implements Transport {
 
@@ -50,7 +51,8 @@ final class MemoryTransport implements Transport {
 	}
 
 	/**
-	 * All hosts are this one, unless they are addresses: nothing is asked.
+	 * Resolve a host without DNS: every host name resolves to the loopback address, and
+	 * an IP literal to itself.
 	 */
 	@Override
 	public InetAddress[] lookUp(String host) {

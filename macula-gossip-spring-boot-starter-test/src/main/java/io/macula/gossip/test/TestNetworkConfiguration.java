@@ -7,7 +7,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
 /**
- * What {@link AutoConfigureTestGossip} brings.
+ * Configuration imported by {@link AutoConfigureTestGossip}.
  */
 @Configuration(proxyBeanMethods = false)
 class TestNetworkConfiguration {

@@ -7,7 +7,8 @@ import io.macula.gossip.etf.TermEncoder;
 import io.macula.gossip.etf.TermLimits;
 
 /**
- * What a network does to a message: whoever sent it may change its bytes afterwards.
+ * Copies messages by encoding and decoding them, as a real link does. A sender that later
+ * modifies a message does not affect the receiver.
  */
 final class Wire {
 
@@ -18,8 +19,8 @@ final class Wire {
 	}
 
 	/**
-	 * Return a message as it arrives.
-	 * @param message the message as it is sent
+	 * Return the message as the receiver would decode it.
+	 * @param message the message to send
 	 * @return a copy
 	 * @throws IllegalArgumentException if it cannot be sent
 	 */
