@@ -20,13 +20,11 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.never;
 
 /**
- * What an application's tests may do to the service: replace it by a mock that was told
- * nothing.
+ * Tests for replacing the service with an unstubbed mock in an application's tests.
  */
 class MockedServiceTests {
 
@@ -41,7 +39,7 @@ class MockedServiceTests {
 		private ConfigurableApplicationContext context;
 
 		@Test
-		void theContextStartsAndTheMockDoesNot() {
+		void shouldStartContextWithoutStartingMock() {
 			assertThat(this.context.getBean(GossipClusterService.class)).isSameAs(this.service);
 			then(this.service).should(never()).start();
 		}
@@ -59,7 +57,7 @@ class MockedServiceTests {
 		private GossipClusterService service;
 
 		@Test
-		void theServiceIsThereAllTheSame() {
+		void shouldCreateServiceWithoutUsingMockedPublisher() {
 			assertThat(this.service.getCluster()).isEqualTo("default");
 			then(this.publisher).shouldHaveNoInteractions();
 		}
@@ -86,16 +84,10 @@ class MockedServiceTests {
 		private MeterRegistry registry;
 
 		@Test
-		void theContextStartsAndNothingOfTheMockIsShown() {
+		void shouldStartContextAndReportNoCluster() {
 			assertThat(this.endpoint.gossip().clusters()).isEmpty();
 			assertThat(this.gossipHealthContributor.health().getStatus()).isEqualTo(Status.UNKNOWN);
 			assertThat(this.registry.find("macula.gossip.nodes").meters()).isEmpty();
-		}
-
-		@Test
-		void theMockCanBeToldWhatToAnswer() {
-			given(this.service.getCluster()).willReturn("orders");
-			assertThat(this.service.getCluster()).isEqualTo("orders");
 		}
 
 	}

@@ -34,7 +34,7 @@ class GroupChannelTests {
 	private final InetSocketAddress group = new InetSocketAddress("230.1.1.251", Loopback.freePort());
 
 	@Test
-	void whatOneChannelSendsEveryChannelReceives() throws Exception {
+	void multicastShouldReachEveryChannel() throws Exception {
 		try (GroupChannel first = open(); GroupChannel second = open()) {
 			send(first, "hello");
 			Received heard = receive(second);
@@ -47,7 +47,7 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void whatIsSentToTheHostAloneIsToldFromWhatIsSentToTheGroup() throws Exception {
+	void shouldDistinguishUnicastFromMulticast() throws Exception {
 		try (GroupChannel first = open(); GroupChannel second = open("127.0.0.1", Loopback.freePort())) {
 			second.send(new InetSocketAddress("127.0.0.1", this.group.getPort()), bytes("hello"));
 			Received heard = receive(first);
@@ -62,7 +62,7 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void whatIsSentToThisHostAloneComesBackAsOurs() throws Exception {
+	void whenUnicastLoopsBackShouldMarkItAsOwn() throws Exception {
 		try (GroupChannel channel = open()) {
 			channel.send(new InetSocketAddress("127.0.0.1", this.group.getPort()), bytes("hello"));
 			assertThat(receive(channel).origin()).isEqualTo(Origin.OWN);
@@ -89,7 +89,7 @@ class GroupChannelTests {
 
 	@Test
 	@Requires(Ipv6.class)
-	void whereTheGroupIsOfIpv6ItsAddressesListenToo() throws Exception {
+	void whenGroupIsIpv6ShouldReceiveUnicastOverBothFamilies() throws Exception {
 		InetSocketAddress ipv6 = new InetSocketAddress("ff15::6d61:6375", this.group.getPort());
 		try (GroupChannel channel = open(ipv6, 0, List.of("::1"));
 				GroupChannel other = open("127.0.0.1", Loopback.freePort())) {
@@ -147,7 +147,7 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void closingEndsAReceiveThatWaits() throws Exception {
+	void whenClosedShouldEndBlockedReceive() throws Exception {
 		GroupChannel channel = open();
 		CompletableFuture<Exception> ended = new CompletableFuture<>();
 		Thread receiver = new Thread(() -> {
@@ -170,7 +170,8 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void aReceiveThatWaitsCanBeWokenUp() throws Exception {
+	@Timeout(10)
+	void whenWokenUpBeforeReceiveShouldReturnWithoutWaiting() throws Exception {
 		try (GroupChannel channel = open()) {
 			channel.wakeUp();
 			channel.receive(ByteBuffer.allocate(100), PATIENCE, (datagram, source, arrival, origin) -> {
@@ -180,7 +181,7 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void aReceiveReturnsWhenItIsQuietForLong() throws Exception {
+	void whenNothingArrivesShouldReturnAfterTimeout() throws Exception {
 		try (GroupChannel channel = open()) {
 			channel.receive(ByteBuffer.allocate(100), Duration.ofMillis(1), (datagram, source, arrival, origin) -> {
 				throw new AssertionError("nothing was sent");

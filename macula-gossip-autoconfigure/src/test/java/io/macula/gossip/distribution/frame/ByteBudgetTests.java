@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Memory that many share.
+ * Tests for {@link ByteBudget}.
  */
 @Timeout(30)
 class ByteBudgetTests {
@@ -22,7 +22,7 @@ class ByteBudgetTests {
 	private final ByteBudget.Reservation other = this.budget.account().newReservation();
 
 	@Test
-	void shouldHoldNoMoreThanThereIs() throws Exception {
+	void shouldNotExceedLimit() throws Exception {
 		assertThat(this.one.resize(7, 0)).isTrue();
 		assertThat(this.other.resize(4, 1)).isFalse();
 		assertThat(this.other.raise(3)).isTrue();
@@ -34,7 +34,7 @@ class ByteBudgetTests {
 	}
 
 	@Test
-	void shouldGiveBackOnceAndByWhoHasItLast() {
+	void whenHandedOverShouldBeReleasedOnceByLastOwner() {
 		this.one.raise(7);
 		ByteBudget.Reservation last = this.one.handOver();
 		this.one.close();
@@ -45,16 +45,16 @@ class ByteBudgetTests {
 	}
 
 	@Test
-	void whenOthersGiveBackInTimeShouldTakeIt() throws Exception {
+	void whenBytesAreReleasedDuringWaitShouldReserveThem() throws Exception {
 		this.one.raise(10);
-		Thread thread = new Thread(this.one::close);
-		thread.start();
-		assertThat(this.other.resize(10, LONG)).isTrue();
-		thread.join();
+		BlockedCall resize = BlockedCall.start(() -> this.other.resize(10, LONG));
+		this.one.close();
+		assertThat(resize.result()).isTrue();
+		assertThat(this.budget.held()).isEqualTo(10);
 	}
 
 	@Test
-	void whatSomebodyHoldsCountsTwiceWhenHeWantsMore() throws Exception {
+	void whenAccountRequestsMoreShouldCountItsHeldBytesTwice() throws Exception {
 		ByteBudget.Account greedy = this.budget.account();
 		assertThat(greedy.newReservation().raise(4)).isTrue();
 		ByteBudget.Reservation second = greedy.newReservation();

@@ -101,7 +101,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenStateIsToldAgainShouldReplaceWhatWaits() throws Exception {
+	void whenStateIsOfferedAgainShouldReplaceQueuedState() throws Exception {
 		for (int i = 0; i < 100; i++) {
 			assertThat(this.frames.offerState("a", new byte[10])).isTrue();
 		}
@@ -114,23 +114,21 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenThereIsRoomInTimeShouldTakeWhatWaitsForIt() throws Exception {
+	void whenSpaceIsFreedDuringWaitShouldAcceptFrame() throws Exception {
 		assertThat(this.frames.offer(new byte[10])).isTrue();
 		assertThat(this.frames.offer(new byte[10], 1)).isFalse();
 		byte[] taken = this.frames.poll();
-		Thread thread = new Thread(() -> this.frames.written(taken));
-		thread.start();
-		assertThat(this.frames.offer(new byte[10], LONG)).isTrue();
-		thread.join();
+		BlockedCall offer = BlockedCall.start(() -> this.frames.offer(new byte[10], LONG));
+		this.frames.written(taken);
+		assertThat(offer.result()).isTrue();
 	}
 
 	@Test
-	void whenClosedShouldWakeWhoWaitsForRoom() throws Exception {
+	void whenClosedShouldWakeWaitingSender() throws Exception {
 		this.frames.offer(new byte[10]);
-		Thread thread = new Thread(this.frames::close);
-		thread.start();
-		assertThat(this.frames.offer(new byte[10], LONG)).isFalse();
-		thread.join();
+		BlockedCall offer = BlockedCall.start(() -> this.frames.offer(new byte[10], LONG));
+		this.frames.close();
+		assertThat(offer.result()).isFalse();
 	}
 
 	@Test
@@ -145,7 +143,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenOthersHoldWhatThereIsShouldRefuseDataAndNoControl() throws Exception {
+	void whenSharedBudgetIsExhaustedShouldRefuseDataButAcceptControl() throws Exception {
 		ByteBudget memory = new ByteBudget(30 + 3 * FRAME);
 		OutgoingFrames one = new OutgoingFrames(10, 100, memory.account(), this.control.account());
 		OutgoingFrames other = new OutgoingFrames(10, 100, memory.account(), this.control.account());
@@ -167,23 +165,19 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenOthersGiveBackInTimeShouldAddAfterWaiting() throws Exception {
+	void whenSharedBudgetIsReleasedDuringWaitShouldAcceptFrame() throws Exception {
 		ByteBudget memory = new ByteBudget(10 + FRAME);
 		OutgoingFrames one = new OutgoingFrames(10, 100, memory.account(), this.control.account());
 		OutgoingFrames other = new OutgoingFrames(10, 100, memory.account(), this.control.account());
 		assertThat(one.offer(new byte[10])).isTrue();
-		Thread closer = new Thread(one::close);
-		closer.start();
-		assertThat(other.offer(new byte[10], LONG)).isTrue();
-		closer.join();
-		Thread ends = new Thread(other::close);
+		BlockedCall offer = BlockedCall.start(() -> other.offer(new byte[10], LONG));
+		one.close();
+		assertThat(offer.result()).isTrue();
 		OutgoingFrames third = new OutgoingFrames(10, 100, memory.account(), this.control.account());
-		Thread endsThird = new Thread(third::close);
-		endsThird.start();
-		assertThat(third.offer(new byte[10], LONG)).as("it ends meanwhile").isFalse();
-		ends.start();
-		endsThird.join();
-		ends.join();
+		BlockedCall abandoned = BlockedCall.start(() -> third.offer(new byte[10], LONG));
+		third.close();
+		assertThat(abandoned.result()).as("closed while waiting").isFalse();
+		other.close();
 		assertThat(memory.held()).isZero();
 	}
 
@@ -203,13 +197,13 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenControlIsSmallShouldCountWhatItTakesBesideItsBytes() {
+	void whenControlFrameIsSmallShouldCountItsOverhead() {
 		OutgoingFrames frames = new OutgoingFrames(2, 1000, this.memory.account(), this.control.account());
 		assertThat(control(frames, new byte[0])).isBetween(20, 1200 / 32);
 	}
 
 	@Test
-	void whenControlWaitsAtManyLinksShouldHoldNoMoreThanAllMayAndTheLittleOfEach() throws Exception {
+	void whenManyLinksQueueControlShouldStayWithinSharedBudgetPlusPerLinkReserve() throws Exception {
 		int links = 100;
 		ByteBudget control = new ByteBudget(1024 * 1024);
 		long held = 0;
@@ -229,7 +223,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenThereIsRoomShouldTakeControlBeyondWhatALinkHasForItFromWhatAllShare() throws Exception {
+	void whenPerLinkControlReserveIsFullShouldUseSharedBudget() throws Exception {
 		ByteBudget control = new ByteBudget(2 * 1024 * 1024);
 		OutgoingFrames one = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
 		int most = control(one, new byte[1024 - FRAME]);
