@@ -51,7 +51,7 @@ class ApplicationImportsTests {
 		.collect(Collectors.toMap(JavaClass::getSimpleName, JavaClass::getPackageName));
 
 	@Test
-	void theSampleImportsNothingElse() throws IOException {
+	void sampleShouldImportOnlyPublicApi() throws IOException {
 		List<String> imported = new ArrayList<>();
 		for (Path source : find(PROJECT.resolve("sample-app/src/main/java"), ".java")) {
 			imported.addAll(matches(IMPORT, Files.readString(source), 1));
@@ -60,7 +60,7 @@ class ApplicationImportsTests {
 	}
 
 	@Test
-	void theDocumentedSnippetsNeedNothingElse() throws IOException {
+	void documentedSnippetsShouldUseOnlyPublicApi() throws IOException {
 		List<Path> documents = new ArrayList<>(find(PROJECT.resolve("docs"), ".md"));
 		documents.add(PROJECT.resolve("README.md"));
 		Set<String> used = new TreeSet<>();
@@ -75,7 +75,7 @@ class ApplicationImportsTests {
 	}
 
 	@Test
-	void whatElseIsPublicIsMarkedAsInternal() {
+	void otherPublicTypesShouldBeMarkedInternal() {
 		assertThat(PUBLIC_TYPES).hasSizeGreaterThan(50);
 		PUBLIC_TYPES.forEach((type, name) -> assertThat(isInternal(name)).as("%s.%s", name, type)
 			.isEqualTo(!PACKAGES.contains(name)));

@@ -51,7 +51,7 @@ class ArchitectureTests {
 		.describe("a value of the root package that knows only the JDK", ArchitectureTests::isPlainValue);
 
 	@Test
-	void theProtocolKnowsOnlyTheJdkAndPlainValues() {
+	void protocolShouldDependOnlyOnJdkAndValueTypes() {
 		check(ArchRuleDefinition.classes()
 			.that()
 			.resideInAnyPackage(ROOT + ".announcement..", ROOT + ".membership..")
@@ -89,7 +89,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void whatAllSocketsNeedKnowsOnlyTheJdk() {
+	void netPackageShouldDependOnlyOnJdk() {
 		check(ArchRuleDefinition.classes()
 			.that()
 			.resideInAPackage(ROOT + ".net..")
@@ -209,7 +209,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void thePartsOfANodeDoNotKnowTheLinkLayer() {
+	void nodeComponentsShouldNotDependOnLinkLayer() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAnyPackage(ROOT + ".distribution.process", ROOT + ".distribution.link")
@@ -238,7 +238,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void everyPackageHasItsPlaceInTheOrder() {
+	void everyPackageShouldBeAssignedToALayer() {
 		assertThat(CLASSES.stream()
 			.map(JavaClass::getPackageName)
 			.distinct()
@@ -247,7 +247,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void theRulesSeeTheCode() {
+	void rulesShouldApplyToProductionClasses() {
 		assertThat(CLASSES.contain(NodeName.class)).isTrue();
 		assertThat(isPlainValue(CLASSES.get(NodeName.class))).isTrue();
 		assertThat(isPlainValue(CLASSES.get(NodeUpEvent.class))).isFalse();

@@ -43,7 +43,7 @@ class HostileInputTests {
 	private static final Duration LIMIT = LONG_FORM ? Duration.ofHours(2) : Duration.ofMinutes(2);
 
 	@Test
-	void nothingTakesAParserLong() throws Exception {
+	void whenInputIsHostileShouldParseInBoundedTime() throws Exception {
 		List<Class<?>> targets = ReflectionSupport.findAllClassesInPackage("io.macula.gossip", (type) -> true,
 				(name) -> name.endsWith("FuzzTests"));
 		assertThat(targets).hasSize(14);

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class LinkSettingsTests {
 
 	@Test
-	void whenNothingIsSetShouldBeAsErlangsNodesAre() {
+	void whenNothingIsSetShouldUseErlangDefaults() {
 		LinkSettings settings = new LinkSettings();
 		settings.check();
 		assertThat(settings.getTickTime()).hasSeconds(60);
@@ -52,7 +52,7 @@ class LinkSettingsTests {
 	}
 
 	@Test
-	void whenCopiedShouldHaveTheSameAndNotFollow() throws Exception {
+	void whenCopiedShouldBeEqualAndIndependent() throws Exception {
 		LinkSettings settings = new LinkSettings();
 		LinkTls tls = new LinkTls(SSLContext.getDefault());
 		settings.setCookie("cookie");

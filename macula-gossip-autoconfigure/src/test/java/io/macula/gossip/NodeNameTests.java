@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class NodeNameTests {
 
 	@Test
-	void partsAreWhatStandsAroundTheAt() {
+	void shouldSplitNameAtTheAtSign() {
 		NodeName name = NodeName.of("orders-1@192.168.1.17");
 		assertThat(name.localPart()).isEqualTo("orders-1");
 		assertThat(name.host()).isEqualTo("192.168.1.17");
@@ -19,7 +19,7 @@ class NodeNameTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "a@b", "n0de_x.y-z@host-1.example.org", "zażółć@host.example", "a#1@h", "a@::1" })
-	void validNamesAreTaken(String value) {
+	void whenNameIsValidShouldAcceptIt(String value) {
 		assertThat(NodeName.isValid(value)).isTrue();
 		assertThat(NodeName.of(value).value()).isEqualTo(value);
 	}

@@ -53,7 +53,7 @@ class PublishedPomsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "groupId", "version", "url", "organization", "licenses", "developers", "scm",
 			"profiles/profile[id = 'release']/build" })
-	void theBillOfMaterialsHasNoParentAndSaysTheSame(String element) {
+	void bomShouldHaveNoParentAndMatchProjectMetadata(String element) {
 		assertThat(texts(this.bom, "/project/parent")).isEmpty();
 		assertThat(texts(this.bom, "/project/" + element)).isNotEmpty()
 			.isEqualTo(texts(this.parent, "/project/" + element));
@@ -66,7 +66,7 @@ class PublishedPomsTests {
 	}
 
 	@Test
-	void whatIsPublishedDependsOnSpringBootAlone() {
+	void publishedModulesShouldDependOnlyOnSpringBoot() {
 		published().forEach((name, pom) -> assertThat(dependencies(pom)).as(name)
 			.isNotEmpty()
 			.allMatch((group) -> List.of("io.macula", "org.springframework", "org.springframework.boot")
@@ -74,7 +74,7 @@ class PublishedPomsTests {
 	}
 
 	@Test
-	void eachIsDescribedByItself() {
+	void eachPomShouldHaveItsOwnNameAndDescription() {
 		published().forEach((name, pom) -> {
 			assertThat(texts(pom, "/project/name")).containsExactly(name);
 			assertThat(texts(pom, "/project/description")).singleElement().asString().isNotBlank();
@@ -82,7 +82,7 @@ class PublishedPomsTests {
 	}
 
 	@Test
-	void theReadmeNamesTheVersionsThatAreThereAndTested() throws IOException {
+	void readmeShouldNameCurrentAndTestedVersions() throws IOException {
 		String readme = Files.readString(PROJECT.resolve("README.md"));
 		String version = texts(this.parent, "/project/version").get(0);
 		assertThat(readme).contains("<version>" + version + "</version>", "starter:" + version + "\"");

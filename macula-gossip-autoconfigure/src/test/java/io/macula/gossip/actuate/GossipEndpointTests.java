@@ -32,7 +32,7 @@ class GossipEndpointTests {
 	}
 
 	@Test
-	void aClusterIsShownWithAllThatAnOperatorAsks() {
+	void shouldDescribeClusterInFull() {
 		GossipEndpoint.ClusterDescriptor cluster = this.endpoint.cluster("default");
 		assertThat(cluster.node()).isEqualTo("self@127.0.0.1");
 		assertThat(cluster.group()).isEqualTo("230.1.1.251:45892");
@@ -62,12 +62,12 @@ class GossipEndpointTests {
 	}
 
 	@Test
-	void aClusterThatIsNotThereIsNotShown() {
+	void whenClusterIsUnknownShouldReturnNothing() {
 		assertThat(this.endpoint.cluster("other")).isNull();
 	}
 
 	@Test
-	void aNodeIsShownWithTheReasonWhyItIsNotHere() {
+	void whenNodeIsMissingShouldExplainWhy() {
 		NodeName missing = NodeName.of("orders@10.0.0.7");
 		given(this.service.explain(missing)).willReturn(List.of("It sleeps."));
 		assertThat(this.endpoint.node("default", "orders@10.0.0.7"))
@@ -81,7 +81,7 @@ class GossipEndpointTests {
 	}
 
 	@Test
-	void announcingIsForClustersThatRun() {
+	void shouldAnnounceOnlyInRunningClusters() {
 		assertThat(this.endpoint.announce().announced()).containsExactly("default");
 		then(this.service).should().broadcastNow();
 		then(this.stopped).should(never()).broadcastNow();

@@ -24,7 +24,7 @@ class GossipHealthIndicatorTests {
 	private static final InetSocketAddress GROUP = new InetSocketAddress("230.1.1.251", 45892);
 
 	@Test
-	void whenAloneAndWellShouldBeUp() {
+	void whenAloneAndHealthyShouldBeUp() {
 		Health health = health(service(true), 0);
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		assertThat(health.getDetails()).containsEntry("cluster", "default")
@@ -40,7 +40,7 @@ class GossipHealthIndicatorTests {
 	}
 
 	@Test
-	void whenItWasStoppedShouldBeOutOfServiceHoweverManyNodesAreAskedFor() {
+	void whenStoppedShouldBeOutOfServiceRegardlessOfMinimumNodes() {
 		Health health = health(service(false), 3);
 		assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 		assertThat(health.getDetails()).containsEntry("cluster", "default")
@@ -61,12 +61,12 @@ class GossipHealthIndicatorTests {
 	}
 
 	@Test
-	void aMockThatWasToldNothingIsUnknown() {
+	void whenServiceIsUnstubbedMockShouldBeUnknown() {
 		assertThat(health(mock(GossipClusterService.class), 0).getStatus()).isEqualTo(Status.UNKNOWN);
 	}
 
 	@Test
-	void whenFewerNodesAreUpThanAskedForShouldBeDown() {
+	void whenBelowMinimumNodesShouldBeDown() {
 		GossipClusterService service = service(true, NodeState.CONNECTED, NodeState.DISCOVERED);
 		assertThat(health(service, 1).getStatus()).isEqualTo(Status.UP);
 		Health health = health(service, 2);
@@ -78,7 +78,7 @@ class GossipHealthIndicatorTests {
 	}
 
 	@Test
-	void whenANegativeNumberOfNodesIsAskedForShouldRefuse() {
+	void whenMinimumNodesIsNegativeShouldFail() {
 		assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(() -> health(service(true), -1))
 			.withMessageContainingAll("health.minimum-nodes: -1", "0 or more");
 	}

@@ -122,7 +122,7 @@ class GossipMetricsTests {
 	}
 
 	@Test
-	void eventsThatWaitForAListenerAreShownAndThoseThatWereDroppedAreCounted() {
+	void shouldReportQueuedAndDroppedEvents() {
 		given(this.service.getEventStatistics()).willReturn(new EventStatistics(3, 8));
 		assertThat(this.registry.get("macula.gossip.events.waiting").tag("cluster", "default").gauge().value())
 			.isEqualTo(3);
@@ -132,7 +132,7 @@ class GossipMetricsTests {
 	}
 
 	@Test
-	void nodesThatAreNotConnectedToAreCountedByWhyNot() {
+	void shouldCountUnconnectedNodesByReason() {
 		given(this.service.getLinkStatistics())
 			.willReturn(new LinkStatistics(0, 0, Duration.ZERO, Map.of(ConnectRefusal.WRONG_HOST, 7L), 0));
 		assertThat(refusals("wrong_host")).isEqualTo(7);
@@ -147,7 +147,7 @@ class GossipMetricsTests {
 	}
 
 	@Test
-	void linksAreCountedWhereNodesLink() {
+	void whenInDistributionModeShouldCountLinks() {
 		assertThat(this.registry.get("macula.gossip.links").gauge().value()).isZero();
 		given(this.service.getStatus())
 			.willReturn(GossipStatus.builder(new InetSocketAddress("230.1.1.251", 1)).build());

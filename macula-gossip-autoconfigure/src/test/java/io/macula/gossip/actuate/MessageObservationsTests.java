@@ -54,7 +54,7 @@ class MessageObservationsTests {
 	}
 
 	@Test
-	void aCallIsObservedUntilItsAnswerIsThere() {
+	void shouldObserveCallUntilResponse() {
 		CompletableFuture<String> answer = new CompletableFuture<>();
 		assertThat(this.observations.call("default", NODE, "prices", () -> answer)).isSameAs(answer);
 		assertThat(this.observed).isEmpty();
@@ -81,7 +81,7 @@ class MessageObservationsTests {
 	}
 
 	@Test
-	void namesThatAreMadeUpAreToldApartUpToAHundred() throws Exception {
+	void whenHandlerNamesExceedHundredShouldTagThemAsOther() throws Exception {
 		for (int i = 0; i < 101; i++) {
 			this.observations.call("default", NODE, "name" + i, () -> CompletableFuture.completedFuture(1));
 		}
@@ -95,7 +95,7 @@ class MessageObservationsTests {
 	}
 
 	@Test
-	void aHandlerIsObservedAndIsTheParentOfWhatItObserves() throws Exception {
+	void handlerObservationShouldBeParentOfNestedObservations() throws Exception {
 		GossipMessage message = GossipMessage.call(NODE, 1);
 		assertThat(this.observations.<Integer>handle("default", "prices", message, () -> {
 			Observation current = this.registry.getCurrentObservation();
@@ -122,7 +122,7 @@ class MessageObservationsTests {
 	}
 
 	@Test
-	void theDocumentationNamesTheObservationsAndWhatTheyTell() throws Exception {
+	void documentationShouldListObservationsAndTheirTags() throws Exception {
 		this.observations.call("default", NODE, "prices", () -> CompletableFuture.completedFuture(1));
 		this.observations.handle("default", "prices", GossipMessage.of(NODE, 1), () -> 1);
 		String list = line("docs/operations.md", "- Observations: ");

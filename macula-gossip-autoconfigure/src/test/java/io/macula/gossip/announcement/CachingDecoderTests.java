@@ -33,14 +33,14 @@ class CachingDecoderTests {
 	}
 
 	@Test
-	void whenRefusedShouldNotRemember() {
+	void whenDatagramIsRejectedShouldNotCacheIt() {
 		decode("refused");
 		decode("refused");
 		assertThat(this.decoded).containsExactly("refused", "refused");
 	}
 
 	@Test
-	void whenFullShouldStartAgain() {
+	void whenFullShouldClearCache() {
 		List.of("a@b", "b@b", "c@b", "d@b", "a@b", "d@b").forEach(this::decode);
 		assertThat(this.decoded).containsExactly("a@b", "b@b", "c@b", "d@b", "a@b");
 	}

@@ -27,7 +27,7 @@ class ChallengeFormatTests {
 	private final ChallengeFormat format = new ChallengeFormat(List.of(this.key));
 
 	@Test
-	void whenANodeEncryptsShouldSaySoUnderTheMacToThoseThatAsk() {
+	void whenNodeEncryptsShouldSetAuthenticatedFlagIfChallengerSupportsIt() {
 		Decoded.Challenge asking = (Decoded.Challenge) decode(this.format,
 				this.format.challenge(NODE, ChallengeFormat.newNonce(), 0));
 		byte[] response = this.format.response(asking, 4711, 17, true);
@@ -43,13 +43,13 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void eachQuestionHasANumberOfItsOwn() {
+	void eachChallengeShouldHaveUniqueNonce() {
 		assertThat(ChallengeFormat.newNonce()).hasSize(ChallengeFormat.NONCE_BYTES)
 			.isNotEqualTo(ChallengeFormat.newNonce());
 	}
 
 	@Test
-	void aQuestionAndItsProofAreReadAsTheyWereMade() {
+	void challengeAndResponseShouldRoundTrip() {
 		Decoded.Challenge ask = (Decoded.Challenge) decode(this.format, this.format.challenge(NODE, NONCE, 0));
 		assertThat(ask).isEqualTo(new Decoded.Challenge(NODE, NONCE_DIGITS, 0));
 		assertThat(decode(this.format, this.format.response(ask, 65535, 4294967295L)))
@@ -62,14 +62,14 @@ class ChallengeFormatTests {
 	 * The MAC was made by Python's {@code hmac}, with a key that it made as well.
 	 */
 	@Test
-	void aQuestionHasTheseBytes() {
+	void challengeShouldMatchWireFormat() {
 		String text = text(this.format.challenge(NODE, NONCE, 0));
 		assertThat(text).startsWith("MACULA_ASK:" + NONCE_DIGITS + "-".repeat(21) + "+orders@10.0.0.7");
 		assertThat(text).endsWith("@10.0.0.7AA94BDD269B581D3A9B1825DCDCDE96743B5C3E6DD66DE7FF7D4246C63F04538");
 	}
 
 	@Test
-	void aProofIsNoLongerThanItsQuestionAndNeitherDisturbsTheOriginals() {
+	void responseShouldBeNoLongerThanChallengeAndSafeForLegacyNodes() {
 		for (NodeName name : List.of(NODE, NodeName.of("-+@h"), NodeName.of("\u00e9@h"),
 				NodeName.of("\ud83d\ude00".repeat(253) + "@h"))) {
 			byte[] ask = this.format.challenge(name, NONCE, 0);
@@ -83,7 +83,7 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void howeverLongANameIsBothHaveTheLeastLengthThatDisturbsNobody() {
+	void shouldUseMinimalPaddingForAnyNameLength() {
 		for (int length = 1; length <= 20; length++) {
 			NodeName name = NodeName.of("n".repeat(length) + "@h");
 			byte[] ask = this.format.challenge(name, NONCE, 0);
@@ -96,7 +96,7 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void aProofIsMadeWithTheKeyOfItsQuestion() {
+	void responseShouldUseKeyOfItsChallenge() {
 		Secret old = ChallengeFormat.key("", "old");
 		ChallengeFormat rotating = new ChallengeFormat(List.of(this.key, old));
 		ChallengeFormat before = new ChallengeFormat(List.of(old));
@@ -109,7 +109,7 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void aKeyIsMadeOfSecretAndCookieAndOfWhichIsWhich() {
+	void keyShouldDependOnSecretAndCookieSeparately() {
 		for (Secret other : List.of(ChallengeFormat.key("secret", "another"), ChallengeFormat.key("another", "cookie"),
 				ChallengeFormat.key("secretcookie", ""), ChallengeFormat.key("", "secretcookie"),
 				Secret.of("secret"))) {
@@ -119,14 +119,14 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void aQuestionIsNoProofWhateverItIsCalled() {
+	void whenChallengeIsRelabelledAsResponseShouldRejectIt() {
 		String ask = text(this.format.challenge(NODE, NONCE, 0));
 		assertThat(decode(this.format, bytes(ask.replace("MACULA_ASK:", "MACULA_PROOF:"))))
 			.isEqualTo(Decoded.Refusal.FORGED);
 	}
 
 	@Test
-	void whateverIsChangedTheProofIsRefused() {
+	void whenResponseIsModifiedShouldRejectIt() {
 		Decoded.Challenge ask = new Decoded.Challenge(NODE, NONCE_DIGITS, 0);
 		byte[] proof = this.format.response(ask, 4711, 17);
 		for (int i = "MACULA_PROOF:".length(); i < proof.length; i++) {
@@ -137,7 +137,7 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void whatHasTheKeyAndIsNonsenseIsMalformed() {
+	void whenAuthenticatedContentIsInvalidShouldBeMalformed() {
 		assertThat(decode(this.format, bytes("MACULA_ASK:"))).isEqualTo(Decoded.Refusal.MALFORMED);
 		assertThat(decode(this.format, bytes("MACULA_ASK:" + NONCE_DIGITS + "+" + "0".repeat(64)))).as("no name")
 			.isEqualTo(Decoded.Refusal.MALFORMED);
@@ -151,7 +151,7 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void whatIsNeitherIsLeftToOthersAndRandomBytesNeverThrow() {
+	void whenDatagramIsForeignOrRandomShouldIgnoreItWithoutThrowing() {
 		ChallengeFormat.Decoder decoder = this.format.newDecoder();
 		assertThat(decode(this.format, bytes("MACULA_GOSSIP:a@h"))).isNull();
 		assertThat(decoder.decode(new byte[0], 0)).isNull();

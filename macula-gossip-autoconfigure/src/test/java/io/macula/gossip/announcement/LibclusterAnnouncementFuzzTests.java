@@ -34,7 +34,7 @@ class LibclusterAnnouncementFuzzTests {
 	private final HeartbeatCipher cipher = new HeartbeatCipher(SECRET);
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void everyDatagramIsAValue(byte[] bytes) {
+	void anyDatagramShouldDecodeWithoutThrowing(byte[] bytes) {
 		byte[] datagram = Arrays.copyOf(bytes, Math.min(bytes.length, AnnouncementFormat.MAX_BYTES));
 		// Nobody without the secret could send this, and so nothing else could find it
 		byte[] encrypted = this.cipher.encrypt(datagram, new byte[16]);

@@ -31,7 +31,7 @@ class LibclusterFormatTests {
 
 	@ParameterizedTest
 	@MethodSource("vectors")
-	void whenBuildingShouldMakeTheBytesOfTheOriginal(Vector vector) {
+	void whenEncodingShouldMatchLibclusterVectors(Vector vector) {
 		byte[] built = this.open.announcement(vector.node());
 		if (vector.secret() != null) {
 			byte[] start = Arrays.copyOf(vector.datagram(), 16);
@@ -42,7 +42,7 @@ class LibclusterFormatTests {
 
 	@ParameterizedTest
 	@MethodSource("vectors")
-	void whenReadingTheBytesOfTheOriginalShouldFindTheName(Vector vector) {
+	void whenDecodingLibclusterVectorsShouldFindTheName(Vector vector) {
 		LibclusterFormat format = (vector.secret() != null) ? format(vector.secret()) : this.open;
 		assertThat(decode(format, vector.datagram())).isEqualTo(new Decoded.Announcement(vector.node()));
 	}
@@ -66,14 +66,14 @@ class LibclusterFormatTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "a@b", "zażółć@host", "é@h",
 			"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażaż@h" })
-	void namesOfAllKindsAreReadAsTheyWereWritten(String name) {
+	void namesShouldRoundTrip(String name) {
 		Decoded expected = new Decoded.Announcement(NodeName.of(name));
 		assertThat(decode(this.open, this.open.announcement(NodeName.of(name)))).isEqualTo(expected);
 		assertThat(decode(this.closed, this.closed.announcement(NodeName.of(name)))).isEqualTo(expected);
 	}
 
 	@Test
-	void namesAreReadAsTheyWereWrittenThoughTheirLengthNeedsASecondByte() {
+	void whenNameLengthNeedsTwoBytesShouldRoundTrip() {
 		for (int length = 80; length < 90; length++) {
 			for (String end : List.of("@h", "@hh", "@hhh")) {
 				NodeName name = NodeName.of("\u20ac".repeat(length) + end);
@@ -83,7 +83,7 @@ class LibclusterFormatTests {
 	}
 
 	@Test
-	void whatIsCutOffIsMalformedWhereverThatIs() {
+	void whenTruncatedAnywhereShouldBeMalformed() {
 		for (byte[] whole : List.of(this.open.announcement(NODE),
 				bytes("heartbeat::", 131, 116, 0, 0, 0, 1, 119, 4, 'n', 'o', 'd', 'e', 119, 3, 'a', '@', 'b'))) {
 			for (int length = "heartbeat::".length(); length < whole.length; length++) {
@@ -93,7 +93,7 @@ class LibclusterFormatTests {
 	}
 
 	@Test
-	void whatCameBeforeIsNotReadAgainUnlessItIsEncryptedAndDiffersEachTime() {
+	void shouldCacheOnlyUnencryptedAnnouncements() {
 		AnnouncementDecoder decoder = this.open.newDecoder();
 		byte[] datagram = this.open.announcement(NODE);
 		Decoded first = decoder.decode(datagram, datagram.length);
@@ -113,7 +113,7 @@ class LibclusterFormatTests {
 	}
 
 	@Test
-	void thereIsNoFarewell() {
+	void shouldHaveNoLeaveMessage() {
 		assertThat(this.open.leave(NODE, 1)).isNull();
 	}
 
@@ -140,7 +140,7 @@ class LibclusterFormatTests {
 	}
 
 	@Test
-	void nothingThatArrivesMakesADecoderThrow() {
+	void decoderShouldNeverThrow() {
 		Random random = new Random(Seed.of(getClass()));
 		List<AnnouncementDecoder> decoders = List.of(this.open.newDecoder(), this.closed.newDecoder());
 		List<byte[]> valid = List.of(this.open.announcement(NODE), this.closed.announcement(NODE));

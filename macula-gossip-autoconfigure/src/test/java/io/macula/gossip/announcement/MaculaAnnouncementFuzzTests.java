@@ -41,7 +41,7 @@ class MaculaAnnouncementFuzzTests {
 	private final AnnouncementDecoder keyedAnew = new MaculaDecoder(SECRETS);
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void everyDatagramIsAValue(byte[] bytes) {
+	void anyDatagramShouldDecodeWithoutThrowing(byte[] bytes) {
 		byte[] datagram = Arrays.copyOf(bytes, Math.min(bytes.length, AnnouncementFormat.MAX_BYTES));
 		byte[] announcement = signed(datagram, MaculaFormat.ANNOUNCEMENT_SEPARATOR);
 		byte[] farewell = signed(datagram, MaculaFormat.LEAVE_SEPARATOR);

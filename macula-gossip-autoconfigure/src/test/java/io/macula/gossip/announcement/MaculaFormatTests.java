@@ -31,13 +31,13 @@ class MaculaFormatTests {
 
 	@ParameterizedTest
 	@MethodSource("vectors")
-	void whenBuildingShouldMakeTheBytesOfTheOriginal(Vector vector) {
+	void whenEncodingShouldMatchMaculaVectors(Vector vector) {
 		assertThat(vector.format().announcement(vector.node())).isEqualTo(vector.datagram());
 	}
 
 	@ParameterizedTest
 	@MethodSource("vectors")
-	void whenReadingTheBytesOfTheOriginalShouldFindTheName(Vector vector) {
+	void whenDecodingMaculaVectorsShouldFindTheName(Vector vector) {
 		Decoded expected = new Decoded.Announcement(vector.node());
 		assertThat(decode(vector.format(), vector.datagram())).isEqualTo(expected);
 		assertThat(decode(this.open, vector.datagram())).isEqualTo(expected);
@@ -57,7 +57,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void whoHasNoSecretTellsItsPortWhereASignatureWouldStand() {
+	void whenThereIsNoSecretShouldSendPortInSignatureField() {
 		byte[] datagram = this.open.announcement(NODE, 45_892);
 		assertThat(new String(datagram, StandardCharsets.US_ASCII))
 			.isEqualTo("MACULA_GOSSIP:orders-1@192.168.1.17|" + "0".repeat(60) + "B344");
@@ -69,7 +69,7 @@ class MaculaFormatTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "000000000000", "000000010000", "FFFFFFFFFFFF", "00000000x344", "0000B344", "00000000B344 " })
-	void whatIsNoPortThereTellsNone(String digits) {
+	void whenSignatureFieldIsNotAPortShouldDecodeWithoutPort(String digits) {
 		byte[] datagram = bytes("MACULA_GOSSIP:orders-1@192.168.1.17|" + "0".repeat(52) + digits);
 		assertThat(decode(this.open, datagram)).isEqualTo(new Decoded.Announcement(NODE));
 		assertThat(decode(this.signed, datagram)).isEqualTo(Decoded.Refusal.FORGED);
@@ -132,7 +132,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void farewellsAreReadByNodesWithAndWithoutTheSecret() {
+	void leaveMessagesShouldDecodeWithAndWithoutSecret() {
 		Decoded farewell = new Decoded.Leave(NODE, 1_790_000_000_123L);
 		byte[] unsigned = this.open.leave(NODE, 1_790_000_000_123L);
 		byte[] withSecret = this.signed.leave(NODE, 1_790_000_000_123L);
@@ -146,13 +146,13 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void aFarewellMayHaveATimeOfEighteenDigits() {
+	void leaveMessageShouldAllowEighteenDigitTimestamp() {
 		assertThat(decode(this.open, bytes("MACULA_FAREWELL:a@b#123456789012345678")))
 			.isEqualTo(new Decoded.Leave(NodeName.of("a@b"), 123_456_789_012_345_678L));
 	}
 
 	@Test
-	void aSignatureThatIsCutOffOrHasNoDigitIsForgedThoughTheTrueOneCameBefore() {
+	void whenSignatureIsTruncatedOrNotHexShouldRejectItDespiteCachedOriginal() {
 		byte[] datagram = this.signed.announcement(NODE);
 		AnnouncementDecoder decoder = this.signed.newDecoder();
 		decoder.decode(datagram, datagram.length);
@@ -165,7 +165,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void aFarewellOfANameWithASeparatorInItIsRead() {
+	void whenNameContainsSeparatorShouldDecodeLeaveMessage() {
 		NodeName name = NodeName.of("a#1@host#2");
 		assertThat(decode(this.signed, this.signed.leave(name, 7))).isEqualTo(new Decoded.Leave(name, 7));
 		assertThat(decode(this.open, this.open.leave(name, 7))).isEqualTo(new Decoded.Leave(name, 7));
@@ -180,7 +180,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void farewellsHoldNoSeparatorThatWouldKillTheOriginal() {
+	void leaveMessagesShouldContainNoSeparatorThatCrashesMacula() {
 		assertThat(this.signed.leave(NODE, System.currentTimeMillis())).doesNotContain((byte) '|');
 		assertThat(this.open.leave(NODE, System.currentTimeMillis())).doesNotContain((byte) '|');
 	}
@@ -198,7 +198,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void nothingThatArrivesMakesADecoderThrow() {
+	void decoderShouldNeverThrow() {
 		Random random = new Random(Seed.of(getClass()));
 		List<AnnouncementDecoder> decoders = List.of(this.open.newDecoder(), this.signed.newDecoder());
 		List<byte[]> valid = List.of(this.open.announcement(NODE), this.signed.announcement(NODE),

@@ -79,7 +79,7 @@ class AheadOfTimeTests {
 	}
 
 	@Test
-	void whatIsReachedByReflectionIsHintedAt() throws Exception {
+	void shouldRegisterReflectionHints() throws Exception {
 		process();
 		String hints = Files.readString(
 				this.directory.resolve("resources/META-INF/native-image/io.macula/orders/reachability-metadata.json"));

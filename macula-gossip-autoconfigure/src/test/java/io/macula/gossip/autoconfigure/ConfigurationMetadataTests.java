@@ -73,7 +73,7 @@ class ConfigurationMetadataTests {
 	 * But for the group, whose default is the protocol's.
 	 */
 	@Test
-	void whoSetsTheDefaultsThatAreShownChangesNothing() {
+	void documentedDefaultsShouldEqualActualDefaults() {
 		Map<String, Object> defaults = ours().stream()
 			.filter((property) -> property.get("defaultValue") != null)
 			.collect(Collectors.toMap((property) -> (String) property.get("name"),
@@ -88,7 +88,7 @@ class ConfigurationMetadataTests {
 	}
 
 	@Test
-	void whatHasNoDefaultSaysWhatThatMeans() {
+	void whenPropertyHasNoDefaultShouldDescribeUnsetBehaviour() {
 		assertThat(ours()).filteredOn((property) -> property.get("defaultValue") == null)
 			.filteredOn((property) -> !isCollection(property) && property.get("deprecation") == null)
 			.isNotEmpty()
@@ -121,7 +121,7 @@ class ConfigurationMetadataTests {
 	}
 
 	@TestFactory
-	Stream<DynamicTest> everyValueThatIsHintedAtWorks() {
+	Stream<DynamicTest> everyHintedValueShouldBeValid() {
 		return list("hints").stream()
 			.flatMap((hint) -> valuesFor(hint.get("name")).stream().map((value) -> hint.get("name") + "=" + value))
 			.map((pair) -> DynamicTest.dynamicTest(pair, () -> this.contextRunner.withPropertyValues(pair)

@@ -100,7 +100,7 @@ class ContextCombinationsTests {
 
 	@ParameterizedTest
 	@MethodSource("combinations")
-	void whateverElseIsThereTheNodeIsUpAndActuatorHasItsPart(Combination combination) {
+	void shouldStartNodeAndActuatorInEveryContextCombination(Combination combination) {
 		switch (combination.web()) {
 			case NONE -> check(new ApplicationContextRunner(), combination);
 			case SERVLET ->

@@ -39,7 +39,7 @@ class ContextTreeTests {
 				"macula.gossip.ttl=0", "macula.gossip.connection-mode=heartbeat", "macula.gossip.interval=200ms");
 
 	@Test
-	void parentsAndChildrenAndTheirChildrenHearOfEachEventOnce() {
+	void everyContextInHierarchyShouldReceiveEachEventOnce() {
 		try (AnnotationConfigApplicationContext parent = context(null)) {
 			this.contextRunner.withParent(parent).withUserConfiguration(Listeners.class).run((context) -> {
 				try (AnnotationConfigApplicationContext child = context(context.getSourceApplicationContext());
@@ -63,7 +63,7 @@ class ContextTreeTests {
 	}
 
 	@Test
-	void aListenerThatTheParentAloneHasHears() {
+	void whenOnlyParentHasListenerShouldDeliverEvents() {
 		try (AnnotationConfigApplicationContext parent = context(null)) {
 			this.contextRunner.withParent(parent)
 				.run((context) -> whileAnotherIsUp(
@@ -72,7 +72,7 @@ class ContextTreeTests {
 	}
 
 	@Test
-	void aListenerOfAChildThatHasAScopeHearsOfEachEventOnce() {
+	void whenChildListenerIsScopedShouldDeliverEachEventOnce() {
 		this.contextRunner.run((context) -> {
 			try (AnnotationConfigApplicationContext child = context(context.getSourceApplicationContext(),
 					ScopedListener.class)) {
@@ -85,7 +85,7 @@ class ContextTreeTests {
 	}
 
 	@Test
-	void aChildThatWasClosedHearsOfNothing() {
+	void whenChildIsClosedShouldDeliverNoEventsToIt() {
 		this.contextRunner.withUserConfiguration(Listeners.class).run((context) -> {
 			AnnotationConfigApplicationContext child = context(context.getSourceApplicationContext());
 			Listeners listeners = child.getBean(Listeners.class);

@@ -31,13 +31,13 @@ class GossipActuatorAutoConfigurationTests {
 				"macula.gossip.ttl=0", "macula.gossip.connection-mode=heartbeat");
 
 	@Test
-	void whenTheEndpointIsExposedShouldBeThere() {
+	void whenEndpointIsExposedShouldCreateIt() {
 		this.contextRunner.withPropertyValues("management.endpoints.web.exposure.include=gossip")
 			.run((context) -> assertThat(context).hasSingleBean(GossipEndpoint.class));
 	}
 
 	@Test
-	void whenTheEndpointIsNotExposedShouldNotBeThere() {
+	void whenEndpointIsNotExposedShouldNotCreateIt() {
 		this.contextRunner.run((context) -> assertThat(context).doesNotHaveBean(GossipEndpoint.class));
 	}
 

@@ -57,7 +57,7 @@ class GossipAutoConfigurationTests {
 				"spring.application.name=orders");
 
 	@Test
-	void whenTheStarterIsThereShouldTakePart() {
+	void whenStarterIsPresentShouldJoinCluster() {
 		this.contextRunner.run((context) -> {
 			GossipClusterService service = context.getBean(GossipClusterService.class);
 			assertThat(service.isRunning()).isTrue();
@@ -68,14 +68,14 @@ class GossipAutoConfigurationTests {
 	}
 
 	@Test
-	void whenDisabledShouldNotTakePart() {
+	void whenDisabledShouldNotJoinCluster() {
 		this.contextRunner.withPropertyValues("macula.gossip.enabled=false")
 			.run((context) -> assertThat(context).doesNotHaveBean(GossipClusterService.class)
 				.doesNotHaveBean("gossipLoopScheduler"));
 	}
 
 	@Test
-	void whenTwoApplicationsRunShouldTellThemThroughSpringEventsAndListeners() {
+	void whenTwoApplicationsRunShouldNotifySpringEventAndGossipListeners() {
 		this.contextRunner.withUserConfiguration(ListenerConfiguration.class)
 			.run((first) -> this.contextRunner.withUserConfiguration(ListenerConfiguration.class)
 				.withPropertyValues("macula.gossip.node-name=second@127.0.0.1",
@@ -90,7 +90,7 @@ class GossipAutoConfigurationTests {
 	}
 
 	@Test
-	void whenTheEnvironmentHasTheVariablesOfTheOriginalShouldUseThem() {
+	void whenMaculaEnvironmentVariablesAreSetShouldUseThem() {
 		this.contextRunner.withInitializer((context) -> {
 			context.getEnvironment().getPropertySources().remove("test");
 			context.getEnvironment()
@@ -122,7 +122,7 @@ class GossipAutoConfigurationTests {
 	}
 
 	@Test
-	void thePortOfTheWebServerIsLeftOutWhereThereIsNoRoomForIt() {
+	void whenWebServerPortDoesNotFitInMetadataShouldStillStart() {
 		String[] metadata = IntStream.range(0, 64)
 			.mapToObj((i) -> "macula.gossip.metadata.key" + i + "=value")
 			.toArray(String[]::new);
@@ -161,7 +161,7 @@ class GossipAutoConfigurationTests {
 	}
 
 	@Test
-	void aSecondClusterIsOneBeanAway() {
+	void whenSecondClusterBeanIsDefinedShouldRunBothClusters() {
 		this.contextRunner.withUserConfiguration(SecondClusterConfiguration.class).run((context) -> {
 			assertThat(context.getBeansOfType(GossipClusterService.class)).containsOnlyKeys("gossipClusterService",
 					"audit");

@@ -52,7 +52,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void aBeanThatIsMissingSinceAllIsDisabledIsReportedWithWhatToDo(CapturedOutput output) {
+	void whenBeanIsMissingBecauseGossipIsDisabledShouldReportAction(CapturedOutput output) {
 		SpringApplication application = new SpringApplication(NeedsTheService.class);
 		application.setWebApplicationType(WebApplicationType.NONE);
 		assertThatException().isThrownBy(() -> application.run("--macula.gossip.enabled=false"));
@@ -87,7 +87,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void aBeanThatIsMissingForAnotherReasonIsSpringBootsToReport(CapturedOutput output) {
+	void whenBeanIsMissingForAnotherReasonShouldLeaveAnalysisToSpringBoot(CapturedOutput output) {
 		SpringApplication application = new SpringApplication(Needs.class);
 		application.setWebApplicationType(WebApplicationType.NONE);
 		assertThatException().isThrownBy(() -> application.run());
@@ -128,7 +128,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void aPortThatAnotherProgramHoldsIsReportedThoughItIsNotSet(CapturedOutput output) throws Exception {
+	void whenDefaultPortIsInUseShouldReportIt(CapturedOutput output) throws Exception {
 		try (DatagramSocket other = new DatagramSocket(null)) {
 			other.setReuseAddress(false);
 			other.bind(new InetSocketAddress(Loopback.freePort()));
@@ -139,7 +139,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void aGroupOfAFamilyThatIsNotHereIsReported() throws Exception {
+	void whenGroupAddressFamilyIsUnavailableShouldReportIt() throws Exception {
 		ChildProcess.Result result = ChildProcess
 			.run(ChildProcess.java("-Djava.net.preferIPv4Stack=true", TestConfiguration.class.getName(),
 					"--macula.gossip.addr=ff15::6d61:6375", "--macula.gossip.interfaces=::1"));

@@ -49,7 +49,7 @@ class GossipHandlerTests {
 		.withUserConfiguration(HandlerRecorder.class);
 
 	@Test
-	void aMethodHandlesWhatIsSentToItsName() {
+	void methodShouldHandleMessagesSentToItsName() {
 		this.contextRunner.withBean(Prices.class).run((context) -> {
 			assertThat(this.handlers.keySet()).containsExactlyInAnyOrder("prices", "sender", "message", "none", "stage",
 					"from.property");
@@ -63,7 +63,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void whatAMethodThrowsIsTheHandlersFailure() {
+	void whenMethodThrowsShouldReportHandlerFailure() {
 		this.contextRunner.withBean(Broken.class).run((context) -> {
 			assertThatIllegalStateException().isThrownBy(() -> call("broken", null)).withMessage("for the test");
 			assertThatIllegalStateException().isThrownBy(() -> call("broken.later", null)).withMessage("for the test");
@@ -71,7 +71,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void aBeanThatIsLazyIsMadeByItsFirstMessage() {
+	void whenBeanIsLazyShouldCreateItOnFirstMessage() {
 		this.contextRunner.withUserConfiguration(LazyBeans.class).run((context) -> {
 			assertThat(LazyHandler.made).isZero();
 			assertThat(call("lazy", null)).isEqualTo(1);
@@ -81,7 +81,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void withLazyInitializationHandlersAreThere() {
+	void whenInitializationIsLazyShouldRegisterHandlers() {
 		this.contextRunner
 			.withInitializer(
 					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
@@ -90,13 +90,13 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void aProxyIsCalledAndNotWhatIsBehindIt() {
+	void whenBeanIsProxiedShouldInvokeTheProxy() {
 		this.contextRunner.withUserConfiguration(Proxied.class)
 			.run((context) -> assertThat(call("prices", new Quote("ACME"))).isEqualTo("price of ACME, by the proxy"));
 	}
 
 	@Test
-	void aMethodOfAGenericClassIsGivenWhatItsBeanSays() {
+	void whenClassIsGenericShouldResolveParameterTypeFromBean() {
 		this.contextRunner.withBean(Texts.class).run((context) -> {
 			assertThat(this.handlers).containsOnlyKeys("typed");
 			GossipMessage message = new GossipMessage(SENDER, true, (type) -> type.getTypeName());
@@ -105,7 +105,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void aHandlerMayBeOfAnotherCluster() {
+	void whenHandlerNamesAnotherClusterShouldRegisterThere() {
 		this.contextRunner
 			.withBean("audit", GossipClusterService.class, () -> HandlerRecorder.service("audit", this.auditHandlers),
 					(definition) -> ((AbstractBeanDefinition) definition).setDefaultCandidate(false))
@@ -117,7 +117,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void aMockThatWasToldNothingIsNoHindrance() {
+	void whenServiceIsUnstubbedMockShouldStart() {
 		new ApplicationContextRunner().withBean(GossipClusterService.class, () -> mock(GossipClusterService.class))
 			.withUserConfiguration(HandlerRecorder.class)
 			.withBean(Prices.class)
@@ -125,7 +125,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void mocksThatHaveNoClusterAreNoHindrance() {
+	void whenMocksHaveNoClusterShouldStart() {
 		new ApplicationContextRunner()
 			.withBean("one", GossipClusterService.class, () -> mock(GossipClusterService.class))
 			.withBean("other", GossipClusterService.class, () -> mock(GossipClusterService.class))
@@ -135,7 +135,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void handlersOfAChildContextGoWithIt() {
+	void whenChildContextClosesShouldUnregisterItsHandlers() {
 		new ApplicationContextRunner()
 			.withBean(GossipClusterService.class, () -> HandlerRecorder.service("default", this.handlers))
 			.run((parent) -> {
@@ -153,7 +153,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void aNativeImageKeepsTheMethodAndWhatItTakesAndReturns() throws Exception {
+	void shouldRegisterNativeHintsForMethodAndItsTypes() throws Exception {
 		RuntimeHints hints = new RuntimeHints();
 		new ReflectiveRuntimeHintsRegistrar().registerRuntimeHints(hints, Prices.class);
 		assertThat(RuntimeHintsPredicates.reflection()

@@ -55,7 +55,7 @@ class GossipMessagingAutoConfigurationTests {
 		.withPropertyValues("macula.gossip.auto-startup=false");
 
 	@Test
-	void whenThereIsNoMapperShouldUseJacksonAsItIs() {
+	void whenThereIsNoMapperShouldUseDefaultJacksonMapper() {
 		this.contextRunner.run((context) -> assertThat(json(context.getBean(GossipMessageConverter.class)))
 			.isEqualTo("{\"unitPrice\":7}"));
 	}
@@ -96,7 +96,7 @@ class GossipMessagingAutoConfigurationTests {
 	}
 
 	@Test
-	void aNumberIsNotCutToFit() {
+	void whenNumberDoesNotFitShouldNotTruncateIt() {
 		MessageCodec codec = new MessageCodec(new JacksonMessageConverter(JsonMapper.shared()));
 		assertUnreadable(codec, codec.write(new double[] { 1.9 }, true), int[].class);
 		assertUnreadable(codec, codec.write(Map.of("unitPrice", 1.9), true), Price.class);
@@ -108,7 +108,7 @@ class GossipMessagingAutoConfigurationTests {
 	}
 
 	@Test
-	void whenTheMapperLetsJsonChooseClassesShouldNot() {
+	void whenMapperHasDefaultTypingShouldNotLetJsonChooseClasses() {
 		JsonMapper mapper = JsonMapper.builder()
 			.activateDefaultTyping(BasicPolymorphicTypeValidator.builder().allowIfSubType(Object.class).build(),
 					DefaultTyping.NON_FINAL_AND_ENUMS)
@@ -120,7 +120,7 @@ class GossipMessagingAutoConfigurationTests {
 	}
 
 	@Test
-	void whatIsSentAsARecordIsReadAsThatRecord() {
+	void recordShouldRoundTrip() {
 		MessageCodec codec = new MessageCodec(
 				new JacksonMessageConverter(JsonMapper.builder().enable(EnumFeature.WRITE_ENUMS_USING_INDEX).build()));
 		Dates dates = new Dates(DayOfWeek.MONDAY, Instant.ofEpochSecond(1, 1), Duration.ofMillis(1), Double.NaN, 7,
@@ -146,7 +146,7 @@ class GossipMessagingAutoConfigurationTests {
 	}
 
 	@Test
-	void whenAllIsDisabledShouldBringNothing() {
+	void whenDisabledShouldCreateNoBeans() {
 		this.contextRunner.withPropertyValues("macula.gossip.enabled=false")
 			.withBean(ObservationRegistry.class, ObservationRegistry::create)
 			.run((context) -> assertThat(context).doesNotHaveBean(GossipMessageConverter.class)

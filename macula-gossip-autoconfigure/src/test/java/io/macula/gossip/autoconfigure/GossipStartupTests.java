@@ -29,7 +29,7 @@ class GossipStartupTests {
 				"macula.gossip.ttl=0", "macula.gossip.connection-mode=heartbeat");
 
 	@Test
-	void whenItIsNotToStartByItselfShouldHaveEveryBeanAndStartNothing() {
+	void whenAutoStartupIsOffShouldCreateBeansAndStartNothing() {
 		this.contextRunner.withPropertyValues("macula.gossip.auto-startup=false")
 			.withUserConfiguration(SecondClusterConfiguration.class)
 			.run((context) -> {
@@ -43,7 +43,7 @@ class GossipStartupTests {
 	}
 
 	@Test
-	void whenItWasNotStartedByItselfCanBeStartedAndStopped() {
+	void whenAutoStartupIsOffShouldAllowManualStartAndStop() {
 		this.contextRunner.withPropertyValues("macula.gossip.auto-startup=false").run((context) -> {
 			GossipClusterService service = context.getBean(GossipClusterService.class);
 			service.start();
@@ -54,7 +54,7 @@ class GossipStartupTests {
 	}
 
 	@Test
-	void twoClustersThatShareGroupPortAndKeyEndTheStartHoweverLazyTheBeansAre() {
+	void whenTwoClustersShareGroupPortAndKeyShouldFailAtStartUpEvenIfLazy() {
 		this.contextRunner.withUserConfiguration(SameClusterConfiguration.class)
 			.withInitializer(
 					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
@@ -65,7 +65,7 @@ class GossipStartupTests {
 	}
 
 	@Test
-	void whenBeansAreLazyShouldTakePartAllTheSame() {
+	void whenBeansAreLazyShouldStillJoinCluster() {
 		this.contextRunner
 			.withInitializer(
 					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
@@ -76,7 +76,7 @@ class GossipStartupTests {
 	}
 
 	@Test
-	void whenTheContextIsPausedAndResumedShouldTakePartAgain() {
+	void whenContextIsPausedAndResumedShouldRejoin() {
 		this.contextRunner.run((context) -> {
 			GossipClusterService service = context.getBean(GossipClusterService.class);
 			ConfigurableApplicationContext configurable = context.getSourceApplicationContext();
@@ -91,7 +91,7 @@ class GossipStartupTests {
 	 * As Spring's tests do with contexts that they keep.
 	 */
 	@Test
-	void whenTheContextIsPausedAndRestartedShouldTakePartAgain() {
+	void whenContextIsPausedAndRestartedShouldRejoin() {
 		this.contextRunner.run((context) -> {
 			GossipClusterService service = context.getBean(GossipClusterService.class);
 			ConfigurableApplicationContext configurable = context.getSourceApplicationContext();
@@ -104,7 +104,7 @@ class GossipStartupTests {
 	}
 
 	@Test
-	void whenItWasNotStartedByItselfAPauseShouldNotStartIt() {
+	void whenAutoStartupIsOffShouldNotStartAfterPause() {
 		this.contextRunner.withPropertyValues("macula.gossip.auto-startup=false").run((context) -> {
 			ConfigurableApplicationContext configurable = context.getSourceApplicationContext();
 			configurable.pause();

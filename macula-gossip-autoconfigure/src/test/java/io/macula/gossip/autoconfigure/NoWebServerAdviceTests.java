@@ -27,24 +27,24 @@ class NoWebServerAdviceTests {
 	private static final String ADVICE = "Set spring.main.keep-alive=true";
 
 	@Test
-	void anApplicationThatEndsAtOnceIsToldHowToStay() {
+	void whenApplicationExitsImmediatelyShouldLogKeepAliveAdvice() {
 		ChildProcess.Result result = run();
 		assertThat(result.output()).contains("Nothing keeps this application running", ADVICE);
 		assertThat(result.status()).isZero();
 	}
 
 	@Test
-	void anApplicationThatIsKeptAliveIsToldNothing() {
+	void whenKeepAliveIsSetShouldLogNoAdvice() {
 		assertThat(run("--spring.main.keep-alive=true", "--close").output()).contains("ready").doesNotContain(ADVICE);
 	}
 
 	@Test
-	void anApplicationThatHasAThreadOfItsOwnIsToldNothing() {
+	void whenApplicationHasItsOwnThreadShouldLogNoAdvice() {
 		assertThat(run("--thread").output()).contains("ready").doesNotContain(ADVICE);
 	}
 
 	@Test
-	void anApplicationThatTakesPartInNoClusterIsToldNothing() {
+	void whenNoClusterRunsShouldLogNoAdvice() {
 		assertThat(run("--macula.gossip.auto-startup=false").output()).contains("ready").doesNotContain(ADVICE);
 	}
 

@@ -113,7 +113,7 @@ class PropertyBindingTests {
 	}
 
 	@Test
-	void everyPropertyReachesWhatRuns() {
+	void everyPropertyShouldReachRunningService() {
 		Set<String> names = metadata();
 		// In SslBundleLinkTests; and the former name of another
 		names.remove("distribution.ssl.bundle");
@@ -139,7 +139,7 @@ class PropertyBindingTests {
 	}
 
 	@Test
-	void theOtherConnectionModeReachesWhatRuns() {
+	void heartbeatModeShouldReachRunningService() {
 		this.contextRunner
 			.withPropertyValues("macula.gossip.connection-mode=heartbeat", "macula.gossip.port=" + PORT,
 					"macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0")

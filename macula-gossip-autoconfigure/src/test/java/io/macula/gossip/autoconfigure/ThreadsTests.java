@@ -43,7 +43,7 @@ class ThreadsTests {
 
 	@Test
 	@Requires(VirtualThreads.class)
-	void whenVirtualThreadsAreEnabledOnlyThoseThatMustRunWhateverTheApplicationDoesAreNot() {
+	void whenVirtualThreadsAreEnabledShouldKeepOnlyNetworkThreadsOnPlatform() {
 		Set<String> platform = threadsOf(this.contextRunner.withPropertyValues("spring.threads.virtual.enabled=true"));
 		assertThat(this.seen).containsOnlyKeys("listener", "handler", "answer")
 			.allSatisfy((what, thread) -> assertThat(thread).as(what).startsWith("VirtualThread"));
@@ -51,7 +51,7 @@ class ThreadsTests {
 	}
 
 	@Test
-	void whenTheyAreNotShouldHaveThreadsOfThePlatform() {
+	void whenVirtualThreadsAreDisabledShouldUsePlatformThreads() {
 		Set<String> platform = threadsOf(this.contextRunner);
 		assertThat(this.seen).allSatisfy((what, thread) -> assertThat(thread).as(what).startsWith("Thread"));
 		assertThat(platform).contains("gossip-default-handler", "gossip-default-receive", "gossip-link");

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LinkThreadsTests {
 
 	@Test
-	void whatATimersTaskThrowsIsToldAndTheNextOneRuns(CapturedOutput output) throws Exception {
+	void whenTimerTaskThrowsShouldReportItAndRunNextTask(CapturedOutput output) throws Exception {
 		long begun = System.nanoTime();
 		ScheduledThreadPoolExecutor timer = new LinkThreads(Thread::new).timer("test-timer");
 		try {

@@ -13,7 +13,7 @@ class TeardownTests {
 	private final List<String> steps = new ArrayList<>();
 
 	@Test
-	void eachStepIsTakenInOrderWhateverTheOthersThrow() {
+	void whenStepsThrowShouldStillRunAllInOrder() {
 		IllegalStateException first = new IllegalStateException("first");
 		NoClassDefFoundError second = new NoClassDefFoundError("second");
 		assertThatExceptionOfType(IllegalStateException.class)
@@ -24,7 +24,7 @@ class TeardownTests {
 	}
 
 	@Test
-	void whatFailsAfterAFailureIsToldWithIt() {
+	void whenCleanUpFailsShouldAddSuppressedException() {
 		IllegalStateException failure = new IllegalStateException("cannot start");
 		IllegalStateException another = new IllegalStateException("cannot stop");
 		Teardown.after(failure, step("a", another), step("b", null));

@@ -14,7 +14,7 @@ class ThreadFaultsTests {
 	private final long begun = System.nanoTime();
 
 	@Test
-	void anErrorIsToldWithItsThread() {
+	void shouldRecordErrorWithThreadName() {
 		ThreadFaults.recordIfError(new OutOfMemoryError("full"));
 		assertThat(ThreadFaults.recentFailure(this.begun))
 			.isEqualTo("Thread '%s' failed: java.lang.OutOfMemoryError: full", Thread.currentThread().getName());
@@ -22,7 +22,7 @@ class ThreadFaultsTests {
 	}
 
 	@Test
-	void anExceptionIsOneOnlyWhereNobodyElseCanHaveCausedIt() {
+	void shouldRecordExceptionOnlyIfReportedAsFailure() {
 		ThreadFaults.recordIfError(new IllegalStateException("a stranger's"));
 		assertThat(ThreadFaults.recentFailure(this.begun)).isNull();
 		ThreadFaults.recordFailure(new IOException("Too many open files"));
@@ -30,7 +30,7 @@ class ThreadFaultsTests {
 	}
 
 	@Test
-	void aTaskThatEndsByAnErrorIsOneAndEndsByItAllTheSame() {
+	void whenTaskThrowsErrorShouldRecordAndRethrowIt() {
 		assertThatExceptionOfType(StackOverflowError.class).isThrownBy(() -> ThreadFaults.recordingErrors(() -> {
 			throw new StackOverflowError("deep");
 		}).run());
@@ -38,7 +38,7 @@ class ThreadFaultsTests {
 	}
 
 	@Test
-	void whatMustNotBeLeftUndoneIsDoneOnceThereIsMemory() {
+	void whenOutOfMemoryShouldRetryCleanUp() {
 		AtomicInteger attempts = new AtomicInteger();
 		ThreadFaults.runUntilDone(() -> {
 			if (attempts.incrementAndGet() < 3) {

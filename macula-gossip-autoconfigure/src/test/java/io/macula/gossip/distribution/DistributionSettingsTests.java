@@ -36,7 +36,7 @@ class DistributionSettingsTests {
 	}
 
 	@Test
-	void whenCookieIsAcceptedOnlyShouldNeverProveIt() {
+	void whenCookieIsAcceptedOnlyShouldNeverAuthenticateWithIt() {
 		Cookie one = Cookie.of("one");
 		Cookie two = Cookie.of("two");
 		Cookies cookies = new Cookies(List.of(one), List.of(two, one));
@@ -45,7 +45,7 @@ class DistributionSettingsTests {
 	}
 
 	@Test
-	void whenLinkSettingsChangeLaterShouldNotFollow() {
+	void whenLinkSettingsChangeLaterShouldKeepOriginalValues() {
 		LinkSettings links = new LinkSettings();
 		DistributionSettings settings = settings(NAME, links);
 		links.setHidden(false);

@@ -28,7 +28,7 @@ class BinaryTermTests {
 	}
 
 	@Test
-	void whenMostOfWhatLastsIsOneBinaryShouldNotCopyIt() throws Exception {
+	void whenBinaryFillsMostOfRetainedBufferShouldNotCopyIt() throws Exception {
 		byte[] encoded = TermEncoder.encode(TupleTerm.of(BinaryTerm.ofUtf8("a"), BinaryTerm.ofUtf8("grüße, länger")));
 		TupleTerm tuple = (TupleTerm) new TermDecoder(TermLimits.DEFAULTS, true).decode(encoded);
 		assertThat(tuple.get(1)).isEqualTo(BinaryTerm.ofUtf8("grüße, länger"))

@@ -15,7 +15,7 @@ class IntegerTermTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { Long.MIN_VALUE, -1, 0, 255, 256, Long.MAX_VALUE })
-	void whenALongHoldsItBothFormsShouldBeOne(long value) {
+	void whenValueFitsLongShouldBeEqualInBothForms(long value) {
 		IntegerTerm term = IntegerTerm.of(BigInteger.valueOf(value));
 		assertThat(term).isEqualTo(IntegerTerm.of(value)).hasSameHashCodeAs(IntegerTerm.of(value));
 		assertThat(term.isLong()).isTrue();
@@ -24,7 +24,7 @@ class IntegerTermTests {
 	}
 
 	@Test
-	void whenNoLongHoldsItShouldSaySo() {
+	void whenValueExceedsLongShouldSaySo() {
 		IntegerTerm term = IntegerTerm.of(BIG);
 		assertThat(term.isLong()).isFalse();
 		assertThat(term.bigIntegerValue()).isEqualTo(BIG);

@@ -74,7 +74,7 @@ class TermEncoderTests {
 	}
 
 	@Test
-	void whenWhatWasWrittenIsTakenShouldBeginAnew() {
+	void whenOutputIsTakenShouldReset() {
 		TermEncoder encoder = new TermEncoder((byte) 112).write(NODE);
 		byte[] taken = encoder.take();
 		assertThat(HEX.formatHex(taken)).isEqualTo("70 83 77 03 61 40 62");

@@ -28,7 +28,7 @@ class TermFuzzTests {
 	private final TermDecoder sparing = new TermDecoder(LIMITS, true);
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void allBytesAreATermOrMalformed(byte[] bytes) throws Exception {
+	void anyBytesShouldDecodeOrBeMalformed(byte[] bytes) throws Exception {
 		boolean compressed = bytes.length > 1 && bytes[1] == Tag.COMPRESSED;
 		COST.of(bytes, compressed ? INFLATED : 0, () -> isTerm(bytes));
 		if (isTerm(bytes)) {

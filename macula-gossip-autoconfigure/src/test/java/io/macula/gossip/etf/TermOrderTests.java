@@ -16,7 +16,7 @@ class TermOrderTests {
 	private static final TermOrder ORDER = TermOrder.INSTANCE;
 
 	@Test
-	void onlyEqualTermsShouldCompareAsEqualAndEachPairOneWay() {
+	void orderShouldBeAntisymmetricAndConsistentWithEquals() {
 		List<Term> terms = terms(600);
 		for (Term one : terms) {
 			for (Term other : terms) {

@@ -77,7 +77,7 @@ class TermTests {
 	}
 
 	@Test
-	void whenAValueHasNoTermShouldSayWhichDo() {
+	void whenValueIsUnsupportedShouldListSupportedTypes() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Term.of(List.of('c')))
 			.withMessageContainingAll("java.lang.Character", "supported types");
 	}

@@ -26,14 +26,14 @@ class AnnouncementScheduleTests {
 	}
 
 	@Test
-	void aNewcomerIsAnsweredWithinTenMilliseconds() {
+	void whenNodeIsNewShouldAnnounceWithinTenMillis() {
 		this.schedule.announced(0);
 		this.schedule.replyToNewcomer(1, millis(700));
 		assertThat(this.schedule.nextAt()).isBetween(millis(700), millis(710));
 	}
 
 	@Test
-	void whoIsConnectedToIsAnsweredThreeEighthsOfASecondLater() {
+	void whenNodeIsBeingDialledShouldAnnounceAfter375Millis() {
 		this.schedule.announced(0);
 		this.schedule.replyToDialledNewcomer(1, millis(700));
 		assertThat(this.schedule.nextAt()).isBetween(millis(1075), millis(1085));
@@ -49,7 +49,7 @@ class AnnouncementScheduleTests {
 	}
 
 	@Test
-	void onDemandTheNextAnnouncementIsDueNowUnlessItIsDueBefore() {
+	void whenRequestedShouldAnnounceNowUnlessAlreadyDue() {
 		this.schedule.announced(0);
 		this.schedule.expedite(millis(3));
 		assertThat(this.schedule.nextAt()).isEqualTo(millis(3));
@@ -74,7 +74,7 @@ class AnnouncementScheduleTests {
 	}
 
 	@Test
-	void theMoreNodesThereAreTheMoreTheirAnswersAreSpread() {
+	void whenClusterGrowsShouldSpreadRepliesFurther() {
 		LongSummaryStatistics few = new LongSummaryStatistics();
 		LongSummaryStatistics many = new LongSummaryStatistics();
 		for (int seed = 0; seed < 200; seed++) {

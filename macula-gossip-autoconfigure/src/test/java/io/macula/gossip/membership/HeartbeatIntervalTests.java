@@ -38,7 +38,7 @@ class HeartbeatIntervalTests {
 			(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 
 	@Test
-	void whenANodeHasALongerIntervalShouldLearnItAndTellItOnce() {
+	void whenNodeHasLongerIntervalShouldLearnAndReportItOnce() {
 		for (long now = 0; now <= 120_000; now += 500) {
 			if (now % 6000 == 0) {
 				heard(A, now);
@@ -56,7 +56,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void whoAnnouncesItselfSeldomIsSuspectedLaterToo() {
+	void whenNodeHasLongerIntervalShouldSuspectItLater() {
 		for (long now = 0; now <= 60_000; now += 500) {
 			if (now % 6000 == 0) {
 				heard(A, now);
@@ -70,7 +70,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void theShortestOfSixLongGapsInARowIsTheInterval() {
+	void shouldLearnShortestOfSixConsecutiveLongGaps() {
 		long now = 0;
 		heard(A, now);
 		for (int seconds : new int[] { 6, 5, 7, 6, 7 }) {
@@ -84,7 +84,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void aNodeThatGetsOurIntervalIsNotTakenForASlowerOneAnyMore() {
+	void whenNodeAdoptsOurIntervalShouldForgetLearnedInterval() {
 		long now = hearEvery(6000, 0, 8);
 		assertThat(this.membership.view().announcesEvery(A)).isEqualTo(Duration.ofSeconds(6));
 		now = hearEvery(1500, now, 2);
@@ -94,13 +94,13 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void aNodeThatIsALittleSlowerGetsMoreTimeAndOneThatIsALittleLateDoesNot() {
+	void shouldExtendTimeoutForSlowerNodeButNotForLateOne() {
 		assertThat(silenceUntilDown(1800)).isEqualTo(4800);
 		assertThat(silenceUntilDown(2500)).isEqualTo(8000);
 	}
 
 	@Test
-	void whoHasLimitsForALongerIntervalIsToldOfNoneThatSuitsThem() {
+	void whenTimeoutsAlreadyCoverIntervalShouldNotReportSlowerNode() {
 		List<String> told = new ArrayList<>();
 		Membership patient = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL,
@@ -114,7 +114,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void oneAnnouncementThatWasLostIsNoLongerInterval() {
+	void whenOneAnnouncementIsLostShouldNotLearnLongerInterval() {
 		for (long now = 0; now <= 15_000; now += 1500) {
 			if (now != 6000) {
 				heard(A, now);
@@ -127,7 +127,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void howeverSeldomANodeIsHeardItsSilenceEnds() {
+	void whenIntervalIsVeryLongShouldStillDetectSilence() {
 		for (int i = 0; i < 10; i++) {
 			heard(A, 60_000 * i);
 			tickEvery500(60_000 * i, 60_000 * i + 59_500);

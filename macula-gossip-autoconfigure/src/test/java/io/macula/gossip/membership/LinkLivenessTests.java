@@ -53,7 +53,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void aLinkThatTheOtherSideMadeEndsTheAttempt() {
+	void whenPeerLinksFirstShouldEndDial() {
 		heard(A, 0);
 		assertThat(this.effects).endsWith("connect a@host");
 		this.membership.linkUp(A, ADDRESS, false, nanos(10));
@@ -62,7 +62,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void aSuspicionIsClearedByAnAnnouncementAndTheSilenceCountsAnew() {
+	void whenSuspectedNodeAnnouncesShouldClearSuspicionAndResetTimer() {
 		this.membership.linkUp(A, ADDRESS, false, 0);
 		heard(A, 0);
 		tickThrough(0, 3200);
@@ -78,7 +78,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whoAnswersOnlyByDatagramStaysUp() {
+	void whenNodeRespondsOnlyByDatagramShouldStayUp() {
 		this.membership.linkUp(A, ADDRESS, false, 0);
 		heard(A, 0);
 		for (long now = 0; now < 60_000; now += 100) {
@@ -93,7 +93,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whoseAnnouncementDidNotComeIsProbedBeforeItIsSuspected() {
+	void whenAnnouncementIsMissingShouldProbeBeforeSuspecting() {
 		this.membership.linkUp(A, ADDRESS, false, 0);
 		heard(A, 0);
 		tickThrough(0, 1700);
@@ -114,7 +114,7 @@ class LinkLivenessTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10000, 8650", "3150, 1800", "2000, 1800", "1000, 1000" })
-	void whoIsSuspectedLaterOrSoonerIsProbedALittleBefore(long suspectAfter, long probed) {
+	void shouldProbeShortlyBeforeConfiguredSuspicion(long suspectAfter, long probed) {
 		FailureDetection limits = new FailureDetection(Duration.ofMillis(suspectAfter), Duration.ofMinutes(1),
 				Duration.ofMinutes(2), Duration.ofSeconds(2));
 		Membership patient = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL, limits, 2),
@@ -129,7 +129,7 @@ class LinkLivenessTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void onlyOneOfOursIsSuspectedForItsSilenceIfItNeverAnnouncedItself(boolean introducesItself) {
+	void whenNodeNeverAnnouncedShouldSuspectItOnlyIfItIsAJavaNode(boolean introducesItself) {
 		this.membership.linkUp(A, ADDRESS, introducesItself, 0);
 		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		tickThrough(0, 600_000);
@@ -144,7 +144,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whoWasHeardFromWhereItLinksFromIsSuspectedForItsSilence() {
+	void whenNodeAnnouncedFromItsLinkAddressShouldProbeItWhenSilent() {
 		heard(A, 0);
 		this.membership.linkUp(A, ADDRESS, false, nanos(10));
 		tickThrough(10, 4000);
@@ -152,7 +152,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whatSomebodyElsewhereAnnouncesHasNobodySuspected() throws Exception {
+	void whenAnnouncementComesFromAnotherAddressShouldNotCauseSuspicion() throws Exception {
 		InetSocketAddress elsewhere = new InetSocketAddress(InetAddress.getByName("10.0.0.66"), 45892);
 		this.membership.announcementReceived(A, elsewhere, 0, 0);
 		this.membership.linkUp(A, ADDRESS, false, nanos(10));
@@ -167,7 +167,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void aNewLinkFromWhereItWasHeardIsJudgedAsTheOneBefore() {
+	void whenNodeRelinksFromSameAddressShouldKeepMonitoringIt() {
 		heard(A, 0);
 		this.membership.linkUp(A, ADDRESS, false, nanos(10));
 		this.membership.linkDown(A, "it closed", nanos(20));
@@ -177,7 +177,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void aTableFullOfNamesThatCannotBeConnectedToAdmitsTheNext() {
+	void whenTableIsFullOfUnreachableNodesShouldAdmitNewNode() {
 		heard(A, 0);
 		heard(B, 1);
 		assertThat(heard(C, 2)).as("both are being connected to").isEqualTo(AnnouncementOutcome.CROWDED);
@@ -190,7 +190,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void aTableFullOfLinkedNodesHasRoomWhenThoseAreForgotten() {
+	void whenLinkedNodesAreForgottenShouldFreeFullTable() {
 		this.membership.linkUp(A, ADDRESS, false, 0);
 		this.membership.linkUp(B, ADDRESS, false, 0);
 		assertThat(heard(C, 1)).isEqualTo(AnnouncementOutcome.FULL);

@@ -39,7 +39,7 @@ class LinkMembershipTests {
 			(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 
 	@Test
-	void whenANodeIsHeardShouldBeConnectedToOnceAndUpWhenLinked() {
+	void whenNodeAnnouncesShouldDialOnceAndBeUpWhenLinked() {
 		assertThat(heard(0)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(heard(10)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "connect a@host");
@@ -51,7 +51,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whereNobodyHasToProveAKeyANewcomerHearsOfUsByOurConnection() {
+	void whenThereIsNoSecretShouldContactNewNodeByDialling() {
 		Membership open = new Membership(SETTINGS.withSourceQuota(), new Random(1), (effect) -> {
 		}, 0);
 		InetSocketAddress source = new InetSocketAddress(ADDRESS, PORT);
@@ -67,7 +67,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenALinkClosesShouldBeDownAtOnceAndConnectedToWhenHeardAgain() {
+	void whenLinkClosesShouldBeDownAtOnceAndRedialOnNextAnnouncement() {
 		linkUp(0);
 		this.membership.linkDown(A, "it closed", nanos(100));
 		assertThat(this.effects).endsWith("down a@host LINK_CLOSED");
@@ -141,7 +141,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenThisNodeWasPausedShouldNotTakeForSilenceWhatItCouldNotHear() {
+	void whenLocalNodeWasPausedShouldNotCountPauseAsSilence() {
 		linkUp(0);
 		heard(0);
 		this.membership.tick(nanos(1000));
@@ -155,7 +155,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenTheTableIsFullShouldCloseTheLinkOfAStranger() {
+	void whenTableIsFullShouldCloseLinkOfUnknownNode() {
 		this.membership.linkUp(NodeName.of("b@host"), ADDRESS, false, 0);
 		this.membership.linkUp(NodeName.of("c@host"), ADDRESS, false, 0);
 		linkUp(1);
@@ -166,7 +166,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whoWasHeardBeforeItWasLinkedKeepsItsPlaceAsWell() {
+	void whenNodeAnnouncedBeforeLinkingShouldNotBeEvicted() {
 		heard(0);
 		linkUp(1);
 		this.membership.linkUp(NodeName.of("b@host"), ADDRESS, false, nanos(2));
@@ -176,7 +176,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void namesThatAreBeingConnectedToDoNotKeepALinkedNodeOut() {
+	void whenTableIsFullOfPendingDialsShouldAdmitLinkedNode() {
 		this.membership.announcementReceived(NodeName.of("b@host"), new InetSocketAddress(ADDRESS, PORT), 0, 0);
 		this.membership.announcementReceived(NodeName.of("c@host"), new InetSocketAddress(ADDRESS, PORT), 0, 1);
 		linkUp(2);
@@ -193,7 +193,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void anAnnouncementThatMayBeForgedDelaysNoAttemptForOneFromAnotherAddress() throws Exception {
+	void whenDialIsRefusedShouldNotDelayDialToAnotherAddress() throws Exception {
 		this.membership.announcementReceived(A, new InetSocketAddress(InetAddress.getByName("10.0.0.66"), PORT), 0, 0);
 		this.membership.connectRefused(A, "it came from elsewhere", 0);
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("it came from elsewhere");
@@ -202,7 +202,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void aNameThatWasRefusedIsNotTriedAgainFromThereForAnInterval() {
+	void whenDialIsRefusedShouldNotRetrySameAddressForAnInterval() {
 		heard(0);
 		this.membership.connectRefused(A, "it came from elsewhere", 0);
 		for (int millis = 1; millis < 1500; millis++) {
@@ -214,14 +214,14 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void aFarewellDoesNotTakeDownWhoIsLinked() {
+	void whenLinkedNodeSendsLeaveShouldStayUp() {
 		linkUp(0);
 		this.membership.leaveReceived(A, ADDRESS, 1, 1, 1);
 		assertThat(state()).isEqualTo(NodeState.CONNECTED);
 	}
 
 	@Test
-	void aFarewellEndsNoAttemptToConnectButTheStayOfWhoIsNotLinked() {
+	void leaveShouldRemoveUnlinkedNodeButNotCancelDial() {
 		heard(0);
 		this.membership.leaveReceived(A, ADDRESS, 1, 1, nanos(1));
 		assertThat(state()).as("it is being connected to").isEqualTo(NodeState.DISCOVERED);
@@ -243,7 +243,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenALinkIsLostAndNothingIsHeardShouldBeMadeAgain() {
+	void whenLinkIsLostShouldRedialWithoutAnnouncement() {
 		linkUp(0);
 		this.membership.linkDown(A, "the connection broke", nanos(100));
 		List<Long> attempts = new ArrayList<>();
@@ -262,7 +262,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenTheLinkThatWasLostStandsAgainShouldBeUp() {
+	void whenLostLinkIsReestablishedShouldBeUp() {
 		linkUp(0);
 		this.membership.linkDown(A, "the connection broke", nanos(100));
 		this.membership.tick(nanos(1700));
@@ -272,7 +272,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenANodeIsDownShouldStayListedForForgetAfterThoughItWasNotHeardForLonger() {
+	void whenNodeIsDownShouldStayListedForForgetAfterRegardlessOfLastAnnouncement() {
 		linkUp(0);
 		for (long now = 0; now <= 60_000; now += 500) {
 			this.membership.tick(nanos(now));
@@ -286,7 +286,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenStrangersFillTheTableShouldKeepTheNodeWhoseLinkWasJustLost() {
+	void whenUnauthenticatedHostsFillTableShouldKeepNodeWhoseLinkWasJustLost() {
 		linkUp(0);
 		this.membership.linkDown(A, "it closed", nanos(100));
 		for (int i = 0; i < 10; i++) {
@@ -311,7 +311,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whatComesFromElsewhereUnderItsNameIsNoSignOfLifeOfALinkedNode() throws Exception {
+	void whenAnnouncementComesFromAnotherAddressShouldNotCountAsLiveness() throws Exception {
 		linkUp(0);
 		heard(0);
 		InetAddress elsewhere = InetAddress.getByName("10.0.0.66");

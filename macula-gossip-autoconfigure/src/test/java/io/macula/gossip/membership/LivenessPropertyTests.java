@@ -62,7 +62,7 @@ class LivenessPropertyTests {
 	private static final int NODES = 8;
 
 	@Property(tries = 300)
-	void whoAnnouncedItselfAndIsSilentIsDownWithinItsBound(@ForAll("histories") List<Step> history,
+	void whenAnnouncedNodeFallsSilentShouldBeDownWithinBound(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(mode, history);
 		run.goOn(DOWN_MILLIS.get(mode) + GRACE_MILLIS, (node) -> false);
@@ -71,7 +71,7 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void whoDoesNotAnnounceItselfIsUpForAsLongAsItsLink(@ForAll("histories") List<Step> history) {
+	void whenNodeNeverAnnouncesShouldStayUpWhileLinked(@ForAll("histories") List<Step> history) {
 		Run run = new Run(ConnectionMode.DISTRIBUTION, history);
 		List<NodeName> quiet = run.quiet();
 		run.probed.clear();
@@ -83,7 +83,7 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void whoIsHeardAndFreeIsDialledThoughEveryAttemptFailedSoFar(@ForAll("histories") List<Step> history) {
+	void whenUnlinkedNodeAnnouncesShouldRedialDespiteEarlierFailures(@ForAll("histories") List<Step> history) {
 		Run run = new Run(ConnectionMode.DISTRIBUTION, history);
 		run.failAllAttempts();
 		for (NodeName node : run.freeNodes()) {
@@ -143,7 +143,7 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void whoKeepsBeingHeardOrAnswersIsNeverTakenDown(@ForAll("histories") List<Step> history,
+	void whenNodeAnnouncesOrAnswersProbesShouldNeverBeDown(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(mode, history);
 		run.membership.view().members().forEach((member) -> run.heard(member.name()));

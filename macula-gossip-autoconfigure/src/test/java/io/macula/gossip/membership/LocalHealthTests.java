@@ -34,7 +34,7 @@ class LocalHealthTests {
 	@CsvSource({ "DISTRIBUTION, 400", "DISTRIBUTION, 1100", "DISTRIBUTION, 1600", "DISTRIBUTION, 2900",
 			"DISTRIBUTION, 3100", "DISTRIBUTION, 6000", "HEARTBEAT, 400", "HEARTBEAT, 1100", "HEARTBEAT, 1600",
 			"HEARTBEAT, 2900", "HEARTBEAT, 3100", "HEARTBEAT, 6000" })
-	void aSchedulerThatIsAlwaysLateStillHasSilentNodesTakenDown(ConnectionMode mode, long lateMillis) {
+	void whenSchedulerIsAlwaysLateShouldStillDetectSilentNodes(ConnectionMode mode, long lateMillis) {
 		Membership membership = membership(mode);
 		up(membership, mode);
 		long last = 0;
@@ -54,7 +54,7 @@ class LocalHealthTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void aNodeThatStoodStillForLongerThanTwoIntervalsGivesTheOthersTwoMore(ConnectionMode mode) {
+	void whenPausedForOverTwoIntervalsShouldGrantTwoMoreIntervals(ConnectionMode mode) {
 		Membership membership = membership(mode);
 		up(membership, mode);
 		run(membership, 0, 2900);
@@ -69,7 +69,7 @@ class LocalHealthTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void aNodeThatHearsAnewGivesTheOthersTwoIntervalsToSpeak(ConnectionMode mode) {
+	void whenReceivingResumesShouldGrantTwoIntervals(ConnectionMode mode) {
 		Membership membership = membership(mode);
 		up(membership, mode);
 		run(membership, 0, 4500);
@@ -82,7 +82,7 @@ class LocalHealthTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void aTickThatIsLateLeavesTimeToReadWhatWaits(ConnectionMode mode) {
+	void whenTickIsLateShouldAllowTimeToReadQueuedDatagrams(ConnectionMode mode) {
 		Membership membership = membership(mode);
 		up(membership, mode);
 		run(membership, 0, 4800);

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MemberEntryTests {
 
 	@Test
-	void whoWasNeverToldAsUpIsSeenUpByNobody() throws Exception {
+	void whenNodeWasNeverReportedUpShouldNeverAppearUpInSnapshots() throws Exception {
 		MemberEntry entry = new MemberEntry(NodeName.of("a@127.0.0.1"), InetAddress.getByName("127.0.0.1"),
 				new Source(), 0);
 		AtomicBoolean ended = new AtomicBoolean();

@@ -77,7 +77,7 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void noChangeIsWithoutACause(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void everyChangeShouldHaveACause(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
 		Run run = new Run(history, mode, false);
 		boolean links = mode == ConnectionMode.DISTRIBUTION;
 		Map<NodeName, Long> probedAt = new HashMap<>();
@@ -148,7 +148,7 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void newsOfMetadataIsOfNodesThatAreUpByTheNews(@ForAll("histories") List<Step> history) {
+	void metadataChangesShouldBeReportedOnlyForUpNodes(@ForAll("histories") List<Step> history) {
 		Set<NodeName> up = new HashSet<>();
 		for (Effect effect : new Run(history, ConnectionMode.DISTRIBUTION, false).effects) {
 			NodeName node = effect.member().name();
@@ -192,7 +192,7 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void theTableAgreesWithTheEffectsOnceNoNewsWaits(@ForAll("histories") List<Step> history,
+	void tableShouldMatchEffectsOnceNoMetadataIsPending(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(history, mode, false);
 		run.membership.view().members().forEach((member) -> run.membership.probeAnswered(member.name(), run.now));

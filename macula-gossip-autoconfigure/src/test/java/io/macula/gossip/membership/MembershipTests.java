@@ -41,7 +41,7 @@ class MembershipTests {
 			(effect) -> this.effects.add(describe(effect)), 0);
 
 	@Test
-	void whenANodeIsHeardShouldBeDiscoveredAndUpOnce() {
+	void whenNodeAnnouncesShouldBeDiscoveredAndUpOnce() {
 		assertThat(heard(A, 0)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(heard(A, 1500)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
@@ -67,7 +67,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenASuspectedNodeIsHeardShouldBeTrustedAgain() {
+	void whenSuspectedNodeAnnouncesShouldClearSuspicion() {
 		heard(A, 0);
 		tickEvery500Until(4000);
 		heard(A, 4400);
@@ -96,7 +96,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenThisNodeWasPausedShouldGiveTheOthersTimeBeforeJudging() {
+	void whenLocalNodeWasPausedShouldDelayFailureDetection() {
 		heard(A, 0);
 		heard(B, 0);
 		tick(1000);
@@ -110,7 +110,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whileThisNodeIsDeafShouldTakeNobodyDown() {
+	void whenReceiverIsStalledShouldMarkNoNodeDown() {
 		heard(A, 0);
 		heard(B, 0);
 		for (long now = 0; now <= 20_000; now += 500) {
@@ -154,7 +154,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whoIsUpAgainKeepsItsPlaceAmongThoseOfItsAddress() {
+	void whenNodeIsUpAgainShouldKeepItsEntryWithinSourceQuota() {
 		Membership open = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 100)
 					.withSourceQuota(),
@@ -176,7 +176,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void namesThatWereForgottenMakeRoomForJustAsManyOfTheirAddress() {
+	void whenNamesAreForgottenShouldReleaseTheirSourceQuota() {
 		Membership open = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 100)
 					.withSourceQuota(),
@@ -203,7 +203,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenTheTableIsFullShouldKeepWhatItHas() {
+	void whenTableIsFullShouldKeepExistingNodes() {
 		heard(A, 0);
 		heard(B, 0);
 		assertThat(heard(NodeName.of("c@host"), 0)).isEqualTo(AnnouncementOutcome.FULL);
@@ -212,7 +212,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenTheTableIsFullShouldForgetWhoIsDownAndSilentForTheLongest() {
+	void whenTableIsFullShouldEvictLongestSilentDownNode() {
 		heard(A, 0);
 		heard(B, 100);
 		tickEvery500Until(6000);
@@ -234,7 +234,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void deadlinesNeverComeAfterWhatTheyAreFor() {
+	void deadlineShouldNeverBeLaterThanItsTransition() {
 		heard(A, 0);
 		long now = 0;
 		List<Long> downAt = new ArrayList<>();

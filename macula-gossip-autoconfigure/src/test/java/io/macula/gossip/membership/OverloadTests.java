@@ -65,14 +65,14 @@ class OverloadTests {
 	}
 
 	@Test
-	void theCauseOfADownTellsOfTheOverload() {
+	void downCauseShouldMentionOverload() {
 		heard(A);
 		overloadedUntil(20_000);
 		assertThat(this.membership.view().member(A).downCause()).contains("19800 ms", "datagrams arrived faster");
 	}
 
 	@Test
-	void theNextTickIsWantedWhenTheGraceEnds() {
+	void nextDeadlineShouldBeEndOfGracePeriod() {
 		heard(A);
 		overloadedUntil(3000);
 		calmUntil(6000);
@@ -80,7 +80,7 @@ class OverloadTests {
 	}
 
 	@Test
-	void theNamesOfAFloodHaveNoGraceAndAMemberAtTheirAddressHas() {
+	void whenFloodedShouldGrantGraceOnlyToEstablishedMembers() {
 		heard(A);
 		calmUntil(1500);
 		heard(A);
@@ -97,7 +97,7 @@ class OverloadTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "0, 38400", "60000, 53400" })
-	void whoWasHeardOnceAndAgainMuchLaterHasTheTimeOfTheSlowestNodeAsWell(long overload, long silence) {
+	void whenSecondAnnouncementIsVeryLateShouldAllowLongestTimeout(long overload, long silence) {
 		heard(A);
 		calmUntil(20_000);
 		heard(A);

@@ -34,7 +34,7 @@ class PublishedMetadataTests {
 	private final Membership membership = membership(INTERVAL);
 
 	@Test
-	void isEqualToWhatTellsTheSame() {
+	void whenContentIsSameShouldBeEqual() {
 		assertThat(ORDERS).isEqualTo(new PublishedMetadata("orders", Map.of("zone", "a")))
 			.hasSameHashCodeAs(new PublishedMetadata("orders", Map.of("zone", "a")))
 			.isNotEqualTo(new PublishedMetadata("orders", Map.of("zone", "b")))
@@ -43,7 +43,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void aNodeIsUpWithWhatItTells() {
+	void whenMetadataArrivesShouldBeUpWithIt() {
 		linkUp(0);
 		assertThat(this.effects).containsExactly("discovered a@host {}");
 		assertThat(this.membership.view().member(A).state()).isEqualTo(NodeState.DISCOVERED);
@@ -55,14 +55,14 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void aNodeThatTellsNothingIsUpAllTheSame() {
+	void whenMetadataIsEmptyShouldStillBeUp() {
 		linkUp(0);
 		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		assertThat(this.effects).containsExactly("discovered a@host {}", "up a@host {}");
 	}
 
 	@Test
-	void whoTellsNothingInTimeIsAskedForASignOfLifeAndUpWithThat() {
+	void whenMetadataIsLateShouldProbeAndBeUpOnResponse() {
 		linkUp(0);
 		assertThat(this.membership.nextDeadline()).isEqualTo(nanos(500));
 		this.membership.tick(nanos(499));
@@ -79,7 +79,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whileOthersLinkNobodyIsAskedForFiveSeconds() {
+	void whenOtherNodesKeepLinkingShouldDelayProbeForFiveSeconds() {
 		Membership many = membership(INTERVAL, 100);
 		many.linkUp(A, ADDRESS, true, 0);
 		for (int now = 0; now < 10_000; now += 100) {
@@ -97,7 +97,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void oneThatTellsOfItselfMeanwhileTakesHalfASecondFromThen() {
+	void whenAnotherNodeSendsMetadataShouldRestartProbeDelay() {
 		Membership three = membership(INTERVAL, 3);
 		NodeName other = NodeName.of("b@host");
 		three.linkUp(A, ADDRESS, true, 0);
@@ -111,7 +111,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whoAnnouncesItselfMeanwhileIsAskedAllTheSame() {
+	void whenNodeAnnouncesWithoutMetadataShouldStillProbeIt() {
 		linkUp(0);
 		for (long now = 100; now <= 500; now += 100) {
 			this.membership.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, nanos(now));
@@ -121,7 +121,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void ofWhomNothingEverComesNothingIsTold() {
+	void whenNodeNeverRespondsShouldReportNeitherUpNorDown() {
 		linkUp(0);
 		tickThrough(0, 5000);
 		assertThat(this.effects).contains("probe a@host {}").endsWith("close a@host {}");
@@ -129,7 +129,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void aNodeThatDoesNotTellOfItselfIsUpAtOnce() {
+	void whenNodeDoesNotSupportMetadataExchangeShouldBeUpAtOnce() {
 		this.membership.linkUp(A, ADDRESS, false, 0);
 		assertThat(this.effects).containsExactly("discovered a@host {}", "up a@host {}");
 		this.membership.metadataReceived(A, ORDERS, 0);
@@ -137,7 +137,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void ofALinkThatEndsMeanwhileNothingIsTold() {
+	void whenLinkClosesBeforeMetadataShouldReportNeitherUpNorDown() {
 		linkUp(0);
 		this.membership.linkDown(A, "it closed", nanos(10));
 		this.membership.metadataReceived(A, ORDERS, 0);
@@ -151,7 +151,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whatWasToldOverOneLinkIsNotTakenForTheNextOnes() {
+	void whenRelinkedShouldNotReuseMetadataOfPreviousLink() {
 		linkUp(0);
 		this.membership.metadataReceived(A, ORDERS, 0);
 		this.membership.linkDown(A, "it closed", nanos(10));
@@ -165,14 +165,14 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whoStopsTellsNothingOfWhomHeHasNotToldBefore() {
+	void whenStoppedShouldNotReportPendingNodeDown() {
 		linkUp(0);
 		this.membership.stop();
 		assertThat(this.effects).containsExactly("discovered a@host {}");
 	}
 
 	@Test
-	void aNodeIsAskedBeforeItIsSuspected() {
+	void whenIntervalIsShortShouldProbeBeforeSuspecting() {
 		Membership fast = membership(Duration.ofMillis(100));
 		fast.linkUp(A, ADDRESS, true, 0);
 		assertThat(fast.nextDeadline()).isEqualTo(nanos(120));
@@ -182,7 +182,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void inHeartbeatModeNothingWaits() {
+	void whenInHeartbeatModeShouldNotWaitForMetadata() {
 		Membership heartbeat = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 2),
 				new Random(1), this::remember, 0);

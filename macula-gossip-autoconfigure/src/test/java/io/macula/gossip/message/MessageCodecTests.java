@@ -56,7 +56,7 @@ class MessageCodecTests {
 	private final MessageCodec withoutJson = new MessageCodec(null);
 
 	@Test
-	void theFormOnTheWireIsFixed() {
+	void messagesShouldMatchWireFormat() {
 		Map<Object, Object> map = new LinkedHashMap<>();
 		map.put("n", 1);
 		map.put("b", new byte[] { 65 });
@@ -76,7 +76,7 @@ class MessageCodecTests {
 
 	@ParameterizedTest
 	@MethodSource("readings")
-	void whatIsSentIsReadAsWhatItsReceiverWants(Object sent, Type type, Object read) {
+	void shouldConvertValueToRequestedType(Object sent, Type type, Object read) {
 		assertThat(this.codec.read(this.codec.write(sent, true), type)).isEqualTo(read);
 	}
 
@@ -108,7 +108,7 @@ class MessageCodecTests {
 
 	@ParameterizedTest
 	@MethodSource("plainReadings")
-	void whatABeamNodeSendsIsReadAsWhatItsReceiverWants(Term sent, Type type, Object read) {
+	void shouldConvertBeamTermToRequestedType(Term sent, Type type, Object read) {
 		assertThat(this.codec.read(sent, type)).isEqualTo(read);
 	}
 
@@ -131,7 +131,7 @@ class MessageCodecTests {
 
 	@ParameterizedTest
 	@MethodSource("mismatches")
-	void whatIsNoSuchValueIsNotMadeOne(Object sent, Type type, String reason) {
+	void whenValueDoesNotFitTypeShouldBeUnreadable(Object sent, Type type, String reason) {
 		assertThatExceptionOfType(UnreadableMessageException.class)
 			.isThrownBy(() -> this.codec.read(this.codec.write(sent, true), type))
 			.withMessageContaining(reason);
@@ -157,7 +157,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void bytesOfABeamNodeAreNoText() {
+	void whenBeamBinaryIsNotUtf8ShouldReadItOnlyAsBytes() {
 		Term bytes = BinaryTerm.of((byte) 'M', (byte) 0xFC);
 		Term map = MapTerm.of(AtomTerm.of("symbol"), bytes);
 		assertThatExceptionOfType(UnreadableMessageException.class).isThrownBy(() -> this.codec.read(map, Quote.class))
@@ -170,7 +170,7 @@ class MessageCodecTests {
 
 	@ParameterizedTest
 	@MethodSource("malformed")
-	void whatIsMalformedIsSaidToBe(String kinds, Term term, String reason) {
+	void whenMessageIsMalformedShouldSaySo(String kinds, Term term, String reason) {
 		Term message = TupleTerm.of(AtomTerm.of("$java"), BinaryTerm.ofUtf8(kinds), term);
 		assertThatExceptionOfType(UnreadableMessageException.class)
 			.isThrownBy(() -> this.codec.read(message, Object.class))
@@ -196,7 +196,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void keysThatTakeEverLongerToStoreAreRefusedAtBothEnds() {
+	void whenKeysAreTooCostlyToHashShouldRefuseThemAtBothEnds() {
 		Set<Object> mixed = IntStream.rangeClosed(0, 1000)
 			.mapToObj((i) -> (i % 2 == 0) ? (Object) i : String.valueOf(i))
 			.collect(Collectors.toSet());
@@ -245,7 +245,7 @@ class MessageCodecTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "UTF-16", "UTF-16BE", "UTF-16LE", "UTF-32BE", "UTF-32LE" })
-	void jsonIsCountedInUtf8Alone(String charset) {
+	void whenJsonIsNotUtf8ShouldBeUnreadable(String charset) {
 		byte[] json = "[\"\u2200\",{},{}]".getBytes(Charset.forName(charset));
 		Term message = TupleTerm.of(AtomTerm.of("$java"), BinaryTerm.ofUtf8("j"), BinaryTerm.of(json));
 		assertThatExceptionOfType(UnreadableMessageException.class)
@@ -258,7 +258,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void whatCannotBeSentIsRefusedWithTheRemedy() {
+	void whenValueIsUnsupportedShouldRefuseItWithRemedy() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.withoutJson.write(new Quote("ACME"), true))
 			.withMessageContainingAll("MessageCodecTests$Quote", "spring-boot-starter-jackson",
 					"GossipMessageConverter");
@@ -278,7 +278,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void whatCannotBeWrittenAsJsonIsRefusedWithItsClass() {
+	void whenJsonWritingFailsShouldNameTheClass() {
 		List<Object> cycle = new ArrayList<>();
 		Holder inCycle = new Holder(cycle);
 		cycle.add(inCycle);
@@ -299,7 +299,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void aBeamNodeGetsWhatItGotAndOfARecordAMap() {
+	void whenPeerIsBeamNodeShouldWritePlainTermsAndRecordsAsMaps() {
 		assertThat(this.codec.write(List.of(1, "a", new byte[] { 65 }, Map.of("k", true)), false))
 			.hasToString("[1,<<\"a\">>,<<\"A\">>,#{<<\"k\">> => true}]");
 		assertThat(this.codec.write(List.of(new Quote("ACME")), false))

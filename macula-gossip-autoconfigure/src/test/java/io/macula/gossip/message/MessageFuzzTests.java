@@ -38,7 +38,7 @@ class MessageFuzzTests {
 	private final MessageCodec codec = new MessageCodec(null);
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void everyMessageIsAValueOrUnreadable(byte[] bytes) {
+	void anyMessageShouldDecodeOrBeUnreadable(byte[] bytes) {
 		int split = (bytes.length > 0) ? Math.min(bytes.length - 1, bytes[0] & 0xFF) : 0;
 		Term term;
 		try {

@@ -27,7 +27,7 @@ class MessageSizeTests {
 	 * The other node would drop it, and nobody here would know.
 	 */
 	@Test
-	void moreValuesThanAreReadAreRefusedWhereTheyAreSent() throws Exception {
+	void whenValuesExceedReadLimitShouldRefuseAtSender() throws Exception {
 		List<Integer> most = Collections.nCopies(TypedWriter.MAX_VALUES - 2, 1);
 		Term call = TupleTerm.of(AtomTerm.of("$gen_call"), ListTerm.EMPTY, this.codec.write(most, true));
 		assertThat(new TermDecoder(TermLimits.DEFAULTS).decode(TermEncoder.encode(call))).isEqualTo(call);

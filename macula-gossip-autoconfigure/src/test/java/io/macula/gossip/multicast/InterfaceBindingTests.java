@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class InterfaceBindingTests {
 
 	@Test
-	void isEqualToWhatHasTheSameOfEverything() {
+	void whenAllFieldsMatchShouldBeEqual() {
 		InterfaceBinding binding = binding("eth0", 2, "192.168.1.17", "configured");
 		assertThat(binding).isEqualTo(binding("eth0", 2, "192.168.1.17", "configured"))
 			.hasSameHashCodeAs(binding("eth0", 2, "192.168.1.17", "configured"));
@@ -23,7 +23,7 @@ class InterfaceBindingTests {
 	}
 
 	@Test
-	void keepsItsPlaceForAnotherReasonOnly() {
+	void socketKeyShouldIgnoreOnlyTheReason() {
 		List<Object> place = binding("eth0", 2, "192.168.1.17", "configured").socketKey();
 		assertThat(binding("eth0", 2, "192.168.1.17", "found").socketKey()).isEqualTo(place);
 		assertThat(List.of(binding("eth1", 2, "192.168.1.17", "").socketKey(),
@@ -32,7 +32,7 @@ class InterfaceBindingTests {
 	}
 
 	@Test
-	void keepsItsPlaceThoughTheSystemTellsTheScopeOfItsAddressOnlyNowAndThen() throws Exception {
+	void socketKeyShouldIgnoreIpv6Scope() throws Exception {
 		byte[] address = IpLiteral.parse("fd00::17").getAddress();
 		assertThat(new InterfaceBinding("eth0", 2, Inet6Address.getByAddress(null, address, 2), "").socketKey())
 			.isEqualTo(binding("eth0", 2, "fd00::17", "").socketKey());

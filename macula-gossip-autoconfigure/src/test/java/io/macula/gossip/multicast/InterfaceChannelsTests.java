@@ -64,7 +64,7 @@ class InterfaceChannelsTests {
 	}
 
 	@Test
-	void anInterfaceIsNotInUseBeforeItIsWanted() {
+	void shouldNotUseInterfaceBeforeActivation() {
 		InterfaceBindings wanted = new InterfaceBindings(List.of(this.loopback), List.of());
 		assertThat(this.channels.prepare(wanted, this.now).interfaces()).containsExactly(this.loopback);
 		assertThat(this.channels.inUse()).isEmpty();
@@ -75,7 +75,7 @@ class InterfaceChannelsTests {
 	}
 
 	@Test
-	void aFailureIsToldAndTriedAgainAfterLongerAndLonger() {
+	void whenOpeningFailsShouldReportItAndRetryWithBackOff() {
 		this.broken = true;
 		for (int i = 0; i <= 200; i++) {
 			this.now = Duration.ofMillis(500 * i).toNanos();
@@ -106,7 +106,7 @@ class InterfaceChannelsTests {
 	}
 
 	@Test
-	void nothingIsOpenedAfterTheEnd() {
+	void whenClosedShouldOpenNoSockets() {
 		this.channels.close();
 		assertThat(follow(this.loopback).interfaces()).isEmpty();
 		assertThat(this.attempts).isEmpty();

@@ -71,7 +71,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whereNothingFitsTheReasonIsTold() {
+	void whenNoInterfaceFitsShouldReportWhy() {
 		LocalInterface onlyIpv6 = lan("eth1", false, false, true, "fe80::2");
 		InterfaceBindings bindings = rules(GROUP, List.of(onlyIpv6), List.of(), null).automatic(null, true);
 		assertThat(bindings.interfaces()).isEmpty();
@@ -84,7 +84,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void loopbackIsNoNetworkForANodeThatHadOne() {
+	void whenNetworkIsLostShouldNotFallBackToLoopback() {
 		InterfaceBindings bindings = rules(GROUP, List.of(LO), List.of(), null).automatic(null, false);
 		assertThat(bindings.interfaces()).isEmpty();
 		assertThat(bindings.problems()).singleElement().asString().startsWith("There is no network");
@@ -111,7 +111,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void theLanInterfaceThatWasChosenFirstIsReturnedTo() {
+	void whenOriginalLanInterfaceReturnsShouldSwitchBack() {
 		InterfaceBinding home = automatic(null, ETH0);
 		InterfaceBinding stopgap = automatic(null, WLAN0);
 		InterfaceRules selector = rules(GROUP, List.of(WLAN0, ETH0), List.of(stopgap), home);
@@ -127,7 +127,7 @@ class InterfaceRulesTests {
 	 * As an interface has that was just connected, and one whose network gives out none.
 	 */
 	@Test
-	void theFirstLanInterfaceIsNotReturnedToWhileItHasOnlyAnAddressOfItsLink() {
+	void whenOriginalLanInterfaceIsOnlyLinkLocalShouldNotSwitchBack() {
 		InterfaceBinding home = automatic(null, ETH0);
 		InterfaceBinding stopgap = automatic(null, WLAN0);
 		LocalInterface alone = lan("eth0", false, false, true, "169.254.7.7");
@@ -144,7 +144,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void anInterfaceThatReturnsWithTwoAddressesHasTheOneThatItHad() {
+	void whenInterfaceReturnsWithTwoAddressesShouldUsePreviousOne() {
 		InterfaceBinding home = automatic("10.0.0.6", WLAN0);
 		InterfaceRules selector = rules(GROUP, List.of(WLAN0), List.of(), home);
 		assertThat(selector.automatic(null, false).interfaces()).containsExactly(home);
@@ -157,7 +157,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void anAddressOfTheLinkIsUsedOnlyUntilThereIsAnother() {
+	void shouldUseLinkLocalAddressOnlyUntilThereIsAnother() {
 		InetAddress group = address("ff15::251");
 		LocalInterface early = lan("eth0", false, false, true, "fe80::1");
 		LocalInterface later = lan("eth0", false, false, true, "fe80::1", "fd00::1");
@@ -173,7 +173,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void anAddressOfTheLinkThatTheSystemRoutesFromMeansItsInterface() {
+	void whenRouteUsesLinkLocalAddressShouldChooseItsInterface() {
 		LocalInterface eth0 = lan("eth0", false, false, true, "fe80::1", "fd00::1");
 		InterfaceBindings bindings = rules(address("ff15::251"), List.of(LO, eth0), List.of(), null)
 			.automatic(address("fe80::1"), true);
@@ -181,7 +181,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void loopbackIsNoNetworkWhereThereIsOneOfTheOtherFamily() {
+	void whenOnlyOtherAddressFamilyIsAvailableShouldNotFallBackToLoopback() {
 		LocalInterface ipv6 = lan("eth0", false, false, true, "fd00::1");
 		InterfaceBindings bindings = rules(GROUP, List.of(LO, ipv6), List.of(), null).automatic(null, true);
 		assertThat(bindings.interfaces()).isEmpty();
@@ -194,7 +194,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void ofManyInterfacesTheFirstAreNamed() {
+	void whenThereAreManyInterfacesShouldListOnlyFirstTen() {
 		List<LocalInterface> many = IntStream.range(0, 15)
 			.mapToObj((i) -> lan("veth" + i, false, false, true, "fe80::" + i))
 			.toList();
@@ -221,7 +221,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void anAddressThatOthersCanConnectToIsPreferredToOneOfTheLink() {
+	void shouldPreferRoutableAddressToLinkLocal() {
 		LocalInterface eth2 = lan("eth2", false, false, true, "fe80::2", "fd00::2");
 		InterfaceRules selector = rules(address("ff02::251"), List.of(eth2), List.of(), null);
 		assertThat(selector.automatic(null, true).interfaces()).extracting(InterfaceBinding::address)
@@ -239,7 +239,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void anInterfaceThatIsNotThereIsNamedWithTheOnesThatAre() {
+	void whenInterfaceIsMissingShouldListAvailableOnes() {
 		InterfaceBindings bindings = select("eth0", "eth7");
 		assertThat(bindings.interfaces()).extracting(InterfaceBinding::name).containsExactly("eth0");
 		assertThat(bindings.problems()).singleElement()

@@ -52,7 +52,7 @@ class ReceiveSocketsTests {
 	}
 
 	@Test
-	void aSocketThatFailsForEverRestsWhileTheOthersGoOn() throws IOException {
+	void whenSocketKeepsFailingShouldBackOffAndReadOthers() throws IOException {
 		AtomicInteger attempts = new AtomicInteger();
 		try (ReceiveSockets inboxes = new ReceiveSockets((source) -> Origin.OTHER, (channel, buffer) -> {
 			if (channel == this.broken) {
@@ -84,7 +84,7 @@ class ReceiveSocketsTests {
 	}
 
 	@Test
-	void aSocketThatFailedOnceIsReadAgainAfterItsRest() throws IOException {
+	void whenSocketFailsOnceShouldReadItAgainAfterBackOff() throws IOException {
 		AtomicInteger attempts = new AtomicInteger();
 		try (ReceiveSockets inboxes = new ReceiveSockets((source) -> Origin.OTHER, (channel, buffer) -> {
 			if (attempts.getAndIncrement() == 0) {
@@ -103,7 +103,7 @@ class ReceiveSocketsTests {
 	}
 
 	@Test
-	void aSocketThatBringsMoreThanOthersLeavesThemTheirTurn() throws IOException {
+	void whenOneSocketIsBusyShouldReadOthersFairly() throws IOException {
 		try (ReceiveSockets inboxes = new ReceiveSockets((source) -> Origin.OTHER)) {
 			inboxes.add(this.broken, Arrival.GROUP, (source) -> true);
 			for (int i = 0; i < 200; i++) {
@@ -119,7 +119,7 @@ class ReceiveSocketsTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 100, 1400 })
-	void aBufferThatWasFullIsAnOverloadAndBurstsThatFitAreNone(int bytes) throws IOException {
+	void shouldReportOverloadOnlyIfBufferWasFull(int bytes) throws IOException {
 		this.sound.setOption(StandardSocketOptions.SO_RCVBUF, 128 * 1024);
 		ByteBuffer buffer = ByteBuffer.allocate(1200);
 		try (ReceiveSockets inboxes = new ReceiveSockets((source) -> Origin.OTHER)) {

@@ -26,7 +26,7 @@ class RecentLocalAddressesTests {
 	}
 
 	@Test
-	void aSourceThatIsGivenUpAgainIsRememberedFromThenOn() {
+	void whenAddressIsRemovedAgainShouldRestartItsExpiry() {
 		this.former.add(source(1));
 		this.now = Duration.ofSeconds(20).toNanos();
 		this.former.add(source(1));

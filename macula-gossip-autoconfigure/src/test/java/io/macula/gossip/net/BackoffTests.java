@@ -15,7 +15,7 @@ class BackoffTests {
 	private final Backoff backoff = new Backoff(Duration.ofMillis(20), Duration.ofMillis(100), new SplittableRandom(7));
 
 	@Test
-	void pausesDoubleUpToTheLongestAndLoseAHalfAtMost() {
+	void delayShouldDoubleUpToMaximumWithJitterOfAtMostHalf() {
 		for (long longest : new long[] { 20, 40, 80, 100, 100, 100 }) {
 			long nanos = Duration.ofMillis(longest).toNanos();
 			assertThat(this.backoff.nextNanos()).isBetween(nanos / 2, nanos);
@@ -23,7 +23,7 @@ class BackoffTests {
 	}
 
 	@Test
-	void whenNothingIsTakenOffPausesAreWhole() {
+	void whenJitterIsZeroShouldUseFullDelay() {
 		Backoff whole = new Backoff(Duration.ofNanos(2), Duration.ofNanos(5), null);
 		assertThat(whole.nextNanos()).isEqualTo(2);
 		assertThat(whole.nextNanos()).isEqualTo(4);

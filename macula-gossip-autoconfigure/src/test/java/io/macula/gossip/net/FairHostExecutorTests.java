@@ -30,7 +30,7 @@ class FairHostExecutorTests {
 	private final FairHostExecutor turns = new FairHostExecutor(this.running::add, 4, 10, this.now::get);
 
 	@Test
-	void oneHostHasAHalfOfThePlacesAndTheOthersHaveTheirTurnBetween() {
+	void shouldLimitHostToHalfOfPermitsAndScheduleFairly() {
 		for (int i = 0; i < 5; i++) {
 			submit("noisy" + i, "noisy", false, true);
 		}
@@ -44,7 +44,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void whoIsKnownHasAPlaceHoweverManyOthersWait() {
+	void whenHostIsKnownShouldGetPermitDespiteQueue() {
 		for (int i = 0; i < 9; i++) {
 			submit("unreachable" + i, "host" + i, false, false);
 		}
@@ -54,7 +54,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void whoDidNotAnswerComesLastForAMinuteOrUntilHeDoes() {
+	void whenHostDidNotRespondShouldDeprioritizeItForAMinuteOrUntilItResponds() {
 		submit("first", "slow", false, false);
 		finishAll();
 		for (int i = 0; i < 2; i++) {
@@ -68,7 +68,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void whoDidNotAnswerIsAsGoodAsNewLater() {
+	void whenPenaltyExpiresShouldScheduleHostNormally() {
 		submit("first", "slow", false, false);
 		finishAll();
 		this.now.addAndGet(MINUTE);
@@ -79,7 +79,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void ofThoseWhoDidNotAnswerAThousandAndTwentyFourAreRememberedAndNoMore() {
+	void shouldRememberAtMost1024UnresponsiveHosts() {
 		for (int i = 0; i <= 1024; i++) {
 			submit("first", "slow" + i, false, false);
 			finishAll();
@@ -95,7 +95,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void whenTooMuchWaitsTheNoisiestHostLosesItsNewest() {
+	void whenQueueIsFullShouldDropNewestTaskOfBusiestHost() {
 		for (int i = 0; i < 8; i++) {
 			submit("noisy" + i, "noisy", false, true);
 		}
@@ -111,7 +111,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void theHostsOfOneIpv6NetworkHaveAHalfBetweenThemAndEachAHalfOfThat() throws Exception {
+	void shouldLimitIpv6NetworkToHalfOfPermitsAndEachHostToAQuarter() throws Exception {
 		for (int i = 0; i < 3; i++) {
 			submit("noisy" + i, InetAddress.getByName("2001:db8::1"));
 		}
@@ -130,7 +130,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void whenTooMuchWaitsTheNoisiestHostOfTheNoisiestNetworkLosesItsNewest() throws Exception {
+	void whenQueueIsFullShouldDropNewestTaskOfBusiestHostInBusiestNetwork() throws Exception {
 		for (int i = 1; i <= 6; i++) {
 			submit("a" + i, InetAddress.getByName("2001:db8::" + i));
 		}
@@ -144,7 +144,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void whereThereAreNoThreadsTheyAreToldSo() {
+	void whenNoThreadIsAvailableShouldDropTasksWithReason() {
 		FairHostExecutor none = new FairHostExecutor((task) -> {
 			throw new RejectedExecutionException("full");
 		}, 1, 1, this.now::get);
@@ -154,7 +154,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void afterTheEndNothingIsDone() {
+	void whenClosedShouldRunNoTasks() {
 		for (int i = 0; i < 3; i++) {
 			submit("a" + i, "a", false, true);
 		}

@@ -12,7 +12,7 @@ class HostQuotaTests {
 	private final HostQuota shares = new HostQuota(8, 2);
 
 	@Test
-	void aHostHasItsShareAndGivesItBack() throws Exception {
+	void shouldLimitHostToItsQuotaUntilReleased() throws Exception {
 		assertThat(take("10.0.0.1", 5)).isEqualTo(2);
 		assertThat(take("10.0.0.2", 5)).isEqualTo(2);
 		this.shares.release(InetAddress.getByName("10.0.0.1"));
@@ -20,7 +20,7 @@ class HostQuotaTests {
 	}
 
 	@Test
-	void allHaveNoMoreThanThereIs() throws Exception {
+	void shouldNotExceedTotalLimit() throws Exception {
 		for (int i = 1; i <= 4; i++) {
 			assertThat(take("10.0.0." + i, 2)).isEqualTo(2);
 		}
@@ -32,7 +32,7 @@ class HostQuotaTests {
 	}
 
 	@Test
-	void oneIpv6NetworkHasAHalfHoweverManyAddressesItUses() throws Exception {
+	void shouldLimitIpv6NetworkToHalfOfTotal() throws Exception {
 		int taken = 0;
 		for (int i = 1; i <= 8; i++) {
 			taken += take("2001:db8::" + i, 1);

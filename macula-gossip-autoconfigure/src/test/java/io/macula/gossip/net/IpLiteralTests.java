@@ -20,7 +20,7 @@ class IpLiteralTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "230.1.1.251", "0.0.0.0", "255.255.255.255", "10.0.0.1" })
-	void addressesOfFourPartsAreRead(String text) {
+	void shouldParseIpv4Addresses(String text) {
 		assertThat(IpLiteral.parse(text)).extracting(InetAddress::getHostAddress).isEqualTo(text);
 	}
 
@@ -29,7 +29,7 @@ class IpLiteralTests {
 			"1::, 1:0:0:0:0:0:0:0", "1:2:3:4:5:6:7:8, 1:2:3:4:5:6:7:8", "1:2:3:4:5:6::8, 1:2:3:4:5:6:0:8",
 			"::ffff:10.0.0.1, 10.0.0.1", "64:FF9B::10.0.0.1, 64:ff9b:0:0:0:0:a00:1",
 			"1:2:3:4:5:6:7.8.9.10, 1:2:3:4:5:6:708:90a", "fe80::1%77, fe80:0:0:0:0:0:0:1%77" })
-	void addressesWithColonsAreRead(String text, String expected) {
+	void shouldParseIpv6Addresses(String text, String expected) {
 		assertThat(IpLiteral.parse(text)).extracting(InetAddress::getHostAddress).isEqualTo(expected);
 	}
 
@@ -39,7 +39,7 @@ class IpLiteralTests {
 			"1:2:3:4:5:6:7:8:9", "1::2:3:4:5:6:7:8", "12345::", "::1.2.3.4.5", "::1.2.3", "1.2.3.4::", "::1.2.3.4:5",
 			"1:2:3:4:5:6:7:1.2.3.4", "fe80::1%", "fe80::1%no-such7", "fe80::1%1%1", "::\u0661", "-1::", "+1::",
 			"example:", "a.example:1", "0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0" })
-	void everythingElseIsNoAddressAndNeverLookedUp(String text) {
+	void whenTextIsNotALiteralShouldRejectItWithoutLookUp(String text) {
 		assertThat(IpLiteral.parse(text)).isNull();
 	}
 
@@ -55,7 +55,7 @@ class IpLiteralTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "eth0", "10.0.0.0", "10.0.0.0/", "10.0.0.0/33", "10.0.0/8", "host/8", "::/129" })
-	void everythingElseIsNoNetwork(String text) {
+	void whenNetworkIsInvalidShouldRejectIt(String text) {
 		assertThat(IpNetwork.parse(text)).isNull();
 	}
 

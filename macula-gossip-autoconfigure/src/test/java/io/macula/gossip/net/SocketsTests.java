@@ -61,7 +61,7 @@ class SocketsTests {
 	}
 
 	@Test
-	void anotherSocketIsTriedWhereTheFirstHasNoAnswer() throws Exception {
+	void whenFirstConnectGetsNoResponseShouldTryAnotherSocket() throws Exception {
 		CompletableFuture<Socket> connected = CompletableFuture.supplyAsync(() -> connect(10_000));
 		Socket first = this.made.take();
 		Socket second = this.made.take();
@@ -77,14 +77,14 @@ class SocketsTests {
 	}
 
 	@Test
-	void whereNoneHasAnAnswerAllAreClosed() {
+	void whenNoConnectGetsResponseShouldCloseAllSockets() {
 		assertThatExceptionOfType(SocketTimeoutException.class)
 			.isThrownBy(() -> Sockets.connect(this.address, 300, this.made::add));
 		assertThat(this.made).hasSizeGreaterThan(1).allMatch(Socket::isClosed);
 	}
 
 	@Test
-	void whoeverClosesASocketThatIsBeingConnectedEndsIt() {
+	void whenSocketIsClosedWhileConnectingShouldAbort() {
 		assertThatIOException().isThrownBy(() -> Sockets.connect(this.address, 10_000, (socket) -> {
 			this.made.add(socket);
 			QuietClose.close(socket);

@@ -43,7 +43,7 @@ class SimulatedClusterPropertyTests {
 	private static final int UNSOUND = 4;
 
 	@Property(tries = 200, shrinking = ShrinkingMode.OFF)
-	void whateverHappenedEachSeesJustWhoIsThereBeforeLong(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void whenFaultsEndShouldConvergeOnLiveNodes(@ForAll long seed, @ForAll ConnectionMode mode) {
 		int size = size(seed);
 		ClusterSimulation cluster = new ClusterSimulation(size, mode, 2 * size, seed,
 				(at, observer, subject, reason) -> assertThat(subject < size || mode == ConnectionMode.HEARTBEAT)
@@ -71,7 +71,7 @@ class SimulatedClusterPropertyTests {
 	 * up since before that start is not the one that is there.
 	 */
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
-	void onANetworkThatLosesAFewPacketsNobodyIsDownWhoHasNotEnded(@ForAll long seed) {
+	void whenFewPacketsAreLostShouldMarkNoLiveNodeDown(@ForAll long seed) {
 		int size = size(seed);
 		int[] startedAt = new int[size];
 		int[][] upAt = new int[size][size];
@@ -115,7 +115,7 @@ class SimulatedClusterPropertyTests {
 	 * As in the paper on Rapid: some nodes lose all that comes in for 20 s, then nothing.
 	 */
 	@Property(tries = 6, shrinking = ShrinkingMode.OFF)
-	void whoHearsNothingTakesNobodySoundDown(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void whenNodeLosesAllIncomingPacketsShouldMarkNoHealthyNodeDown(@ForAll long seed, @ForAll ConnectionMode mode) {
 		ClusterSimulation cluster = partlySound(seed, mode, (subject) -> subject >= UNSOUND);
 		for (int loss = 1; cluster.now() < 100_000; loss = 1 - loss) {
 			for (int node = 0; node < UNSOUND; node++) {
@@ -130,7 +130,7 @@ class SimulatedClusterPropertyTests {
 	 * between two seconds without it.
 	 */
 	@Property(tries = 6, shrinking = ShrinkingMode.OFF)
-	void whoIsStarvedOfTheProcessorIsNotDown(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void whenNodeIsStarvedOfCpuShouldNotBeDown(@ForAll long seed, @ForAll ConnectionMode mode) {
 		ClusterSimulation cluster = partlySound(seed, mode, (subject) -> true);
 		while (cluster.now() < 100_000) {
 			for (int node = 0; node < UNSOUND; node++) {
@@ -141,7 +141,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
-	void whoVanishesIsDownWithinItsBound(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void whenNodeVanishesShouldBeDownWithinBound(@ForAll long seed, @ForAll ConnectionMode mode) {
 		ClusterSimulation cluster = whole(seed, mode);
 		int gone = new Chaos(cluster, seed).someone();
 		cluster.vanish(gone);
@@ -150,7 +150,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
-	void whoIsKilledAndStartedAgainIsDownOnceAndUpOnceForEach(@ForAll long seed) {
+	void whenNodeIsKilledAndRestartedShouldBeDownAndUpOnceOnEachPeer(@ForAll long seed) {
 		ClusterSimulation cluster = whole(seed, ConnectionMode.DISTRIBUTION);
 		int again = new Chaos(cluster, seed).someone();
 		cluster.kill(again);
@@ -173,7 +173,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 50, shrinking = ShrinkingMode.OFF)
-	void backOffEndsWithALinkHoweverLongNothingCameThrough(@ForAll long seed) {
+	void whenLinkedAfterLongOutageShouldResetBackOff(@ForAll long seed) {
 		ClusterSimulation cluster = whole(seed, ConnectionMode.DISTRIBUTION);
 		SplittableRandom random = new SplittableRandom(seed);
 		cluster.network().cut(0, 1);
@@ -187,7 +187,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 50, shrinking = ShrinkingMode.OFF)
-	void aTableThatStrangersHaveFilledAdmitsWhoComesAfterThem(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void whenUnauthenticatedHostsFilledTableShouldAdmitLaterNodes(@ForAll long seed, @ForAll ConnectionMode mode) {
 		int size = size(seed);
 		ClusterSimulation cluster = new ClusterSimulation(size, mode, size - 1, seed,
 				(at, observer, subject, reason) -> {

@@ -13,7 +13,7 @@ class RelayTests {
 	 * Else it fails later, beside another test, which would fail for it.
 	 */
 	@Test
-	void whatIsHeldEndsWithItsRelay() throws Exception {
+	void whenRelayClosesShouldReleaseHeldTraffic() throws Exception {
 		try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 				Relay relay = new Relay(server.getLocalPort());
 				Socket socket = new Socket(InetAddress.getLoopbackAddress(), relay.port())) {

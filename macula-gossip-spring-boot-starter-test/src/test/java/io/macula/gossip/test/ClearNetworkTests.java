@@ -19,7 +19,7 @@ class ClearNetworkTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "macula.gossip.protocol=libcluster", "macula.gossip.interval=10s",
 			"macula.gossip.failure-detection.forget-after=15m" })
-	void nobodyKnowsTheNodesOfAnEarlierTest(String property) {
+	void shouldForgetNodesOfEarlierTest(String property) {
 		new ApplicationContextRunner()
 			.withUserConfiguration(TestNetworkCombinationsTests.Application.class, TestNetworkConfiguration.class)
 			.withPropertyValues(property)
@@ -32,7 +32,7 @@ class ClearNetworkTests {
 	}
 
 	@Test
-	void testsThatRunInParallelHaveTheNetworkInTurn() {
+	void whenTestsRunInParallelShouldUseNetworkOneAtATime() {
 		assertThat(AnnotationSupport.findRepeatableAnnotations(GossipTestNetworkTests.class, ResourceLock.class))
 			.extracting(ResourceLock::value)
 			.containsExactly("io.macula.gossip.test.GossipTestNetwork");

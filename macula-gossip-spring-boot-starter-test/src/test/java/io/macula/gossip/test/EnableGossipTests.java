@@ -73,7 +73,7 @@ class EnableGossipTests {
 	}
 
 	@Test
-	void nothingIsSentToTheApplicationAndNobodyIsAdvised(CapturedOutput output) throws Exception {
+	void shouldSendNothingToConfiguredPeerAndLogNoAdvice(CapturedOutput output) throws Exception {
 		long announced = this.service.getAnnouncementCount(AnnouncementResult.SENT);
 		this.service.broadcastNow();
 		Awaitility.await().until(() -> this.service.getAnnouncementCount(AnnouncementResult.SENT) > announced);

@@ -79,13 +79,13 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void theNodeIsToldTheMetadataOfTheApplication() {
+	void nodeShouldReceiveApplicationMetadata() {
 		GossipTestNode billing = this.network.join("billing");
 		assertThat(billing.metadataOf(this.service.getNodeName())).containsEntry("zone", "north");
 	}
 
 	@Test
-	void metadataThatChangesIsTold() {
+	void whenMetadataChangesShouldReportIt() {
 		GossipTestNode billing = this.network.join("billing", Map.of("load", "1"));
 		billing.updateMetadata(Map.of("load", "2"));
 		assertThat(this.service.getNode(billing.name()).orElseThrow().metadata()).containsEntry("load", "2");
@@ -126,7 +126,7 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void aNodeThatHasLeftIsSuspectedByNobody() {
+	void whenNodeHasLeftShouldIgnoreSuspect() {
 		GossipTestNode billing = this.network.join("billing@db1.example");
 		billing.leave();
 		begin();
@@ -157,7 +157,7 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void whatWasSentStaysAsItWasWhateverItsSenderDoesWithIt() {
+	void whenSenderMutatesMessageShouldDeliverOriginal() {
 		GossipTestNode billing = this.network.join("billing");
 		byte[] bytes = { 1, 2 };
 		this.service.getMessenger().send(billing.name(), "prices", bytes);
@@ -167,7 +167,7 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void aCallEndsWithItsLink() {
+	void whenLinkClosesShouldFailPendingCall() {
 		GossipTestNode billing = this.network.join("billing");
 		billing.suspect();
 		CompletableFuture<?> call = this.service.getMessenger().call(billing.name(), "prices", 1, Duration.ofHours(1));
@@ -220,7 +220,7 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void hoursPassAtOnceAndAllIsWellThen() {
+	void whenTimeAdvancesShouldAnnounceAndKeepNodesUp() {
 		this.network.join("billing@db1.example");
 		long sent = this.service.getAnnouncementCount(AnnouncementResult.SENT);
 		this.network.advance(Duration.ofMinutes(10));
@@ -230,7 +230,7 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void aListenerMayMakeNodesToo() {
+	void listenerShouldBeAbleToAddNodes() {
 		begin();
 		this.events.onUp = () -> this.network.join("second");
 		this.network.join("first");

@@ -29,7 +29,7 @@ class OwnTestNetworkTests {
 	private GossipClusterService service;
 
 	@Test
-	void theNetworkOfTheTestIsTheOnlyOne() {
+	void whenTestDefinesNetworkBeanShouldBackOff() {
 		assertThat(this.network).isSameAs(NETWORK);
 		GossipTestNode billing = NETWORK.join("billing");
 		assertThat(this.service.getConnected()).containsExactly(billing.name());

@@ -111,7 +111,7 @@ class TestNetworkContextsTests {
 	}
 
 	@Test
-	void whatRunsInMemoryOpensNoSocket() throws IOException {
+	void shouldOpenNoSockets() throws IOException {
 		Path descriptors = Path.of("/proc/self/fd");
 		assumeThat(descriptors).exists();
 		long before = sockets(descriptors);

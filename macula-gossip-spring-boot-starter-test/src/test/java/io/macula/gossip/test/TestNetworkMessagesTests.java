@@ -46,7 +46,7 @@ class TestNetworkMessagesTests {
 		.withBean(Prices.class);
 
 	@Test
-	void whatApplicationsSendEachOtherArrivesAsWhatItWas() {
+	void messagesBetweenApplicationsShouldKeepTheirTypes() {
 		this.contextRunner.withPropertyValues("macula.gossip.node-name=orders@one.example")
 			.run((first) -> this.contextRunner.withPropertyValues("macula.gossip.node-name=billing@two.example")
 				.run((second) -> {
@@ -68,7 +68,7 @@ class TestNetworkMessagesTests {
 	}
 
 	@Test
-	void aNodeOfTheTestCallsHandlersAndIsCalled() {
+	void simulatedNodeShouldCallAndBeCalled() {
 		this.contextRunner.run((context) -> {
 			GossipClusterService service = context.getBean(GossipClusterService.class);
 			GossipTestNode node = this.network.join("billing");
@@ -83,7 +83,7 @@ class TestNetworkMessagesTests {
 	}
 
 	@Test
-	void whatDependsOnAnswersMayAskForThem() {
+	void whenCallbackJoinsResponsesShouldNotDeadlock() {
 		this.contextRunner.run((context) -> {
 			GossipClusterService service = context.getBean(GossipClusterService.class);
 			GossipTestNode node = this.network.join("billing");

@@ -21,7 +21,7 @@ class CachedListingTests {
 	private final CachedListing listing = new CachedListing(this::write, () -> this.now);
 
 	@Test
-	void allWhoAskGetOneArrayUntilSomethingChanges() {
+	void shouldReuseListingUntilItChanges() {
 		byte[] first = this.listing.get();
 		assertThat(this.listing.get()).isSameAs(first);
 		this.listing.changed();
@@ -29,7 +29,7 @@ class CachedListingTests {
 	}
 
 	@Test
-	void whoeverChangesALongListAllTheTimeHasSomeOfItsVersionsHeldAtMost() {
+	void whenLargeListingChangesConstantlyShouldLimitRetainedVersions() {
 		Set<byte[]> held = Collections.newSetFromMap(new IdentityHashMap<>());
 		for (int i = 0; i < 1000; i++) {
 			this.listing.changed();

@@ -58,7 +58,7 @@ class EmbeddedEpmdBeamTests {
 	}
 
 	@Test
-	void whenBeamNodeWouldStartAnEpmdShouldBeTakenForOne() throws Exception {
+	void whenBeamNodeWouldStartAnEpmdShouldServeInItsPlace() throws Exception {
 		try (BeamNode a = beam("-sname", "a@localhost"); BeamNode b = beam("-sname", "b@localhost", "-hidden")) {
 			assertThat(EpmdNames.at(this.epmd.getPort())).containsOnlyKeys("a", "b");
 			assertThat(b.eval("net_adm:ping('a@localhost')")).isEqualTo("pong");

@@ -83,7 +83,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenRegisteredNodeSpeaksShouldUnregisterIt() throws Exception {
+	void whenRegisteredNodeSendsDataShouldUnregisterIt() throws Exception {
 		try (RawConnection connection = new RawConnection(this.epmd.getPort())) {
 			connection.request("7804d24d00000600050001610000").read(6);
 			connection.send("00");
@@ -178,7 +178,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenLimitIsNoneShouldRefuseIt() {
+	void whenLimitIsInvalidShouldRefuseIt() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new EpmdLimits(0, 1, Duration.ofSeconds(1)))
 			.withMessageContaining("0 EPMD connections");
 	}

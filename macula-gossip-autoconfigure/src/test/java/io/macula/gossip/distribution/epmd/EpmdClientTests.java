@@ -66,7 +66,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenEpmdEndsTheConnectionShouldTell() throws Exception {
+	void whenEpmdClosesConnectionShouldReportIt() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.keeping("76000000002a");
 				EpmdRegistration registration = client(peer).register(NODE)) {
 			peer.endConnections();
@@ -77,7 +77,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenEpmdSpeaksOnARegistrationShouldTakeItForLost() throws Exception {
+	void whenEpmdSendsDataOnRegistrationShouldTreatItAsLost() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.keeping("76000000002a00");
 				EpmdRegistration registration = client(peer).register(NODE)) {
 			assertThat(registration.awaitEnd()).isNotNull()

@@ -125,7 +125,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenDyingEpmdTakesConnectionShouldTryAgainBeforeTellingFailure() throws Exception {
+	void whenDyingEpmdAcceptsConnectionShouldRetryBeforeReportingFailure() throws Exception {
 		ScriptedPeer dying = keep(new ScriptedPeer(this.settings.port(), Socket::close));
 		EpmdRegistrar registrar = start("a", this.settings);
 		assertThat(this.clock.nextPause()).isBetween(Duration.ofMillis(10), Duration.ofMillis(20));
@@ -136,7 +136,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenEpmdEndsEachConnectionShouldTellFailureOnce() throws Exception {
+	void whenEpmdClosesEachConnectionShouldReportFailureOnce() throws Exception {
 		keep(new ScriptedPeer(this.settings.port(), Socket::close));
 		start("a", this.settings);
 		this.clock.nextPause();
@@ -229,7 +229,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenClosedShouldNotWaitForAPause() throws Exception {
+	void whenClosedShouldNotWaitForBackOff() throws Exception {
 		EpmdRegistrar registrar = start("a", EpmdSettings.of(this.settings.port(), false));
 		this.clock.nextPause();
 		registrar.close();

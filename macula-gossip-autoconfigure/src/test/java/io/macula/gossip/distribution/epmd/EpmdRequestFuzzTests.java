@@ -17,7 +17,7 @@ class EpmdRequestFuzzTests {
 	private static final ParserCost COST = new ParserCost(EpmdRequestFuzzTests.class, 64);
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void everyRequestIsAnsweredOrRefused(byte[] bytes) {
+	void anyRequestShouldBeAnsweredOrRefused(byte[] bytes) {
 		if (bytes.length == 0 || bytes.length > EpmdProtocol.MAX_REQUEST_BYTES) {
 			return;
 		}

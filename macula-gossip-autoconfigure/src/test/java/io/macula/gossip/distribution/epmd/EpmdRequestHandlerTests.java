@@ -21,7 +21,7 @@ class EpmdRequestHandlerTests {
 	private final EpmdRequestHandler handler = new EpmdRequestHandler(this.registry);
 
 	@Test
-	void whenNodeOfTodayRegistersShouldGiveA32BitCreation() {
+	void whenModernNodeRegistersShouldGiveA32BitCreation() {
 		assertThat(local("7804d24d000006000500016100" + "00")).isEqualTo("7600fffffffe");
 	}
 
@@ -48,7 +48,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void whenRegisteredShouldStayAndNameTheName() {
+	void whenRegisteredShouldKeepConnectionAndReturnName() {
 		EpmdResponse answer = this.handler.handle(bytes("7804d24d00000600050001610000"), () -> true);
 		assertThat(answer).isNotNull();
 		assertThat(answer.registeredName()).isEqualTo("a");
@@ -77,7 +77,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void whenPortIsNoneShouldRefuse() {
+	void whenPortIsInvalidShouldRefuse() {
 		assertThat(local("7800004d00000600050001610000")).isEqualTo("760100000063");
 	}
 
@@ -85,12 +85,12 @@ class EpmdRequestHandlerTests {
 	@ValueSource(strings = { "78", "7804d24d0000060005", "7804d24d000006000500000000", "7804d24d00000600050002610000",
 			"7804d24d0000060005000161", "7804d24d000006000500016100", "7804d24d00000600050001610001",
 			"7804d24d0000060005ffff610000", "7a", "7a00", "73", "7361", "00", "ff", "76", "77", "79" })
-	void whenRequestIsNoneShouldClose(String hex) {
+	void whenRequestIsInvalidShouldClose(String hex) {
 		assertThat(local(hex)).isEqualTo(CLOSED);
 	}
 
 	@Test
-	void whenNodeIsLookedUpShouldTellAllThatItRegistered() {
+	void whenNodeIsLookedUpShouldReturnItsFullRegistration() {
 		local("7804d248000006000500016100027879" + "ffff");
 		assertThat(local("7a61")).isEqualTo("7700" + "04d248000006000500016100027879");
 		assertThat(local("7a6100")).isEqualTo("7700" + "04d248000006000500016100027879");
@@ -139,7 +139,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void whenDumpIsAskedForShouldTellFormerNamesToo() {
+	void whenDumpIsRequestedShouldIncludeFormerNames() {
 		local("7804d24d00000600050001610000");
 		local("7804d24d00000600050001620000");
 		this.registry.unregister("b");
@@ -158,7 +158,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void whenKilledShouldRefuseInEpmdsOwnWord() {
+	void whenKillIsRequestedShouldRefuseAsEpmdDoes() {
 		assertThat(local("6b")).isEqualTo(hex("NO"));
 	}
 

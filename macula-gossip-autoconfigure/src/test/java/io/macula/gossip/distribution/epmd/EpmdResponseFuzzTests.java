@@ -25,7 +25,7 @@ class EpmdResponseFuzzTests {
 	private static final EpmdNode SELF = new EpmdNode(NAME, 4711, false);
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void everyAnswerIsAValueOrARefusalInWords(byte[] bytes) {
+	void anyResponseShouldParseOrFailWithMessage(byte[] bytes) {
 		COST.of(bytes, 0, () -> {
 			lookUp(bytes);
 			register(bytes);

@@ -66,7 +66,7 @@ abstract class EpmdSuite {
 	 */
 	@Test
 	@Requires(Ipv6.class)
-	void whenNodeRegistersByIpv6ShouldTellItByEither() throws Exception {
+	void whenNodeRegistersOverIpv6ShouldFindItOverEitherFamily() throws Exception {
 		try (RawConnection node = new RawConnection("::1", port())) {
 			assertThat(node.request(registration("foobar6", "")).read(4)).startsWith(REGISTERED);
 			assertThat(EpmdNames.at(port())).containsOnlyKeys("foobar6");
@@ -100,7 +100,7 @@ abstract class EpmdSuite {
 	 * stupid_names_req, register_overflow.
 	 */
 	@Test
-	void whenThereAreAThousandNamesShouldTellAllAndTakeThemAgain() throws Exception {
+	void whenThereAreAThousandNamesShouldListAllAndAllowReregistration() throws Exception {
 		for (int round = 0; round < 4; round++) {
 			List<RawConnection> nodes = new ArrayList<>();
 			for (int i = 1; i <= 1000; i++) {
@@ -122,7 +122,7 @@ abstract class EpmdSuite {
 	 */
 	@ParameterizedTest
 	@ValueSource(strings = { "00000000000000000000", "000b7803e84d00000500050000", "00097803e84d0000050005" })
-	void whenRequestIsNoneShouldClose(String hex) throws Exception {
+	void whenRequestIsInvalidShouldClose(String hex) throws Exception {
 		assertThat(connect().send(hex).readToEnd()).isEmpty();
 	}
 
@@ -154,7 +154,7 @@ abstract class EpmdSuite {
 	 */
 	@ParameterizedTest
 	@ValueSource(strings = { "", "ABC\0\0" })
-	void whenLookedUpShouldTellTheExtraToo(String extra) throws Exception {
+	void whenLookedUpShouldReturnExtraField(String extra) throws Exception {
 		assertThat(register("foo", extra).read(4)).startsWith(REGISTERED);
 		assertThat(ask("7a" + hex("foo"))).endsWith(lengthAnd("foo") + lengthAnd(extra));
 		assertThat(ask("7a" + hex("foo") + "00")).endsWith(lengthAnd("foo") + lengthAnd(extra));

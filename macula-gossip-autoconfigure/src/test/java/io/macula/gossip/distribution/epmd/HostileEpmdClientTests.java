@@ -64,7 +64,7 @@ class HostileEpmdClientTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0000", "ffff", "0806", "000161", "00017878", "00036e", "47455420" })
-	void whenRequestIsNoneShouldEndTheConnection(String hex) throws Exception {
+	void whenRequestIsInvalidShouldCloseConnection(String hex) throws Exception {
 		start(new EpmdLimits(16, 8, REQUEST_TIMEOUT));
 		assertThat(connect().send(hex).readToEnd()).isEmpty();
 	}
@@ -81,7 +81,7 @@ class HostileEpmdClientTests {
 	}
 
 	@Test
-	void whenTimeIsUpShouldKeepRegistrations() throws Exception {
+	void whenRequestTimeoutExpiresShouldKeepRegistrations() throws Exception {
 		start(new EpmdLimits(16, 8, REQUEST_TIMEOUT));
 		RawConnection idle = connect();
 		assertThat(idle.readToEnd()).isEmpty();
@@ -117,7 +117,7 @@ class HostileEpmdClientTests {
 	}
 
 	@Test
-	void whenClientAsksToEndItShouldRefuse() throws Exception {
+	void whenClientRequestsShutdownShouldRefuse() throws Exception {
 		assertThat(connect().request("6b").readToEnd()).isEqualTo("4e4f");
 		assertThat(connect().request("73686f6e657374").readToEnd()).isEmpty();
 		assertThat(this.honest.lookUp("honest")).isPresent();

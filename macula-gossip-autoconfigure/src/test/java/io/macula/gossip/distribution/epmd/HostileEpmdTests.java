@@ -33,7 +33,7 @@ class HostileEpmdTests {
 			"770010e14d00000500060001610000, MALFORMED", "770010e14d00000600050001620000, MALFORMED",
 			"770010e14d0000060005ffff610000, MALFORMED", "770010e14d00000600050001610400, MALFORMED",
 			"770010e14d0000060005000161ffff, MALFORMED", "770010e14d00000600050001610002ff, CLOSED" })
-	void whenAnswerToALookUpIsWrongShouldFailInWords(String hex, Reason reason) throws Exception {
+	void whenLookUpResponseIsInvalidShouldFailWithMessage(String hex, Reason reason) throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.answering(hex)) {
 			assertFails(peer, reason, () -> client(peer).lookUp("a"));
 		}
@@ -42,7 +42,7 @@ class HostileEpmdTests {
 	@ParameterizedTest
 	@CsvSource({ "'', CLOSED", "76, CLOSED", "7700, MALFORMED", "7600, CLOSED", "7600000000, CLOSED", "790000, CLOSED",
 			"76ff, REFUSED" })
-	void whenAnswerToARegistrationIsWrongShouldFailInWords(String hex, Reason reason) throws Exception {
+	void whenRegistrationResponseIsInvalidShouldFailWithMessage(String hex, Reason reason) throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.answering(hex)) {
 			assertFails(peer, reason, () -> client(peer).register(NODE));
 		}
@@ -56,7 +56,7 @@ class HostileEpmdTests {
 	}
 
 	@Test
-	void whenAnswerDripsShouldTimeOutAllTheSame() throws Exception {
+	void whenResponseTricklesShouldStillTimeOut() throws Exception {
 		AtomicInteger next = new AtomicInteger();
 		byte[] answer = { EpmdProtocol.ALIVE2_X_RESP, 0, 0, 0, 0, 7 };
 		ScheduledExecutorService drip = Executors.newSingleThreadScheduledExecutor();

@@ -29,7 +29,7 @@ class NodePortsTests {
 	private static final byte[] UNKNOWN = { EpmdProtocol.PORT2_RESP, EpmdProtocol.REFUSED };
 
 	@Test
-	void whenManyAreWantedShouldAskForTheFirstAndThenForAll() throws Exception {
+	void whenManyPortsAreNeededShouldLookUpFirstAndThenListAll() throws Exception {
 		try (ScriptedPeer epmd = answering(A, names("name a at port 4321", "name b at port 4322", "name c at port 1"),
 				UNKNOWN)) {
 			NodePorts ports = ports(epmd);
@@ -44,7 +44,7 @@ class NodePortsTests {
 	}
 
 	@Test
-	void whenOneIsWantedLaterShouldAskForItAnew() throws Exception {
+	void whenPortIsNeededLaterShouldLookItUpAgain() throws Exception {
 		byte[] names = names("name a at port 1", "name b at port 2");
 		try (ScriptedPeer epmd = answering(A, names, A)) {
 			NodePorts ports = ports(epmd);
@@ -103,7 +103,7 @@ class NodePortsTests {
 	}
 
 	@Test
-	void whenNobodyWantsItAnyMoreShouldAskNoMore() throws Exception {
+	void whenPortIsNoLongerNeededShouldStopQuerying() throws Exception {
 		try (ScriptedPeer epmd = answering(A)) {
 			NodePorts ports = ports(epmd);
 			long since = System.nanoTime();
@@ -130,7 +130,7 @@ class NodePortsTests {
 	}
 
 	@Test
-	void whenEpmdHangsShouldTellAllWhoWaitAtOnce() throws Exception {
+	void whenEpmdHangsShouldFailAllWaitersTogether() throws Exception {
 		try (ScriptedPeer epmd = new ScriptedPeer((socket) -> {
 		})) {
 			NodePorts ports = ports(epmd);

@@ -30,7 +30,7 @@ class FrameOutputTests {
 	private final FrameOutput output = new FrameOutput(this.written);
 
 	@Test
-	void nothingOfOneIsWrittenWithTheNext() throws Exception {
+	void whenFrameSizesVaryShouldNotLeakBytesIntoNextFrame() throws Exception {
 		ByteArrayOutputStream expected = new ByteArrayOutputStream();
 		int[] sizes = { 20_000, 9_000, 3, 65_536, 200_000, ProgressTrackingOutput.CHUNK_BYTES - 4,
 				ProgressTrackingOutput.CHUNK_BYTES - 3, 8_189 };
@@ -45,7 +45,7 @@ class FrameOutputTests {
 	}
 
 	@Test
-	void oneAfterTheOtherGoesWithItsLengthThroughTheSameMemory() throws Exception {
+	void shouldReuseBufferForConsecutiveFrames() throws Exception {
 		write(new byte[65_536]);
 		write(new byte[20_000]);
 		assertThat(this.arrays).hasSize(2);

@@ -25,7 +25,7 @@ class FrameWriterTests {
 	private final Packets packets = new Packets();
 
 	@Test
-	void whereTheNetworkMakesItWaitShouldHoldNoMonitor() throws Exception {
+	void whenWritingToNetworkShouldHoldNoMonitor() throws Exception {
 		for (boolean fragments : new boolean[] { true, false }) {
 			this.frames.offerControl(new byte[10]);
 			this.frames.offer(new byte[100]);
@@ -57,14 +57,14 @@ class FrameWriterTests {
 	}
 
 	@Test
-	void whereTheOtherEndTakesNoFragmentsALargeFrameShouldGoWhole() throws Exception {
+	void whenPeerDoesNotSupportFragmentsShouldSendLargeFrameWhole() throws Exception {
 		this.frames.offer(filled(1_000_000));
 		write(false);
 		assertThat(this.packets.frames()).containsExactly(1_000_000);
 	}
 
 	@Test
-	void whereNothingWaitsShouldTick() throws Exception {
+	void whenQueueIsEmptyShouldSendTick() throws Exception {
 		new FrameWriter(this.frames, this.packets, 0, true).tickIfDue();
 		write(true);
 		assertThat(this.packets.frames()).containsExactly(0);

@@ -61,7 +61,7 @@ class GenCallTests {
 	}
 
 	@Test
-	void whenMessageIsNoCallShouldSaySo() {
+	void whenMessageIsNotACallShouldSaySo() {
 		assertThat(GenCall.read(Term.of(1))).isNull();
 		assertThat(GenCall.read(TupleTerm.of(AtomTerm.of("$gen_call"), PID, Term.of(1)))).isNull();
 		assertThat(GenCall.read(TupleTerm.of(AtomTerm.of("$gen_cast"), Term.of(1)))).isNull();

@@ -36,7 +36,7 @@ class IdleTimeoutInputTests {
 	}
 
 	@Test
-	void shouldTellOfBytesThatCameAndOfTimeThatPassed() throws Exception {
+	void shouldReportReceivedBytesAndElapsedTimeouts() throws Exception {
 		assertThat(input(new Timeouts(3)).read()).isEqualTo(7);
 		assertThat(this.came).hasValue(1);
 		assertThat(this.passed).hasValue(4);

@@ -25,7 +25,7 @@ class IncomingFramesFuzzTests {
 	private static final ParserCost COST = new ParserCost(IncomingFramesFuzzTests.class, 64);
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void everyStreamIsMessagesOrAnEnd(byte[] bytes) throws Exception {
+	void anyStreamShouldYieldMessagesOrCloseLink(byte[] bytes) throws Exception {
 		COST.of(bytes, 0, () -> read(bytes, true, (message, share) -> {
 		}));
 		List<ByteBuffer> messages = messages(bytes, true);

@@ -47,7 +47,7 @@ class ProgressTrackingOutputTests {
 	}
 
 	@Test
-	void whenOnePieceIsUnderWayForLooksOnEndShouldCountThemUntilItMoves() throws Exception {
+	void whenChunkIsBlockedShouldCountStallsUntilItIsWritten() throws Exception {
 		Semaphore room = new Semaphore(0);
 		AtomicInteger begun = new AtomicInteger();
 		ProgressTrackingOutput output = new ProgressTrackingOutput(new OutputStream() {
@@ -93,7 +93,7 @@ class ProgressTrackingOutputTests {
 	 * still.
 	 */
 	@Test
-	void whatWaitsForLongOrAgainAndAgainWaitsForTheOtherNode() throws Exception {
+	void whenWriteBlocksLongOrRepeatedlyShouldCountAsPeerProgress() throws Exception {
 		AtomicInteger millis = new AtomicInteger(10);
 		ProgressTrackingOutput output = new ProgressTrackingOutput(new OutputStream() {
 

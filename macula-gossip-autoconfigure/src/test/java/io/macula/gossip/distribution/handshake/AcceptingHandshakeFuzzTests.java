@@ -26,7 +26,7 @@ class AcceptingHandshakeFuzzTests {
 	private static final List<Cookie> COOKIES = List.of(Cookie.of("one"), Cookie.of("two"));
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void nobodyWithoutTheCookieIsLetIn(byte[] bytes) throws Exception {
+	void whenCookieIsUnknownShouldNeverAcceptPeer(byte[] bytes) throws Exception {
 		COST.of(bytes, 0, () -> {
 			accept(bytes, Short.BYTES, HandshakeStatus.OK);
 			accept(bytes, Short.BYTES, HandshakeStatus.ALIVE);

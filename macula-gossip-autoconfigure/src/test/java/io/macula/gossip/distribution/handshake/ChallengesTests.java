@@ -15,7 +15,7 @@ class ChallengesTests {
 	private final Challenges challenges = new Challenges();
 
 	@Test
-	void aChallengeIsRefusedFromWhenItIsGivenOutUntilItsEnd() {
+	void whenOwnChallengeIsOutstandingShouldRejectItAsRelayed() {
 		int ours = this.challenges.issue();
 		assertThatExceptionOfType(HandshakeException.class).isThrownBy(() -> this.challenges.check(ours))
 			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.RELAYED));

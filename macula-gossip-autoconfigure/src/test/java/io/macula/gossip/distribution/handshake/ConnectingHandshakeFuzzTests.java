@@ -28,7 +28,7 @@ class ConnectingHandshakeFuzzTests {
 	private static final Cookie COOKIE = Cookie.of("one");
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void nobodyWithoutTheCookieIsLinked(byte[] bytes) throws Exception {
+	void whenCookieIsUnknownShouldNeverLinkToPeer(byte[] bytes) throws Exception {
 		COST.of(bytes, 0, () -> {
 			connect(bytes, Short.BYTES);
 			connect(bytes, Integer.BYTES);

@@ -33,7 +33,7 @@ class CookieTests {
 	}
 
 	@Test
-	void whenNoAtomOfErlangCanBeItShouldSayWhyWithoutShowingIt() {
+	void whenCookieIsNotAValidAtomShouldSayWhyWithoutShowingIt() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Cookie.of(""))
 			.withMessageContainingAll("1 to 255 characters", "has 0");
 		assertThatIllegalArgumentException().isThrownBy(() -> Cookie.of("x".repeat(256)))

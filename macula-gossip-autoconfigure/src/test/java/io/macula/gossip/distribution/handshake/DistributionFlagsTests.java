@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DistributionFlagsTests {
 
 	@Test
-	void shouldSayAllThatAnyOtpDemands() {
+	void shouldIncludeAllMandatoryOtpFlags() {
 		long mandatoryInOtp25 = 0x1070f94;
 		long mandatoryInOtp26 = mandatoryInOtp25 | 0x2000000 | (4L << 32);
 		assertThat(DistributionFlags.MANDATORY_25).isEqualTo(mandatoryInOtp25);

@@ -37,7 +37,7 @@ class HandshakeTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 4 })
-	void whenCookiesAreTheSameShouldKnowEachOther(int headerLength) throws Exception {
+	void whenCookiesMatchShouldAuthenticateBothSides(int headerLength) throws Exception {
 		Pair pair = pair(headerLength, "b@host", ONE, List.of(ONE), this.admission, true);
 		assertThat(pair.connecting().get()).isEqualTo(B);
 		assertThat(pair.accepting().get()).isEqualTo(A);
@@ -67,7 +67,7 @@ class HandshakeTests {
 	}
 
 	@Test
-	void whenAnotherConnectionGoesOnShouldEndBothSides() throws Exception {
+	void whenAnotherConnectionWinsShouldEndBothSides() throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(HandshakeStatus.NOK), true);
 		assertThatFails(pair.connecting(), Reason.SIMULTANEOUS, "remote node is connecting");
 		assertThatFails(pair.accepting(), Reason.SIMULTANEOUS, "this node is connecting");
@@ -75,7 +75,7 @@ class HandshakeTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "OK", "OK_SIMULTANEOUS", "ALIVE" })
-	void whenStatusIsNoRefusalShouldGoOn(HandshakeStatus status) throws Exception {
+	void whenStatusIsNotARefusalShouldContinue(HandshakeStatus status) throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(status), true);
 		assertThat(pair.connecting().get()).isEqualTo(B);
 		pair.accepting().get();

@@ -73,7 +73,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenPeerSendsTheDigestFlagForAllShouldTakeIt() throws Exception {
+	void whenPeerSendsMandatoryFlagsDigestShouldAcceptIt() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		accept(peer);
 		peer.write(HandshakeMessages.name(MemoryPeer.node("b@host", DistributionFlags.MANDATORY_25_DIGEST, 1)));
@@ -90,7 +90,7 @@ class HostileHandshakeTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0000", "ffff", "0401", "47455420" })
-	void whenLengthIsNoneOfAMessageShouldEnd(String hex) throws Exception {
+	void whenMessageLengthIsInvalidShouldFail(String hex) throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.writeRaw(hex);
@@ -101,7 +101,7 @@ class HostileHandshakeTests {
 	@CsvSource({ "'', CLOSED", "00, CLOSED", "000f4e, CLOSED", "00014e, MALFORMED", "0001ff, MALFORMED",
 			"000f4e0000000000000000000000000009, MALFORMED", "000f4e0000000000000000000000000000, MALFORMED",
 			"00104e000000000000000000000000000161, MALFORMED", "00114e00000000000000000000000000026140, MALFORMED" })
-	void whenNameIsNoneShouldEnd(String hex, Reason reason) throws Exception {
+	void whenNameIsInvalidShouldFail(String hex, Reason reason) throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.writeRaw(hex).close();
@@ -110,7 +110,7 @@ class HostileHandshakeTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "s", "sOK", "sno", "strue", "sfalse", "snamed:\0\4a@hx\0\0\0\1", "xok", "s\u00ff\u00ff" })
-	void whenStatusIsNoneShouldEnd(String status) throws Exception {
+	void whenStatusIsInvalidShouldFail(String status) throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = connect(peer);
 		peer.write(status);
@@ -118,7 +118,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenAnswerToAliveIsNeitherShouldEnd() throws Exception {
+	void whenAnswerToAliveIsInvalidShouldFail() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = peer.accept(SELF, new FixedAdmission(HandshakeStatus.ALIVE), COOKIE);
 		peer.write(HandshakeMessages.name(PEER));
@@ -128,7 +128,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenChallengeIsAnsweredAtRandomShouldNotTakeThePeer() throws Exception {
+	void whenChallengeIsAnsweredAtRandomShouldRejectPeer() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.write(HandshakeMessages.name(PEER)).write(HandshakeMessages.reply(1, new byte[16]));
@@ -137,7 +137,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenOurOwnChallengeIsMirroredShouldNotTakeThePeer() throws Exception {
+	void whenOwnChallengeIsMirroredShouldRejectPeer() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.write(HandshakeMessages.name(PEER));
@@ -173,7 +173,7 @@ class HostileHandshakeTests {
 	}
 
 	@RepeatedTest(200)
-	void whenBytesAreAtRandomShouldEndInOneException(RepetitionInfo repetition) throws Exception {
+	void whenBytesAreRandomShouldFailWithOneExceptionType(RepetitionInfo repetition) throws Exception {
 		Random random = new Random(SEED + repetition.getCurrentRepetition());
 		MemoryPeer peer = new MemoryPeer(2, Duration.ofSeconds(5));
 		boolean accepting = random.nextBoolean();

@@ -18,7 +18,7 @@ class ConnectionTests {
 
 	@Test
 	@EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere only 127.0.0.1 is this machine's")
-	void aLoopbackAddressThatNoInterfaceHasIsNotLost() throws Exception {
+	void whenUsingLoopbackAliasShouldNotReportLocalAddressLost() throws Exception {
 		// Where Debian has the machine's own name lead to
 		InetAddress alias = InetAddress.getByName("127.0.1.1");
 		try (ServerSocket server = new ServerSocket(0, 1, alias);

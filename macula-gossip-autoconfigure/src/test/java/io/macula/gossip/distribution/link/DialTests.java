@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class DialTests {
 
 	@Test
-	void whenItWasGivenUpShouldLetNoFurtherSocketConnect() throws Exception {
+	void whenCancelledShouldCloseFurtherSockets() throws Exception {
 		Dial dial = new Dial(NodeName.of("a@host"), null);
 		dial.end();
 		try (Socket next = new Socket()) {
@@ -34,7 +34,7 @@ class DialTests {
 	 * other node could make the link of it that the two have long had elsewhere.
 	 */
 	@Test
-	void whenItIsGivenUpShouldLeaveNothingToBeSentAgain() throws Exception {
+	void whenCancelledShouldResetConnection() throws Exception {
 		try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 				Socket socket = new Socket(server.getInetAddress(), server.getLocalPort());
 				Socket there = server.accept()) {

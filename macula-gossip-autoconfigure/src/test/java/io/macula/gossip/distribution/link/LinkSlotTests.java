@@ -38,37 +38,37 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void thatOfABeamNodeMayNotBecomeTheLinkAsItGivesItUpForOurs() {
+	void whenLesserPeerIsBeamNodeShouldRejectIncomingConnection() {
 		assertThat(this.slot.isFreeFor(this.slow, LESSER, SELF, 0)).isFalse();
 	}
 
 	@Test
-	void thatOfAJavaNodeMayUntilOursIsAboutTo() {
+	void whenLesserPeerIsJavaNodeShouldAllowIncomingUntilDialAuthenticates() {
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, 0)).isTrue();
 		assertThat(this.dial.beginAuthentication(0)).isTrue();
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, 0)).isFalse();
 	}
 
 	@Test
-	void thatOfTheGreaterMayInAnyCase() {
+	void whenPeerHasGreaterNameShouldAlwaysAllowIncoming() {
 		this.dial.beginAuthentication(0);
 		assertThat(this.slot.isFreeFor(this.slow, GREATER, SELF, 0)).isTrue();
 	}
 
 	@Test
-	void itMayOnceOursHasGivenWay() {
+	void whenDialHasYieldedShouldAllowIncoming() {
 		this.dial.yieldToPeer();
 		assertThat(this.slot.isFreeFor(this.slow, LESSER, SELF, 0)).isTrue();
 	}
 
 	@Test
-	void itMayOnceOursHasEnded() {
+	void whenDialHasEndedShouldAllowIncoming() {
 		this.slot.endDial();
 		assertThat(this.slot.isFreeFor(this.slow, LESSER, SELF, 0)).isTrue();
 	}
 
 	@Test
-	void itMayOnceOursWaitsForItsLastAnswerInVain() {
+	void whenDialAuthenticationStallsShouldAllowIncoming() {
 		this.dial.beginAuthentication(0);
 		long second = TimeUnit.SECONDS.toNanos(1);
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, second)).isFalse();
@@ -80,12 +80,12 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void oursWaitsNoLongerForTheOneThatItHasWaitedForInVain() {
+	void whenDialHasAlreadyWaitedForIncomingShouldNotBlockItAgain() {
 		assertThat(this.slot.isBlocked(this.dial)).isFalse();
 	}
 
 	@Test
-	void oursWaitsForOneOfAJavaNodeThatComesLaterWhereItsOwnIsTheGreaterName() {
+	void whenLesserJavaNodeConnectsLaterShouldDelayDialAuthentication() {
 		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_OF_OURS, SELF)).isTrue();

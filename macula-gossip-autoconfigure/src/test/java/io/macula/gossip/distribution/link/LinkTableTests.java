@@ -57,21 +57,21 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenThereIsAnAttemptShouldWantNoOther() {
+	void whenDialIsInProgressShouldRefuseAnother() {
 		assertThat(this.table.offer(new Dial(LESSER, null))).isTrue();
 		assertThat(this.table.offer(new Dial(LESSER, null))).isFalse();
 		assertThat(this.table.offer(new Dial(GREATER, null))).isTrue();
 	}
 
 	@Test
-	void whenThereIsALinkShouldWantNoAttempt() throws Exception {
+	void whenLinkedShouldRefuseDial() throws Exception {
 		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		assertThat(this.table.offer(new Dial(LESSER, null))).isFalse();
 		assertThat(this.table.registerIncoming(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.ALIVE);
 	}
 
 	@Test
-	void whenNodeWithTheLesserNameConnectsAtOnceShouldGoOnWithOurs() throws Exception {
+	void whenLesserNodeConnectsSimultaneouslyShouldKeepOutgoingConnection() throws Exception {
 		Dial dial = begun(LESSER);
 		assertThat(this.table.registerIncoming(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.NOK);
 		assertThat(dial.isCancelled()).isFalse();
@@ -83,7 +83,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenItDoesNotAnswerOursShouldGoOnWithItsOwn() throws Exception {
+	void whenLesserNodeDoesNotAnswerDialShouldAcceptItsConnection() throws Exception {
 		Dial dial = begun(LESSER);
 		this.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(501));
 		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
@@ -99,7 +99,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenOursIsAboutToBeTheLinkShouldRefuseTheOtherOne() throws Exception {
+	void whenDialIsAuthenticatingShouldRefuseIncomingConnection() throws Exception {
 		Dial dial = begun(LESSER);
 		this.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(501));
 		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
@@ -110,7 +110,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenNodeWithTheGreaterNameConnectsAtOnceShouldMakeItsConnectionTheLink() throws Exception {
+	void whenGreaterNodeConnectsSimultaneouslyShouldUseItsConnection() throws Exception {
 		Dial dial = begun(GREATER);
 		IncomingHandshake acceptance = new IncomingHandshake(GREATER);
 		assertThat(this.table.registerIncoming(acceptance)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
@@ -126,7 +126,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenItGivesWayItselfShouldGoOnWithOurs() throws Exception {
+	void whenGreaterNodeYieldsShouldKeepOutgoingConnection() throws Exception {
 		Dial dial = begun(GREATER);
 		IncomingHandshake acceptance = new IncomingHandshake(GREATER);
 		this.table.registerIncoming(acceptance);
@@ -136,7 +136,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenAttemptThatGaveWayIsNotLinkedInTimeShouldTell() throws Exception {
+	void whenYieldedDialIsNotLinkedInTimeShouldReportFailure() throws Exception {
 		Dial dial = begun(GREATER);
 		this.table.yield(dial);
 		this.table.expire(dial, "for the test");
@@ -174,7 +174,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenAttemptTakesTooLongShouldTellOnce() throws Exception {
+	void whenDialTimesOutShouldReportItOnce() throws Exception {
 		Dial dial = begun(LESSER);
 		this.table.expire(dial, "too slow");
 		this.table.fail(dial, "closed");
@@ -186,7 +186,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenANodeTellsOfItselfWithoutEndShouldTakeOnePlaceWithTheNewest() throws Exception {
+	void whenNodeFloodsMetadataShouldQueueOnlyLatest() throws Exception {
 		CountDownLatch busy = new CountDownLatch(1);
 		this.listener.submit((listener) -> awaitUninterruptibly(busy));
 		Link link = linked(LESSER);
@@ -203,7 +203,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenALinkHasEndedShouldNotTakeWhatCameOverItForTheNextOnes() throws Exception {
+	void whenLinkIsReplacedShouldKeepMetadataOfEachLinkSeparate() throws Exception {
 		CountDownLatch busy = new CountDownLatch(1);
 		this.listener.submit((listener) -> awaitUninterruptibly(busy));
 		Link first = linked(LESSER);
@@ -249,7 +249,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenReplacedShouldTellOfTheEndBeforeTheStartAndOfNoAnswerByTheFormerLink() throws Exception {
+	void whenReplacedShouldReportDownBeforeUpAndIgnoreOldProbeResponse() throws Exception {
 		Link old = link(LESSER);
 		this.table.claim(old, new IncomingHandshake(LESSER));
 		this.table.reportUp(old);
@@ -271,7 +271,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenLinkEndsBeforeItIsAnnouncedShouldTellNothing() throws Exception {
+	void whenLinkClosesBeforeItIsReportedShouldReportNothing() throws Exception {
 		Link link = link(LESSER);
 		this.table.claim(link, new IncomingHandshake(link.name()));
 		this.table.remove(link, "closed");
@@ -281,7 +281,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenThereAreAsManyLinksAsMayBeShouldBeFullForOthers() throws Exception {
+	void whenAtLinkLimitShouldRefuseOtherNodes() throws Exception {
 		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		assertThat(this.table.rejectionReason(GREATER)).isNull();
 		this.table.claim(link(OTHER), new IncomingHandshake(OTHER));
@@ -302,7 +302,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenNodeHasOurNameShouldObject() {
+	void whenNodeHasOurNameShouldRefuseIt() {
 		assertThat(this.table.rejectionReason(SELF)).contains("same name", "m@host");
 	}
 
@@ -318,7 +318,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenClosedShouldTakeNoMore() throws Exception {
+	void whenClosedShouldAcceptNoMoreLinks() throws Exception {
 		Dial dial = begun(LESSER);
 		Link link = link(GREATER);
 		this.table.claim(link, new IncomingHandshake(GREATER));

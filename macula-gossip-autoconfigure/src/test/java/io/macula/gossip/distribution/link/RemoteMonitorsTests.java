@@ -24,7 +24,7 @@ class RemoteMonitorsTests {
 	private final RemoteMonitors watches = new RemoteMonitors();
 
 	@Test
-	void tenThousandMonitorsAreKeptAndAnotherOneOnceOneIsGone() {
+	void shouldLimitMonitorsToTenThousand() {
 		for (int i = 0; i < LIMIT; i++) {
 			assertThat(monitor(i)).isTrue();
 		}
@@ -35,7 +35,7 @@ class RemoteMonitorsTests {
 	}
 
 	@Test
-	void tenThousandLinksAreKeptAndAnotherOneOnceOneIsGone() {
+	void shouldLimitProcessLinksToTenThousand() {
 		for (int i = 0; i < LIMIT; i++) {
 			assertThat(this.watches.link(OURS, theirs(i))).isTrue();
 		}

@@ -37,7 +37,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenCookieIsWrongShouldSaySoWhoeverConnects() throws Exception {
+	void whenCookieIsWrongShouldReportItInEitherDirection() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA, (options) -> options.cookies(Cookie.of("other")));
 				BeamNode beam = beam()) {
 			java.connect(BEAM);
@@ -50,7 +50,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenSecondCookieIsRightShouldLinkWhoeverConnects() throws Exception {
+	void whenSecondCookieIsRightShouldLinkInEitherDirection() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA,
 				(options) -> options.cookies(Cookie.of("other"), TestNode.COOKIE)); BeamNode beam = beam()) {
 			java.connect(BEAM);

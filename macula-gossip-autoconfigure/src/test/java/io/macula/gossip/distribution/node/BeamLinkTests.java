@@ -76,7 +76,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenErlangIsKilledShouldTellAtOnce() throws Exception {
+	void whenErlangIsKilledShouldReportDownAtOnce() throws Exception {
 		try (BeamNode beam = linked()) {
 			beam.kill();
 			assertThat(this.java.nextAtOnce()).startsWith("down b@127.0.0.1: ");
@@ -86,7 +86,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenErlangDisconnectsShouldTellAndConnectAgain() throws Exception {
+	void whenErlangDisconnectsShouldReportDownAndReconnect() throws Exception {
 		try (BeamNode beam = linked()) {
 			assertThat(beam.eval("erlang:disconnect_node('java@127.0.0.1')")).isEqualTo("true");
 			assertThat(this.java.nextAtOnce()).startsWith("down b@127.0.0.1: ").contains("other node closed");

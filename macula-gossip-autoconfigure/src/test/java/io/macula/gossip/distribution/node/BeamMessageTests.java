@@ -233,7 +233,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenReasonIsLongShouldTellItsBeginning() throws Exception {
+	void whenExitReasonIsLongShouldTruncateIt() throws Exception {
 		server("exit(lists:seq(1, 20000))");
 		assertThat(call(Term.of(7))).failsWithin(Duration.ofSeconds(10))
 			.withThrowableThat()

@@ -90,21 +90,21 @@ class CallTests {
 	}
 
 	@Test
-	void handlersThatAllCallAndWaitAreAnswered() throws Exception {
+	void whenAllHandlersBlockOnCallsShouldStillReceiveResponses() throws Exception {
 		for (CompletableFuture<Term> answer : callHandlersThatCall("echo", LONG)) {
 			assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
 		}
 	}
 
 	@Test
-	void handlersThatAllCallAndWaitAreToldThatTheirTimeIsOver() throws Exception {
+	void whenAllHandlersBlockOnCallsShouldStillTimeOut() throws Exception {
 		for (CompletableFuture<Term> answer : callHandlersThatCall("silent", Duration.ofMillis(200))) {
 			assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo(AtomTerm.of("timed_out"));
 		}
 	}
 
 	@Test
-	void whatDependsOnAnswersMayWaitForOtherAnswers() throws Exception {
+	void whenCallbacksWaitForOtherCallsShouldNotDeadlock() throws Exception {
 		CountDownLatch allAreAnswered = new CountDownLatch(OPEN_CALLS / 2);
 		List<CompletableFuture<Term>> second = new ArrayList<>();
 		for (int i = 0; i < OPEN_CALLS / 2; i++) {
@@ -126,7 +126,7 @@ class CallTests {
 	}
 
 	@Test
-	void noTimeoutIsTooLong() throws Exception {
+	void shouldAcceptArbitrarilyLongTimeout() throws Exception {
 		for (Duration timeout : List.of(Duration.ofSeconds(Long.MAX_VALUE), Duration.ofDays(365 * 293))) {
 			assertThat(call("echo", timeout).get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
 			CompletableFuture<Term> unanswered = call("silent", timeout);
@@ -150,7 +150,7 @@ class CallTests {
 	}
 
 	@Test
-	void aTimeoutThatIsOverAlreadyEndsTheCallAtOnce() {
+	void whenTimeoutHasAlreadyExpiredShouldFailAtOnce() {
 		for (Duration timeout : List.of(Duration.ZERO, Duration.ofSeconds(Long.MIN_VALUE))) {
 			assertThatFails(call("silent", timeout), CallException.Reason.TIMED_OUT);
 		}
@@ -165,7 +165,7 @@ class CallTests {
 	}
 
 	@Test
-	void callsLeaveNothingBehindHoweverTheyEnd() throws Exception {
+	void callsShouldNotLeakRegardlessOfOutcome() throws Exception {
 		for (int i = 0; i <= OPEN_CALLS; i++) {
 			assertThatIllegalArgumentException()
 				.isThrownBy(() -> this.a.node().call(B, "n".repeat(256), Term.of(7), LONG));
@@ -224,7 +224,7 @@ class CallTests {
 	}
 
 	@Test
-	void whatTakesAnAnswerCountsUntilItHasReturned() throws Exception {
+	void whenCallbackIsRunningShouldCountCallAgainstLimit() throws Exception {
 		List<CompletableFuture<Term>> taken = new ArrayList<>();
 		for (int i = 0; i < 2 * OPEN_CALLS; i++) {
 			CountDownLatch arrived = new CountDownLatch(1);

@@ -64,7 +64,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void thatOfTheLesserMayBecomeTheLink() throws Exception {
+	void whenLesserNodeIsAnsweredFirstShouldUseItsConnection() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			this.fromLesser.back().open();
@@ -73,7 +73,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void theGreaterWaitsForThatOfTheLesser() throws Exception {
+	void whenGreaterNodeIsAnsweredFirstShouldWaitForLesserNodesConnection() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
@@ -86,7 +86,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void thatOfTheGreaterBecomesTheLinkWhereTheOtherOneIsHeldUp() throws Exception {
+	void whenLesserNodesConnectionStallsShouldUseGreaterNodesConnection() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
@@ -95,7 +95,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void thatOfTheGreaterBecomesTheLinkWhereTheOtherOneBreaks() throws Exception {
+	void whenLesserNodesConnectionBreaksShouldUseGreaterNodesConnection() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
@@ -106,7 +106,7 @@ class CrossingConnectionsTests {
 
 	@Test
 	@RequiresBeam
-	void thatOfTheGreaterBecomesTheLinkWhereErlangGivesUpItsOwn() throws Exception {
+	void whenErlangAbandonsItsConnectionShouldUseGreaterNodesConnection() throws Exception {
 		int otherEpmdPort = Loopback.freePort();
 		try (TestNode epmd = TestNode.start(otherEpmdPort, "epmd@127.0.0.1");
 				WireScript script = new WireScript(otherEpmdPort);

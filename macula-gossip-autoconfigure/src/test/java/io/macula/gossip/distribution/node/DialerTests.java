@@ -39,7 +39,7 @@ class DialerTests {
 	}
 
 	@Test
-	void whenMoreAreToBeConnectedToThanCanBeShouldBeginWithThoseThatDoNotConnectFirst() throws Exception {
+	void whenDialsAreQueuedShouldPrioritizeNodesThatDoNotConnectFirst() throws Exception {
 		DistributionLimits limits = DistributionLimits.defaults();
 		DistributionLimits one = new DistributionLimits(limits.frameBytes(), limits.queuedFrames(),
 				limits.queuedBytes(), limits.incomingBytes(), limits.outgoingBytes(), limits.links(), 1,

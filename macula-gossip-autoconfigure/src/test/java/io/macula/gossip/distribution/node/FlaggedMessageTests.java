@@ -60,7 +60,7 @@ class FlaggedMessageTests {
 	}
 
 	@Test
-	void theyArriveByNameWhateverElseTheFlagsSay() throws Exception {
+	void whenSentToNameShouldDeliverRegardlessOfOtherFlags() throws Exception {
 		try (RawLink link = open(MemoryPeer.OTP_28_FLAGS)) {
 			for (int flags : new int[] { 8, 9, 32 + 8 }) {
 				link.write(message(flags, AtomTerm.of("here")));
@@ -73,7 +73,7 @@ class FlaggedMessageTests {
 	}
 
 	@Test
-	void whatGoesToAnAliasOrHasAProcessExitIsIgnored() throws Exception {
+	void whenSentToAliasOrAsExitSignalShouldIgnoreIt() throws Exception {
 		try (RawLink link = open(MemoryPeer.OTP_28_FLAGS)) {
 			link.write(message(4, REFERENCE));
 			link.write(message(16, SENDER));
@@ -86,7 +86,7 @@ class FlaggedMessageTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, not of type PidTerm", "8, not of type AtomTerm", "1267650600228229401496703205376, is too large" })
-	void oneThatIsNoneEndsTheLinkInWords(BigInteger flags, String words) throws Exception {
+	void whenFlagsAreInvalidShouldCloseLinkWithReason(BigInteger flags, String words) throws Exception {
 		try (RawLink link = open(MemoryPeer.OTP_28_FLAGS)) {
 			link.write(ControlMessage.write(TupleTerm.of(IntegerTerm.of(37), IntegerTerm.of(flags), SENDER, REFERENCE),
 					Term.of(1)));
@@ -97,7 +97,7 @@ class FlaggedMessageTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true, 37", "false, 33" })
-	void anAnswerGoesToAnAliasAsTheFlagsSay(boolean flagged, int operation) throws Exception {
+	void responseToAliasShouldUseNegotiatedOperation(boolean flagged, int operation) throws Exception {
 		try (RawLink link = open((flagged) ? MemoryPeer.OTP_28_FLAGS : MemoryPeer.OTP_25_FLAGS)) {
 			Term tag = ListTerm.withTail(List.of(AtomTerm.of("alias")), REFERENCE);
 			for (String name : new String[] { "here", "net_kernel" }) {

@@ -69,7 +69,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whenTheLimitIsRaisedShouldCarryFortyMegabytesAndWhatComesBehind() throws Exception {
+	void whenLimitIsRaisedShouldCarryFortyMegabytesAndLaterMessages() throws Exception {
 		try (TestNode c = TestNode.start(this.epmdPort, "c@127.0.0.1", (options) -> options.limits(RAISED));
 				TestNode d = TestNode.start(this.epmdPort, "d@127.0.0.1", (options) -> options.limits(RAISED))) {
 			c.connect("d@127.0.0.1");
@@ -89,7 +89,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whatGoesBeforeDataShouldGoBetweenFragments() throws Exception {
+	void priorityFramesShouldBeSentBetweenFragments() throws Exception {
 		try (TestNode c = TestNode.start(this.epmdPort, "c@127.0.0.1", (options) -> options.limits(RAISED));
 				RawLink link = RawLink.open(c.node().port(),
 						MemoryPeer.node("x@127.0.0.1", DistributionFlags.ours(true), 77), c.name())) {
@@ -115,7 +115,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whatTwoSendersSendInTurnShouldBePutTogether() throws Exception {
+	void whenFragmentsAreInterleavedShouldReassembleBothMessages() throws Exception {
 		Socket link = link("x@127.0.0.1");
 		byte[] one = message("here", 300_000, 1);
 		byte[] two = message("here", 200_000, 2);
@@ -134,7 +134,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whatIsOverTheLimitShouldBeDroppedAndWhatComesBehindTaken() throws Exception {
+	void whenMessageExceedsLimitShouldDropItAndDeliverLaterOnes() throws Exception {
 		Socket link = link("x@127.0.0.1");
 		assertThat(this.node.next()).startsWith("up");
 		byte[] piece = new byte[MEGABYTE];
@@ -154,7 +154,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whoGoesBehindALengthOverTheLimitShouldBeSeenToGo() throws Exception {
+	void whenPeerClosesDuringOversizedFrameShouldReportDown() throws Exception {
 		for (byte[] header : new byte[][] { {}, first(1, Long.MAX_VALUE) }) {
 			Socket link = link("x@127.0.0.1");
 			assertThat(this.node.next()).startsWith("up");
@@ -168,7 +168,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whoCallsWithOrIsAnsweredWithWhatIsOverTheLimitOfTheOtherShouldBeTold() throws Exception {
+	void whenRequestOrResponseExceedsPeerLimitShouldFailCall() throws Exception {
 		try (TestNode c = TestNode.start(this.epmdPort, "c@127.0.0.1", (options) -> options.limits(RAISED))) {
 			c.connect("a@127.0.0.1");
 			assertThat(c.next()).startsWith("up");
@@ -188,7 +188,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whatAllLinksHoldUnfinishedShouldBeBoundedAndGivenBackWithTheLinks() throws Exception {
+	void incompleteMessagesShouldBeBoundedAndReleasedOnClose() throws Exception {
 		byte[] piece = new byte[MEGABYTE];
 		for (int i = 0; i < 6; i++) {
 			Socket link = link("x" + i + "@127.0.0.1");
@@ -204,7 +204,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whatCannotBeWhereItIsShouldEndTheLink() throws Exception {
+	void whenFragmentIsInvalidShouldCloseLink() throws Exception {
 		byte[] one = new byte[1];
 		assertEnds("sequence 0", first(0, 2));
 		assertEnds("id 0", first(1, 0));
@@ -296,7 +296,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whereTheLimitIsTheLeastThereIsShouldSkipWhatComesInFragments() throws Exception {
+	void whenLimitIsMinimalShouldSkipFragmentedMessages() throws Exception {
 		DistributionLimits least = new DistributionLimits(64 * 1024, 100, 64 * 1024, MEGABYTE, MEGABYTE, 100, 4, 16,
 				1000, 10);
 		try (TestNode c = TestNode.start(this.epmdPort, "c@127.0.0.1", (options) -> options.limits(least))) {
@@ -324,7 +324,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whatWillBeOverTheLimitByItsFirstFragmentShouldHoldNothing() throws Exception {
+	void whenFirstFragmentImpliesOversizedMessageShouldReserveNoMemory() throws Exception {
 		Socket link = link("x@127.0.0.1");
 		byte[] piece = new byte[Fragments.BYTES];
 		int fits = 2 * MEGABYTE / Fragments.BYTES + 1;

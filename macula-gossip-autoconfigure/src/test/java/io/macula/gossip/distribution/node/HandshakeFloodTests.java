@@ -41,7 +41,7 @@ class HandshakeFloodTests {
 	}
 
 	@Test
-	void whenConnectionsFloodShouldServeNoMoreThanItsPlacesAndWhoComesAfterThem() throws Exception {
+	void whenConnectionsFloodShouldLimitHandshakesAndServeLaterPeers() throws Exception {
 		List<RawLink> flood = new ArrayList<>();
 		try (TestNode a = start((options) -> options.limits(LIMITS))) {
 			for (int i = 0; i < 30; i++) {
@@ -128,7 +128,7 @@ class HandshakeFloodTests {
 	}
 
 	@Test
-	void whenThereIsNoThreadForAConnectionShouldGiveItsPlaceBack() throws Exception {
+	void whenNoThreadIsAvailableShouldReleasePermit() throws Exception {
 		AtomicBoolean exhausted = new AtomicBoolean();
 		try (TestNode a = start((options) -> options.limits(LIMITS).links((links) -> links.useThreads((task) -> {
 			if (exhausted.get()) {

@@ -66,7 +66,7 @@ class HostileLinkTests {
 	@CsvSource({ "0000000144, 'type is 68'", "00000001 70, 'Malformed term at byte 0'",
 			"00000003 708361, 'Malformed term at byte 2'", "00000004 70836101, 'does not begin with a control tuple'",
 			"00000006 708368016102, 'operation 2 has 1 elements'" })
-	void whenFrameIsNoMessageShouldCloseTheLinkInWords(String hex, String words) throws Exception {
+	void whenFrameIsNotAMessageShouldCloseLinkWithReason(String hex, String words) throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			link.output().write(HexFormat.of().parseHex(hex.replace(" ", "")));
 			assertThat(a.next()).startsWith("up");
@@ -128,7 +128,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenNodesDoNotAnswerShouldConnectToSomeAtOnceAndFailInTime() throws Exception {
+	void whenNodesDoNotAnswerShouldLimitConcurrentDialsAndTimeOut() throws Exception {
 		try (ServerSocket silent = new ServerSocket(Loopback.freePort(), 50, InetAddress.getLoopbackAddress());
 				TestNode a = start((options) -> options.limits(LIMITS)
 					.links((links) -> links.setConnectTimeout(Duration.ofMillis(1000))))) {
@@ -154,7 +154,7 @@ class HostileLinkTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenNodesOfSeveralHostsDoNotAnswerShouldLeaveAPlaceToOneThatWasLinked() throws Exception {
+	void whenSeveralHostsDoNotAnswerShouldReservePermitForPreviouslyLinkedNode() throws Exception {
 		try (ServerSocket silent = new ServerSocket(Loopback.freePort());
 				TestNode a = start((options) -> options.limits(LIMITS)
 					.links((links) -> links.setConnectTimeout(Duration.ofMillis(3000))))) {
@@ -188,7 +188,7 @@ class HostileLinkTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenAnAddressWasCheckedShouldConnectThereWhateverElseTheNameStandsFor() throws Exception {
+	void whenAddressWasVerifiedShouldConnectToItRegardlessOfDns() throws Exception {
 		InetAddress checked = InetAddress.getByName("127.0.0.3");
 		try (ServerSocket elsewhere = new ServerSocket(Loopback.freePort(), 50, InetAddress.getLoopbackAddress());
 				ServerSocket there = new ServerSocket(elsewhere.getLocalPort(), 50, checked);
@@ -220,7 +220,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenCookieKeepsNobodyOutShouldRefuseNamesOfOtherHosts() throws Exception {
+	void whenCookieIsWellKnownShouldRefuseNamesOfOtherHosts() throws Exception {
 		try (TestNode a = start(TestNode.Options::open)) {
 			assertThatIOException()
 				.isThrownBy(() -> RawLink.open(a.node().port(), "billing-17@10.9.8.7", 77, a.name()));
@@ -233,7 +233,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenFirstCookieIsRefusedShouldNotProveTheOneThatIsOnlyAccepted() throws Exception {
+	void whenFirstCookieIsRefusedShouldNotTryAcceptedOnlyCookie() throws Exception {
 		try (TestNode a = start((options) -> options
 			.cookies(new Cookies(List.of(Cookie.of("known")), List.of(Cookie.of("from-a-file")))));
 				WireScript script = new WireScript(this.epmdPort)) {

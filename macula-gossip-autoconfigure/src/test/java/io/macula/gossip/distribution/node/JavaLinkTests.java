@@ -48,7 +48,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenConnectedShouldTellBothAndTellBothOfTheEnd() throws Exception {
+	void whenConnectedAndClosedShouldNotifyBothNodes() throws Exception {
 		try (TestNode a = start("a");
 				TestNode b = start("b", (options) -> options.links((links) -> links.setHidden(false)))) {
 			a.connect("b@127.0.0.1");
@@ -67,7 +67,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenThereAreProxiesShouldAskForNone() throws Exception {
+	void whenProxiesAreConfiguredShouldBypassThem() throws Exception {
 		ProxySelector before = ProxySelector.getDefault();
 		ProxySelector selector = mock(ProxySelector.class);
 		ProxySelector.setDefault(selector);
@@ -82,7 +82,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenClosedShouldNameNoPort() throws Exception {
+	void whenClosedShouldReportNoPort() throws Exception {
 		try (TestNode a = start("a")) {
 			assertThat(a.node().port()).isPositive();
 			a.close();
@@ -103,7 +103,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenAnyCookieIsCommonShouldLinkWhoeverConnects() throws Exception {
+	void whenAnyCookieIsSharedShouldLinkInEitherDirection() throws Exception {
 		Cookie three = Cookie.of("three");
 		try (TestNode a = start("a", (options) -> options.cookies(ONE, three));
 				TestNode b = start("b", (options) -> options.cookies(TWO, three))) {
@@ -128,7 +128,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenTwoLiveNodesHaveOneNameShouldRefuseTheLaterInWords() throws Exception {
+	void whenTwoLiveNodesShareNameShouldRefuseLaterOneWithReason() throws Exception {
 		try (TestNode a = start("a");
 				TestNode first = start("b");
 				TestNode second = TestNode.create(this.epmdPort, "b@127.0.0.1", (options) -> {
@@ -275,7 +275,7 @@ class JavaLinkTests {
 
 	@Test
 	@Tag("alone")
-	void whoNeverClosesHoldsUpTheEndForHalfASecondAndNoOtherLink() throws Exception {
+	void whenPeerNeverClosesShouldDelayShutdownByHalfASecondAtMost() throws Exception {
 		try (TestNode a = start("a");
 				TestNode b = start("b");
 				RawLink silent = RawLink.open(a.node().port(), "silent@127.0.0.1", 77, a.name())) {

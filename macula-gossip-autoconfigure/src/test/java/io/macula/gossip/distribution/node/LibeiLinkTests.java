@@ -56,7 +56,7 @@ class LibeiLinkTests {
 	}
 
 	@Test
-	void aCallIsAMessageAndSoIsItsAnswer() throws Exception {
+	void shouldCallWithoutMonitor() throws Exception {
 		CompletableFuture<Term> answer = this.java.node().call(C, "server", Term.of(7), LONG);
 		GenCall call = GenCall.read(nextMessage());
 		assertThat(call).isNotNull();
@@ -66,7 +66,7 @@ class LibeiLinkTests {
 	}
 
 	@Test
-	void aCallThatIsNotAnsweredEndsInTimeAndSaysNothing() throws Exception {
+	void whenCallTimesOutShouldSendNothingFurther() throws Exception {
 		assertThat(this.java.node().call(C, "server", Term.of(7), Duration.ofMillis(50)))
 			.failsWithin(Duration.ofSeconds(10))
 			.withThrowableThat()
@@ -78,14 +78,14 @@ class LibeiLinkTests {
 	}
 
 	@Test
-	void aProbeIsAnsweredByTheLinkThatStands() throws Exception {
+	void whenLinkIsOpenShouldAnswerProbeLocally() throws Exception {
 		assertThat(this.java.node().probe(C)).isTrue();
 		assertThat(this.java.next()).isEqualTo("alive c@127.0.0.1");
 		assertThatNothingWasSent();
 	}
 
 	@Test
-	void aLinkThatStandsIsNotReplaced() throws Exception {
+	void whenLinkIsOpenShouldNotReplaceIt() throws Exception {
 		for (long creation : new long[] { 77, 78 }) {
 			assertThatIOException().isThrownBy(() -> RawLink.open(this.java.node().port(),
 					MemoryPeer.node(C.value(), MemoryPeer.LIBEI_FLAGS, creation), this.java.name()));
@@ -94,7 +94,7 @@ class LibeiLinkTests {
 	}
 
 	@Test
-	void whoKnowsNoSuchProcessIsAlive() throws Exception {
+	void whenProbeReturnsNoprocShouldTreatNodeAsAlive() throws Exception {
 		try (RawLink other = RawLink.open(this.java.node().port(), "other@127.0.0.1", 77, this.java.name())) {
 			assertThat(this.java.next()).startsWith("up other@127.0.0.1");
 			this.java.node().probe(NodeName.of("other@127.0.0.1"));

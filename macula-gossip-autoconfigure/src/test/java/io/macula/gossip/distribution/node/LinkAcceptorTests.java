@@ -35,12 +35,12 @@ class LinkAcceptorTests {
 	 */
 	@Test
 	@Requires(VirtualThreads.class)
-	void whoeverInterruptsItsVirtualThreadDoesNotEndIt() throws Exception {
+	void whenVirtualThreadIsInterruptedShouldKeepListening() throws Exception {
 		listensAfterAnInterrupt(new VirtualThreadTaskExecutor("test-").getVirtualThreadFactory());
 	}
 
 	@Test
-	void whoeverInterruptsItsThreadDoesNotEndIt() throws Exception {
+	void whenPlatformThreadIsInterruptedShouldKeepListening() throws Exception {
 		listensAfterAnInterrupt(Thread::new);
 	}
 

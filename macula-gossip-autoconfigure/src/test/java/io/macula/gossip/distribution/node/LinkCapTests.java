@@ -53,7 +53,7 @@ class LinkCapTests {
 	private final int epmdPort = Loopback.freePort();
 
 	@Test
-	void whenThereAreAsManyLinksAsMayBeShouldLetNobodyElseIn() throws Exception {
+	void whenAtLinkLimitShouldRefuseOtherNodes() throws Exception {
 		try (TestNode a = start(2, 10); RawLink b = open(a, "b"); RawLink c = open(a, "c")) {
 			assertThat(List.of(a.next(), a.next())).as("in whichever order")
 				.containsExactlyInAnyOrder("up b@127.0.0.1 hidden", "up c@127.0.0.1 hidden");
@@ -68,7 +68,7 @@ class LinkCapTests {
 	}
 
 	@Test
-	void whereAnybodyCanLinkOneHostShouldLeaveRoomForOthers() throws Exception {
+	void whenCookieIsWellKnownShouldLimitLinksPerHost() throws Exception {
 		List<RawLink> links = new ArrayList<>();
 		try (TestNode a = start(66, 10, true)) {
 			for (int i = 0; i < 64; i++) {
@@ -89,7 +89,7 @@ class LinkCapTests {
 	 * As where a key is being added, node by node.
 	 */
 	@Test
-	void whoHasTheCookieThatAllKnowShouldHaveANameOfHisHost() throws Exception {
+	void whenPeerUsesWellKnownCookieShouldRequireNameToMatchItsHost() throws Exception {
 		Cookies both = new Cookies(List.of(TestNode.COOKIE), List.of(Cookie.WELL_KNOWN));
 		try (TestNode a = TestNode.start(this.epmdPort, "a@127.0.0.1", (options) -> options.cookies(both));
 				TestNode guest = stranger("guest@127.0.0.1", Cookie.WELL_KNOWN);
@@ -110,7 +110,7 @@ class LinkCapTests {
 	}
 
 	@Test
-	void whenAsManyCallsAwaitTheirAnswerAsMayShouldRefuseMore() throws Exception {
+	void whenAtPendingCallLimitShouldRefuseMoreCalls() throws Exception {
 		try (TestNode a = start(10, 2); RawLink b = open(a, "b")) {
 			assertThat(a.next()).startsWith("up b@127.0.0.1");
 			CompletableFuture<Term> first = call(a, Duration.ofMillis(500));
@@ -123,7 +123,7 @@ class LinkCapTests {
 	}
 
 	@Test
-	void whenAnotherNodeSaysThatTheProcessHasEndedShouldWaitForTheOneAsked() throws Exception {
+	void whenAnotherNodeReportsProcessExitShouldKeepWaitingForCalledNode() throws Exception {
 		try (TestNode a = start(10, 10); RawLink b = open(a, "b"); RawLink c = open(a, "c")) {
 			assertThat(List.of(a.next(), a.next())).as("in whichever order")
 				.containsExactlyInAnyOrder("up b@127.0.0.1 hidden", "up c@127.0.0.1 hidden");
@@ -142,7 +142,7 @@ class LinkCapTests {
 	}
 
 	@Test
-	void whenAHandshakeDoesNotComeToAnEndShouldEndIt() throws Exception {
+	void whenHandshakeStallsShouldCloseIt() throws Exception {
 		try (TestNode a = start(10, 10);
 				RawLink silent = RawLink.connect(a.node().port());
 				RawLink slow = RawLink.connect(a.node().port())) {

@@ -60,7 +60,7 @@ class LinkMemoryTests {
 	private final BlockingQueue<Runnable> handlers = new LinkedBlockingQueue<>();
 
 	@Test
-	void whenManyLinksBringFramesThatNeverEndShouldBoundThemAllAndKeepTheLinks() throws Exception {
+	void whenManyLinksSendIncompleteFramesShouldBoundMemoryAndKeepLinks() throws Exception {
 		List<RawLink> links = new ArrayList<>();
 		byte[] frame = Frames.sendToName(SENDER, "nobody", BinaryTerm.of(new byte[FRAME - 100]));
 		try (TestNode a = start((options) -> options.limits(LIMITS))) {
@@ -147,7 +147,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenAFrameHoldsWhatOthersLackForLongerThanTheTickTimeShouldSkipIt() throws Exception {
+	void whenFrameStarvesOtherLinksBeyondTickTimeShouldSkipIt() throws Exception {
 		DistributionLimits two = new DistributionLimits(FRAME, 100, FRAME, 2L * FRAME, ALL, 100, 4, 64, 1000, 10);
 		byte[] frame = Frames.sendToName(SENDER, "nobody", BinaryTerm.of(new byte[FRAME / 8 * 7]));
 		try (TestNode a = start(
@@ -175,7 +175,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenFragmentsHoldWhatOthersLackShouldSkipThemWhateverTricklesInBehindThem() throws Exception {
+	void whenTricklingFragmentsStarveOtherLinksShouldSkipThem() throws Exception {
 		DistributionLimits few = new DistributionLimits(FRAME, 100, FRAME, FRAME / 2 * 3, ALL, 100, 4, 64, 1000, 10);
 		byte[] fragment = new byte[FRAME / 4];
 		byte[] frame = Frames.sendToName(SENDER, "nobody", BinaryTerm.of(new byte[FRAME / 8 * 7]));

@@ -38,7 +38,7 @@ class LinkTakeOverTests {
 	private final int epmdPort = Loopback.freePort();
 
 	@Test
-	void whoHasTheCookieShouldTakeTheLinkOverOfOneThatIsSilent() throws Exception {
+	void whenPeerHasCookieShouldReplaceSilentLink() throws Exception {
 		try (TestNode a = start(); WireScript script = new WireScript(this.epmdPort)) {
 			Socket silent = script.link(a.node().port(), LINKED, COOKIE);
 			assertThat(a.next()).startsWith("up " + LINKED);
@@ -55,7 +55,7 @@ class LinkTakeOverTests {
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { WireScript.CREATION, OTHER })
-	void whoHasNoCookieShouldNotTakeItEvenThen(int creation) throws Exception {
+	void whenPeerLacksCookieShouldNotReplaceSilentLink(int creation) throws Exception {
 		try (TestNode a = start(); WireScript script = new WireScript(this.epmdPort)) {
 			Socket silent = script.link(a.node().port(), LINKED, COOKIE);
 			assertThat(a.next()).startsWith("up " + LINKED);
@@ -69,7 +69,7 @@ class LinkTakeOverTests {
 	}
 
 	@Test
-	void whoHasNoCookieShouldNotTakeThatOfANodeThatAnswers() throws Exception {
+	void whenPeerLacksCookieShouldNotReplaceResponsiveLink() throws Exception {
 		try (TestNode a = start();
 				TestNode b = TestNode.start(this.epmdPort, LINKED);
 				WireScript script = new WireScript(this.epmdPort)) {

@@ -43,7 +43,7 @@ class MemoryShortageTests {
 	}
 
 	@Test
-	void anAttemptIsFollowedByAnotherThoughNobodyWasToldOfItsEnd() {
+	void whenDialEndsUnreportedShouldAllowNextDial() {
 		Dial ended = new Dial(PEER, null);
 		this.table.offer(ended);
 		ended.end();
@@ -60,7 +60,7 @@ class MemoryShortageTests {
 	}
 
 	@Test
-	void theEndOfALinkIsToldOnceItCanBe() throws Exception {
+	void whenOutOfMemoryShouldRetryReportingLinkDown() throws Exception {
 		AtomicInteger attempts = new AtomicInteger();
 		Link link = SilentLink.create(PEER, () -> {
 		}, (ended, reason) -> {

@@ -20,7 +20,7 @@ class PendingHandshakesTests {
 	private final PendingHandshakes places = new PendingHandshakes(4, this.now::get);
 
 	@Test
-	void oneSourceHasHalfOfThePlaces() {
+	void shouldLimitSourceToHalfOfPermits() {
 		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
 		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
 		assertThat(this.places.dropped()).isZero();
@@ -30,7 +30,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void aNetworkOfIpv6IsOneSource() {
+	void shouldTreatIpv6NetworkAsOneSource() {
 		assertThat(this.places.tryAcquire(from("2001:db8::1"))).isTrue();
 		assertThat(this.places.tryAcquire(from("2001:db8::2"))).isTrue();
 		assertThat(this.places.tryAcquire(from("2001:db8::3"))).isFalse();
@@ -38,7 +38,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void theOldestOfASourceGivesItsPlaceOnceItHadATenthOfASecond() {
+	void whenSourceIsAtQuotaShouldEvictItsOldestAfter100Millis() {
 		FakeSocket oldest = from("10.0.0.1");
 		this.places.tryAcquire(oldest);
 		pass(60);
@@ -56,7 +56,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void whereAllPlacesAreTakenTheSourceThatHasTheMostGivesOne() {
+	void whenFullShouldEvictFromSourceWithMostPermits() {
 		this.places.tryAcquire(from("10.0.0.3"));
 		FakeSocket oldest = from("10.0.0.1");
 		this.places.tryAcquire(oldest);
@@ -69,7 +69,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void twoSourcesThatComeAllTheTimeKeepNobodyOut() {
+	void whenTwoSourcesFloodShouldStillAdmitOthers() {
 		for (int i = 0; i < 100; i++) {
 			pass(1);
 			this.places.tryAcquire(from("10.0.0.1"));
@@ -87,7 +87,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void twoNetworksOfManyAddressesKeepNobodyOutEither() {
+	void whenTwoNetworksFloodShouldStillAdmitOthers() {
 		for (int i = 0; i < 100; i++) {
 			pass(1);
 			this.places.tryAcquire(from("2001:db8:0:1::" + i));
@@ -97,7 +97,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void aPlaceThatIsLeftIsFreeAndOnlyOnce() {
+	void shouldReleasePermitOnlyOnce() {
 		FakeSocket first = from("10.0.0.1");
 		this.places.tryAcquire(first);
 		this.places.tryAcquire(from("10.0.0.1"));
@@ -108,7 +108,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void oneAddressOfANetworkLeavesTheOthersTheirPart() {
+	void shouldLimitAddressWithinItsNetworkQuota() {
 		PendingHandshakes eight = new PendingHandshakes(8, this.now::get);
 		FakeSocket busy = from("2001:db8::1");
 		assertThat(eight.tryAcquire(busy)).isTrue();
@@ -124,7 +124,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void whoComesOftenKeepsNoPlaceForOthersWhoAreSilent() {
+	void whenBusiestAddressIsTooRecentShouldEvictOldestSilentOne() {
 		PendingHandshakes eight = new PendingHandshakes(8, this.now::get);
 		FakeSocket silent = from("2001:db8::2");
 		eight.tryAcquire(silent);
@@ -139,7 +139,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void whereAllPlacesAreTakenOneThatIsOldEnoughIsGivenWhoeverHasTheMost() {
+	void whenBusiestSourceIsTooRecentShouldEvictOlderHandshakeOfAnother() {
 		this.places.tryAcquire(from("10.0.0.2"));
 		this.places.tryAcquire(from("10.0.0.3"));
 		pass(100);
@@ -152,7 +152,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void whoHasLeftLosesNothingAndWhoHasLostHasNothingToLeave() {
+	void shouldNeitherEvictReleasedNorReleaseEvictedHandshake() {
 		FakeSocket done = from("10.0.0.1");
 		FakeSocket slow = from("10.0.0.1");
 		this.places.tryAcquire(done);
@@ -167,7 +167,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void closingEndsAll() {
+	void whenClosedShouldCloseAllHandshakes() {
 		FakeSocket one = from("10.0.0.1");
 		FakeSocket other = from("10.0.0.2");
 		this.places.tryAcquire(one);

@@ -96,7 +96,7 @@ class SslBundleLinkTests {
 	}
 
 	@Test
-	void whenTheUpdateHasNoTruststoreShouldStayWithTheBundleAsItWas() throws Exception {
+	void whenUpdateHasNoTruststoreShouldKeepPreviousBundle() throws Exception {
 		ApplicationContextRunner secure = secure(TestCertificates.create(this.directory));
 		secure.withPropertyValues("macula.gossip.node-name=a@127.0.0.1").run((first) -> {
 			SslBundle bundle = first.getBean(SslBundles.class).getBundle("links");
@@ -108,7 +108,7 @@ class SslBundleLinkTests {
 	}
 
 	@Test
-	void whenTheBundleHasNoTruststoreShouldEndTheStartAndSayWhatToSet() throws Exception {
+	void whenBundleHasNoTruststoreShouldFailAtStartUpAndSayWhatToSet() throws Exception {
 		ApplicationContextRunner secure = keyed(TestCertificates.create(this.directory));
 		secure.withPropertyValues("macula.gossip.node-name=a@127.0.0.1")
 			.run((context) -> assertThat(context).getFailure()
@@ -138,7 +138,7 @@ class SslBundleLinkTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenHostsAreVerifiedShouldLinkOnlyWhoseCertificateIsForItsHost() throws Exception {
+	void whenHostsAreVerifiedShouldRequireCertificateForPeerHost() throws Exception {
 		TestCertificates certificates = TestCertificates.create(this.directory);
 		ApplicationContextRunner strict = secure(certificates)
 			.withPropertyValues("macula.gossip.distribution.ssl.verify-host=true");

@@ -56,7 +56,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenBothUseTlsShouldLinkAndTellOfTheEnd() throws Exception {
+	void whenBothUseTlsShouldLinkAndReportClose() throws Exception {
 		try (TestNode a = tls(JAVA); TestNode b = tls(BEAM)) {
 			a.connect(BEAM);
 			assertThat(a.next()).isEqualTo("up b@127.0.0.1 hidden");
@@ -71,7 +71,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenOnlyOneUsesTlsShouldFailInWords() throws Exception {
+	void whenOnlyOneUsesTlsShouldFailWithReason() throws Exception {
 		try (TestNode a = tls(JAVA);
 				TestNode b = TestNode.start(this.epmdPort, BEAM,
 						(options) -> options.links((links) -> links.setConnectTimeout(Duration.ofSeconds(2))))) {
@@ -157,7 +157,7 @@ class TlsLinkTests {
 
 	@RequiresBeam
 	@Test
-	void whenErlangsCertificateIsForAnotherHostShouldNotLinkWhoeverConnects() throws Exception {
+	void whenErlangsCertificateIsForAnotherHostShouldNotLinkInEitherDirection() throws Exception {
 		try (TestNode java = tls("java@localhost", "node", true);
 				BeamNode beam = BeamNode.start(this.epmdPort, "-sname", "b@localhost", "-start_epmd", "false",
 						"-proto_dist", "inet_tls", "-ssl_dist_optfile",
@@ -172,7 +172,7 @@ class TlsLinkTests {
 	@RequiresBeam
 	@ParameterizedTest
 	@CsvSource({ "tlsv1.2, false", "tlsv1.3, false", "tlsv1.2, true", "tlsv1.3, true" })
-	void whenErlangUsesTlsShouldLinkWhoeverConnects(String version, boolean verifyHost) throws Exception {
+	void whenErlangUsesTlsShouldLinkInEitherDirection(String version, boolean verifyHost) throws Exception {
 		// OTP compares the name of the host with names in the certificate, never with
 		// addresses
 		try (TestNode java = tls("java@localhost", "node", verifyHost);

@@ -59,7 +59,7 @@ class TypedLinkTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void aMessageHasTheFormThatWasAgreedOn(boolean typed) throws Exception {
+	void messageShouldUseNegotiatedFormat(boolean typed) throws Exception {
 		try (RawLink link = link(typed)) {
 			assertThat(this.java.node().send(C, "there", PAYLOAD)).isTrue();
 			assertThat(message(link)).isEqualTo(form(typed));
@@ -70,7 +70,7 @@ class TypedLinkTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void aRequestHasTheFormThatWasAgreedOn(boolean typed) throws Exception {
+	void requestShouldUseNegotiatedFormat(boolean typed) throws Exception {
 		try (RawLink link = link(typed)) {
 			CompletableFuture<Term> answer = this.java.node().call(C, "there", PAYLOAD, LONG, (term) -> term);
 			assertThat(link.read().operation()).isEqualTo(Operation.MONITOR_P);
@@ -83,7 +83,7 @@ class TypedLinkTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void anAnswerHasTheFormThatWasAgreedOn(boolean typed) throws Exception {
+	void responseShouldUseNegotiatedFormat(boolean typed) throws Exception {
 		try (RawLink link = link(typed)) {
 			PidTerm pid = new PidTerm(AtomTerm.of(C.value()), 1, 0, 77);
 			ReferenceTerm reference = new ReferenceTerm(pid.node(), 77, List.of(1L, 2L, 3L));
@@ -93,7 +93,7 @@ class TypedLinkTests {
 	}
 
 	@Test
-	void aNodeSaysThatItReadsTypes() throws Exception {
+	void nodeShouldAdvertiseTypedMessages() throws Exception {
 		try (RawLink link = link(true)) {
 			assertThat(link.peer().flags() & TYPED).isEqualTo(TYPED);
 		}

@@ -27,7 +27,7 @@ class CallbackExecutorTests {
 	}), "answers", 2);
 
 	@Test
-	void whenAllAreHeldUpShouldRunTheOtherTaskOnTheOneInReserve() throws Exception {
+	void whenAllThreadsAreBusyShouldRunFallbackOnReserveThread() throws Exception {
 		this.threads.start();
 		CountDownLatch over = new CountDownLatch(1);
 		CountDownLatch held = new CountDownLatch(2);
@@ -45,7 +45,7 @@ class CallbackExecutorTests {
 	}
 
 	@Test
-	void whenTheSystemHasNoMoreShouldRunTheOtherTaskOnTheOneInReserve() throws Exception {
+	void whenNoThreadCanStartShouldRunFallbackOnReserveThread() throws Exception {
 		this.threads.start();
 		this.exhausted.set(true);
 		assertThat(instead()).isNotSameAs(Thread.currentThread());
@@ -53,7 +53,7 @@ class CallbackExecutorTests {
 	}
 
 	@Test
-	void afterTheEndShouldRunTheOtherTaskHere() throws Exception {
+	void whenClosedShouldRunFallbackOnCallingThread() throws Exception {
 		this.threads.close();
 		assertThat(instead()).isSameAs(Thread.currentThread());
 	}

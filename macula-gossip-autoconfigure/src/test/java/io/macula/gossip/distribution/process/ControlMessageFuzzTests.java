@@ -44,7 +44,7 @@ class ControlMessageFuzzTests {
 	private final TermDecoder decoder = new TermDecoder(LIMITS);
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void everyFrameIsAControlMessageOrAnEnd(byte[] bytes) throws Exception {
+	void anyFrameShouldBeControlMessageOrCloseLink(byte[] bytes) throws Exception {
 		// A frame without a byte is a tick
 		if (bytes.length == 0) {
 			return;

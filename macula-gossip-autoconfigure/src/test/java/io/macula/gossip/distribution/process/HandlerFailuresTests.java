@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HandlerFailuresTests {
 
 	@Test
-	void theTraceOfAFailureIsCutAtItsMessageItsFramesAndItsCauses() {
+	void shouldTruncateMessageFramesAndCauses() {
 		Throwable failure = new StackOverflowError();
 		for (int i = 0; i < 50; i++) {
 			failure = new IllegalStateException("long ".repeat(200_000), failure);
@@ -30,7 +30,7 @@ class HandlerFailuresTests {
 	}
 
 	@Test
-	void aCauseThatIsItsOwnCauseEndsToo() {
+	void whenCauseIsCircularShouldTerminate() {
 		Exception one = new IllegalStateException("one");
 		Exception two = new IllegalStateException("two", one);
 		one.initCause(two);

@@ -55,7 +55,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void whatFindsNoRoomIsCountedAndToldOnceForASeries() {
+	void whenFullShouldCountDropsAndReportOncePerBurst() {
 		Mailbox mailbox = mailbox(this.tasks::add);
 		post(mailbox, CAPACITY + 3);
 		assertThat(this.refused).isEqualTo(3);
@@ -71,7 +71,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void aSeriesGoesOnWhileTheMailboxIsNearlyFull() {
+	void whenStillNearlyFullShouldContinueSameDropBurst() {
 		List<Mailbox> mailboxes = new ArrayList<>();
 		mailboxes.add(mailbox(this.tasks::add, () -> {
 			if (this.delivered == 1) {
@@ -85,7 +85,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void anExecutorThatTakesNothingLosesTheMessagesAndNotTheMailbox() {
+	void whenExecutorRejectsShouldDropMessagesAndKeepMailbox() {
 		boolean[] gone = { true };
 		Mailbox mailbox = mailbox((task) -> {
 			if (gone[0]) {
@@ -103,7 +103,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void aDeliveryThatFailsHoldsUpNone() {
+	void whenDeliveryFailsShouldDeliverRemainingMessages() {
 		Mailbox mailbox = mailbox(this.tasks::add, () -> {
 			throw new StackOverflowError();
 		});
@@ -115,7 +115,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void aTurnForWhichThereIsNoMemoryIsTakenOnceThereIs() {
+	void whenBatchRunsOutOfMemoryShouldRetryIt() {
 		AtomicInteger turns = new AtomicInteger();
 		Mailbox mailbox = new Mailbox("slow", 1, new MessageHandler() {
 
@@ -140,7 +140,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void manyThreadsLoseNoCount() throws Exception {
+	void whenPostedConcurrentlyShouldKeepExactCounts() throws Exception {
 		Mailbox mailbox = mailbox(this.tasks::add);
 		List<Thread> senders = new ArrayList<>();
 		for (int i = 0; i < 4; i++) {

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What one address can bring.
+ * Tests for the rate at which one address can add node names.
  */
-class CrowdedSourceTests {
+class SourceRateLimitTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
@@ -33,7 +33,7 @@ class CrowdedSourceTests {
 			}, 0);
 
 	@Test
-	void anAddressWithManyNamesThatCameToNothingBringsNewOnesSlowly() {
+	void whenSourceHasManyFailedNamesShouldRateLimitNewOnes() {
 		int taken = 0;
 		for (int i = 0; i < 10_000; i++) {
 			NodeName name = NodeName.of("signed" + i + "@host");
@@ -58,7 +58,7 @@ class CrowdedSourceTests {
 	}
 
 	@Test
-	void anAddressBringsAnyNumberOfNamesThatAreBeingConnectedTo() {
+	void whenNamesAreStillBeingDialledShouldNotLimitSource() {
 		for (int i = 0; i < 1000; i++) {
 			assertThat(this.membership.announcementReceived(NodeName.of("node" + i + "@host"),
 					new InetSocketAddress(ADDRESS, PORT), 0, 0))
@@ -67,7 +67,7 @@ class CrowdedSourceTests {
 	}
 
 	@Test
-	void whereAnAddressMayHaveFewerNamesThanThatItHasToWaitAsSoon() {
+	void whenSourceQuotaIsSmallShouldRateLimitAtQuota() {
 		Membership small = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL,
 				FailureDetection.forInterval(INTERVAL), 400)
 			.withSourceQuota(), new Random(1), (effect) -> {

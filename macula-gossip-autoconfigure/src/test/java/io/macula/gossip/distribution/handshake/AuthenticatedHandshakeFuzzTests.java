@@ -21,9 +21,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * as a node that has a name and can do what every node must, or is refused by a
  * {@link HandshakeException}.
  */
-class ProvenHandshakeFuzzTests {
+class AuthenticatedHandshakeFuzzTests {
 
-	private static final ParserCost COST = new ParserCost(ProvenHandshakeFuzzTests.class, 64);
+	private static final ParserCost COST = new ParserCost(AuthenticatedHandshakeFuzzTests.class, 64);
 
 	private static final HandshakeNode SELF = MemoryPeer.node("a@host", DistributionFlags.OURS, 7);
 
@@ -32,7 +32,7 @@ class ProvenHandshakeFuzzTests {
 	private static final Cookie COOKIE = Cookie.of("one");
 
 	@Test
-	void whoHasTheCookieAndSaysAllThatIsRightIsLinked() {
+	void whenPeerHasCookieAndHandshakeIsValidShouldLink() {
 		byte[] name = HandshakeMessages.name(MemoryPeer.node("b@host", DistributionFlags.OURS, 7));
 		assertThat(accept(KnowingPeer.framed(name), HandshakeStatus.OK)).isNotNull();
 		byte[] challenge = HandshakeMessages.challenge(MemoryPeer.node("b@host", DistributionFlags.OURS, 7), 99);
@@ -43,7 +43,7 @@ class ProvenHandshakeFuzzTests {
 	}
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void whoHasTheCookieIsANodeOrIsRefused(byte[] bytes) throws Exception {
+	void whenPeerHasCookieShouldLinkValidNodeOrRefuse(byte[] bytes) throws Exception {
 		COST.of(bytes, 0, () -> {
 			accept(bytes, HandshakeStatus.OK);
 			accept(bytes, HandshakeStatus.ALIVE);

@@ -16,9 +16,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Whatever is sent as a question or a proof is a value: one that can be written again, a
  * refusal, or none.
  */
-class ProofFuzzTests {
+class ChallengeFuzzTests {
 
-	private static final ParserCost COST = new ParserCost(ProofFuzzTests.class, 64);
+	private static final ParserCost COST = new ParserCost(ChallengeFuzzTests.class, 64);
 
 	private static final Secret KEY = ChallengeFormat.key("my-secret", "");
 
@@ -27,7 +27,7 @@ class ProofFuzzTests {
 	private final ChallengeFormat.Decoder decoder = FORMAT.newDecoder();
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
-	void everyDatagramIsAValue(byte[] bytes) {
+	void anyDatagramShouldDecodeWithoutThrowing(byte[] bytes) {
 		byte[] datagram = Arrays.copyOf(bytes, Math.min(bytes.length, AnnouncementFormat.MAX_BYTES));
 		byte[] signed = signed(datagram);
 		COST.of(datagram, 0, () -> this.decoder.decode(datagram, datagram.length),

@@ -41,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * 29, and those that are too large: each is lost by itself, and whoever waits is told.
  */
 @Timeout(60)
-class UnreadMessageTests {
+class UnreadableMessageTests {
 
 	private static final AtomTerm NODE = AtomTerm.of("x@127.0.0.1");
 
@@ -72,14 +72,14 @@ class UnreadMessageTests {
 	}
 
 	@Test
-	void theyAreCountedAndTheLinkStands() throws Exception {
+	void whenMessageIsUnreadableShouldCountItAndKeepLink() throws Exception {
 		this.link.write(ofUnknownKind(Term.of(7)));
 		Awaitility.await("it is counted").until(() -> this.java.node().droppedMessages() == 1);
 		assertThat(this.java.node().links()).hasSize(1);
 	}
 
 	@Test
-	void whoCalledWithOneIsToldAtOnce() throws Exception {
+	void whenRequestIsUnreadableShouldFailCallAtOnce() throws Exception {
 		this.link.write(Frames.monitor(SENDER, AtomTerm.of("here"), REFERENCE));
 		this.link.write(ofUnknownKind(GenCall.message(SENDER, REFERENCE, BinaryTerm.of(new byte[10_000]))));
 		byte[] told = Frames.monitorExit(AtomTerm.of("here"), SENDER, REFERENCE, Delivery.REQUEST_UNREADABLE);
@@ -87,7 +87,7 @@ class UnreadMessageTests {
 	}
 
 	@Test
-	void whoCalledWithOneThatIsTooLargeIsToldAtOnce() throws Exception {
+	void whenRequestIsTooLargeShouldFailCallAtOnce() throws Exception {
 		this.link.write(Frames.monitor(SENDER, AtomTerm.of("here"), REFERENCE));
 		this.link.write(Frames.sendToName(SENDER, "here", GenCall.message(SENDER, REFERENCE, TOO_LARGE)));
 		byte[] told = Frames.monitorExit(AtomTerm.of("here"), SENDER, REFERENCE, ControlMessageHandler.SYSTEM_LIMIT);
@@ -95,18 +95,18 @@ class UnreadMessageTests {
 	}
 
 	@Test
-	void whoseAnswerIsOneIsTold() throws Exception {
-		whoseAnswerIsUnreadableIsTold(Term.of(8), "unknown tag 67", (reply) -> reply[reply.length - 2] = UNKNOWN_TAG);
+	void whenResponseIsUnreadableShouldFailCall() throws Exception {
+		assertUnreadableResponseFailsCall(Term.of(8), "unknown tag 67", (reply) -> reply[reply.length - 2] = UNKNOWN_TAG);
 	}
 
 	@Test
-	void whoseAnswerIsTooLargeIsTold() throws Exception {
-		whoseAnswerIsUnreadableIsTold(TOO_LARGE, "more than the limit", (reply) -> {
+	void whenResponseIsTooLargeShouldFailCall() throws Exception {
+		assertUnreadableResponseFailsCall(TOO_LARGE, "more than the limit", (reply) -> {
 		});
 	}
 
 	@Test
-	void whoSpawnsByOneThatIsTooLargeIsRefusedAtOnce() throws Exception {
+	void whenSpawnRequestIsTooLargeShouldRefuseAtOnce() throws Exception {
 		TupleTerm request = TupleTerm.of(IntegerTerm.of(Operation.SPAWN_REQUEST), REFERENCE, SENDER, SENDER,
 				TupleTerm.of(AtomTerm.of("m"), AtomTerm.of("f"), Term.of(1)), ListTerm.of());
 		this.link.write(ControlMessage.write(request, TOO_LARGE));
@@ -116,7 +116,7 @@ class UnreadMessageTests {
 	}
 
 	@Test
-	void anEndWhoseReasonIsTooLargeIsAnEnd() throws Exception {
+	void whenExitReasonIsTooLargeShouldStillFailCall() throws Exception {
 		CompletableFuture<Term> answer = this.java.node()
 			.call(NodeName.of(NODE.name()), "server", Term.of(7), Duration.ofSeconds(30));
 		ControlMessage monitor = this.link.read();
@@ -128,7 +128,7 @@ class UnreadMessageTests {
 			.withMessageContaining("unreadable_reason");
 	}
 
-	private void whoseAnswerIsUnreadableIsTold(Term body, String why, Consumer<byte[]> change) throws Exception {
+	private void assertUnreadableResponseFailsCall(Term body, String why, Consumer<byte[]> change) throws Exception {
 		CompletableFuture<Term> answer = this.java.node()
 			.call(NodeName.of(NODE.name()), "server", Term.of(7), Duration.ofSeconds(30));
 		ControlMessage message = this.link.read();
@@ -148,7 +148,7 @@ class UnreadMessageTests {
 	}
 
 	@Test
-	void anEndWhoseReasonIsOneIsAnEnd() throws Exception {
+	void whenExitReasonIsUnreadableShouldKeepLink() throws Exception {
 		byte[] exit = ControlMessage.write(
 				TupleTerm.of(IntegerTerm.of(Operation.PAYLOAD_MONITOR_P_EXIT), SENDER, SENDER, REFERENCE), Term.of(7));
 		exit[exit.length - 2] = UNKNOWN_TAG;

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RequiresBeam
 @Timeout(60)
-class BeamCitizenTests {
+class BeamSignalTests {
 
 	private static final NodeName BEAM = NodeName.of("b@127.0.0.1");
 
@@ -52,7 +52,7 @@ class BeamCitizenTests {
 	}
 
 	@Test
-	void whenKnownNameIsUnregisteredShouldTellThoseThatMonitor() throws Exception {
+	void whenKnownNameIsUnregisteredShouldNotifyMonitors() throws Exception {
 		this.java.node().register("here", (message) -> null);
 		this.beam.eval("put(one, monitor(process, {here, 'java@127.0.0.1'}))");
 		this.beam.eval("put(two, monitor(process, {here, 'java@127.0.0.1'}))");

@@ -34,10 +34,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * What a link takes, in which order it goes, and what is taken for life.
+ * Tests for the send queue of a link: its limits, its priorities and what counts as a
+ * probe response.
  */
 @Timeout(60)
-class LinkLaneTests {
+class LinkBackPressureTests {
 
 	private static final String NAME = "x@127.0.0.1";
 
@@ -45,7 +46,7 @@ class LinkLaneTests {
 			8 * 1024 * 1024, 10, 4, 16, 10, 10);
 
 	@Test
-	void whenPeerDoesNotReadShouldTellItsSendersAndKeepTheLinkForAsLongAsItIsNotSilent() throws Exception {
+	void whenPeerDoesNotReadShouldRefuseSendsAndKeepLinkWhileItIsActive() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
 			NodeName peer = NodeName.of(NAME);
@@ -67,7 +68,7 @@ class LinkLaneTests {
 	}
 
 	@Test
-	void whenPeerTakesNothingForTheTickTimeShouldCloseItsLinkThoughItIsNotSilent() throws Exception {
+	void whenPeerReadsNothingForTickTimeShouldCloseLinkEvenIfItSends() throws Exception {
 		try (TestNode a = start((options) -> options.links((links) -> links.setTickTime(Duration.ofMillis(400))));
 				RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -89,7 +90,7 @@ class LinkLaneTests {
 	}
 
 	@Test
-	void whenPeerAsksAndDoesNotReadShouldCloseItsLinkAtTheLimit() throws Exception {
+	void whenPeerSendsRequestsWithoutReadingShouldCloseLinkAtLimit() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
 			assertThatIOException().isThrownBy(() -> askWithoutReading(link));
@@ -98,7 +99,7 @@ class LinkLaneTests {
 	}
 
 	@Test
-	void whenPeerAsksAndDoesNotReadShouldKeepNoMoreForItThanAllLinksShareAllows() throws Exception {
+	void whenPeerSendsRequestsWithoutReadingShouldStayWithinSharedBudget() throws Exception {
 		DistributionLimits wide = new DistributionLimits(1024 * 1024, 100, 1024 * 1024 * 1024, 1024 * 1024, 256 * 1024,
 				10, 4, 16, 10, 10);
 		try (TestNode a = start((options) -> options.limits(wide)); RawLink link = open(a)) {
@@ -130,7 +131,7 @@ class LinkLaneTests {
 	}
 
 	@Test
-	void whenDataWaitsShouldSendWhatKeepsTheLinkGoingFirst() throws Exception {
+	void whenDataIsQueuedShouldSendControlFramesFirst() throws Exception {
 		try (TestNode a = start((options) -> {
 		}); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -156,7 +157,7 @@ class LinkLaneTests {
 	}
 
 	@Test
-	void whenDataIsFullShouldAnswerCallsNeverthelessAndTellOfTheEndBehindTheAnswer() throws Exception {
+	void whenDataQueueIsFullShouldStillSendResponseBeforeExitSignal() throws Exception {
 		try (TestNode a = start((options) -> {
 		}); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -187,7 +188,7 @@ class LinkLaneTests {
 	}
 
 	@Test
-	void whenPeerSendsAnythingAtAllShouldTakeItForTheAnswerToAProbe() throws Exception {
+	void whenPeerSendsAnythingShouldCountItAsProbeResponse() throws Exception {
 		try (TestNode a = start((options) -> {
 		}); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -199,7 +200,7 @@ class LinkLaneTests {
 	}
 
 	@Test
-	void whenPeerTakesInDataThatWaitedShouldTakeItForTheAnswerToAProbe() throws Exception {
+	void whenPeerReadsQueuedDataShouldCountItAsProbeResponse() throws Exception {
 		try (TestNode a = start((options) -> {
 		}); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Calls that a process passes on to one on a third node, as those of Erlang may.
  */
 @Timeout(60)
-class PassedOnCallTests {
+class ForwardedCallTests {
 
 	private static final AtomTerm CALLER = AtomTerm.of("caller@127.0.0.1");
 
@@ -67,7 +67,7 @@ class PassedOnCallTests {
 	}
 
 	@Test
-	void whoCalledIsAnsweredAndNotWhoPassedItOn() throws Exception {
+	void shouldRespondToCallerRatherThanForwarder() throws Exception {
 		this.between.write(Frames.sendToName(PID, "echo", GenCall.message(PID, REFERENCE, Term.of(7))));
 		ControlMessage answer = this.caller.read();
 		assertThat(answer.pid(2)).isEqualTo(PID);
@@ -78,7 +78,7 @@ class PassedOnCallTests {
 	 * A node ends the link by which it is told of a process of another one.
 	 */
 	@Test
-	void whoPassedItOnIsToldOfNoFailureOfAProcessThatNobodyThereWatches() throws Exception {
+	void whenHandlerFailsShouldSendNoExitSignalToForwarder() throws Exception {
 		this.between.write(Frames.sendToName(PID, "failing", GenCall.message(PID, REFERENCE, Term.of(7))));
 		PidTerm other = new PidTerm(AtomTerm.of("between@127.0.0.1"), 1, 0, 77);
 		ReferenceTerm reference = new ReferenceTerm(other.node(), 77, List.of(1L, 2L, 3L));
@@ -88,7 +88,7 @@ class PassedOnCallTests {
 	}
 
 	@Test
-	void theAnswerMayComeFromTheNodeThatItWasPassedOnTo() throws Exception {
+	void shouldAcceptResponseFromThirdNode() throws Exception {
 		CompletableFuture<Term> answer = this.java.node()
 			.call(NodeName.of(CALLER.name()), "server", Term.of(7), Duration.ofSeconds(30));
 		ControlMessage message = this.caller.read();

@@ -16,12 +16,11 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A linked node that ends and comes back: what was tried in vain while it was away delays
- * nothing, and an announcement that comes too early for an attempt is not lost. The link
- * ends after a minute.
+ * Tests for reconnecting to a node that restarts. In each test, its link closes after a
+ * minute.
  */
 @Timeout(5)
-class ReturnTests {
+class ReconnectTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
@@ -54,7 +53,7 @@ class ReturnTests {
 	}
 
 	@Test
-	void anAttemptThatWasRefusedWhileItWasAwayDelaysNothing() {
+	void whenDialWasRefusedDuringAbsenceShouldRedialAtOnce() {
 		long tried = attemptUnheard();
 		this.membership.connectRefused(A, "no proof", nanos(tried + 600));
 		heard(ANEW, tried + 601);
@@ -62,7 +61,7 @@ class ReturnTests {
 	}
 
 	@Test
-	void attemptsThatFailedWhileItWasAwayDelayNothing() {
+	void whenDialsFailedDuringAbsenceShouldRedialAtOnce() {
 		long tried = attemptUnheard();
 		this.membership.connectFailed(A, "nothing listens there", nanos(tried + 1));
 		heard(ANEW, tried + 2);
@@ -76,7 +75,7 @@ class ReturnTests {
 	 * Whoever should tell may have had no memory for it.
 	 */
 	@Test
-	void anAttemptOfWhichNothingIsToldIsFollowedByAnotherInTheEnd() {
+	void whenDialOutcomeIsNeverReportedShouldEventuallyRedial() {
 		long tried = attemptUnheard();
 		long lost = tried + 16 * INTERVAL.toMillis();
 		for (long now = tried; now < lost; now += 100) {
@@ -90,7 +89,7 @@ class ReturnTests {
 	}
 
 	@Test
-	void whileAnAttemptAtItsFormerProcessGoesOnItsReturnIsNotMissed() {
+	void whenNodeReturnsDuringDialShouldRedialAfterIt() {
 		long tried = attemptUnheard();
 		heard(ANEW, tried + 500);
 		assertThat(this.effects).isEmpty();
@@ -101,7 +100,7 @@ class ReturnTests {
 	}
 
 	@Test
-	void anAttemptThatItsReturnLedToIsTheFirstOfItsFailures() {
+	void whenNodeReturnsShouldResetBackOff() {
 		long tried = attemptUnheard();
 		heard(ANEW, tried + 500);
 		this.membership.connectFailed(A, "reset", nanos(tried + 600));
@@ -111,19 +110,19 @@ class ReturnTests {
 	}
 
 	@Test
-	void itIsAnsweredThoughNoAttemptIsUnderWay() {
+	void whenNodeReturnsWithNoDialInProgressShouldReplyToIt() {
 		assertThat(heard(ANEW, LOST + 400)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
 
 	@Test
-	void whatIsLinkedIsNotAnswered() {
+	void whenNodeIsLinkedShouldNotReplyToAnnouncement() {
 		this.membership.linkUp(A, FORMER.getAddress(), false, nanos(LOST + 100));
 		assertThat(heard(FORMER, LOST + 2000)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(heard(ELSEWHERE, LOST + 4000)).isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
 	@Test
-	void itIsAnsweredThoughItWasHeardAMomentAgo() {
+	void whenNodeReturnsRightAfterLastAnnouncementShouldReplyOnce() {
 		assertThat(heard(FORMER, LOST + 1)).as("what its former process sent last")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(heard(ANEW, LOST + 400)).isEqualTo(AnnouncementOutcome.NEWCOMER);
@@ -131,18 +130,18 @@ class ReturnTests {
 	}
 
 	@Test
-	void oneThatSendsFromTheSamePortIsBackWhenItIsHeardLater() {
+	void whenSourcePortIsUnchangedShouldDetectReturnAfterHalfAnInterval() {
 		assertThat(heard(FORMER, LOST + 749)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(heard(FORMER, LOST + 750)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
 
 	@Test
-	void whatComesUnderItsNameFromElsewhereShowsNothing() {
+	void whenAnnouncementComesFromAnotherAddressShouldNotCountAsReturn() {
 		assertThat(heard(ELSEWHERE, LOST + 400)).isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
 	@Test
-	void onceItWasHeardItsFailuresCountAsThoseOfAnyNode() {
+	void whenDialFailsAfterReturnShouldBackOffNormally() {
 		heard(ANEW, LOST + 400);
 		this.membership.connectRefused(A, "no proof", nanos(LOST + 400));
 		this.effects.clear();
@@ -153,7 +152,7 @@ class ReturnTests {
 	}
 
 	@Test
-	void anAnnouncementThatComesTooEarlyLeadsToAnAttemptAsSoonAsThereMayBeOne() {
+	void whenAnnouncementArrivesDuringBackOffShouldDialOnceItEnds() {
 		heard(ANEW, LOST + 400);
 		this.membership.connectRefused(A, "no proof in time", nanos(LOST + 1003));
 		this.effects.clear();
@@ -166,7 +165,7 @@ class ReturnTests {
 	}
 
 	@Test
-	void anAttemptThatFailsAfterItsEndDelaysTheNextOne() {
+	void whenRefusedDialFailsLaterShouldDelayNextDial() {
 		heard(ANEW, LOST + 400);
 		this.membership.connectRefused(A, "no proof in time", nanos(LOST + 1000));
 		heard(ANEW, LOST + 1001);
@@ -180,7 +179,7 @@ class ReturnTests {
 	}
 
 	@Test
-	void whatIsLinkedIsNotTriedAgain() {
+	void whenNodeLinksMeanwhileShouldNotRedial() {
 		heard(ANEW, LOST + 400);
 		this.membership.connectRefused(A, "no proof in time", nanos(LOST + 1000));
 		heard(ANEW, LOST + 1100);
@@ -191,7 +190,7 @@ class ReturnTests {
 	}
 
 	@Test
-	void isConnectedToAtThePortThatItToldLast() {
+	void shouldDialLastAnnouncedPort() {
 		this.membership.announcementReceived(A, ANEW, 4711, nanos(LOST + 1));
 		this.membership.linkUp(A, ANEW.getAddress(), false, nanos(LOST + 2));
 		this.membership.announcementReceived(A, ANEW, 4712, nanos(LOST + 3));
@@ -203,7 +202,7 @@ class ReturnTests {
 	}
 
 	@Test
-	void aPortIsForgottenThatItTellsNoMore() {
+	void whenPortIsNoLongerAnnouncedShouldForgetIt() {
 		this.linkPorts.clear();
 		this.membership.announcementReceived(A, ELSEWHERE, 666, nanos(LOST + 1));
 		this.membership.connectRefused(A, "its host is another one", nanos(LOST + 2));
@@ -215,7 +214,7 @@ class ReturnTests {
 	 * Anybody can tell a port in its name, again and again.
 	 */
 	@Test
-	void everyOtherAttemptAfterOneThatFailedLooksForThePortElsewhere() {
+	void whenDialsFailShouldAlternateBetweenAnnouncedPortAndLookUp() {
 		this.linkPorts.clear();
 		for (int i = 1; i <= 4; i++) {
 			this.membership.announcementReceived(A, ANEW, 4711, nanos(LOST + 30_000L * i));

@@ -18,10 +18,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * To the nanosecond: when a node that is not linked is connected to, told of us and
- * forgotten.
+ * Tests for the exact times at which an unlinked node is dialled, answered and forgotten.
  */
-class MembershipTimesTests {
+class MembershipTimingTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
@@ -40,7 +39,7 @@ class MembershipTimesTests {
 			0);
 
 	@Test
-	void aLinkThatWasLostIsMadeAgainAtTheTimeThatTheNextDeadlineSays() {
+	void whenLinkIsLostShouldRedialAtNextDeadline() {
 		this.membership.linkUp(A, SOURCE.getAddress(), false, 0);
 		this.membership.linkDown(A, "it closed", 5);
 		this.membership.tick(6);
@@ -58,7 +57,7 @@ class MembershipTimesTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "1000, 10", "3000, 15" })
-	void manyNodesThatFallSilentOneAfterTheOtherAreLookedAtOnceInAWhile(int size, int millis) {
+	void whenManyNodesFallSilentShouldLimitTickRate(int size, int millis) {
 		Membership many = new Membership(new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, LIMITS, size),
 				new Random(1), this.effects::add, 0);
 		for (int i = 0; i < size; i++) {
@@ -79,7 +78,7 @@ class MembershipTimesTests {
 	}
 
 	@Test
-	void aLinkThatWasLostIsNotMadeAgainUnheardOnceItsNodeNeedNotBeListedAnyMore() {
+	void whenForgetAfterHasPassedShouldNotRedialWithoutAnnouncement() {
 		this.membership.linkUp(A, SOURCE.getAddress(), false, 0);
 		this.membership.linkDown(A, "it closed", 0);
 		heard(1);
@@ -90,7 +89,7 @@ class MembershipTimesTests {
 	}
 
 	@Test
-	void aLinkThatWasLostAndRefusedIsTriedAgainUnheardAfterAnInterval() {
+	void whenRedialIsRefusedShouldRetryAfterAnInterval() {
 		lose();
 		long again = this.membership.nextDeadline();
 		this.membership.tick(again);
@@ -103,7 +102,7 @@ class MembershipTimesTests {
 	}
 
 	@Test
-	void whoDidNotAnswerAProbeIsConnectedToAgainUnheard() {
+	void whenProbeIsUnansweredShouldRedialWithoutAnnouncement() {
 		this.membership.linkUp(A, SOURCE.getAddress(), true, 0);
 		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		long now = 0;
@@ -119,7 +118,7 @@ class MembershipTimesTests {
 	}
 
 	@Test
-	void whoOwesNewsOfItselfIsAskedTwiceASecond() {
+	void whenMetadataIsPendingShouldProbeTwiceASecond() {
 		this.membership.linkUp(A, SOURCE.getAddress(), true, 0);
 		long half = Duration.ofMillis(500).toNanos();
 		for (int asked = 1; asked <= 3; asked++) {
@@ -132,7 +131,7 @@ class MembershipTimesTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whoeverIsInTheTableTheNextDeadlineIsStillToComeAfterATick(ConnectionMode mode) {
+	void nextDeadlineShouldBeInFutureAfterEveryTick(ConnectionMode mode) {
 		Membership other = new Membership(new MembershipSettings(mode, INTERVAL, LIMITS, 10), new Random(1),
 				this.effects::add, 0);
 		NodeName failed = NodeName.of("failed@host");
@@ -152,7 +151,7 @@ class MembershipTimesTests {
 	 * A search through the table for each of them would take minutes.
 	 */
 	@Test
-	void whoFindsAFullTableCostsNoMoreThanOthers() {
+	void whenTableIsFullShouldEvictWithoutScanningIt() {
 		Membership full = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL, LIMITS, 50_000),
 				new Random(1), (effect) -> {
 				}, 0);
@@ -167,7 +166,7 @@ class MembershipTimesTests {
 	}
 
 	@Test
-	void aNodeIsUpSinceItCameUpHoweverOftenItIsHeard() {
+	void announcementsShouldNotChangeConnectedAt() {
 		heard(1);
 		this.membership.linkUp(A, SOURCE.getAddress(), false, 2);
 		heard(3);
@@ -177,14 +176,14 @@ class MembershipTimesTests {
 	}
 
 	@Test
-	void aNodeThatWasNeverHeardWasLastHeardWhenItsLinkStood() {
+	void whenNodeNeverAnnouncedShouldUseLinkTimeAsLastHeardAt() {
 		this.membership.linkUp(A, SOURCE.getAddress(), false, 7);
 		assertThat(this.membership.view().members()).singleElement()
 			.satisfies((member) -> assertThat(member.lastHeardAt()).isEqualTo(7));
 	}
 
 	@Test
-	void anAttemptThatFailedIsFollowedByAPauseOfHalfToAWholeIntervalThatDoubles() {
+	void whenDialFailsShouldBackOffExponentiallyWithJitter() {
 		long failedAt = 0;
 		long wait = NANOS;
 		heard(0);
@@ -200,7 +199,7 @@ class MembershipTimesTests {
 	}
 
 	@Test
-	void aNameThatWasRefusedIsRefusedWithoutALookForAnInterval() {
+	void whenDialIsRefusedShouldIgnoreAnnouncementsForAnInterval() {
 		heard(0);
 		this.membership.connectRefused(A, "it came from elsewhere", 7);
 		heard(7 + NANOS - 1);
@@ -210,7 +209,7 @@ class MembershipTimesTests {
 	}
 
 	@Test
-	void whoIsFreeAndWasSilentForAsLongAsASuspicionTakesIsANewcomerAgain() {
+	void whenUnlinkedNodeWasSilentForSuspectAfterShouldTreatItAsNew() {
 		long suspectAfter = LIMITS.suspectAfter().toNanos();
 		assertThat(heard(suspectAfter)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(heard(2 * suspectAfter - 1)).isEqualTo(AnnouncementOutcome.KNOWN);
@@ -219,7 +218,7 @@ class MembershipTimesTests {
 	}
 
 	@Test
-	void whoIsFreeIsForgottenWhenItsLastAnnouncementIsThatLongAgo() {
+	void whenUnlinkedNodeIsSilentForForgetAfterShouldForgetIt() {
 		heard(3);
 		this.membership.connectFailed(A, "refused", 4);
 		this.membership.tick(3 + LIMITS.forgetAfter().toNanos() - 1);
@@ -229,7 +228,7 @@ class MembershipTimesTests {
 	}
 
 	@Test
-	void theSourceOfANodeIsWhereItsLastAnnouncementCameFrom() {
+	void sourceShouldBeAddressOfLastAnnouncement() {
 		heard(0);
 		assertThat(source()).isEqualTo(SOURCE);
 		InetSocketAddress otherPort = new InetSocketAddress(SOURCE.getAddress(), 4712);
@@ -245,7 +244,7 @@ class MembershipTimesTests {
 	}
 
 	@Test
-	void whyALinkWasRefusedIsToldOfWhoIsNotUp() {
+	void whenLinkIsRefusedShouldRecordReasonAsDownCause() {
 		heard(0);
 		this.membership.linkRefused(A, "the cookie is not the same");
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("the cookie is not the same");

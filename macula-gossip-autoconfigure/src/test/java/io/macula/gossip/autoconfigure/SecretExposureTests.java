@@ -52,7 +52,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Whoever reads the log at any level, an endpoint, an exception, the names of threads or
  * the texts of what is in the heap learns no key.
  */
-class HiddenKeysTests {
+class SecretExposureTests {
 
 	private static final String SECRET = "secret-of-this-test-9f3c";
 
@@ -98,7 +98,7 @@ class HiddenKeysTests {
 	}
 
 	@Test
-	void noKeyCanBeReadAnywhere() {
+	void secretsShouldNotBeExposedAnywhere() {
 		this.contextRunner.run((context) -> {
 			GossipClusterService a = context.getBean(GossipClusterService.class);
 			GossipClusterService b = context.getBean(GossipClusterBuilder.class).nodeName("b@127.0.0.1").build();
@@ -133,7 +133,7 @@ class HiddenKeysTests {
 	}
 
 	@Test
-	void anErrorNamesTheSettingAndNotTheKey() {
+	void errorShouldNamePropertyButNotSecret() {
 		String tooLong = SECRET.repeat(20);
 		this.contextRunner.withPropertyValues("macula.gossip.distribution.cookie=" + tooLong).run((context) -> {
 			assertThat(context.getStartupFailure()).rootCause().hasMessageContaining("1 to 255 characters");
@@ -157,13 +157,13 @@ class HiddenKeysTests {
 			release-cookie x
 			sun.java.command app.jar,--macula.gossip.secret=x
 			SPRING_APPLICATION_JSON {"macula":{"gossip":{"secret":"x"}}}""")
-	void noNameAndNoLineShowsAKey(String name, String value) {
+	void whenValueContainsSecretShouldSanitizeIt(String name, String value) {
 		assertThat(shown(name, value)).isEqualTo(SanitizableData.SANITIZED_VALUE);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "macula.gossip.node-name", "server.servlet.session.cookie.name", "my.secret" })
-	void whatIsNoneIsShown(String name) {
+	void whenPropertyIsNotSecretShouldShowIt(String name) {
 		assertThat(shown(name, "x")).isEqualTo("x");
 	}
 

@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Methods that cannot handle messages, which end the start with what to do.
  */
 @Tag("once")
-class WrongGossipHandlerTests {
+class InvalidGossipHandlerTests {
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withBean("service", GossipClusterService.class, () -> HandlerRecorder.service("default", new HashMap<>()))
@@ -33,7 +33,7 @@ class WrongGossipHandlerTests {
 
 	@ParameterizedTest
 	@MethodSource("wrongHandlers")
-	void aMethodThatCannotHandleEndsTheStart(Class<?> bean, String problem, String remedy) {
+	void whenMethodIsInvalidShouldFailAtStartUp(Class<?> bean, String problem, String remedy) {
 		this.contextRunner.withBean("wrong", bean).run((context) -> {
 			assertThat(context).hasFailed();
 			FailureAnalysis analysis = new InvalidGossipHandlerFailureAnalyzer().analyze(context.getStartupFailure());

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @Timeout(5)
-class FarewellTests {
+class LeaveMessageTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
@@ -40,7 +40,7 @@ class FarewellTests {
 			(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 
 	@Test
-	void whenANodeSaysFarewellShouldBeDownAndForgottenAtOnce() {
+	void whenNodeLeavesShouldBeDownAndForgottenAtOnce() {
 		heard(A, 0);
 		assertThat(farewell(A, WALL, WALL, 100)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host", "down a@host LEFT");
@@ -48,7 +48,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void whereAnybodyCanAnnounceItWhoDoesSoFromElsewhereCannotSayFarewellForANode() {
+	void whenThereIsNoSecretShouldRejectLeaveFromSecondAnnouncingAddress() {
 		Membership open = new Membership(SETTINGS.withSourceQuota(), new Random(1),
 				(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 		InetSocketAddress elsewhere = new InetSocketAddress(ELSEWHERE, PORT);
@@ -66,7 +66,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void whenAFarewellIsSentAgainShouldNotTakeTheRestartedNodeDown() {
+	void whenLeaveIsReplayedShouldNotTakeRestartedNodeDown() {
 		heard(A, 0);
 		farewell(A, WALL, WALL, 100);
 		heard(A, 1000);
@@ -78,7 +78,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void whenAFarewellIsFromAnotherTimeShouldRefuseIt() {
+	void whenLeaveTimestampIsOutOfRangeShouldRejectIt() {
 		heard(A, 0);
 		assertThat(farewell(A, WALL - 30_001, WALL, 100)).isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(farewell(A, WALL + 30_001, WALL, 100)).isEqualTo(AnnouncementOutcome.STALE);
@@ -88,7 +88,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void whenAFarewellFromTheFutureIsSentAgainShouldBeRememberedForAsLongAsItIsValid() {
+	void whenFutureDatedLeaveIsReplayedShouldRememberItWhileValid() {
 		heard(A, 10_000);
 		farewell(A, WALL + 30_000, WALL, 10_000);
 		heard(A, 69_000);
@@ -98,7 +98,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void aFarewellIsForgottenOnceItIsNotValidAnyMoreSoThatAClockMayBeSetBack() {
+	void whenLeaveExpiresShouldForgetItSoThatClockCanBeSetBack() {
 		heard(A, 0);
 		farewell(A, WALL, WALL, 0);
 		heard(A, 61_000);
@@ -109,7 +109,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void asManyFarewellsAreRememberedAsThereMayBeNodesAndNoMore() {
+	void shouldRememberAtMostMaxNodesLeaveMessages() {
 		NodeName b = NodeName.of("b@host");
 		NodeName c = NodeName.of("c@host");
 		heard(A, 0);
@@ -124,7 +124,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void copiesOfEarlierFarewellsFromTheFutureAreKnownAsThat() {
+	void whenEarlierFutureDatedLeaveIsReplayedShouldIgnoreIt() {
 		heard(A, 0);
 		farewell(A, WALL + 29_000, WALL, 0);
 		heard(A, 1000);
@@ -135,7 +135,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void aFarewellOfNobodyLeavesNoTrace() {
+	void whenUnknownNodeLeavesShouldKeepNoState() {
 		for (int i = 0; i < 100; i++) {
 			assertThat(farewell(NodeName.of("n" + i + "@host"), WALL, WALL, 0)).isEqualTo(AnnouncementOutcome.KNOWN);
 		}
@@ -147,7 +147,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void howeverManyNodesSayFarewellTheNextOneIsHonoured() {
+	void whenManyNodesLeaveShouldStillHonourNextLeave() {
 		for (int i = 0; i < 100; i++) {
 			NodeName name = NodeName.of("n" + i + "@host");
 			heard(name, i);
@@ -159,7 +159,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void aFarewellFromElsewhereIsRefusedAndDoesNotMakeTheTrueOneStale() {
+	void whenLeaveComesFromAnotherAddressShouldRejectItAndAcceptGenuineOne() {
 		heard(A, 0);
 		assertThat(this.membership.leaveReceived(A, ELSEWHERE, WALL + 29_000, WALL, nanos(1)))
 			.isEqualTo(AnnouncementOutcome.STALE);
@@ -169,7 +169,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void aForgedFarewellFromTheFutureDoesNotMakeTheTrueOneStale() {
+	void whenFutureDatedLeaveIsForgedShouldStillAcceptGenuineOne() {
 		heard(A, 0);
 		farewell(A, WALL + 29_000, WALL, 1);
 		heard(A, 1500);
@@ -183,7 +183,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void aNodeWithTwoInterfacesMaySayFarewellOnEither() {
+	void whenNodeHasTwoInterfacesShouldAcceptLeaveOnEither() {
 		heard(A, 0);
 		this.membership.announcementReceived(A, new InetSocketAddress(ELSEWHERE, PORT), 0, nanos(1));
 		assertThat(this.membership.view().member(A).address()).isEqualTo(ELSEWHERE);
@@ -192,7 +192,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void whereANodeWasBeforeItMayItSayFarewellForTwoIntervals() {
+	void whenNodeMovesShouldAcceptLeaveFromOldAddressForTwoIntervals() {
 		InetSocketAddress elsewhere = new InetSocketAddress(ELSEWHERE, PORT);
 		heard(A, 0);
 		this.membership.announcementReceived(A, elsewhere, 0, nanos(1000));
@@ -205,7 +205,7 @@ class FarewellTests {
 	}
 
 	@Test
-	void whatWasSentBeforeAFarewellDoesNotBringTheNodeBack() {
+	void whenAnnouncementPredatesLeaveShouldNotReviveNode() {
 		heard(A, 0);
 		farewell(A, WALL, WALL, 100);
 		assertThat(heard(A, 101)).isEqualTo(AnnouncementOutcome.LEFT);

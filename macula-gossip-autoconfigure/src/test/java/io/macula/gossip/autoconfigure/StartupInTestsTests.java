@@ -30,20 +30,20 @@ import static org.assertj.core.api.Assertions.assertThat;
  * classes below, loaded as the test framework loads them.
  */
 @Tag("once")
-class QuietTestsTests {
+class StartupInTestsTests {
 
 	@Test
-	void aTestHasTheBeansAndNothingIsStartedWhateverTheApplicationIsConfiguredTo() {
+	void whenInApplicationTestShouldCreateBeansAndStartNothing() {
 		assertThat(isRunningIn(PlainTest.class)).isFalse();
 	}
 
 	@Test
-	void aTestThatAsksToStartsTheService() {
+	void whenTestOptsInShouldStartService() {
 		assertThat(isRunningIn(AskingTest.class)).isTrue();
 	}
 
 	@Test
-	void testsShareTheirContextAsBefore() {
+	void shouldNotAffectTestContextCaching() {
 		TestContext first = new TestContextManager(PlainTest.class).getTestContext();
 		TestContext second = new TestContextManager(SecondPlainTest.class).getTestContext();
 		assertThat(first.getApplicationContext()).isSameAs(second.getApplicationContext());
@@ -54,7 +54,7 @@ class QuietTestsTests {
 	@Requires(NetworkNamespaces.class)
 	@Tag("slow")
 	@Timeout(120)
-	void aTestSendsNoPacketUnlessItAsksTo() {
+	void shouldSendNoPacketsUnlessTestOptsIn() {
 		assertThat(packetsOf(AskingTest.class)).isPositive();
 		assertThat(packetsOf(PlainTest.class)).isZero();
 	}

@@ -9,10 +9,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * To the nanosecond: what is a pause and what is not, and how long nobody is judged after
- * it.
+ * Tests for the exact boundaries at which {@link LocalHealth} delays failure detection.
  */
-class AttentionEdgeTests {
+class LocalHealthBoundaryTests {
 
 	private static final long INTERVAL = Duration.ofMillis(1500).toNanos();
 
@@ -22,7 +21,7 @@ class AttentionEdgeTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void standingStillForTwoIntervalsIsNoPause(boolean needsListening) {
+	void whenStalledForTwoIntervalsShouldNotCountAsPause(boolean needsListening) {
 		LocalHealth attention = new LocalHealth(INTERVAL, needsListening, START);
 		long now = START + 2 * INTERVAL;
 		attention.receiverPolled(now);
@@ -32,7 +31,7 @@ class AttentionEdgeTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void standingStillForLongerGivesTheOthersTwoIntervalsWhicheverThreadWakesFirst(boolean needsListening) {
+	void whenPausedLongerShouldGrantTwoIntervalsWhicheverThreadWakesFirst(boolean needsListening) {
 		long now = START + 2 * INTERVAL + 1;
 		LocalHealth ticked = new LocalHealth(INTERVAL, needsListening, START);
 		ticked.ticked(now, now);
@@ -46,7 +45,7 @@ class AttentionEdgeTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void aTickIsLateWhenAFifthOfAnIntervalHasPassed(boolean needsListening) {
+	void whenTickIsOverAFifthOfAnIntervalLateShouldDelayDetection(boolean needsListening) {
 		LocalHealth attention = new LocalHealth(INTERVAL, needsListening, START);
 		attention.ticked(START + LATE, START);
 		assertThat(attention.detectFrom()).isEqualTo(START);
@@ -55,7 +54,7 @@ class AttentionEdgeTests {
 	}
 
 	@Test
-	void ofLateTicksInARowOneIsAnExcuseUntilOthersCouldBeJudged() {
+	void whenConsecutiveTicksAreLateShouldDelayDetectionOnlyOnce() {
 		LocalHealth attention = new LocalHealth(INTERVAL, false, START);
 		long first = START + LATE + 1;
 		attention.ticked(first, START);
@@ -74,7 +73,7 @@ class AttentionEdgeTests {
 	}
 
 	@Test
-	void whoNeedsToListenIsDeafAfterTwoIntervalsThoughTicksCome() {
+	void whenReceiverStallsForTwoIntervalsShouldDelayDetectionDespiteTicks() {
 		LocalHealth attention = new LocalHealth(INTERVAL, true, START);
 		tickInTime(attention, 2 * INTERVAL);
 		assertThat(attention.detectFrom()).isEqualTo(START);
@@ -89,14 +88,14 @@ class AttentionEdgeTests {
 	}
 
 	@Test
-	void whoProbesLinksIsNeverDeaf() {
+	void whenLinksAreProbedShouldIgnoreStalledReceiver() {
 		LocalHealth attention = new LocalHealth(INTERVAL, false, START);
 		tickInTime(attention, 10 * INTERVAL);
 		assertThat(attention.detectFrom()).isEqualTo(START);
 	}
 
 	@Test
-	void hearingAnewGivesTwoIntervalsAndNeverShortensWhatWasGiven() {
+	void whenInterfaceJoinsShouldGrantTwoIntervalsAndNeverShortenGrace() {
 		LocalHealth attention = new LocalHealth(INTERVAL, true, START);
 		attention.interfaceJoined(START + 5);
 		assertThat(attention.detectFrom()).isEqualTo(START + 5 + 2 * INTERVAL);
