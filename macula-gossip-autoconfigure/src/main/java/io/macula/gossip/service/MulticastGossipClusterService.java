@@ -24,7 +24,6 @@ import io.macula.gossip.LinkStatistics;
 import io.macula.gossip.MessageStatistics;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.Teardown;
-import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.diagnostics.AnnouncementCounters;
@@ -35,7 +34,6 @@ import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.dispatch.EventDispatcher;
 import io.macula.gossip.service.dispatch.Messenger;
 import io.macula.gossip.service.dispatch.RegisteredHandler;
-import io.macula.gossip.service.linking.Links;
 import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.LocalNodeName;
 import io.macula.gossip.service.runtime.RunningService;
@@ -250,33 +248,31 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	@Override
 	public List<GossipNode> getNodes() {
 		GossipSession current = session();
-		return (current != null) ? current.nodes() : List.of();
+		return (current != null) ? current.queries().nodes() : List.of();
 	}
 
 	@Override
 	public Optional<GossipNode> getNode(NodeName name) {
 		GossipSession current = session();
-		return (current != null) ? current.node(name) : Optional.empty();
+		return (current != null) ? current.queries().node(name) : Optional.empty();
 	}
 
 	@Override
 	public boolean isConnecting() {
 		GossipSession current = session();
-		return current != null && current.isConnecting();
+		return current != null && current.queries().isConnecting();
 	}
 
 	@Override
 	public boolean isEncrypted(NodeName name) {
 		GossipSession current = session();
-		Links links = (current != null) ? current.links() : null;
-		NodeLink link = (links != null) ? links.node().link(name) : null;
-		return link != null && link.encrypted();
+		return current != null && current.links().isEncrypted(name);
 	}
 
 	@Override
 	public boolean isJoining() {
 		GossipSession current = session();
-		return current != null && current.isJoining();
+		return current != null && current.queries().isJoining();
 	}
 
 	@Override
@@ -345,7 +341,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	@Override
 	public List<GossipNode> getTrustedNodes() {
 		GossipSession current = session();
-		return (current != null) ? current.trustedNodes() : List.of();
+		return (current != null) ? current.queries().trustedNodes() : List.of();
 	}
 
 	@Override
@@ -359,15 +355,17 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 		GossipSession current = (running != null) ? running.session() : null;
 		return new GossipStatus(lifecycle(running), this.settings.group(), this.settings.protocol(),
 				this.settings.membership().mode(), this.settings.authenticated(), this.settings.open(),
-				(current != null) ? current.interfaces() : List.of(), (running != null) ? running.peers() : List.of(),
-				(current != null) ? current.refusals() : List.of(), (running != null) ? running.problems() : List.of());
+				(current != null) ? current.queries().interfaces() : List.of(),
+				(running != null) ? running.peers() : List.of(),
+				(current != null) ? current.queries().refusals() : List.of(),
+				(running != null) ? running.problems() : List.of());
 	}
 
 	@Override
 	public List<String> explain(NodeName name) {
 		GossipSession current = session();
 		NodeName self = getNodeName();
-		return (current != null && self != null) ? current.explain(name, self, getStatus())
+		return (current != null && self != null) ? current.queries().explain(name, self, getStatus())
 				: Explanation.of(name, self, null, getStatus());
 	}
 

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An error in each of the threads of a node, thrown in the midst of its work: it is told,
- * health is DOWN for it, and afterwards all goes on as before.
+ * Tests for an error thrown in each thread of a node while it works. The error is
+ * reported, health is DOWN, and the node then recovers.
  */
 @Tag("once")
 @Tag("timed")
@@ -52,9 +52,9 @@ class ThreadErrorTests {
 			new Place("service.linking.PendingChallenges", "overdue", "gossip-default-ask"),
 			new Place("service.linking.PendingChallenges", "attempt", "gossip-default-receive", Cause.SILENT_NODE),
 			new Place("service.linking.MetadataExchange", "readMetadata", "gossip-default-metadata"),
-			new Place("service.runtime.GossipSession", "linkUp", "gossip-links-"),
+			new Place("service.runtime.LinkInputs", "linkUp", "gossip-links-"),
 			Place.told("distribution.node.Dialer", "run", "gossip-dial-"),
-			new Place("service.runtime.GossipSession", "linkDown", "gossip-links-"),
+			new Place("service.runtime.LinkInputs", "linkDown", "gossip-links-"),
 			Place.told("distribution.link.LinkTable", "reportUp", "gossip-dial-"),
 			new Place("distribution.node.PendingHandshakes", "tryAcquire", "gossip-accept-", Cause.OWN_START),
 			new Place("distribution.node.Admission", "admit", "gossip-handshake-", Cause.OWN_START),
@@ -85,7 +85,7 @@ class ThreadErrorTests {
 	}
 
 	@Test
-	void anErrorInAnyThreadIsToldAndSurvived() throws Exception {
+	void whenAnyThreadThrowsAnErrorShouldReportItAndRecover() throws Exception {
 		// Whoever is first serves EPMD
 		await().until(this.patient::isReady);
 		JvmPeer other = start(List.of(), OTHER);

@@ -28,7 +28,6 @@ import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.dispatch.Messenger;
-import io.macula.gossip.service.linking.Links;
 import io.macula.gossip.service.peers.FixedPeers;
 import io.macula.gossip.service.peers.LearnedPeers;
 import io.macula.gossip.service.peers.PeerLookUps;
@@ -217,7 +216,7 @@ public final class RunningService {
 			return (failure != null) ? List.of(failure) : List.of();
 		}
 		List<String> problems = new ArrayList<>(this.network.problems());
-		problems.addAll(current.problems());
+		problems.addAll(current.queries().problems());
 		return problems;
 	}
 
@@ -325,11 +324,8 @@ public final class RunningService {
 			opening = new GossipSession(this.settings, this.channel, this.peers, self, this.reporting, this.local,
 					this.networkMonitor::wakeUp);
 			opening.localAddresses(found.addresses());
-			Links links = opening.links();
-			if (links != null) {
-				this.messenger.attach(links.node());
-				this.reporting.connectTimes().attach(links.node());
-			}
+			opening.links().attach(this.messenger::attach);
+			opening.links().attach(this.reporting.connectTimes()::attach);
 			this.session = opening;
 			this.channel.activate();
 			opening.open(found.interfaces());

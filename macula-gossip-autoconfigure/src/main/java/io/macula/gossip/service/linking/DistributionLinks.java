@@ -1,0 +1,277 @@
+package io.macula.gossip.service.linking;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+import io.macula.gossip.ConnectRefusal;
+import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.NodeDownReason;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.announcement.ChallengeFormat;
+import io.macula.gossip.concurrent.Teardown;
+import io.macula.gossip.concurrent.ThreadFaults;
+import io.macula.gossip.distribution.DistributionLimits;
+import io.macula.gossip.distribution.DistributionListener;
+import io.macula.gossip.distribution.DistributionSettings;
+import io.macula.gossip.distribution.LinkLayer;
+import io.macula.gossip.distribution.NodeLink;
+import io.macula.gossip.membership.Member;
+import io.macula.gossip.membership.MembershipView;
+import io.macula.gossip.multicast.AnnouncementChannel;
+import io.macula.gossip.net.ListeningScope;
+import io.macula.gossip.service.config.CookieChoice;
+import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.config.LocalState;
+import io.macula.gossip.service.diagnostics.Registration;
+import io.macula.gossip.service.diagnostics.Reporting;
+import io.macula.gossip.service.peers.LearnedPeers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wires the link layer to the parts that dial, probe and exchange state. Thread-safe.
+ */
+public final class DistributionLinks implements Links {
+
+	private final LinkLayer node;
+
+	private final StateExchange state;
+
+	private final DatagramProbes probes;
+
+	private final @Nullable PendingChallenges challenges;
+
+	private final @Nullable ChallengeResponder responder;
+
+	private final DialRule rule;
+
+	private final @Nullable PeerExchange peerExchange;
+
+	private final StalledLinks stalls;
+
+	private final ErlangNodes erlangNodes;
+
+	private final LearnedPeers learned;
+
+	private final Registration registration;
+
+	private final LongSupplier time;
+
+	private final int configuredPort;
+
+	private final int groupPort;
+
+	private final ThreadPoolExecutor handlers;
+
+	/**
+	 * Create the links without starting them.
+	 * @param settings the settings
+	 * @param cookies the cookies and keys that authenticate links
+	 * @param self the name of this node
+	 * @param channel the channel for challenges and responses
+	 * @param listener receives link events, on one thread, one call at a time
+	 * @param local the metadata and readiness of this node
+	 * @param registration reports whether another node has this node's name
+	 * @param reporting receives warnings
+	 * @param learned receives the peers that other nodes report
+	 * @param announceSoon called when there are new peers
+	 * @throws GossipConfigurationException if this node cannot link under its name
+	 */
+	public DistributionLinks(GossipSettings settings, CookieChoice cookies, NodeName self, AnnouncementChannel channel,
+			DistributionListener listener, LocalState local, Registration registration, Reporting reporting,
+			LearnedPeers learned, Runnable announceSoon) {
+		this.learned = learned;
+		this.registration = registration;
+		this.time = settings.transport()::nanoTime;
+		this.configuredPort = settings.links().getPort();
+		this.groupPort = settings.group().getPort();
+		// Separate from the application's pools. A handler may wait for another, so each
+		// has a thread while it has messages. Pending messages queue in the mailboxes.
+		this.handlers = settings.threads().elastic("gossip-" + settings.cluster() + "-handler");
+		this.node = settings.transport()
+			.createLinks(
+					new DistributionSettings(self, cookies.cookies(), settings.links(), limits(settings), this.handlers,
+							cookies.open(), scope(settings, channel), settings.environment(), settings.encryption()),
+					listener);
+		ChallengeFormat format = settings.transport().requiresChallenge() ? new ChallengeFormat(cookies.secrets())
+				: null;
+		this.probes = new DatagramProbes(format, channel, this.groupPort);
+		this.challenges = (format != null && !cookies.keys().isEmpty()) ? new PendingChallenges(format, channel,
+				this.groupPort, settings.threads().timer("gossip-" + settings.cluster() + "-ask"), reporting.warnings())
+				: null;
+		this.responder = (format != null) ? new ChallengeResponder(format, self, this::port, this.node, channel,
+				this.challenges, settings.transport()::nanoTime) : null;
+		this.rule = new DialRule(settings, self, this.node, this.challenges, cookies.keys());
+		this.peerExchange = (settings.peerExchange() && !settings.open() && format != null)
+				? new PeerExchange(settings, self, this.node, learned, announceSoon) : null;
+		this.erlangNodes = new ErlangNodes(settings, self, this.node, this.rule::wasLinked, reporting.logger());
+		this.stalls = new StalledLinks(settings, this.node, reporting.warnings());
+		this.state = new StateExchange(settings, self, this.node, local, reporting);
+	}
+
+	@Override
+	public void open() {
+		this.state.prepare();
+		try {
+			this.node.start();
+			this.erlangNodes.review();
+		}
+		catch (IOException ex) {
+			throw new GossipConfigurationException("distribution.port",
+					"Links cannot be accepted on TCP port " + this.configuredPort + ": " + ex.getMessage() + ".",
+					"Stop the program that uses the port, or remove the property to let the system choose a port.", ex);
+		}
+	}
+
+	@Override
+	public @Nullable ChallengeResponder responder() {
+		return this.responder;
+	}
+
+	@Override
+	public int port() {
+		return isNameTaken() ? 0 : this.node.port();
+	}
+
+	private boolean isNameTaken() {
+		return this.registration.isNameTaken(this.time.getAsLong());
+	}
+
+	@Override
+	public void connect(Member member, int linkPort, BiConsumer<ConnectRefusal, String> refused) {
+		if (isNameTaken()) {
+			refused.accept(ConnectRefusal.NAME_TAKEN, "another node on this host has the same name as this node");
+			return;
+		}
+		ThreadFaults.recordingErrors(() -> this.rule.connect(member, linkPort, refused)).run();
+	}
+
+	@Override
+	public void connectFailed(NodeName node, String cause) {
+		this.erlangNodes.connectFailed(node, cause);
+	}
+
+	@Override
+	public void linked(NodeLink link) {
+		this.rule.linked(link);
+		this.state.linked(link);
+	}
+
+	@Override
+	public void exclude(NodeLink link, String reason) {
+		this.learned.exclude(link.node(), new InetSocketAddress(link.remote(), this.groupPort));
+		this.node.closeGracefully(link.node(), reason);
+	}
+
+	@Override
+	public void unlinked(NodeName node) {
+		this.state.unlinked(node);
+		this.stalls.unlinked(node);
+	}
+
+	@Override
+	public void up(Member member, MembershipView view) {
+		this.rule.up(member);
+		if (this.peerExchange != null) {
+			this.peerExchange.up(member.name(), view.members());
+		}
+	}
+
+	@Override
+	public void down(NodeName node, NodeDownReason reason) {
+		if (this.peerExchange != null) {
+			this.peerExchange.down(node, reason);
+		}
+	}
+
+	@Override
+	public void review(Collection<Member> members, long now) {
+		if (this.peerExchange != null) {
+			this.peerExchange.review(members, now);
+		}
+		this.stalls.review(members, now);
+		this.erlangNodes.review();
+	}
+
+	@Override
+	public @Nullable String stall(NodeName node) {
+		return this.stalls.describe(node);
+	}
+
+	@Override
+	public void publishMetadata() {
+		this.state.publishMetadata();
+	}
+
+	@Override
+	public void publishReadiness() {
+		this.state.publishReadiness();
+	}
+
+	@Override
+	public void acknowledge(Member member) {
+		this.state.acknowledge(member);
+	}
+
+	@Override
+	public List<NodeName> awaitAcknowledgements(Duration timeout) throws InterruptedException {
+		return this.state.awaitAcknowledgements(timeout);
+	}
+
+	@Override
+	public void probe(Member member, boolean byDatagram) {
+		if (byDatagram) {
+			this.probes.probe(member);
+		}
+		else {
+			this.node.probe(member.name());
+		}
+	}
+
+	@Override
+	public void disconnect(NodeName name, String cause) {
+		this.node.disconnect(name, cause);
+	}
+
+	@Override
+	public void attach(Consumer<LinkLayer> user) {
+		user.accept(this.node);
+	}
+
+	@Override
+	public boolean isEncrypted(NodeName node) {
+		NodeLink link = this.node.link(node);
+		return link != null && link.encrypted();
+	}
+
+	@Override
+	public void close() {
+		Teardown.run(this.erlangNodes::close, this.state::close, this.node::close, this.rule::close, () -> {
+			if (this.challenges != null) {
+				this.challenges.close();
+			}
+		}, this.handlers::shutdown);
+	}
+
+	private static ListeningScope scope(GossipSettings settings, AnnouncementChannel channel) {
+		return switch (settings.links().getListenOn()) {
+			case CHOSEN -> ListeningScope.of(channel::isSelected);
+			case ALL -> ListeningScope.everywhere();
+		};
+	}
+
+	private static DistributionLimits limits(GossipSettings settings) {
+		DistributionLimits defaults = DistributionLimits.defaults();
+		int message = (int) settings.links().getMaxMessageSize().toBytes();
+		return new DistributionLimits(message, defaults.queuedFrames(), Math.max(defaults.queuedBytes(), 2L * message),
+				defaults.incomingBytes(), defaults.outgoingBytes(), settings.membership().maxNodes(),
+				defaults.connecting(), defaults.accepting(), defaults.mailbox(), defaults.calls());
+	}
+
+}

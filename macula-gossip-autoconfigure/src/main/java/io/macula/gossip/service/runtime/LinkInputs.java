@@ -1,0 +1,141 @@
+package io.macula.gossip.service.runtime;
+
+import java.net.InetAddress;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.DistributionListener;
+import io.macula.gossip.distribution.NodeLink;
+import io.macula.gossip.distribution.handshake.HandshakeException;
+import io.macula.gossip.distribution.tls.LinkEncryption;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.membership.PublishedMetadata;
+import io.macula.gossip.service.config.Metadata;
+import io.macula.gossip.service.diagnostics.Departures;
+import io.macula.gossip.service.diagnostics.DroppedMessageLog;
+import io.macula.gossip.service.diagnostics.KeyMismatch;
+import io.macula.gossip.service.diagnostics.RateLimitedLog;
+
+/**
+ * Passes what the link layer reports to the gossip loop. Thread-safe.
+ */
+final class LinkInputs implements DistributionListener {
+
+	private final GossipSession session;
+
+	private final SessionState state;
+
+	private final Environments environments;
+
+	private final DroppedMessageLog dropping;
+
+	/**
+	 * Linked nodes that have sent their leave message.
+	 */
+	private final Set<NodeName> leaving = ConcurrentHashMap.newKeySet();
+
+	LinkInputs(GossipSession session, SessionState state) {
+		this.session = session;
+		this.state = state;
+		this.environments = new Environments(state.settings(), state.reporting().logger());
+		this.dropping = new DroppedMessageLog(state.reporting().warnings());
+	}
+
+	@Override
+	public void linkUp(NodeLink link) {
+		NodeName node = link.node();
+		this.state.reporting().connectTimes().linked(node);
+		String refusal = this.environments.check(link);
+		if (refusal != null) {
+			this.state.departures().up(node);
+			this.session.loop().input((membership, now) -> membership.excluded(node, link.remote(), refusal, now));
+			this.session.links().exclude(link, refusal);
+			return;
+		}
+		this.state.trusted().linked(node, link.remote());
+		this.session.links().linked(link);
+		boolean local = this.state.trusted().mayBeProxied(link.remote());
+		this.session.loop()
+			.input((membership, now) -> membership.linkUp(node, link.remote(), link.sendsMetadata(), local, now));
+	}
+
+	@Override
+	public void metadataReceived(NodeName node, Term message) {
+		if (Metadata.leaveMessage().equals(message)) {
+			this.leaving.add(node);
+		}
+		PublishedMetadata published = Metadata.read(node, message);
+		if (published != null) {
+			this.session.loop().input((membership, now) -> membership.metadataReceived(node, published, now));
+		}
+	}
+
+	@Override
+	public void linkDown(NodeName node, String reason) {
+		this.state.trusted().unlinked(node);
+		this.environments.unlinked(node);
+		this.session.links().unlinked(node);
+		String cause = this.leaving.remove(node) ? Departures.LEFT : reason;
+		this.session.loop().input((membership, now) -> membership.linkDown(node, cause, now));
+	}
+
+	@Override
+	public void connectFailed(NodeName node, String reason) {
+		this.state.reporting().connectTimes().failed(node);
+		String mismatch = KeyMismatch.explain(reason, this.state.settings().cookies());
+		String cause = (mismatch != null) ? mismatch : reason;
+		if (mismatch != null || reason.endsWith(LinkEncryption.REFUSAL)) {
+			this.state.reporting()
+				.warnings()
+				.warn(RateLimitedLog.Kind.LINK, () -> "Cannot link with " + node + ": " + cause);
+		}
+		this.session.links().connectFailed(node, cause);
+		this.session.loop().input((membership, now) -> membership.connectFailed(node, cause, now));
+	}
+
+	@Override
+	public void probeAnswered(NodeName node) {
+		this.session.loop().input((membership, now) -> membership.probeAnswered(node, now));
+	}
+
+	@Override
+	public void refused(NodeName node, InetAddress remote, HandshakeException.Reason cause, String detail) {
+		String reason = Objects.requireNonNullElse(KeyMismatch.explain(detail, this.state.settings().cookies()),
+				detail);
+		this.state.reporting()
+			.warnings()
+			.warn(RateLimitedLog.Kind.LINK,
+					() -> "Refused a link to " + node + " from " + remote.getHostAddress() + ": " + reason);
+		this.session.loop().input((membership, now) -> membership.linkRefused(node, reason));
+	}
+
+	@Override
+	public void droppingBegan(String process, int waiting, NodeName from) {
+		this.dropping.began(process, waiting, from);
+	}
+
+	@Override
+	public void droppingEnded(String process, long count) {
+		this.dropping.ended(process, count);
+	}
+
+	@Override
+	public void registered() {
+		if (this.state.diagnosis().registration().registered()) {
+			this.state.reporting()
+				.logger()
+				.info("Cluster '" + this.state.settings().cluster() + "': this node is registered with EPMD again");
+		}
+		this.session.loop().expedite();
+	}
+
+	@Override
+	public void notRegistered(String reason, boolean nameRefused) {
+		this.state.diagnosis()
+			.registration()
+			.unregistered(reason, nameRefused, this.state.settings().transport().nanoTime());
+	}
+
+}

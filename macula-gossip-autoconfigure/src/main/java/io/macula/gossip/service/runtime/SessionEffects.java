@@ -1,0 +1,122 @@
+package io.macula.gossip.service.runtime;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.macula.gossip.NodeDiscoveredEvent;
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.NodeDownReason;
+import io.macula.gossip.NodeMetadataEvent;
+import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.distribution.DistributionListener;
+import io.macula.gossip.membership.Member;
+import io.macula.gossip.service.diagnostics.Explanation;
+import io.macula.gossip.service.diagnostics.RateLimitedLog;
+import io.macula.gossip.service.loop.GossipLoop;
+
+/**
+ * Runs the effects of the gossip loop: it publishes events, and drives the links and the
+ * announcer. Thread-safe.
+ */
+final class SessionEffects implements GossipLoop.Owner {
+
+	private final GossipSession session;
+
+	private final SessionState state;
+
+	private final DistributionListener inputs;
+
+	private final AtomicLong reviewedAt;
+
+	SessionEffects(GossipSession session, SessionState state, DistributionListener inputs, long now) {
+		this.session = session;
+		this.state = state;
+		this.inputs = inputs;
+		this.reviewedAt = new AtomicLong(now);
+	}
+
+	@Override
+	public void ticked(long now) {
+		this.state.diagnosis().ticked(now);
+		// The join window must be checked on each tick
+		this.session.queries().isJoining();
+		long before = this.reviewedAt.get();
+		if (now - before >= this.state.settings().interval().toNanos() / 2
+				&& this.reviewedAt.compareAndSet(before, now)) {
+			this.session.links().review(this.session.loop().view().members(), now);
+		}
+		String unregistered = this.state.diagnosis().registration().takeUnreportedProblem(now);
+		if (unregistered != null) {
+			this.state.reporting().warnings().warn(RateLimitedLog.Kind.REGISTRATION, () -> unregistered);
+		}
+	}
+
+	@Override
+	public void announce() {
+		this.session.announcer().announce();
+	}
+
+	@Override
+	public void discovered(Member member) {
+		this.state.reporting().publish((service) -> new NodeDiscoveredEvent(service, this.state.toNode(member)));
+	}
+
+	@Override
+	public void up(Member member) {
+		this.state.departures().up(member.name());
+		this.state.trusted().put(this.state.toNode(member));
+		this.session.links().up(member, this.session.loop().view());
+		this.session.links().acknowledge(member);
+		this.state.reporting().publish((service) -> new NodeUpEvent(service, this.state.toNode(member)));
+	}
+
+	@Override
+	public void down(Member member, NodeDownReason reason) {
+		this.state.trusted().remove(member.name());
+		this.state.departures().down(member, reason, this.state.settings().transport().nanoTime());
+		this.session.links().down(member.name(), reason);
+		this.state.reporting().publish((service) -> new NodeDownEvent(service, this.state.toNode(member), reason));
+	}
+
+	@Override
+	public void metadataChanged(Member member) {
+		boolean changed = this.state.trusted().put(this.state.toNode(member));
+		this.session.links().acknowledge(member);
+		if (changed) {
+			this.state.reporting().publish((service) -> new NodeMetadataEvent(service, this.state.toNode(member)));
+		}
+	}
+
+	@Override
+	public void slower(Member member, Duration every) {
+		this.state.reporting()
+			.warnings()
+			.defer(RateLimitedLog.Kind.INTERVAL, () -> member.name() + " "
+					+ Explanation.describeSlowerInterval(every, this.state.settings().interval()) + ".");
+	}
+
+	@Override
+	public void connect(Member member, int linkPort) {
+		this.state.reporting().connectTimes().begin(member.name());
+		try {
+			this.session.links().connect(member, linkPort, (reason, problem) -> {
+				this.state.reporting().connectTimes().refused(member.name(), reason);
+				this.session.loop().input((membership, now) -> membership.connectRefused(member.name(), problem, now));
+			});
+		}
+		catch (RuntimeException | Error ex) {
+			this.inputs.connectFailed(member.name(), ex.toString());
+		}
+	}
+
+	@Override
+	public void probe(Member member, boolean byDatagram) {
+		this.session.links().probe(member, byDatagram);
+	}
+
+	@Override
+	public void close(Member member, String cause) {
+		this.session.links().disconnect(member.name(), cause);
+	}
+
+}

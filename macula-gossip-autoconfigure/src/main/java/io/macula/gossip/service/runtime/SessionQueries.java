@@ -1,0 +1,135 @@
+package io.macula.gossip.service.runtime;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import io.macula.gossip.GossipInterface;
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.GossipRefusal;
+import io.macula.gossip.GossipStatus;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeState;
+import io.macula.gossip.membership.Member;
+import io.macula.gossip.membership.MembershipView;
+import io.macula.gossip.service.diagnostics.Explanation;
+import io.macula.gossip.service.linking.Links;
+import io.macula.gossip.service.loop.GossipLoop;
+import io.macula.gossip.service.peers.Peers;
+
+/**
+ * Answers the service's queries about one session, without the loop's lock. Thread-safe.
+ */
+public final class SessionQueries {
+
+	private final SessionState state;
+
+	private final GossipLoop loop;
+
+	private final Links links;
+
+	private final JoinWindow joinWindow;
+
+	SessionQueries(SessionState state, GossipLoop loop, Links links, Peers peers) {
+		this.state = state;
+		this.loop = loop;
+		this.links = links;
+		this.joinWindow = new JoinWindow(state.settings().interval(), state.settings().transport().peerTimeout(),
+				() -> peers.mayBeOutdated() && isAlone(), this::isConnecting, System.nanoTime());
+	}
+
+	public List<GossipInterface> interfaces() {
+		return this.state.diagnosis().interfaces(this.state.wallClock());
+	}
+
+	public List<GossipRefusal> refusals() {
+		return this.state.refusals().list();
+	}
+
+	List<String> problems() {
+		return this.state.diagnosis().problems(this.state.settings().transport().nanoTime());
+	}
+
+	public List<GossipNode> nodes() {
+		return this.loop.view()
+			.members()
+			.stream()
+			.map(this::current)
+			.sorted(Comparator.comparing(GossipNode::name))
+			.toList();
+	}
+
+	/**
+	 * Explain why a node is up or missing.
+	 */
+	public List<String> explain(NodeName name, NodeName self, GossipStatus status) {
+		Member member = this.loop.view().member(name);
+		String departure = this.state.departures().explain(name, member);
+		if (departure != null) {
+			return Stream.concat(Stream.of(departure), status.problems().stream()).toList();
+		}
+		List<String> sentences = new ArrayList<>(
+				Explanation.of(name, self, (member != null) ? current(member) : null, status));
+		String stall = this.links.stall(name);
+		if (stall != null && member != null && member.state() != NodeState.DISCOVERED) {
+			sentences.add("Its link has stalled: " + stall + ".");
+		}
+		Duration every = this.loop.view().announcesEvery(name);
+		if (every != null) {
+			sentences.add("It " + Explanation.describeSlowerInterval(every, this.state.settings().interval()) + ".");
+		}
+		return List.copyOf(sentences);
+	}
+
+	/**
+	 * Return whether any node is announcing itself that is not up yet but may still come
+	 * up.
+	 */
+	public boolean isConnecting() {
+		long now = this.state.settings().transport().nanoTime();
+		MembershipView view = this.loop.view();
+		return view.members()
+			.stream()
+			.anyMatch((member) -> member.state() == NodeState.DISCOVERED
+					&& now - member.lastHeardAt() < 2 * this.state.settings().interval().toNanos()
+					&& this.state.departures().cause(member) == null && !view.isExcluded(member.name()));
+	}
+
+	/**
+	 * Return whether this node may not have found the others yet. The time is real even
+	 * on a test network, because callers wait for it to pass.
+	 */
+	public boolean isJoining() {
+		return this.joinWindow.isOpen(System.nanoTime());
+	}
+
+	private boolean isAlone() {
+		return this.loop.view().members().stream().allMatch((member) -> member.state() == NodeState.DISCOVERED);
+	}
+
+	public Optional<GossipNode> node(NodeName name) {
+		return Optional.ofNullable(this.loop.view().member(name)).map(this::current);
+	}
+
+	public List<GossipNode> trustedNodes() {
+		return this.state.trusted().list();
+	}
+
+	/**
+	 * Describe a member for a query, with the most useful reason why it is not up.
+	 */
+	private GossipNode current(Member member) {
+		if (member.state() != NodeState.DISCOVERED) {
+			return this.state.toNode(member);
+		}
+		String cause = this.state.departures().cause(member);
+		if (cause == null) {
+			cause = this.links.stall(member.name());
+		}
+		return this.state.wallClock().toNode(member, (cause != null) ? cause : member.downCause());
+	}
+
+}

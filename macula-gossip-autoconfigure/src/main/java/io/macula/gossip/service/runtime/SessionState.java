@@ -1,0 +1,41 @@
+package io.macula.gossip.service.runtime;
+
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.membership.Member;
+import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.config.LocalState;
+import io.macula.gossip.service.diagnostics.Departures;
+import io.macula.gossip.service.diagnostics.Diagnosis;
+import io.macula.gossip.service.diagnostics.Refusals;
+import io.macula.gossip.service.diagnostics.Reporting;
+import io.macula.gossip.service.diagnostics.WallClock;
+
+/**
+ * What the parts of one session share.
+ *
+ * @param settings the settings
+ * @param reporting receives events, counts and logs
+ * @param wallClock converts monotonic times
+ * @param trusted the trusted nodes
+ * @param departures why nodes went down
+ * @param refusals the refused announcements
+ * @param diagnosis the problems of this node
+ */
+record SessionState(GossipSettings settings, Reporting reporting, WallClock wallClock, TrustedNodes trusted,
+		Departures departures, Refusals refusals, Diagnosis diagnosis) {
+
+	static SessionState create(GossipSettings settings, NodeName self, Reporting reporting, LocalState local,
+			long now) {
+		WallClock wallClock = new WallClock(settings.clock(), settings.transport()::nanoTime);
+		Refusals refusals = new Refusals(reporting.warnings(), wallClock);
+		return new SessionState(settings, reporting, wallClock,
+				new TrustedNodes(settings, self, local, reporting.logger()), new Departures(wallClock), refusals,
+				new Diagnosis(settings, refusals, now));
+	}
+
+	GossipNode toNode(Member member) {
+		return this.wallClock.toNode(member);
+	}
+
+}
