@@ -8,8 +8,9 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a package or type that is public only because Java or Spring requires it. It may
- * change in any release. Applications use {@code io.macula.gossip},
- * {@code io.macula.gossip.etf} and {@code io.macula.gossip.service}.
+ * change in any release. Applications use {@code io.macula.gossip} and its packages
+ * {@code beam}, {@code cache}, {@code etf}, {@code event}, {@code leader},
+ * {@code service} and {@code test}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

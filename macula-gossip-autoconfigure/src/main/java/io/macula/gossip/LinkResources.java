@@ -65,9 +65,9 @@ public abstract class LinkResources {
 	}
 
 	/**
-	 * Set the factory for link threads: two for each link and a few for the node. Threads
-	 * are named and marked as daemons before they start. A thread factory that is set on
-	 * the cluster builder takes precedence.
+	 * Set the factory for link threads: a reader for each link, a pool of writers, and a
+	 * few for the node. Threads are named and marked as daemons before they start. A
+	 * thread factory that is set on the cluster builder takes precedence.
 	 * @param threads the factory, which may create virtual threads; the default creates
 	 * platform threads with small stacks
 	 */

@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.Mocks;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Statistics;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -38,7 +39,7 @@ public class BroadcastMetrics implements MeterBinder {
 	 */
 	public static void bind(MeterRegistry registry, GossipClusterService cluster, String channel,
 			Statistics statistics) {
-		if (Mocks.isUntold(cluster)) {
+		if (Mocks.isUnnamed(cluster)) {
 			return;
 		}
 		for (Statistics.Result result : Statistics.Result.values()) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipStatus;
-import org.jspecify.annotations.Nullable;
+import io.macula.gossip.Mocks;
 
 /**
  * The health of one cluster, independent of the Spring Boot version. It is {@code UP}
@@ -41,10 +41,12 @@ public final class ClusterHealth {
 	 * @return the result
 	 */
 	public Result check() {
-		// A mock returns null
-		@Nullable GossipStatus status = this.service.getStatus();
-		if (status == null || !status.running()) {
-			return notRunning(status != null && status.lifecycle() == GossipStatus.Lifecycle.STOPPED);
+		return Mocks.statusOf(this.service).map(this::check).orElseGet(() -> notRunning(false));
+	}
+
+	private Result check(GossipStatus status) {
+		if (!status.running()) {
+			return notRunning(status.lifecycle() == GossipStatus.Lifecycle.STOPPED);
 		}
 		int connected = this.service.getConnected().size();
 		List<String> problems = new ArrayList<>(status.problems());
@@ -65,7 +67,7 @@ public final class ClusterHealth {
 		Map<String, Object> details = new LinkedHashMap<>();
 		details.put("reason", stopped ? "The service was stopped. Call start() to rejoin the cluster."
 				: "The service was not started: macula.gossip.auto-startup is false, or the application is still starting.");
-		if (!Mocks.isUntold(this.service)) {
+		if (!Mocks.isUnnamed(this.service)) {
 			details.put("cluster", this.service.getCluster());
 		}
 		return new Result(stopped ? "OUT_OF_SERVICE" : "UNKNOWN", details);

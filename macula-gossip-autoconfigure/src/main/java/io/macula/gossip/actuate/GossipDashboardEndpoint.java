@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.Mocks;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.WarningSource;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +69,7 @@ public class GossipDashboardEndpoint {
 	 */
 	public GossipDashboardEndpoint(Collection<GossipClusterService> services,
 			Function<GossipClusterService, InstanceFacts> local, WarningSource warnings, String path) {
-		this.services = services.stream().filter((service) -> !Mocks.isUntold(service)).toList();
+		this.services = services.stream().filter((service) -> !Mocks.isUnnamed(service)).toList();
 		this.data = new DashboardData(local, warnings);
 		// A relative address also works behind a proxy that changes the path
 		this.directory = String.valueOf(StringUtils.getFilename(StringUtils.trimTrailingCharacter(path, '/')));

@@ -17,6 +17,7 @@ import io.macula.gossip.GossipNode;
 import io.macula.gossip.GossipPeer;
 import io.macula.gossip.GossipRefusal;
 import io.macula.gossip.GossipStatus;
+import io.macula.gossip.Mocks;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.cache.CacheCoverage;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,7 @@ public class GossipEndpoint {
 		this.leaders = leaders;
 		this.caches = caches;
 		for (GossipClusterService service : services) {
-			if (Mocks.isUntold(service)) {
+			if (Mocks.isUnnamed(service)) {
 				continue;
 			}
 			if (this.services.put(service.getCluster(), service) != null) {

@@ -14,6 +14,7 @@ import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipEvent;
+import io.macula.gossip.Mocks;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -54,7 +55,7 @@ public class GossipMetrics implements MeterBinder, ApplicationListener<GossipEve
 	 * @param services the services to measure
 	 */
 	public GossipMetrics(Collection<GossipClusterService> services) {
-		this.services = services.stream().filter((service) -> !Mocks.isUntold(service)).toList();
+		this.services = services.stream().filter((service) -> !Mocks.isUnnamed(service)).toList();
 	}
 
 	@Override

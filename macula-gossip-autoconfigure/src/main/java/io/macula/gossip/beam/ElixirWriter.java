@@ -40,7 +40,7 @@ final class ElixirWriter {
 	private final MessageCodec codec;
 
 	ElixirWriter(@Nullable GossipMessageConverter converter) {
-		this.trees = (converter instanceof TreeConverter trees) ? trees : null;
+		this.trees = (converter instanceof TreeConverter jackson) ? jackson : null;
 		this.codec = new MessageCodec(converter);
 	}
 

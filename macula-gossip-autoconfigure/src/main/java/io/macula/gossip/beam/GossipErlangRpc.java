@@ -102,9 +102,10 @@ public final class GossipErlangRpc implements ErlangRpc {
 		List<CompletableFuture<Term>> arguments = new ArrayList<>();
 		for (Term argument : call.arguments().elements()) {
 			AtomTerm module = call.structs().get(arguments.size());
-			arguments.add((module == null) ? CompletableFuture.completedFuture(argument)
-					: send(new Call(call.node(), AtomTerm.of("Elixir.Kernel"), AtomTerm.of("struct!"),
-							ListTerm.of(module, argument), Map.of()), timeout));
+			arguments.add((module != null)
+					? send(new Call(call.node(), AtomTerm.of("Elixir.Kernel"), AtomTerm.of("struct!"),
+							ListTerm.of(module, argument), Map.of()), timeout)
+					: CompletableFuture.completedFuture(argument));
 		}
 		return CompletableFuture.allOf(arguments.toArray(CompletableFuture<?>[]::new)).thenCompose((built) -> {
 			Duration left = timeout.minusNanos(System.nanoTime() - begin);
@@ -183,7 +184,9 @@ public final class GossipErlangRpc implements ErlangRpc {
 			return (T) this.reader.read(result, type);
 		}
 		catch (RuntimeException | StackOverflowError ex) {
-			throw call.failure(Reason.UNREADABLE_RESULT, "its result is not a %s (%s)".formatted(type.getTypeName(), Statistics.quote(ex.getMessage())), result, ex);
+			throw call.failure(Reason.UNREADABLE_RESULT,
+					"its result is not a %s (%s)".formatted(type.getTypeName(), Statistics.quote(ex.getMessage())),
+					result, ex);
 		}
 	}
 

@@ -12,6 +12,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.Internal;
+import io.macula.gossip.Mocks;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
@@ -203,11 +204,12 @@ public final class GossipPhoenixPubSub
 
 	@Override
 	public void start() {
-		@Nullable GossipMessenger messenger = this.cluster.getMessenger();
-		// A mock has none
-		if (messenger == null || isRunning()) {
-			return;
+		if (!isRunning()) {
+			Mocks.messengerOf(this.cluster).ifPresent(this::start);
 		}
+	}
+
+	private void start(GossipMessenger messenger) {
 		this.name.groups().forEach((group) -> messenger.register(group, this.subscriptions));
 		messenger.register(PgScope.NAME, this.scope);
 		this.scope.otherNodes().forEach(this.scope::discover);

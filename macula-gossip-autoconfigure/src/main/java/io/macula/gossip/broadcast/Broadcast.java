@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipMessageConverter;
-import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.GossipStatus;
+import io.macula.gossip.Mocks;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeMetadataEvent;
@@ -49,6 +49,8 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 
 	private final Channel channel;
 
+	private final ChannelPolicy policy;
+
 	private final int maxPayloadBytes;
 
 	private final BatchFormat format;
@@ -79,16 +81,17 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 
 	private volatile boolean refusing;
 
-	public Broadcast(GossipClusterService cluster, Channel channel, @Nullable GossipMessageConverter converter,
-			DataSize maxMessageSize) {
+	public Broadcast(GossipClusterService cluster, Channel channel, ChannelPolicy policy,
+			@Nullable GossipMessageConverter converter, DataSize maxMessageSize) {
 		this.cluster = cluster;
 		this.channel = channel;
+		this.policy = policy;
 		this.maxPayloadBytes = (int) Math.min(MAX_PAYLOAD_BYTES, maxMessageSize.toBytes() - ENVELOPE_BYTES);
 		this.format = new BatchFormat(converter);
 		this.timer = new ChannelTimer(channel);
 		BatchSender sender = new BatchSender(cluster, channel.process(), this.format);
 		this.destinations = new Destinations(cluster, (node) -> new Outbox(node, sender, this.timer, System::nanoTime),
-				channel == Channel.CACHES,
+				policy.countsEarlierItems(),
 				() -> this.statistics.warn("early", "",
 						"Too much was published on the channel '%s' while this node is joining. Nodes that connect later miss the rest, and are told so. Wait for a future every few hundred events."
 							.formatted(channel.label())));
@@ -105,15 +108,13 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 	 * Begin to receive. Until then, senders find this node unreachable.
 	 */
 	public void open(Receiver receiver) {
-		@Nullable GossipMessenger messenger = this.cluster.getMessenger();
-		// A mock has none
-		if (messenger != null) {
+		Mocks.messengerOf(this.cluster).ifPresent((messenger) -> {
 			Inbox inbox = new Inbox(receiver, this.thread, this.statistics);
 			this.receiver = receiver;
 			this.inbox = inbox;
 			messenger.register(this.channel.process(), new BatchHandler(this.channel, this.format, this.trust, inbox,
 					this.statistics, () -> this.refusing));
-		}
+		});
 	}
 
 	/**
@@ -133,7 +134,7 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 			this.joining.held();
 		}
 		CompletableFuture<Receipt> result = receipt.seal();
-		if (lifecycle() == GossipStatus.Lifecycle.STOPPED) {
+		if (hasLeft()) {
 			String message = "%s was not sent, because this node has left the cluster. Finish such work in an executor bean or a SmartLifecycle, not in a destroy method."
 				.formatted(describe(item));
 			this.statistics.warn("left", item.name(), message);
@@ -169,15 +170,14 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 		this.destinations.connected().forEach(Outbox::confirmSoon);
 	}
 
-	private GossipStatus.Lifecycle lifecycle() {
-		// A mock has no status
-		@Nullable GossipStatus status = this.cluster.isRunning() ? null : this.cluster.getStatus();
-		return (status != null) ? status.lifecycle() : GossipStatus.Lifecycle.RUNNING;
+	private boolean hasLeft() {
+		return !this.cluster.isRunning() && Mocks.statusOf(this.cluster)
+			.filter((status) -> status.lifecycle() == GossipStatus.Lifecycle.STOPPED)
+			.isPresent();
 	}
 
 	private String describe(Item item) {
-		return ((this.channel == Channel.CACHES) ? "An eviction from the cache '%s'" : "The event '%s'")
-			.formatted(Statistics.quote(item.name()));
+		return this.policy.subject().formatted(Statistics.quote(item.name()));
 	}
 
 	/**
@@ -257,7 +257,7 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 		else if (event instanceof NodeDownEvent down) {
 			this.destinations.down(down.getNode(), down.getReason() == NodeDownReason.UNRESPONSIVE);
 			Inbox inbox = this.inbox;
-			if (inbox != null && this.running && this.channel == Channel.CACHES) {
+			if (inbox != null && this.running && this.policy.reportsDisconnects()) {
 				inbox.disconnected(down.getNode());
 			}
 		}
@@ -294,8 +294,7 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 		}
 		this.joining.release();
 		this.running = false;
-		// The other instances would warn about evictions that no longer matter
-		this.refusing = this.channel != Channel.CACHES && this.stopsLate;
+		this.refusing = this.policy.mattersAtShutdown() && this.stopsLate;
 		Receiver receiver = this.receiver;
 		if (receiver != null && this.cluster.isRunning()) {
 			receiver.stopping();
@@ -338,10 +337,10 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 		if (inbox != null) {
 			this.cluster.getMessenger().unregister(this.channel.process());
 			int dropped = inbox.discard();
-			if (dropped > 0 && this.channel != Channel.CACHES) {
+			if (dropped > 0 && this.policy.mattersAtShutdown()) {
 				this.statistics.warn("dropped", "",
 						"Dropped %d received %s at shutdown, because a listener was still busy. Move slow work out of the listeners."
-							.formatted(dropped, (this.channel == Channel.BUS) ? "bus events" : "events"));
+							.formatted(dropped, this.policy.items()));
 			}
 		}
 		this.joining.end();

@@ -13,8 +13,7 @@ public enum Channel {
 	EVENTS,
 
 	/**
-	 * Cache evictions. Those from before a node first connected count as missed, because
-	 * it may have been running on the other side of a partition.
+	 * Cache evictions.
 	 */
 	CACHES,
 

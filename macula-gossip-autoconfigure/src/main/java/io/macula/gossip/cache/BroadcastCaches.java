@@ -10,6 +10,7 @@ import io.macula.gossip.Internal;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.broadcast.ChannelPolicy;
 import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.broadcast.Receiver;
 import io.macula.gossip.broadcast.Transactions;
@@ -28,6 +29,14 @@ import org.springframework.util.Assert;
  */
 @Internal
 public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInitializingSingleton, DisposableBean {
+
+	/**
+	 * A new node may have been running on the other side of a partition, and a node that
+	 * goes down may have had evictions to send. A stopping node's caches no longer
+	 * matter.
+	 */
+	public static final ChannelPolicy POLICY = new ChannelPolicy("An eviction from the cache '%s'", "evictions", true,
+			true, false);
 
 	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.Mocks;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,18 +25,16 @@ final class LocalMembers {
 	}
 
 	synchronized void put(Object owner, MemberState state) {
-		@Nullable GossipMessenger messenger = this.cluster.getMessenger();
-		// A mock has none
-		if (this.members.isEmpty() && messenger != null) {
-			messenger.register(PROCESS, (message) -> describe(message.body()));
+		if (this.members.isEmpty()) {
+			Mocks.messengerOf(this.cluster)
+				.ifPresent((messenger) -> messenger.register(PROCESS, (message) -> describe(message.body())));
 		}
 		this.members.put(owner, state);
 	}
 
 	synchronized void remove(Object owner) {
-		@Nullable GossipMessenger messenger = this.cluster.getMessenger();
-		if (this.members.remove(owner) != null && this.members.isEmpty() && messenger != null) {
-			messenger.unregister(PROCESS);
+		if (this.members.remove(owner) != null && this.members.isEmpty()) {
+			Mocks.messengerOf(this.cluster).ifPresent((messenger) -> messenger.unregister(PROCESS));
 		}
 	}
 

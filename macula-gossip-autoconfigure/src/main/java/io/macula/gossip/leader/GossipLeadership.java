@@ -20,6 +20,7 @@ import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.Internal;
+import io.macula.gossip.Mocks;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
@@ -166,10 +167,12 @@ public final class GossipLeadership
 
 	@Override
 	public synchronized void start() {
-		@Nullable GossipMessenger messenger = this.cluster.getMessenger();
-		// A mock has none
-		this.running = messenger != null;
-		if (!this.started && messenger != null) {
+		Mocks.messengerOf(this.cluster).ifPresent(this::start);
+	}
+
+	private synchronized void start(GossipMessenger messenger) {
+		this.running = true;
+		if (!this.started) {
 			this.started = true;
 			if (this.settings.candidate()) {
 				messenger.register(PROCESS, this::respond);

@@ -85,10 +85,7 @@ class FrozenListenerTests {
 			.until(() -> this.cluster.eval("Process.info(self(), :messages)").equals("{:messages, []}"));
 	}
 
-	static final class Program {
-
-		private Program() {
-		}
+	static class Program {
 
 		public static void main(String[] args) throws Exception {
 			new SpringApplicationBuilder(Listeners.class).web(WebApplicationType.NONE)

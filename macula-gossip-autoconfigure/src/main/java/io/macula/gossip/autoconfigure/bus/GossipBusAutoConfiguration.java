@@ -11,6 +11,7 @@ import io.macula.gossip.autoconfigure.json.NamingModule;
 import io.macula.gossip.autoconfigure.scan.PackageScan;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
+import io.macula.gossip.broadcast.ChannelPolicy;
 import io.macula.gossip.bus.GossipBusBridge;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -60,7 +61,7 @@ public final class GossipBusAutoConfiguration {
 	@Bean
 	Broadcast gossipBusBroadcast(GossipClusterService cluster, ObjectProvider<GossipMessageConverter> converter,
 			GossipProperties properties) {
-		return new Broadcast(cluster, Channel.BUS, converter.getIfUnique(),
+		return new Broadcast(cluster, Channel.BUS, ChannelPolicy.forEvents("bus events"), converter.getIfUnique(),
 				properties.getDistribution().getMaxMessageSize());
 	}
 

@@ -57,7 +57,8 @@ public final class GossipCacheAutoConfiguration {
 	@Bean
 	Broadcast gossipCacheBroadcast(GossipClusterService cluster, GossipProperties properties) {
 		properties.requireLinks("cache.names");
-		return new Broadcast(cluster, Channel.CACHES, null, properties.getDistribution().getMaxMessageSize());
+		return new Broadcast(cluster, Channel.CACHES, BroadcastCaches.POLICY, null,
+				properties.getDistribution().getMaxMessageSize());
 	}
 
 	@Bean

@@ -5,9 +5,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.Mocks;
 import io.macula.gossip.actuate.InstanceFacts;
 import io.macula.gossip.leader.Leadership;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -29,12 +29,13 @@ final class LocalFacts implements SmartInitializingSingleton, DisposableBean {
 	@Override
 	public void afterSingletonsInstantiated() {
 		for (GossipClusterService service : this.context.getBeansOfType(GossipClusterService.class).values()) {
-			@Nullable GossipMessenger messenger = service.getMessenger();
-			// A mock has none, and a service may be a bean under two names
-			if (messenger != null && !this.messengers.contains(messenger)) {
-				messenger.register(InstanceFacts.PROCESS, (message) -> in(service).toMessage());
-				this.messengers.add(messenger);
-			}
+			// A service may be a bean under two names
+			Mocks.messengerOf(service)
+				.filter((messenger) -> !this.messengers.contains(messenger))
+				.ifPresent((messenger) -> {
+					messenger.register(InstanceFacts.PROCESS, (message) -> in(service).toMessage());
+					this.messengers.add(messenger);
+				});
 		}
 	}
 

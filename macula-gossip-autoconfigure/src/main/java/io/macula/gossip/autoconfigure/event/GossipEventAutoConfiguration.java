@@ -9,6 +9,7 @@ import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
+import io.macula.gossip.broadcast.ChannelPolicy;
 import io.macula.gossip.broadcast.Transactions;
 import io.macula.gossip.event.BroadcastEventPublisher;
 import io.macula.gossip.event.ClusterEventPublisher;
@@ -62,7 +63,7 @@ public final class GossipEventAutoConfiguration {
 	@Bean
 	Broadcast gossipEventBroadcast(GossipClusterService cluster, ObjectProvider<GossipMessageConverter> converter,
 			GossipProperties properties) {
-		return new Broadcast(cluster, Channel.EVENTS, converter.getIfUnique(),
+		return new Broadcast(cluster, Channel.EVENTS, ChannelPolicy.forEvents("events"), converter.getIfUnique(),
 				properties.getDistribution().getMaxMessageSize());
 	}
 

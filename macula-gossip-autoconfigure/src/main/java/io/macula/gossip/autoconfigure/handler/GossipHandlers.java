@@ -10,6 +10,7 @@ import java.util.Map;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipHandler;
 import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.Mocks;
 import io.macula.gossip.autoconfigure.scan.AnnotatedMethods;
 import io.macula.gossip.etf.AtomTerm;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +77,7 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 			.values();
 		Map<GossipClusterService, Map<String, HandlerMethod>> taken = new HashMap<>();
 		// An unstubbed mock has no cluster name, so any handler may refer to it
-		boolean unnamed = services.stream().anyMatch((service) -> nameOf(service) == null);
+		boolean unnamed = services.stream().anyMatch(Mocks::isUnnamed);
 		for (Handler handler : handlers) {
 			GossipClusterService service = service(handler, services);
 			if (service == null && unnamed) {
@@ -103,11 +104,11 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 					"The method %s has the invalid handler name '%s'.".formatted(handler.method(), name),
 					"Use a name of 1 to %d characters.".formatted(AtomTerm.MAX_LENGTH));
 		}
-		@Nullable GossipMessenger messenger = service.getMessenger();
-		// An unstubbed mock
-		if (messenger == null) {
-			return;
-		}
+		Mocks.messengerOf(service).ifPresent((messenger) -> register(messenger, handler));
+	}
+
+	private void register(GossipMessenger messenger, Handler handler) {
+		String name = handler.name();
 		try {
 			messenger.register(name, handler.method());
 			this.unregisterActions.add(() -> messenger.unregister(name));
@@ -123,13 +124,9 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 			return this.beans.getBeanProvider(GossipClusterService.class).getIfUnique();
 		}
 		return services.stream()
-			.filter((candidate) -> handler.cluster().equals(nameOf(candidate)))
+			.filter((candidate) -> handler.cluster().equals(candidate.getCluster()))
 			.findFirst()
 			.orElse(null);
-	}
-
-	private static @Nullable String nameOf(GossipClusterService service) {
-		return service.getCluster();
 	}
 
 	private static InvalidGossipHandlerException unknownCluster(Handler handler,

@@ -215,7 +215,9 @@ public final class ControlMessageHandler implements LinkReceiver {
 			return;
 		}
 		if (message == null) {
-			drop(link, target, control, SYSTEM_LIMIT, "the values in its %d bytes exceed the memory limit for incoming messages; send fewer, or raise the heap size".formatted(bytes));
+			drop(link, target, control, SYSTEM_LIMIT,
+					"the values in its %d bytes exceed the memory limit for incoming messages; send fewer, or raise the heap size"
+						.formatted(bytes));
 			return;
 		}
 		if (counted) {
