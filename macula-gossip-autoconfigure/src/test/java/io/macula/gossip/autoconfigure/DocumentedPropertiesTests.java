@@ -60,7 +60,7 @@ class DocumentedPropertiesTests {
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
-		.withPropertyValues("macula.gossip.auto-startup=false", "MACULA_GOSSIP_SECRET=secret");
+		.withPropertyValues("macula.gossip.auto-startup=false", "MACULA_GOSSIP_SECRET=secret", "COOKIE=cookie");
 
 	@Test
 	void theTableNamesEveryPropertyWithItsDefault() throws IOException {
