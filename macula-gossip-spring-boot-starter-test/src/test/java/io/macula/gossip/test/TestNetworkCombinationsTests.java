@@ -32,7 +32,8 @@ class TestNetworkCombinationsTests {
 	@ParameterizedTest
 	@CsvSource({ "NONE,true,true", "NONE,true,false", "NONE,false,true", "NONE,false,false", "SERVLET,true,true",
 			"SERVLET,false,false", "REACTIVE,true,true", "REACTIVE,false,false" })
-	void nodesShouldJoinAndLeaveInEveryContextCombination(WebApplicationType web, boolean actuator, boolean micrometer) {
+	void nodesShouldJoinAndLeaveInEveryContextCombination(WebApplicationType web, boolean actuator,
+			boolean micrometer) {
 		List<String> missing = new ArrayList<>();
 		if (!actuator) {
 			missing.addAll(List.of("org.springframework.boot.actuate", "org.springframework.boot.health"));

@@ -96,7 +96,8 @@ class UnreadableMessageTests {
 
 	@Test
 	void whenResponseIsUnreadableShouldFailCall() throws Exception {
-		assertUnreadableResponseFailsCall(Term.of(8), "unknown tag 67", (reply) -> reply[reply.length - 2] = UNKNOWN_TAG);
+		assertUnreadableResponseFailsCall(Term.of(8), "unknown tag 67",
+				(reply) -> reply[reply.length - 2] = UNKNOWN_TAG);
 	}
 
 	@Test

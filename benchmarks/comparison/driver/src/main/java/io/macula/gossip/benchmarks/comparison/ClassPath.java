@@ -59,7 +59,8 @@ record ClassPath(List<Path> jars) {
 	}
 
 	/**
-	 * Return the jars that the other class path lacks, ignoring versions and the benchmark's own jars.
+	 * Return the jars that the other class path lacks, ignoring versions and the
+	 * benchmark's own jars.
 	 */
 	ClassPath beyond(ClassPath other) {
 		Set<String> names = other.jars.stream().map(ClassPath::name).collect(Collectors.toSet());

@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs the processes of one cluster, and times their joins and departures. Times are in seconds, and infinite after a timeout.
+ * Runs the processes of one cluster, and times their joins and departures. Times are in
+ * seconds, and infinite after a timeout.
  */
 final class Cluster implements AutoCloseable {
 
@@ -128,8 +129,8 @@ final class Cluster implements AutoCloseable {
 	private long complete(List<Wait> waits) throws InterruptedException {
 		long last = last(waits, System.nanoTime() + this.bound.toNanos());
 		if (last == Long.MAX_VALUE) {
-			throw new IllegalStateException(
-					"Events not reported within %d s: %s".formatted(this.bound.toSeconds(), waits.stream().filter(Wait::lacks).toList()));
+			throw new IllegalStateException("Events not reported within %d s: %s".formatted(this.bound.toSeconds(),
+					waits.stream().filter(Wait::lacks).toList()));
 		}
 		return last;
 	}

@@ -8,7 +8,8 @@ import java.util.List;
  * @param key its name on the command line and in files of samples
  * @param title its name in the table
  * @param launcher provides the command line of a node
- * @param beside provides the command line of a supporting process, such as EPMD, that listens on the cluster's base port; empty for most systems
+ * @param beside provides the command line of a supporting process, such as EPMD, that
+ * listens on the cluster's base port; empty for most systems
  * @param starter starts the process of a node
  */
 record ComparedSystem(String key, String title, Launcher launcher, Beside beside, Starter starter) {

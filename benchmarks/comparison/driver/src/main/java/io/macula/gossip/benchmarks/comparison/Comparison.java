@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Compares the join time, failure detection time and resource use of this library and other systems. Each node is a process, and all run in one network namespace.
+ * Compares the join time, failure detection time and resource use of this library and
+ * other systems. Each node is a process, and all run in one network namespace.
  */
 public final class Comparison {
 
@@ -20,7 +21,8 @@ public final class Comparison {
 	/**
 	 * Measure, and print the table.
 	 * @param args see {@link Options#USAGE}
-	 * @throws Exception if the network namespace or a temporary directory cannot be created
+	 * @throws Exception if the network namespace or a temporary directory cannot be
+	 * created
 	 */
 	public static void main(String[] args) throws Exception {
 		try {

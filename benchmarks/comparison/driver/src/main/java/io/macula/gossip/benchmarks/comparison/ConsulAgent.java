@@ -8,7 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A Consul agent, whose membership events are parsed from its log. Each agent has its own loopback address, and the first is the server. The start command launches the agent. An event's time is when the driver reads the log line.
+ * A Consul agent, whose membership events are parsed from its log. Each agent has its own
+ * loopback address, and the first is the server. The start command launches the agent. An
+ * event's time is when the driver reads the log line.
  */
 final class ConsulAgent extends NodeProcess {
 

@@ -8,7 +8,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A network namespace for the driver and its nodes. It has only the loopback interface, so no packet leaves the machine and no unrelated node is discovered.
+ * A network namespace for the driver and its nodes. It has only the loopback interface,
+ * so no packet leaves the machine and no unrelated node is discovered.
  */
 final class NetworkNamespace {
 

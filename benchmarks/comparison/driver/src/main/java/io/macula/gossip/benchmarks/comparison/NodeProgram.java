@@ -8,8 +8,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The main loop of every node. It runs the commands {@code start}, {@code stop} and {@code heap} until standard input ends. It prints each event as a line with {@code @}, the time and the event. The time is {@link System#nanoTime()}, on Linux the monotonic clock
- * that all processes of a machine share. It loads few classes, so that the measured system starts in a cold JVM.
+ * The main loop of every node. It runs the commands {@code start}, {@code stop} and
+ * {@code heap} until standard input ends. It prints each event as a line with {@code @},
+ * the time and the event. The time is {@link System#nanoTime()}, on Linux the monotonic
+ * clock that all processes of a machine share. It loads few classes, so that the measured
+ * system starts in a cold JVM.
  */
 public final class NodeProgram {
 

@@ -19,8 +19,8 @@ record Options(Map<String, String> values) {
 			Map.entry("--nodes", "5"), Map.entry("--rounds", "10"), Map.entry("--bound", "120"),
 			Map.entry("--freezes", "3"), Map.entry("--missed-bound", "120"), Map.entry("--settle", "60"),
 			Map.entry("--steady", "60"), Map.entry("--start-up", "15"), Map.entry("--links", "10"),
-			Map.entry("--original", ""), Map.entry("--libcluster", ""),
-			Map.entry("--consul", ""), Map.entry("--keep", ""));
+			Map.entry("--original", ""), Map.entry("--libcluster", ""), Map.entry("--consul", ""),
+			Map.entry("--keep", ""));
 
 	private static final Map<String, String> SHORT = Map.of("--short", "", "--nodes", "1", "--rounds", "1", "--bound",
 			"60", "--missed-bound", "3", "--freezes", "0", "--steady", "0", "--start-up", "1", "--links", "1");

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Measures cold start, join, orderly stop and crash, with a new cluster for each round. The systems alternate, so that background load affects all of them alike.
+ * Measures cold start, join, orderly stop and crash, with a new cluster for each round.
+ * The systems alternate, so that background load affects all of them alike.
  */
 final class Rounds {
 

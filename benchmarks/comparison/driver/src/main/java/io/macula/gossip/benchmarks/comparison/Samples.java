@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The measurements of this run, and optionally those of earlier runs from a file. Ratios compare
- * values of the same runs.
+ * The measurements of this run, and optionally those of earlier runs from a file. Ratios
+ * compare values of the same runs.
  */
 final class Samples {
 
@@ -65,7 +65,8 @@ final class Samples {
 	}
 
 	/**
-	 * Run a step for a system, unless one of its earlier steps failed. An exception is recorded as the system's failure.
+	 * Run a step for a system, unless one of its earlier steps failed. An exception is
+	 * recorded as the system's failure.
 	 */
 	void attempt(String system, Attempt attempt) {
 		if (!this.failures.containsKey(system)) {

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Measures idle resource use and the time to detect a frozen node. The clusters of all systems run at the same time, so that the long waits overlap. An idle JVM is the baseline.
+ * Measures idle resource use and the time to detect a frozen node. The clusters of all
+ * systems run at the same time, so that the long waits overlap. An idle JVM is the
+ * baseline.
  */
 final class SideBySide {
 
@@ -79,7 +81,8 @@ final class SideBySide {
 	}
 
 	/**
-	 * Add a node to every cluster, then freeze those nodes. Events carry timestamps, so waiting for the clusters in sequence does not affect the times.
+	 * Add a node to every cluster, then freeze those nodes. Events carry timestamps, so
+	 * waiting for the clusters in sequence does not affect the times.
 	 */
 	private void freeze() {
 		Map<ComparedSystem, NodeProcess> joined = new LinkedHashMap<>();

@@ -13,12 +13,10 @@ import java.util.stream.Stream;
 final class Systems {
 
 	/** An empty program, as the baseline for resource use. */
-	static final ComparedSystem IDLE = new ComparedSystem("idle", "idle JVM",
-			JavaProgram.of("bare", "IdleNode"));
+	static final ComparedSystem IDLE = new ComparedSystem("idle", "idle JVM", JavaProgram.of("bare", "IdleNode"));
 
-	private static final Map<String, String> MODULES = new TreeMap<>(
-			Map.of("ours", "boot", "Hazelcast", "hazelcast", "JGroups", "jgroups",
-					"ScaleCube Cluster", "scalecube", "Pekko Cluster", "pekko"));
+	private static final Map<String, String> MODULES = new TreeMap<>(Map.of("ours", "boot", "Hazelcast", "hazelcast",
+			"JGroups", "jgroups", "ScaleCube Cluster", "scalecube", "Pekko Cluster", "pekko"));
 
 	private Systems() {
 	}
@@ -69,7 +67,8 @@ final class Systems {
 	}
 
 	/**
-	 * Print the number and size of the jars that each system adds to a Spring MVC application.
+	 * Print the number and size of the jars that each system adds to a Spring MVC
+	 * application.
 	 */
 	static void printJars() {
 		ClassPath web = ClassPath.of("boot-web");

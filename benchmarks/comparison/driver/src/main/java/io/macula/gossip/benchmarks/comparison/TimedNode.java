@@ -1,7 +1,8 @@
 package io.macula.gossip.benchmarks.comparison;
 
 /**
- * A node of one system, in its own process. It reports the system's membership events to {@link NodeProgram}.
+ * A node of one system, in its own process. It reports the system's membership events to
+ * {@link NodeProgram}.
  */
 public interface TimedNode {
 

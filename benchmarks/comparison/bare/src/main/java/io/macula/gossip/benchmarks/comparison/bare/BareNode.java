@@ -14,7 +14,8 @@ import io.macula.gossip.service.GossipClusterBuilder;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
- * A node of this library without Spring Boot, bound to the loopback interface and its cluster's ports.
+ * A node of this library without Spring Boot, bound to the loopback interface and its
+ * cluster's ports.
  */
 public final class BareNode implements TimedNode, GossipListener {
 

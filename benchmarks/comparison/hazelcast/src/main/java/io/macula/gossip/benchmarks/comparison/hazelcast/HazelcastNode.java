@@ -15,7 +15,8 @@ import io.macula.gossip.benchmarks.comparison.Place;
 import io.macula.gossip.benchmarks.comparison.TimedNode;
 
 /**
- * A Hazelcast member with default settings and multicast discovery, bound to the loopback interface. It publishes its name as a member attribute.
+ * A Hazelcast member with default settings and multicast discovery, bound to the loopback
+ * interface. It publishes its name as a member attribute.
  */
 public final class HazelcastNode implements TimedNode, InitialMembershipListener {
 

@@ -14,7 +14,9 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Subscribe;
 
 /**
- * A node of Pekko Cluster with its defaults, on the loopback interface. It needs a fixed port, and uses the first node as its seed. By default Pekko does not remove unreachable members, so the benchmark counts them as down.
+ * A node of Pekko Cluster with its defaults, on the loopback interface. It needs a fixed
+ * port, and uses the first node as its seed. By default Pekko does not remove unreachable
+ * members, so the benchmark counts them as down.
  */
 public final class PekkoNode implements TimedNode {
 

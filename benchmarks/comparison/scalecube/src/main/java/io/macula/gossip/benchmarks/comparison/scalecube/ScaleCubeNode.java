@@ -10,7 +10,8 @@ import io.scalecube.cluster.membership.MembershipEvent;
 import io.scalecube.transport.netty.tcp.TcpTransportFactory;
 
 /**
- * A node of ScaleCube Cluster with its defaults, on the loopback interface. It needs a fixed port, and uses the first node as its seed.
+ * A node of ScaleCube Cluster with its defaults, on the loopback interface. It needs a
+ * fixed port, and uses the first node as its seed.
  */
 public final class ScaleCubeNode implements TimedNode, ClusterMessageHandler {
 
