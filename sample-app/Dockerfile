@@ -7,9 +7,9 @@ FROM ${BASE_IMAGE}
 WORKDIR /app
 COPY target/sample-app-*.jar sample-app.jar
 
-# Every port that the application takes is above 1024
+# The application binds no privileged port
 USER 1000:1000
 EXPOSE 8080
 
-# No shell before it: the JVM is process 1 and gets the signal of `docker stop`
+# Exec form, so that the JVM is process 1 and receives SIGTERM from `docker stop`
 ENTRYPOINT ["java", "-jar", "sample-app.jar"]

@@ -63,11 +63,6 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-messaging</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
 			<groupId>org.seleniumhq.selenium</groupId>
 			<artifactId>selenium-chrome-driver</artifactId>
 			<scope>test</scope>
@@ -97,7 +92,7 @@
 				<artifactId>maven-failsafe-plugin</artifactId>
 			</plugin>
 
-			<!-- What all tests share is compiled here once more: a test jar would be published, and `spring-boot:run` of
+			<!-- The shared fixtures are compiled into this module: a test jar would be published, and `spring-boot:run` of
 				the reactor would have to find it -->
 			<plugin>
 				<groupId>org.codehaus.mojo</groupId>
@@ -124,6 +119,9 @@
 						<testInclude>io/macula/gossip/sample/**</testInclude>
 						<testInclude>io/macula/gossip/testing/**</testInclude>
 					</testIncludes>
+					<testExcludes>
+						<testExclude>io/macula/gossip/testing/*Tests.java</testExclude>
+					</testExcludes>
 				</configuration>
 			</plugin>
 			<plugin>

@@ -6,18 +6,15 @@ spring:
       # Skips Spring Cloud's reverse DNS look-up of this machine's address, which can delay start-up
       ignored-interfaces: ".*"
 
-# Everything below macula.gossip has a default; the profile "secured" has a secret as well
+# All of these are optional. Across machines, also set a secret: see application-secured.yml.
 macula:
   gossip:
+    cache:
+      names: prices
     leader:
-      enabled: ${sample.leader.${macula.gossip.connection-mode:distribution}:false}
+      enabled: true
     metadata:
       version: 1.0.0
-
-# A leader needs links, so the sample has none in heartbeat mode
-sample:
-  leader:
-    distribution: true
 
 management:
   endpoints:

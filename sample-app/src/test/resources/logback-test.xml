@@ -5,7 +5,7 @@
 	<root level="INFO">
 		<appender-ref ref="CONSOLE"/>
 	</root>
-	<!-- Tells at length how it looked for Docker; the tests say in one line that there is none -->
+	<!-- Verbose when Docker is missing, which the tests report themselves -->
 	<logger name="org.testcontainers" level="OFF"/>
 	<!-- One per image and container -->
 	<logger name="tc" level="WARN"/>

@@ -1,63 +1,64 @@
-import { byId, setText } from './dom.js';
-import * as instances from './instances.js';
-import * as notes from './notes.js';
-import * as timeline from './timeline.js';
-import * as views from './views.js';
+const element = (id) => document.getElementById(id);
 
-// Other nodes' views change without an event here
-const REFRESH_MILLIS = 2000;
+// Names and notes come from other nodes and users, so they are set as text, never as HTML
+function show(id, lines) {
+	const list = element(id);
+	if (lines.join('\n') !== [...list.children].map((item) => item.textContent).join('\n')) {
+		list.replaceChildren(...lines.map((line) => Object.assign(document.createElement('li'), { textContent: line })));
+	}
+}
 
-const REOPEN_MILLIS = 1000;
-
-const TIMEOUT_MILLIS = 5000;
-
-async function request(path, options = {}) {
-	const response = await fetch(path, { signal: AbortSignal.timeout(TIMEOUT_MILLIS), cache: 'no-store', ...options });
+async function request(path, options) {
+	const response = await fetch(`cluster/${path}`, { signal: AbortSignal.timeout(10_000), ...options });
 	if (!response.ok) {
-		throw new Error(`${path}: ${response.status}`);
+		throw new Error(`status ${response.status}`);
 	}
-	return response.status === 204 ? null : response.json();
+	return response;
 }
 
-function setStatus(state, text) {
-	byId('status').dataset.state = state;
-	setText(byId('status'), text);
-}
-
-async function refresh() {
-	if (!document.hidden) {
-		try {
-			views.show(await request('cluster/views'));
-			setStatus('live', 'Live');
-		}
-		catch {
-			setStatus('away', 'This node is not responding. Retrying …');
-		}
+// Shows the lines for the resource cluster/<id> in the list <id>, every second
+async function poll(id, toLines) {
+	try {
+		show(id, toLines(await (await request(id)).json()));
+	} catch (error) {
+		show(id, [`Data is not available (${error.message}). Retrying.`]);
 	}
-	setTimeout(refresh, REFRESH_MILLIS);
+	setTimeout(poll, 1000, id, toLines);
 }
 
-/**
- * Open the stream of events. The browser reopens it when it breaks, but not after an error status.
- */
-function listen() {
-	const stream = new EventSource('cluster/events');
-	stream.onmessage = (message) => timeline.add(JSON.parse(message.data));
-	stream.onerror = () => {
-		if (stream.readyState === EventSource.CLOSED) {
-			setTimeout(listen, REOPEN_MILLIS);
-		}
-	};
+async function post(path, body, errorId) {
+	try {
+		await request(path, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) });
+		element(errorId).textContent = '';
+		return true;
+	} catch (error) {
+		element(errorId).textContent = `The request failed (${error.message}).`;
+		return false;
+	}
 }
 
-async function announce() {
-	const button = byId('announce');
-	setText(button, await request('cluster/announcement', { method: 'POST' }).then(() => 'Announced', () => 'Not announced'));
-	setTimeout(() => setText(button, 'Announce now'), REOPEN_MILLIS);
-}
+poll('members', ({ self, others, changes }) => {
+	show('changes', changes);
+	return [`This is ${self}.`, others.length ? `Connected to ${others.join(', ')}.` : 'No other node is connected.'];
+});
+poll('calls', ({ service, calls, responses, problems }) => [
+	`Calling http://${service} every second:`,
+	...Object.entries(responses).map(([node, count]) => `${node} answered ${count} of ${calls}`),
+	...problems,
+]);
+poll('notes', (notes) => notes.map(({ sender, text }) => `${sender}: ${text}`));
+poll('price', ({ cents, loadedAt }) => [
+	`This instance cached the price ${(cents / 100).toFixed(2)} at ${new Date(loadedAt).toLocaleTimeString()}.`,
+]);
+poll('job', ({ leader, runs }) => [
+	leader ? `The leader is ${leader}. Stop it, and another instance takes over.` : 'There is no leader yet.',
+	`This instance has run the job ${runs} ${runs === 1 ? 'time' : 'times'}.`,
+]);
 
-byId('announce').addEventListener('click', announce);
-listen();
-refresh();
-instances.start(request);
-notes.start(request);
+element('note').addEventListener('submit', async (event) => {
+	event.preventDefault();
+	if (await post('notes', { text: element('note-text').value }, 'note-error')) {
+		element('note').reset();
+	}
+});
+element('evict').addEventListener('click', () => post('price/eviction', {}, 'evict-error'));

@@ -6,20 +6,25 @@ import java.time.Duration;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.web.client.RestClient;
 
 /**
- * An application that is a member of a cluster because the starter is there.
+ * A Spring MVC application that joins a cluster because the starter is on its class path.
+ * Each controller in this package shows one feature.
  */
 @SpringBootApplication
+@EnableCaching
+@EnableScheduling
 public class SampleApplication {
 
 	/**
 	 * Builds clients that resolve a host such as {@code http://sample} to a ready
-	 * instance of that service.
+	 * instance of that service. The timeout limits a call to a frozen instance.
 	 */
 	@Bean
 	@LoadBalanced

@@ -1,4 +1,7 @@
 /**
- * A Spring MVC application that uses the starter as any user would.
+ * A Spring MVC application with one class for each feature of the starter.
  */
+@NullMarked
 package io.macula.gossip.sample;
+
+import org.jspecify.annotations.NullMarked;

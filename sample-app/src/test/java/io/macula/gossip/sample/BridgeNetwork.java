@@ -5,19 +5,19 @@ import com.github.dockerjava.api.model.Network.Ipam;
 import org.testcontainers.containers.Network;
 
 /**
- * A network of containers, and the cables that are pulled out of it and put back.
+ * A Docker bridge network that containers can be connected to and disconnected from.
  */
-final class BridgeNetwork implements AutoCloseable {
+public final class BridgeNetwork implements AutoCloseable {
 
 	private final String subnet;
 
 	private final Network network;
 
 	/**
-	 * Create a network in which a container can be given an address. Docker allows that
-	 * only where the subnet was named, and only Docker knows a subnet that is free.
+	 * Create a network that allows static addresses. Docker requires an explicit subnet
+	 * for that, so a temporary network finds a free one.
 	 */
-	BridgeNetwork() {
+	public BridgeNetwork() {
 		try (Network free = Network.newNetwork()) {
 			this.subnet = Docker.client()
 				.inspectNetworkCmd()
@@ -35,27 +35,26 @@ final class BridgeNetwork implements AutoCloseable {
 		this.network.getId();
 	}
 
-	Network network() {
+	public Network network() {
 		return this.network;
 	}
 
 	/**
 	 * Return the addresses of the network, such as {@code 172.18.0.0/16}.
 	 */
-	String subnet() {
+	public String subnet() {
 		return this.subnet;
 	}
 
 	/**
-	 * Return an address that Docker gives to nobody by itself before it has given a
-	 * hundred others.
+	 * Return a free address, far beyond those that Docker assigns first.
 	 */
-	String unusedAddress(String used) {
+	public String unusedAddress(String used) {
 		String prefix = this.subnet.replaceFirst("\\d+/\\d+$", "");
 		return prefix + (used.equals(prefix + "200") ? "201" : "200");
 	}
 
-	String addressOf(SampleContainer container) {
+	public String addressOf(SampleContainer container) {
 		return container.getCurrentContainerInfo()
 			.getNetworkSettings()
 			.getNetworks()
@@ -67,7 +66,7 @@ final class BridgeNetwork implements AutoCloseable {
 			.getIpAddress();
 	}
 
-	void disconnect(SampleContainer container) {
+	public void disconnect(SampleContainer container) {
 		Docker.client()
 			.disconnectFromNetworkCmd()
 			.withNetworkId(this.network.getId())
@@ -75,11 +74,11 @@ final class BridgeNetwork implements AutoCloseable {
 			.exec();
 	}
 
-	void connect(String containerId) {
+	public void connect(String containerId) {
 		Docker.client().connectToNetworkCmd().withNetworkId(this.network.getId()).withContainerId(containerId).exec();
 	}
 
-	void connect(SampleContainer container, String address) {
+	public void connect(SampleContainer container, String address) {
 		Docker.client()
 			.connectToNetworkCmd()
 			.withNetworkId(this.network.getId())

@@ -22,13 +22,13 @@ import org.openqa.selenium.logging.LoggingPreferences;
 /**
  * A browser that reaches nothing but this machine.
  */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(20);
+	private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
 	/**
-	 * Says on each start that it does not know this version's DevTools, which nobody here
-	 * asks it for. Kept, or else its level is forgotten.
+	 * Selenium warns about an unknown DevTools version at each start. The field keeps the
+	 * logger, and so its level, from being garbage collected.
 	 */
 	private static final Logger devTools = Logger.getLogger("org.openqa.selenium.devtools");
 
@@ -38,7 +38,7 @@ final class Browser implements AutoCloseable {
 
 	private final ChromeDriver driver;
 
-	Browser() {
+	public Browser() {
 		LoggingPreferences logged = new LoggingPreferences();
 		logged.enable(LogType.BROWSER, Level.SEVERE);
 		ChromeOptions options = new ChromeOptions();
@@ -55,22 +55,22 @@ final class Browser implements AutoCloseable {
 				options);
 	}
 
-	void open(String address) {
+	public void open(String address) {
 		this.driver.get(address);
 	}
 
 	/**
-	 * Look through a window of this size, in CSS pixels.
+	 * Set the viewport size, in CSS pixels.
 	 */
-	void resize(int width, int height) {
+	public void resize(int width, int height) {
 		this.driver.executeCdpCommand("Emulation.setDeviceMetricsOverride",
 				Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
 	}
 
 	/**
-	 * Prefer something, as a person may in the settings of the system.
+	 * Emulate a media feature, such as {@code prefers-color-scheme}.
 	 */
-	void prefer(String feature, String value) {
+	public void prefer(String feature, String value) {
 		this.driver.executeCdpCommand("Emulation.setEmulatedMedia",
 				Map.of("features", List.of(Map.of("name", feature, "value", value))));
 	}
@@ -78,41 +78,41 @@ final class Browser implements AutoCloseable {
 	/**
 	 * Return the value of an expression of JavaScript.
 	 */
-	Object eval(String expression, Object... arguments) {
+	public Object eval(String expression, Object... arguments) {
 		return this.driver.executeScript("return " + expression, arguments);
 	}
 
-	void run(String script, Object... arguments) {
+	public void run(String script, Object... arguments) {
 		this.driver.executeScript(script, arguments);
 	}
 
-	WebElement await(String selector) {
+	public WebElement await(String selector) {
 		awaitTrue("document.querySelector(arguments[0]) !== null", selector);
 		return this.driver.findElement(By.cssSelector(selector));
 	}
 
-	void awaitTrue(String expression, Object... arguments) {
+	public void awaitTrue(String expression, Object... arguments) {
 		Awaitility.await(expression + List.of(arguments))
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.pollInterval(Duration.ofMillis(50))
 			.until(() -> Boolean.TRUE.equals(eval(expression, arguments)));
 	}
 
-	String text(String selector) {
+	public String text(String selector) {
 		return this.driver.findElement(By.cssSelector(selector)).getText();
 	}
 
 	/**
 	 * Press keys, wherever the focus is.
 	 */
-	void press(CharSequence... keys) {
+	public void press(CharSequence... keys) {
 		this.driver.switchTo().activeElement().sendKeys(keys);
 	}
 
 	/**
 	 * Press Tab until an element has the focus.
 	 */
-	void tabTo(String selector) {
+	public void tabTo(String selector) {
 		for (int i = 0; i < 30; i++) {
 			press(Keys.TAB);
 			if (Boolean.TRUE.equals(eval("document.activeElement.matches(arguments[0])", selector))) {
@@ -123,16 +123,16 @@ final class Browser implements AutoCloseable {
 	}
 
 	/**
-	 * Return what the console has of errors since it was asked last.
+	 * Return the console errors since the last call.
 	 */
-	List<String> errors() {
+	public List<String> errors() {
 		return this.driver.manage().logs().get(LogType.BROWSER).getAll().stream().map(LogEntry::getMessage).toList();
 	}
 
 	/**
 	 * Return what the window shows, as a PNG.
 	 */
-	byte[] screenshot() {
+	public byte[] screenshot() {
 		return this.driver.getScreenshotAs(OutputType.BYTES);
 	}
 

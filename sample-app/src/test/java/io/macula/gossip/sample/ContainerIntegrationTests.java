@@ -16,8 +16,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Three containers on one network of Docker, with no setting. The tests share them, as a
- * JVM takes seconds to start: each begins and ends with a whole cluster.
+ * Tests three containers on one Docker network, with the default configuration. The tests
+ * share the containers to save start-up time, so each test begins and ends with a fully
+ * connected cluster.
  */
 @Requires(Docker.Available.class)
 @Timeout(120)
@@ -27,7 +28,7 @@ class ContainerIntegrationTests {
 	private static final Duration TWO_INTERVALS = SampleCluster.INTERVAL.multipliedBy(2);
 
 	/**
-	 * 3.3 intervals from the last announcement on, and a second for a busy machine.
+	 * 3.3 intervals after the last announcement, plus a second for a busy machine.
 	 */
 	private static final Duration UNRESPONSIVE_WITHIN = Duration.ofSeconds(6);
 
@@ -40,18 +41,18 @@ class ContainerIntegrationTests {
 
 	private List<String> firstNames;
 
-	private boolean whole;
+	private boolean fullyConnected;
 
 	@BeforeEach
 	void begin() {
-		if (!this.whole) {
+		if (!this.fullyConnected) {
 			close();
 			this.network = new BridgeNetwork();
 			this.cluster.start(container(), container(), container());
-			this.cluster.await(this.cluster::isWhole);
+			this.cluster.await(this.cluster::isFullyConnected);
 			this.firstNames = this.cluster.all().stream().map(SampleContainer::nodeName).toList();
 		}
-		this.whole = false;
+		this.fullyConnected = false;
 		this.cluster.watch();
 	}
 
@@ -64,7 +65,7 @@ class ContainerIntegrationTests {
 	}
 
 	@Test
-	void containersOnOneNetworkFindEachOtherWithNoSetting() {
+	void whenOnOneNetworkShouldConnectWithoutConfiguration() {
 		for (int i = 0; i < 3; i++) {
 			String own = this.firstNames.get(i);
 			assertThat(own).matches("sample-[0-9a-f]{5}@[0-9.]+");
@@ -75,11 +76,11 @@ class ContainerIntegrationTests {
 					.toList());
 			assertThat(this.cluster.get(i).isUp()).isTrue();
 		}
-		endWhole();
+		awaitFullyConnected();
 	}
 
 	@Test
-	void aPausedContainerIsUnresponsiveForTheOthersAndUpWhenItGoesOn() {
+	void whenPausedShouldBeUnresponsiveUntilResumed() {
 		SampleContainer paused = this.cluster.get(1);
 		String name = paused.nodeName();
 		Instant pausedAt = Instant.now();
@@ -90,7 +91,7 @@ class ContainerIntegrationTests {
 		finally {
 			paused.unpause();
 		}
-		endWhole();
+		awaitFullyConnected();
 		for (SampleContainer other : this.cluster.others(paused)) {
 			assertThat(other.seen()).containsExactly(name + " is down: UNRESPONSIVE", name + " is up");
 			assertThat(other.timeOf(name + " is down: UNRESPONSIVE")).isBefore(pausedAt.plus(UNRESPONSIVE_WITHIN));
@@ -101,12 +102,12 @@ class ContainerIntegrationTests {
 	}
 
 	@Test
-	void containersThatJoinAreSeenAndSoAreThoseThatAreStoppedOrKilled() {
+	void whenContainersJoinStopOrAreKilledShouldReportEachChange() {
 		SampleContainer stopped = container();
 		SampleContainer killed = container();
 		List<SampleContainer> survivors = List.copyOf(this.cluster.all());
 		this.cluster.start(stopped, killed);
-		this.cluster.await(this.cluster::isWhole);
+		this.cluster.await(this.cluster::isFullyConnected);
 		String stoppedName = stopped.nodeName();
 		String killedName = killed.nodeName();
 
@@ -120,7 +121,7 @@ class ContainerIntegrationTests {
 		assertThat(stopped.terminate()).as("process 1 ended by SIGTERM").isEqualTo(143);
 		awaitSeen(stopped, stoppedName + " is down: LINK_CLOSED");
 		this.cluster.remove(stopped);
-		endWhole();
+		awaitFullyConnected();
 
 		for (SampleContainer survivor : survivors) {
 			assertThat(survivor.seen()).containsExactlyInAnyOrder(killedName + " is up", stoppedName + " is up",
@@ -131,7 +132,7 @@ class ContainerIntegrationTests {
 	}
 
 	@Test
-	void aContainerThatLosesItsNetworkIsDownForTheOthersAndTheyForItUntilItIsBack() {
+	void whenDisconnectedShouldBeDownOnBothSidesUntilReconnected() {
 		SampleContainer lost = this.cluster.get(2);
 		String name = lost.nodeName();
 		String address = this.network.addressOf(lost);
@@ -153,7 +154,7 @@ class ContainerIntegrationTests {
 			this.network.connect(lost, address);
 			backAt = Instant.now();
 		}
-		endWhole();
+		awaitFullyConnected();
 		assertThat(lost.nodeName()).isEqualTo(name);
 		assertThat(lost.isUp()).isTrue();
 		for (SampleContainer other : this.cluster.others(lost)) {
@@ -171,7 +172,7 @@ class ContainerIntegrationTests {
 	}
 
 	@Test
-	void aContainerWhoseAddressIsAnotherAfterAnInterruptionHasANewName() {
+	void whenAddressChangesShouldRejoinUnderNewName() {
 		SampleContainer moved = this.cluster.get(2);
 		String oldName = moved.nodeName();
 		String address = this.network.addressOf(moved);
@@ -179,7 +180,7 @@ class ContainerIntegrationTests {
 		this.network.connect(moved, this.network.unusedAddress(address));
 		Instant backAt = Instant.now();
 		this.cluster.await(() -> !moved.nodeName().equals(oldName));
-		endWhole();
+		awaitFullyConnected();
 		String newName = moved.nodeName();
 		assertThat(newName).startsWith("sample-").endsWith("@" + this.network.addressOf(moved));
 		for (SampleContainer other : this.cluster.others(moved)) {
@@ -197,16 +198,16 @@ class ContainerIntegrationTests {
 	}
 
 	/**
-	 * Wait until everyone sees everyone and nothing more happens.
+	 * Wait until all nodes are connected and no more events arrive.
 	 */
-	private void endWhole() {
-		this.cluster.await(this.cluster::isWhole);
+	private void awaitFullyConnected() {
+		this.cluster.await(this.cluster::isFullyConnected);
 		this.cluster.settle();
-		this.whole = true;
+		this.fullyConnected = true;
 	}
 
 	/**
-	 * Wait until everyone but this container has logged the line.
+	 * Wait until all other containers have logged the line.
 	 */
 	private void awaitSeen(SampleContainer by, String line) {
 		this.cluster.await(() -> this.cluster.others(by).stream().allMatch((other) -> other.seen().contains(line)));

@@ -1,6 +1,5 @@
 package io.macula.gossip.sample;
 
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -10,21 +9,22 @@ import com.github.dockerjava.api.command.PullImageResultCallback;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import io.macula.gossip.testing.Need;
+import io.macula.gossip.testing.Project;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 
 /**
- * The Docker that the tests use, and the sample's image in it: built once, from the
- * Dockerfile that everyone uses. {@code GOSSIP_TEST_BASE_IMAGE} names another base image;
- * one that is here already is not asked for elsewhere.
+ * The Docker client and the sample's image, which is built once from its Dockerfile.
+ * {@code GOSSIP_TEST_BASE_IMAGE} selects another base image. A local image is not pulled
+ * again.
  */
-final class Docker {
+public final class Docker {
 
 	private static final String BASE_IMAGE = System.getenv()
 		.getOrDefault("GOSSIP_TEST_BASE_IMAGE", "eclipse-temurin:17-jre");
 
 	private static final ImageFromDockerfile image = new ImageFromDockerfile()
-		.withDockerfile(Path.of("Dockerfile").toAbsolutePath())
+		.withDockerfile(Project.ROOT.resolve("sample-app/Dockerfile"))
 		.withBuildArg("BASE_IMAGE", BASE_IMAGE);
 
 	private static final int PULL_MINUTES = 5;
@@ -34,7 +34,7 @@ final class Docker {
 	private Docker() {
 	}
 
-	static synchronized Future<String> image() {
+	public static synchronized Future<String> image() {
 		if (!removalPlanned) {
 			removalPlanned = true;
 			Runtime.getRuntime().addShutdownHook(new Thread(Docker::removeImage));
@@ -42,12 +42,12 @@ final class Docker {
 		return image;
 	}
 
-	static DockerClient client() {
+	public static DockerClient client() {
 		return DockerClientFactory.instance().client();
 	}
 
 	/**
-	 * Remove what Testcontainers leaves behind where its reaper is switched off.
+	 * Remove the image, which Testcontainers leaves behind when Ryuk is disabled.
 	 */
 	private static void removeImage() {
 		try {
@@ -59,9 +59,9 @@ final class Docker {
 	}
 
 	/**
-	 * A Docker that answers, and an image in it to build on.
+	 * Requires a running Docker daemon and the base image.
 	 */
-	static final class Available implements Need {
+	public static final class Available implements Need {
 
 		@Override
 		public Optional<String> missing() throws InterruptedException {

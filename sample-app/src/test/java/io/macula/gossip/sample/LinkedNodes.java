@@ -11,13 +11,12 @@ import org.springframework.boot.web.server.servlet.context.ServletWebServerAppli
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * The sample, several times in this JVM, as nodes of one cluster that link to each other
- * on the loopback interface.
+ * Runs instances of the sample in this JVM, as one cluster on the loopback interface.
  */
-final class LinkedNodes implements AutoCloseable {
+public final class LinkedNodes implements AutoCloseable {
 
 	/**
-	 * That of {@code BeamNode}.
+	 * Must match the cookie of {@code BeamNode}.
 	 */
 	private static final String COOKIE = "epmdtests";
 
@@ -27,7 +26,7 @@ final class LinkedNodes implements AutoCloseable {
 
 	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
 
-	int epmdPort() {
+	public int epmdPort() {
 		return this.epmdPort;
 	}
 
@@ -37,7 +36,7 @@ final class LinkedNodes implements AutoCloseable {
 	 * @param webPort the port of its page, 0 for one that is free
 	 * @param arguments further arguments
 	 */
-	ConfigurableApplicationContext start(String name, int webPort, String... arguments) {
+	public ConfigurableApplicationContext start(String name, int webPort, String... arguments) {
 		return startNamed(name + "@127.0.0.1", webPort, arguments);
 	}
 
@@ -47,7 +46,7 @@ final class LinkedNodes implements AutoCloseable {
 	 * @param webPort the port of its page, 0 for one that is free
 	 * @param arguments further arguments
 	 */
-	ConfigurableApplicationContext startNamed(String name, int webPort, String... arguments) {
+	public ConfigurableApplicationContext startNamed(String name, int webPort, String... arguments) {
 		List<String> all = new ArrayList<>(arguments(name));
 		all.add("--server.port=" + webPort);
 		all.addAll(List.of(arguments));
@@ -60,17 +59,17 @@ final class LinkedNodes implements AutoCloseable {
 	/**
 	 * Return the arguments of a node of this cluster, for one in a process of its own.
 	 */
-	List<String> arguments(String name) {
+	public List<String> arguments(String name) {
 		return List.of("--macula.gossip.node-name=" + name, "--macula.gossip.port=" + this.port,
 				"--macula.gossip.interfaces=127.0.0.1", "--macula.gossip.distribution.epmd-port=" + this.epmdPort,
 				"--macula.gossip.distribution.cookie=" + COOKIE, "--server.address=127.0.0.1");
 	}
 
-	static GossipClusterService service(ConfigurableApplicationContext context) {
+	public static GossipClusterService service(ConfigurableApplicationContext context) {
 		return context.getBean(GossipClusterService.class);
 	}
 
-	static String address(ConfigurableApplicationContext context) {
+	public static String address(ConfigurableApplicationContext context) {
 		int port = ((ServletWebServerApplicationContext) context).getWebServer().getPort();
 		return "http://127.0.0.1:" + port + "/";
 	}

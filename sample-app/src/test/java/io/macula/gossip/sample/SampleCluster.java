@@ -19,46 +19,46 @@ import org.testcontainers.lifecycle.Startables;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Containers of one test, started together. As an extension of it, prints their logs when
- * it fails.
+ * The containers of one test. As a JUnit extension, prints their logs when the test
+ * fails.
  */
-final class SampleCluster implements AfterTestExecutionCallback {
+public final class SampleCluster implements AfterTestExecutionCallback {
 
 	/**
-	 * What the nodes announce at by default.
+	 * Default announcement interval.
 	 */
-	static final Duration INTERVAL = Duration.ofMillis(1500);
+	public static final Duration INTERVAL = Duration.ofMillis(1500);
 
-	private static final Duration PATIENCE = Duration.ofSeconds(20);
+	private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
 	private final List<SampleContainer> containers = new CopyOnWriteArrayList<>();
 
-	void start(SampleContainer... started) {
+	public void start(SampleContainer... started) {
 		this.containers.addAll(List.of(started));
 		Startables.deepStart(started).join();
 	}
 
 	/**
-	 * Take a container out of the cluster that has ended.
+	 * Remove a container that has stopped.
 	 */
-	void remove(SampleContainer container) {
+	public void remove(SampleContainer container) {
 		this.containers.remove(container);
 		container.close();
 	}
 
-	SampleContainer get(int index) {
+	public SampleContainer get(int index) {
 		return this.containers.get(index);
 	}
 
-	List<SampleContainer> all() {
+	public List<SampleContainer> all() {
 		return this.containers;
 	}
 
-	List<SampleContainer> others(SampleContainer container) {
+	public List<SampleContainer> others(SampleContainer container) {
 		return this.containers.stream().filter((other) -> other != container).toList();
 	}
 
-	boolean isWhole() {
+	public boolean isFullyConnected() {
 		return this.containers.stream()
 			.allMatch((container) -> sees(container, others(container).toArray(SampleContainer[]::new)));
 	}
@@ -66,28 +66,28 @@ final class SampleCluster implements AfterTestExecutionCallback {
 	/**
 	 * Return whether a container has links to these and no others.
 	 */
-	boolean sees(SampleContainer container, SampleContainer... others) {
+	public boolean sees(SampleContainer container, SampleContainer... others) {
 		Set<String> names = new TreeSet<>(Arrays.stream(others).map(SampleContainer::nodeName).toList());
 		return container.up().equals(names);
 	}
 
 	/**
-	 * Begin to watch: what happened before is known.
+	 * Ignore the events that the containers have logged so far.
 	 */
-	void watch() {
+	public void watch() {
 		this.containers.forEach(SampleContainer::watch);
 	}
 
-	void await(Callable<Boolean> condition) {
-		Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(100)).until(condition);
+	public void await(Callable<Boolean> condition) {
+		Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(100)).until(condition);
 	}
 
 	/**
-	 * Wait for an interval in which no event comes, and make sure that each container's
-	 * events, from its start on, are up and down in turn for each node, and end in what
-	 * its endpoint says: none was lost, none doubled.
+	 * Wait for an interval without events. Then check that no event was lost or
+	 * duplicated: each node's events alternate between up and down, and the last one
+	 * matches the endpoint.
 	 */
-	void settle() {
+	public void settle() {
 		List<Integer> counts = counts();
 		Awaitility.await().during(INTERVAL).atMost(INTERVAL.plusSeconds(1)).until(() -> counts().equals(counts));
 		for (SampleContainer container : this.containers) {
@@ -103,7 +103,7 @@ final class SampleCluster implements AfterTestExecutionCallback {
 		}
 	}
 
-	void close() {
+	public void close() {
 		this.containers.parallelStream().forEach(SampleContainer::close);
 		this.containers.clear();
 	}

@@ -18,13 +18,13 @@ import org.testcontainers.containers.output.OutputFrame;
 import org.testcontainers.containers.wait.strategy.Wait;
 
 /**
- * The sample in a container, watched by its log and, from inside the container, by its
- * endpoints, so that it need not be on a network to be asked.
+ * The sample in a container. Its endpoints are queried from inside the container, so that
+ * they are available without a network.
  */
-final class SampleContainer extends GenericContainer<SampleContainer> {
+public final class SampleContainer extends GenericContainer<SampleContainer> {
 
 	private static final Pattern EVENT = Pattern
-		.compile("^(\\S+) .*ClusterEventLogger\\s+: (\\S+) is (up|down: \\S+)$");
+		.compile("^(\\S+) .*MembershipController\\s+: (\\S+) is (up|down: \\S+)$");
 
 	private static final int STOP_SECONDS = 10;
 
@@ -34,13 +34,13 @@ final class SampleContainer extends GenericContainer<SampleContainer> {
 
 	private volatile int watchedFrom;
 
-	SampleContainer(BridgeNetwork network, BridgeNetwork... furtherNetworks) {
+	public SampleContainer(BridgeNetwork network, BridgeNetwork... furtherNetworks) {
 		super(Docker.image());
 		this.furtherNetworks = List.of(furtherNetworks);
 		withNetwork(network.network());
 		withEnv("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx96m");
 		withEnv("SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES", ".*");
-		// Docker knows the names of containers; no other name is asked for outside
+		// Docker resolves container names; no other DNS query leaves the machine
 		withCreateContainerCmdModifier((command) -> command.getHostConfig().withDns("127.0.0.1"));
 		withLogConsumer(this::add);
 		waitingFor(Wait.forLogMessage(".*Started SampleApplication.*\\n", 1));
@@ -52,51 +52,50 @@ final class SampleContainer extends GenericContainer<SampleContainer> {
 	}
 
 	/**
-	 * Return the name that the node goes by now.
+	 * Return the node's current name.
 	 */
-	String nodeName() {
+	public String nodeName() {
 		return JsonPath.read(get("/actuator/gossip"), "$.clusters.default.node");
 	}
 
 	/**
-	 * Return the names of the nodes that the endpoint shows as up; one that is suspected
-	 * still is.
+	 * Return the names of the nodes that the endpoint shows as connected or suspected.
 	 */
-	Set<String> up() {
+	public Set<String> up() {
 		List<String> names = JsonPath.read(get("/actuator/gossip"),
 				"$.clusters.default.members[?(@.state in ['connected', 'suspected'])].name");
 		return new TreeSet<>(names);
 	}
 
 	/**
-	 * Return what health names as the reasons for which the node cannot hear or be heard.
+	 * Return the problems that the health indicator reports.
 	 */
-	List<String> problems() {
+	public List<String> problems() {
 		return JsonPath.read(get("/actuator/health"), "$.components.gossip.details.problems");
 	}
 
-	boolean isUp() {
+	public boolean isUp() {
 		return "UP".equals(JsonPath.read(get("/actuator/health"), "$.components.gossip.status"));
 	}
 
 	/**
 	 * Return what the listener logged since the watch began, in order.
 	 */
-	List<String> seen() {
+	public List<String> seen() {
 		return events().stream().skip(this.watchedFrom).map(Event::toString).toList();
 	}
 
 	/**
 	 * Return what the listener logged of one node since the watch began, in order.
 	 */
-	List<String> seenOf(String node) {
+	public List<String> seenOf(String node) {
 		return seen().stream().filter((line) -> line.startsWith(node + " ")).toList();
 	}
 
 	/**
 	 * Return when the listener logged this since the watch began.
 	 */
-	Instant timeOf(String line) {
+	public Instant timeOf(String line) {
 		return events().stream()
 			.skip(this.watchedFrom)
 			.filter((event) -> event.toString().equals(line))
@@ -108,7 +107,7 @@ final class SampleContainer extends GenericContainer<SampleContainer> {
 	/**
 	 * Return what the listener logged since the start, in order.
 	 */
-	List<Event> events() {
+	public List<Event> events() {
 		return this.log.stream()
 			.map(EVENT::matcher)
 			.filter(Matcher::find)
@@ -117,36 +116,36 @@ final class SampleContainer extends GenericContainer<SampleContainer> {
 	}
 
 	/**
-	 * Begin the watch anew: what was logged before is known.
+	 * Start a new watch, which ignores the events logged so far.
 	 */
-	void watch() {
+	public void watch() {
 		this.watchedFrom = events().size();
 	}
 
 	/**
-	 * Return the number that Docker's host gives to the bridge's port of this container.
+	 * Return the host's interface index for this container's bridge port.
 	 */
-	String bridgePort() {
+	public String bridgePort() {
 		return bash("read -r port </sys/class/net/eth0/iflink; echo -n $port");
 	}
 
-	void pause() {
+	public void pause() {
 		getDockerClient().pauseContainerCmd(getContainerId()).exec();
 	}
 
-	void unpause() {
+	public void unpause() {
 		getDockerClient().unpauseContainerCmd(getContainerId()).exec();
 	}
 
-	void kill() {
+	public void kill() {
 		getDockerClient().killContainerCmd(getContainerId()).exec();
 	}
 
 	/**
 	 * Stop it as {@code docker stop} does.
-	 * @return the status that process 1 ended with
+	 * @return the exit status of process 1
 	 */
-	long terminate() {
+	public long terminate() {
 		getDockerClient().stopContainerCmd(getContainerId()).withTimeout(STOP_SECONDS).exec();
 		InspectContainerResponse.ContainerState state = getCurrentContainerInfo().getState();
 		return state.getExitCodeLong();
@@ -180,9 +179,9 @@ final class SampleContainer extends GenericContainer<SampleContainer> {
 	}
 
 	/**
-	 * What the listener logged of a node.
+	 * A logged membership event.
 	 */
-	record Event(Instant at, String node, String change) {
+	public record Event(Instant at, String node, String change) {
 
 		@Override
 		public String toString() {

@@ -14,8 +14,7 @@ import org.springframework.test.context.ActiveProfiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * As a test of any application may be: what the profile with the secret does, and what
- * the others are told.
+ * Tests for the {@code secured} profile and the published metadata.
  */
 @SpringBootTest(webEnvironment = WebEnvironment.NONE, properties = "MACULA_GOSSIP_SECRET=a long random text")
 @ActiveProfiles("secured")
@@ -29,12 +28,12 @@ class SecuredSampleTests {
 	private GossipClusterService cluster;
 
 	@Test
-	void theProfileSignsAnnouncements() {
+	void whenProfileIsActiveShouldSignAnnouncements() {
 		assertThat(this.cluster.getStatus().authenticated()).isTrue();
 	}
 
 	@Test
-	void whoJoinsIsToldTheMetadata() {
+	void whenNodeJoinsShouldSendItTheMetadata() {
 		GossipTestNode billing = this.network.join("billing@db1.example");
 		assertThat(this.cluster.getConnected()).containsExactly(billing.name());
 		assertThat(billing.metadataOf(this.cluster.getNodeName())).containsEntry("version", "1.0.0");

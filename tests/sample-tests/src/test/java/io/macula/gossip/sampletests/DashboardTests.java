@@ -1,0 +1,146 @@
+package io.macula.gossip.sampletests;
+
+import java.util.Map;
+
+import io.macula.gossip.sample.Browser;
+import io.macula.gossip.sample.LinkedNodes;
+import io.macula.gossip.sample.SampleApplication;
+import io.macula.gossip.test.GossipTestNetwork;
+import io.macula.gossip.testing.Chromium;
+import io.macula.gossip.testing.Requires;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.openqa.selenium.Keys;
+
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the starter's dashboard in a browser.
+ */
+@Requires(Chromium.class)
+@Tag("once")
+@Tag("slow")
+@Timeout(120)
+class DashboardTests {
+
+	private final LinkedNodes nodes = new LinkedNodes();
+
+	private Browser browser;
+
+	@BeforeEach
+	void launch() {
+		this.browser = new Browser();
+		this.browser.resize(1280, 900);
+	}
+
+	@AfterEach
+	void close() {
+		this.browser.close();
+		this.nodes.close();
+	}
+
+	@Test
+	void whenTheClusterChangesShouldUpdateAndExplain() throws Exception {
+		ConfigurableApplicationContext page = open(this.nodes.start("page", 0));
+		awaitText(row("page@127.0.0.1"), "leader");
+		String name = "victim@127.0.0.1";
+		try (SampleProcess victim = new SampleProcess(name, this.nodes.arguments(name))) {
+			this.browser.await(row(name) + "[data-state=ready]");
+			AvailabilityChangeEvent.publish(page, ReadinessState.REFUSING_TRAFFIC);
+			awaitText(row(name), "leader");
+			assertThat(this.browser.text(row(name))).contains("sample", "1.0.0", "encrypted")
+				.containsPattern("leader\\s+\\d+ s");
+			assertThat(this.browser.text(row("page@127.0.0.1"))).contains("not ready").doesNotContain("leader");
+			victim.kill();
+			awaitText("#missing [data-node='" + name + "']", "crashed or was killed");
+			assertThat(this.browser.text("#missing")).containsPattern("went down \\d+ s ago");
+		}
+		this.browser.tabTo("#ask-name");
+		this.browser.press("nobody@127.0.0.1", Keys.ENTER);
+		awaitText("#why", "No announcement has arrived");
+		LinkedNodes.service(page).stop();
+		awaitText("#problems", "not running");
+		assertThat(this.browser.errors()).isEmpty();
+		page.close();
+		this.browser.await("#status[data-state=away]");
+	}
+
+	@Test
+	void whenAPodStopsNormallyShouldShowItApartWithItsNameAndAge() {
+		open(this.nodes.start("page", 0));
+		String name = "orders@127.0.0.1";
+		ConfigurableApplicationContext pod = this.nodes.startNamed(name, 0, "--spring.main.cloud-platform=kubernetes",
+				"--HOSTNAME=orders-6ccb64956-jmggd");
+		awaitText(row(name) + " .pod", "pod orders-6ccb64956-jmggd");
+		pod.close();
+		awaitText("#left", name);
+		assertThat(this.browser.text("#left")).containsPattern("\\(pod orders-6ccb64956-jmggd\\) Left \\d+ s ago\\.");
+		assertThat(this.browser.text("#missing-summary")).isEqualTo("No node is missing.");
+		assertThat(this.browser.errors()).isEmpty();
+	}
+
+	@Test
+	void whenNamesAndMetadataAreMarkupOrSecretShouldShowTextAndMasks() {
+		open(this.nodes.start("page", 0));
+		String name = "<script>window.harmed=1</script>" + "-".repeat(200) + "@127.0.0.1";
+		this.nodes.startNamed(name, 0, "--macula.gossip.metadata.version=<img src=x onerror=window.harmed=2>",
+				"--macula.gossip.metadata.zone=<img src=x>", "--macula.gossip.metadata.user.password=hush",
+				"--macula.gossip.discovery.register=false");
+		this.browser.await("tr[data-state='out of rotation'] summary").click();
+		assertThat(this.browser.text("#instances")).contains(name, "<img src=x>", "user.password")
+			.doesNotContain("hush");
+		assertThat(this.browser.eval("document.scripts.length + document.images.length")).isEqualTo(1L);
+		assertThat(this.browser
+			.eval("performance.getEntriesByType('resource').every((each) => each.name.startsWith(location.href))"))
+			.isEqualTo(true);
+		this.browser.resize(320, 640);
+		assertThat((Long) this.browser.eval("document.documentElement.scrollWidth")).isLessThanOrEqualTo(320);
+		assertThat(this.browser.errors()).isEmpty();
+	}
+
+	@Test
+	void whenThereAreHundredsOfNodesShouldFilterAndKeepTheFocus() {
+		GossipTestNetwork network = new GossipTestNetwork();
+		try (ConfigurableApplicationContext page = new SpringApplicationBuilder(SampleApplication.class)
+			.initializers((context) -> context.getBeanFactory().registerSingleton("network", network))
+			.run("--server.port=0", "--server.address=127.0.0.1")) {
+			for (int i = 0; i < 300; i++) {
+				network.join("node-" + i + "@10.0." + (i / 100) + "." + (1 + i % 100), "app-" + (i % 30) + "x",
+						Map.of("zone", "zone-" + (i / 100)));
+			}
+			open(page);
+			awaitText("#summary", "301 nodes");
+			this.browser.await("#filter").sendKeys("APP-7x zone-1");
+			awaitText("#summary", "3 of 301");
+			this.browser.tabTo("tr:not([hidden]) summary");
+			this.browser.press(Keys.ENTER);
+			network.join("late", "app-7x", Map.of("zone", "zone-1"));
+			awaitText("#summary", "4 of 302");
+			assertThat(this.browser.eval("document.activeElement.parentElement.open")).isEqualTo(true);
+		}
+	}
+
+	private ConfigurableApplicationContext open(ConfigurableApplicationContext page) {
+		this.browser.open(LinkedNodes.address(page) + "actuator/gossipdashboard");
+		this.browser.await("#status[data-state=live]");
+		return page;
+	}
+
+	private void awaitText(String selector, String text) {
+		this.browser.awaitTrue("document.querySelector(arguments[0])?.textContent.includes(arguments[1])", selector,
+				text);
+	}
+
+	private static String row(String name) {
+		return "#instances tr[data-node='" + name + "']";
+	}
+
+}
