@@ -23,7 +23,7 @@ import org.springframework.web.client.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for where the dashboard is served. The sample's tests open it in a browser.
+ * Tests for where the dashboard is served. {@code sample-tests} opens it in a browser.
  */
 class DashboardEndpointTests {
 
