@@ -38,6 +38,12 @@ public final class LinkTable {
 	 */
 	private static final long CLOSE_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+	/**
+	 * How many times longer a peer has while it still sends. Closing would reset its
+	 * connection, and a new JVM decrypts slowly.
+	 */
+	private static final int BUSY_PEER_FACTOR = 6;
+
 	private static final long CLOSE_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
 	/**
@@ -361,13 +367,18 @@ public final class LinkTable {
 			LockSupport.parkNanos(CLOSE_STEP_NANOS);
 			finish(links, reason);
 			long now = System.nanoTime();
-			left -= Math.min(now - before, MAX_CLOSE_STEP_NANOS);
+			left -= Math.min(now - before, MAX_CLOSE_STEP_NANOS) / (isAnySending(links) ? BUSY_PEER_FACTOR : 1);
 			before = now;
 		}
 		release(links, reason);
 		if (interrupted) {
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	private static boolean isAnySending(List<Link> links) {
+		return links.stream()
+			.anyMatch((link) -> !link.isReleased() && link.silence().toNanos() < CLOSE_TIMEOUT_NANOS / 2);
 	}
 
 	private static void finish(List<Link> links, String reason) {
