@@ -16,6 +16,7 @@ import java.util.function.Function;
 import com.jayway.jsonpath.JsonPath;
 import io.macula.gossip.ConnectTo;
 import io.macula.gossip.ConnectionMode;
+import io.macula.gossip.Encryption;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.ListenOn;
 import io.macula.gossip.NodeName;
@@ -102,6 +103,7 @@ class PropertyBindingTests {
 		bind("distribution.tick-time", "33s", link("links", "getTickTime"), Duration.ofSeconds(33));
 		bind("distribution.connect-timeout", "4s", link("links", "getConnectTimeout"), Duration.ofSeconds(4));
 		bind("distribution.connect-to", "announced", link("links", "getConnectTo"), ConnectTo.ANNOUNCED);
+		bind("distribution.encryption", "required", link("links", "getEncryption"), Encryption.REQUIRED);
 		bind("distribution.listen-on", "all", link("links", "getListenOn"), ListenOn.ALL);
 		bind("distribution.max-message-size", "40MB", link("limits", "frameBytes"), 40 * 1024 * 1024);
 		bind("distribution.hidden", "false", link("links", "isHidden"), false);

@@ -162,7 +162,8 @@ class BeamMessageTests {
 		this.java.node().register("here", this::keep);
 		this.beam.eval("is_list({nobody, 'java@127.0.0.1'} ! lists:seq(1, 100001))");
 		this.beam.eval("is_binary({nobody, 'java@127.0.0.1'} ! binary:copy(<<0>>, 1000000))");
-		this.beam.eval("is_list({here, 'java@127.0.0.1'} ! lists:seq(1, 100001))");
+		this.beam
+			.eval("is_list({here, 'java@127.0.0.1'} ! lists:foldl(fun(_, In) -> [In] end, [], lists:seq(1, 300)))");
 		this.beam.eval("is_binary({here, 'java@127.0.0.1'} ! binary:copy(<<0>>, 40000000))");
 		this.beam.eval("{here, 'java@127.0.0.1'} ! last");
 		assertThat(next()).isEqualTo(new Message(BEAM, Message.Kind.PLAIN, AtomTerm.of("last"), false));
