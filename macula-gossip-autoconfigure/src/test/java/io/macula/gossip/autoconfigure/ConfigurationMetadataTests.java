@@ -117,15 +117,16 @@ class ConfigurationMetadataTests {
 							Stream.of(constants).map(ConfigurationMetadataTests::kebabCase).toList());
 			}
 		}
-		assertThat(enums).isEqualTo(4);
+		assertThat(enums).isEqualTo(5);
 	}
 
 	@TestFactory
 	Stream<DynamicTest> everyHintedValueShouldBeValid() {
 		return list("hints").stream()
 			.flatMap((hint) -> valuesFor(hint.get("name")).stream().map((value) -> hint.get("name") + "=" + value))
-			.map((pair) -> DynamicTest.dynamicTest(pair, () -> this.contextRunner.withPropertyValues(pair)
-				.run((context) -> assertThat(context).hasNotFailed())));
+			.map((pair) -> DynamicTest.dynamicTest(pair,
+					() -> this.contextRunner.withPropertyValues("macula.gossip.secret=for-encryption", pair)
+						.run((context) -> assertThat(context).hasNotFailed())));
 	}
 
 	@ParameterizedTest

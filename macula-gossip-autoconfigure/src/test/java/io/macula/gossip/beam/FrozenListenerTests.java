@@ -10,8 +10,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,7 +34,7 @@ class FrozenListenerTests {
 
 	@Test
 	void whenTheJvmFreezesShouldReleaseTheSendersAndRejoinLater() throws Exception {
-		try (ChildProcess jvm = new ChildProcess(ChildProcess.java(Program.class.getName(),
+		try (ChildProcess jvm = new ChildProcess(ChildProcess.java(ListenerProgram.class.getName(),
 				String.join(",", this.cluster.properties("a")) + ",macula.gossip.erlang-nodes=shop@127.0.0.1"))) {
 			jvm.awaitLine("started"::equals);
 			this.cluster.startElixir();
@@ -83,18 +81,6 @@ class FrozenListenerTests {
 		Awaitility.await()
 			.during(Duration.ofSeconds(4))
 			.until(() -> this.cluster.eval("Process.info(self(), :messages)").equals("{:messages, []}"));
-	}
-
-	static class Program {
-
-		public static void main(String[] args) throws Exception {
-			new SpringApplicationBuilder(Listeners.class).web(WebApplicationType.NONE)
-				.properties(args[0].split(","))
-				.run("--macula.gossip.auto-startup=true");
-			System.out.println("started");
-			System.in.read();
-		}
-
 	}
 
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
@@ -46,22 +47,23 @@ final class Hoard {
 	 */
 	static void of(String what) {
 		String[] words = what.split(" ");
-		Runnable take = switch (words[0]) {
+		LongConsumer take = switch (words[0]) {
 			case "descriptors" -> {
 				loadAll();
-				yield Hoard::takeDescriptors;
+				yield (end) -> takeDescriptors();
 			}
-			case "heap" -> () -> takeHeap(LEFT);
+			case "heap" -> (end) -> takeHeap(LEFT, end);
 			case "whole-heap" -> {
 				loadAll();
-				yield () -> takeHeap(0);
+				yield (end) -> takeHeap(0, end);
 			}
 			default -> throw new IllegalArgumentException(what);
 		};
 		long end = System.nanoTime() + Duration.ofMillis(Long.parseLong(words[1])).toNanos();
 		while (System.nanoTime() - end < 0) {
-			take.run();
+			// First, because linking the call needs memory
 			LockSupport.parkNanos(STEP_NANOS);
+			take.accept(end);
 		}
 		giveBack();
 	}
@@ -110,11 +112,13 @@ final class Hoard {
 	/**
 	 * Take the heap.
 	 * @param left how many bytes others find at any time, beside what this takes
+	 * @param end when to stop; while other threads free memory, each array can cost a
+	 * full collection
 	 */
-	private static void takeHeap(int left) {
+	private static void takeHeap(int left, long end) {
 		for (int bytes = LARGEST; bytes >= SMALLEST; bytes /= 2) {
 			try {
-				while (size < hoarded.length) {
+				while (size < hoarded.length && System.nanoTime() - end < 0) {
 					hoarded[size] = new byte[bytes + left];
 					hoarded[size] = null;
 					hoarded[size] = new byte[bytes];

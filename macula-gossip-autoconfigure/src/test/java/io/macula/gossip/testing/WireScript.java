@@ -40,6 +40,11 @@ public final class WireScript implements AutoCloseable {
 	private static final long FLAGS = 0xD_07DF_7FBDL;
 
 	/**
+	 * Cleared in the flags that a script repeats, or the node would dial again with TLS.
+	 */
+	private static final long ENCRYPTS = 1L << 58;
+
+	/**
 	 * What JVM nodes say beyond it.
 	 */
 	private static final long INTRODUCES_ITSELF = 1L << 62;
@@ -165,7 +170,7 @@ public final class WireScript implements AutoCloseable {
 	public boolean relay(Socket dialler, String as, int port, String intruder) throws IOException {
 		dialler.setSoTimeout(TIMEOUT_MILLIS);
 		byte[] name = read(dialler);
-		long flags = ByteBuffer.wrap(name).getLong(1);
+		long flags = ByteBuffer.wrap(name).getLong(1) & ~ENCRYPTS;
 		write(dialler, "sok".getBytes(StandardCharsets.US_ASCII));
 		Socket victim = connect(port);
 		byte[] ours = intruder.getBytes(StandardCharsets.ISO_8859_1);
@@ -208,7 +213,7 @@ public final class WireScript implements AutoCloseable {
 	 */
 	public static boolean proves(Socket dialler, String as, int creation, String cookie) throws IOException {
 		dialler.setSoTimeout(TIMEOUT_MILLIS);
-		long flags = ByteBuffer.wrap(read(dialler)).getLong(1);
+		long flags = ByteBuffer.wrap(read(dialler)).getLong(1) & ~ENCRYPTS;
 		write(dialler, "sok".getBytes(StandardCharsets.US_ASCII));
 		byte[] expected = as.getBytes(StandardCharsets.ISO_8859_1);
 		write(dialler,
