@@ -122,4 +122,17 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<build>
+		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<!-- These tests mostly wait, and each has its own ports -->
+					<forkCount>3</forkCount>
+				</configuration>
+			</plugin>
+		</plugins>
+	</build>
 </project>
