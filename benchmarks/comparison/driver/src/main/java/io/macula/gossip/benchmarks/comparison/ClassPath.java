@@ -1,12 +1,10 @@
 package io.macula.gossip.benchmarks.comparison;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,17 +57,6 @@ record ClassPath(List<Path> jars) {
 	}
 
 	/**
-	 * Return the jars that the other class path lacks, ignoring versions and the
-	 * benchmark's own jars.
-	 */
-	ClassPath beyond(ClassPath other) {
-		Set<String> names = other.jars.stream().map(ClassPath::name).collect(Collectors.toSet());
-		return new ClassPath(this.jars.stream()
-			.filter((jar) -> !names.contains(name(jar)) && !name(jar).startsWith("comparison-"))
-			.toList());
-	}
-
-	/**
 	 * Return the name of an artifact, without its version.
 	 */
 	static String name(Path jar) {
@@ -85,19 +72,6 @@ record ClassPath(List<Path> jars) {
 			.map((jar) -> jar.getFileName().toString().substring(artifact.length() + 1).replaceFirst("\\.jar$", ""))
 			.findFirst()
 			.orElseThrow(() -> new IllegalStateException(artifact + " is not among " + this.jars));
-	}
-
-	double megabytes() {
-		return this.jars.stream().mapToLong(ClassPath::size).sum() / 1e6;
-	}
-
-	private static long size(Path jar) {
-		try {
-			return Files.size(jar);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
 	}
 
 	@Override

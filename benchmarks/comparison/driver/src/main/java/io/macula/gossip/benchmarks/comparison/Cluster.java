@@ -43,20 +43,15 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Start several nodes at the same time.
-	 * @return the time from the last start call until every node has a full view
+	 * Start several nodes at the same time, and wait until each has a full view.
 	 */
-	double startTogether(int count) throws Exception {
+	void startTogether(int count) throws Exception {
 		List<NodeProcess> together = new ArrayList<>();
 		for (int i = 0; i < count; i++) {
 			together.add(launch());
 		}
 		for (NodeProcess node : together) {
 			node.command("start");
-		}
-		long started = 0;
-		for (NodeProcess node : together) {
-			started = Math.max(started, node.require("start", LIMIT));
 		}
 		this.members.addAll(together);
 		List<Wait> waits = new ArrayList<>();
@@ -67,11 +62,10 @@ final class Cluster implements AutoCloseable {
 				}
 			}
 		}
-		double time = seconds(started, complete(waits));
+		complete(waits);
 		for (NodeProcess node : together) {
 			node.require("started", LIMIT);
 		}
-		return time;
 	}
 
 	/**
@@ -83,9 +77,9 @@ final class Cluster implements AutoCloseable {
 		long start = node.require("start", LIMIT);
 		long sees = complete(this.members.stream().map((other) -> new Wait(node, "up " + other.name())).toList());
 		long seen = complete(this.members.stream().map((other) -> new Wait(other, "up " + node.name())).toList());
-		double call = seconds(start, node.require("started", LIMIT));
+		node.require("started", LIMIT);
 		this.members.add(node);
-		return new Join(node, seconds(start, sees), seconds(start, seen), call, seconds(node.spawned(), sees));
+		return new Join(node, seconds(start, seen), seconds(node.spawned(), sees));
 	}
 
 	double leave(NodeProcess node, Duration limit) throws Exception {
@@ -165,12 +159,10 @@ final class Cluster implements AutoCloseable {
 	 * The times of one join.
 	 *
 	 * @param node the joining node
-	 * @param sees from its start call until it has a full view
 	 * @param seen from its start call until all others see it
-	 * @param call the duration of the start call
 	 * @param process from process start until it has a full view
 	 */
-	record Join(NodeProcess node, double sees, double seen, double call, double process) {
+	record Join(NodeProcess node, double seen, double process) {
 	}
 
 	private record Wait(NodeProcess node, String what) {

@@ -3,15 +3,13 @@ package io.macula.gossip.benchmarks.comparison;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Compares the join time, failure detection time and resource use of this library and
- * other systems. Each node is a process, and all run in one network namespace.
+ * Compares the join time, failure detection time and heap use of this library and other
+ * systems. Each node is a process, and all run in one network namespace.
  */
 public final class Comparison {
 
@@ -36,8 +34,7 @@ public final class Comparison {
 	}
 
 	private static int measure(Options options) throws Exception {
-		String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-		Samples samples = options.has("--keep") ? new Samples(now, options.path("--keep")) : new Samples(now);
+		Samples samples = new Samples();
 		String load = Machine.load();
 		Path directory = Files.createTempDirectory("comparison");
 		try {
@@ -45,15 +42,14 @@ public final class Comparison {
 			Ports ports = new Ports();
 			new Rounds(options, samples, ports).measure(systems);
 			new Heap(options, samples, ports).measure(systems);
-			new SideBySide(options, samples).measure(systems, ports);
-			System.out.println(now + ", " + Machine.describe());
+			new Freezes(options, samples).measure(systems, ports);
+			System.out.println(Machine.describe());
 			System.out.println(Systems.versions());
 			System.out.println("Load average before and after: %s, %s".formatted(load, Machine.load()));
 			System.out.println("Delay from a node's timestamp until the driver reads it: "
 					+ Measure.KILL.summary(NodeProcess.delays()));
 			Report report = new Report(samples, System.out);
-			report.printSystems(Systems.withIdle(systems));
-			Systems.printJars();
+			report.printSystems(systems);
 			report.printBesideJGroups();
 			StartUp.measure(options.number("--start-up"));
 			return samples.failures().isEmpty() ? 0 : 1;

@@ -135,7 +135,7 @@ public final class IntegrationsComparison {
 
 	private void hazelcast() throws InterruptedException {
 		Table table = new Table("Discovery", "Process start to a cluster of five (s)");
-		for (String discovery : this.brief ? List.of("ours") : List.of("ours", "multicast", "multicast-no-wait")) {
+		for (String discovery : this.brief ? List.of("ours") : List.of("ours", "multicast")) {
 			double[] times = new double[this.brief ? 1 : 3];
 			for (int round = 0; round < times.length; round++) {
 				List<NodeProcess> nodes = startNodes("MemberNode", NODES, discovery);

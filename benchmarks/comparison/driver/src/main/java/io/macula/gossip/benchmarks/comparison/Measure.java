@@ -7,13 +7,7 @@ import java.util.Locale;
  */
 enum Measure {
 
-	COLD_START("cold start"),
-
-	JOIN_SEES("start call to full view"),
-
 	JOIN_SEEN("start call to seen by all"),
-
-	JOIN_CALL("start call duration"),
 
 	JOIN_PROCESS("process start to full view"),
 
@@ -23,11 +17,7 @@ enum Measure {
 
 	FREEZE("freeze"),
 
-	HEAP("added heap MB"),
-
-	CPU("CPU s per minute"),
-
-	RESIDENT("resident MB");
+	HEAP("added heap MB");
 
 	private final String title;
 
@@ -57,18 +47,15 @@ enum Measure {
 
 	/**
 	 * Format a value of this measure. Only times include their unit.
-	 * @param value seconds, CPU seconds or megabytes
+	 * @param value seconds or megabytes
 	 * @return the text
 	 */
 	private String text(double value) {
 		if (Double.isInfinite(value)) {
 			return "not seen";
 		}
-		if (this == CPU || this == HEAP) {
+		if (this == HEAP) {
 			return String.format(Locale.ROOT, "%.2f", value);
-		}
-		if (this == RESIDENT) {
-			return String.format(Locale.ROOT, "%.0f", value);
 		}
 		if (value >= 10) {
 			return String.format(Locale.ROOT, "%.1f s", value);

@@ -16,31 +16,27 @@ import java.util.Map;
 record Options(Map<String, String> values) {
 
 	private static final Map<String, String> DEFAULTS = Map.ofEntries(Map.entry("--only", ""),
-			Map.entry("--nodes", "5"), Map.entry("--rounds", "10"), Map.entry("--bound", "120"),
-			Map.entry("--freezes", "3"), Map.entry("--missed-bound", "120"), Map.entry("--settle", "60"),
-			Map.entry("--steady", "60"), Map.entry("--start-up", "15"), Map.entry("--links", "10"),
-			Map.entry("--original", ""), Map.entry("--libcluster", ""), Map.entry("--consul", ""),
-			Map.entry("--keep", ""));
+			Map.entry("--nodes", "5"), Map.entry("--rounds", "5"), Map.entry("--bound", "120"),
+			Map.entry("--freezes", "3"), Map.entry("--missed-bound", "120"), Map.entry("--start-up", "20"),
+			Map.entry("--links", "10"), Map.entry("--original", ""), Map.entry("--libcluster", ""),
+			Map.entry("--consul", ""));
 
 	private static final Map<String, String> SHORT = Map.of("--short", "", "--nodes", "1", "--rounds", "1", "--bound",
-			"60", "--missed-bound", "3", "--freezes", "0", "--steady", "0", "--start-up", "1", "--links", "1");
+			"60", "--missed-bound", "3", "--freezes", "0", "--start-up", "1", "--links", "1");
 
 	static final String USAGE = """
 			Options (times are in seconds):
 			  --only KEYS         comma-separated systems to measure; default: all
 			  --nodes N           nodes that start together; default: 5
-			  --rounds N          rounds of cold start, join, orderly stop and crash; default: 10
+			  --rounds N          rounds of join, orderly stop and crash; default: 5
 			  --bound TIME        timeout for a join, after which the system fails; default: 120
 			  --freezes N         rounds of freezing a node with SIGSTOP; default: 3
 			  --missed-bound TIME timeout for detecting a node as down; default: 120
-			  --settle TIME       wait before measuring the steady state; default: 60
-			  --steady TIME       duration of the steady-state measurement, 0 to skip; default: 60
-			  --start-up N        starts of a web application with and without the starter; default: 15
+			  --start-up N        starts of a web application with and without the starter; default: 20
 			  --links N           peers of a node whose added heap is measured, 0 to skip; default: 10
 			  --original DIR      also measure macula, from this directory of compiled modules (ebin)
 			  --libcluster DIR    also measure libcluster, from this directory of compiled modules (ebin)
 			  --consul FILE       also measure Consul agents, using this executable
-			  --keep FILE         append the samples to this file, and report all samples in it
 			  --short             smoke test: one join and one crash for each system""";
 
 	static Options parse(String... args) {

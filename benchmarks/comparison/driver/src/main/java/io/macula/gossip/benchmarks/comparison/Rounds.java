@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Measures cold start, join, orderly stop and crash, with a new cluster for each round.
- * The systems alternate, so that background load affects all of them alike.
+ * Measures join, orderly stop and crash. Each stop and each crash is the first departure
+ * from a new cluster, because a later one runs code that is already loaded. The systems
+ * alternate, so that background load affects all of them alike.
  */
 final class Rounds {
 
@@ -32,25 +33,27 @@ final class Rounds {
 
 	private void round(ComparedSystem system) throws Exception {
 		Duration missed = this.options.seconds("--missed-bound");
-		try (Cluster cluster = new Cluster(system, this.ports.next(), this.options.seconds("--bound"))) {
-			double together = cluster.startTogether(this.options.number("--nodes"));
-			if (this.options.number("--nodes") > 1) {
-				add(system, Measure.COLD_START, together);
+		try (Cluster cluster = cluster(system)) {
+			add(system, Measure.KILL, cluster.kill(startNodes(system, cluster), missed));
+		}
+		if (!this.options.isShort()) {
+			try (Cluster cluster = cluster(system)) {
+				add(system, Measure.LEAVE, cluster.leave(startNodes(system, cluster), missed));
 			}
-			NodeProcess node = join(system, cluster);
-			if (!this.options.isShort()) {
-				add(system, Measure.LEAVE, cluster.leave(node, missed));
-				node = cluster.join().node();
-			}
-			add(system, Measure.KILL, cluster.kill(node, missed));
 		}
 	}
 
-	private NodeProcess join(ComparedSystem system, Cluster cluster) throws Exception {
+	private Cluster cluster(ComparedSystem system) throws InterruptedException {
+		return new Cluster(system, this.ports.next(), this.options.seconds("--bound"));
+	}
+
+	/**
+	 * Start the nodes, and return the last one, whose join is measured.
+	 */
+	private NodeProcess startNodes(ComparedSystem system, Cluster cluster) throws Exception {
+		cluster.startTogether(this.options.number("--nodes"));
 		Cluster.Join join = cluster.join();
-		add(system, Measure.JOIN_SEES, join.sees());
 		add(system, Measure.JOIN_SEEN, join.seen());
-		add(system, Measure.JOIN_CALL, join.call());
 		add(system, Measure.JOIN_PROCESS, join.process());
 		return join.node();
 	}

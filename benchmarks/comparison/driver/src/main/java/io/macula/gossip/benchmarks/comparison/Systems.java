@@ -3,20 +3,11 @@ package io.macula.gossip.benchmarks.comparison;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The systems of the membership comparison.
  */
 final class Systems {
-
-	/** An empty program, as the baseline for resource use. */
-	static final ComparedSystem IDLE = new ComparedSystem("idle", "idle JVM", JavaProgram.of("bare", "IdleNode"));
-
-	private static final Map<String, String> MODULES = new TreeMap<>(Map.of("ours", "boot", "Hazelcast", "hazelcast",
-			"JGroups", "jgroups", "ScaleCube Cluster", "scalecube", "Pekko Cluster", "pekko"));
 
 	private Systems() {
 	}
@@ -58,26 +49,8 @@ final class Systems {
 				new ComparedSystem("ours-boot", "ours, in Spring Boot", boot));
 	}
 
-	static List<ComparedSystem> withIdle(List<ComparedSystem> systems) {
-		return Stream.concat(systems.stream(), Stream.of(IDLE)).toList();
-	}
-
 	private static ComparedSystem java(String module, String title, String mainClass) {
 		return new ComparedSystem(module, title, JavaProgram.of(module, mainClass));
-	}
-
-	/**
-	 * Print the number and size of the jars that each system adds to a Spring MVC
-	 * application.
-	 */
-	static void printJars() {
-		ClassPath web = ClassPath.of("boot-web");
-		ClassPath application = web.without((jar) -> jar.startsWith("macula-gossip"));
-		Table table = new Table("system", "jars", "MB");
-		MODULES.forEach((title, module) -> {
-			ClassPath brought = ClassPath.of(module).beyond(application);
-			table.row(title, brought.jars().size(), brought.megabytes());
-		});
 	}
 
 	/**

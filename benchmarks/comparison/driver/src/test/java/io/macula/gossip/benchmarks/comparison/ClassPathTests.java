@@ -11,13 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 class ClassPathTests {
 
 	@Test
-	void whenComparingClassPathsShouldIgnoreVersions() {
-		ClassPath boot = of("slf4j-api-2.0.17.jar", "spring-core-7.0.1.jar");
-		ClassPath other = of("comparison-other-0.1.0.jar", "slf4j-api-1.7.36.jar", "other-1.0.jar");
-		assertThat(other.beyond(boot)).isEqualTo(of("other-1.0.jar"));
-	}
-
-	@Test
 	void versionShouldBeReadFromJarName() {
 		ClassPath pekko = of("pekko-cluster_2.13-1.6.0.jar", "pekko-cluster-typed_2.13-1.7.0.jar");
 		assertThat(pekko.version("pekko-cluster-typed_2.13")).isEqualTo("1.7.0");

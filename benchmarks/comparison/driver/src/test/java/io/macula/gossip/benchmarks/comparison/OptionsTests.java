@@ -14,7 +14,7 @@ class OptionsTests {
 	void whenNoOptionIsGivenShouldUseDefaults() {
 		Options options = Options.parse();
 		assertThat(options.only()).isEmpty();
-		assertThat(options.number("--rounds")).isEqualTo(10);
+		assertThat(options.number("--rounds")).isEqualTo(5);
 		assertThat(options.isShort()).isFalse();
 	}
 

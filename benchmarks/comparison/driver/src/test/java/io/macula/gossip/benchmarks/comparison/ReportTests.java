@@ -14,7 +14,7 @@ class ReportTests {
 
 	private static final ComparedSystem OTHER = new ComparedSystem("other", "Other", (index, port) -> List.of());
 
-	private final Samples samples = new Samples("today");
+	private final Samples samples = new Samples();
 
 	private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 

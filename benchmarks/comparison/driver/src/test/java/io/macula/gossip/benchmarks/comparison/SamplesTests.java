@@ -1,15 +1,12 @@
 package io.macula.gossip.benchmarks.comparison;
 
-import java.nio.file.Path;
-
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class SamplesTests {
 
-	private final Samples samples = new Samples("today");
+	private final Samples samples = new Samples();
 
 	@Test
 	void medianOfOddCountShouldBeTheMiddleValue() {
@@ -39,17 +36,6 @@ class SamplesTests {
 		add(this.samples, "unseen", Double.POSITIVE_INFINITY);
 		assertThat(this.samples.ratio("other", "ours", Measure.KILL)).isEmpty();
 		assertThat(this.samples.ratio("unseen", "other", Measure.KILL)).isEmpty();
-	}
-
-	@Test
-	void ratioShouldUseOnlyRunsThatMeasuredBothSystems(@TempDir Path directory) throws Exception {
-		Path file = directory.resolve("samples");
-		add(new Samples("yesterday", file), "ours", 100);
-		Samples samples = new Samples("today", file);
-		add(samples, "ours", 1);
-		add(samples, "other", 2);
-		assertThat(samples.values("ours", Measure.KILL)).containsExactly(1, 100);
-		assertThat(samples.ratio("other", "ours", Measure.KILL)).hasValue(2);
 	}
 
 	@Test

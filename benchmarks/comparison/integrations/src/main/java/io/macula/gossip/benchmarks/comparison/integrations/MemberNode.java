@@ -1,6 +1,5 @@
 package io.macula.gossip.benchmarks.comparison.integrations;
 
-import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 
@@ -16,18 +15,14 @@ public class MemberNode {
 	/**
 	 * Run a node.
 	 * @param args see {@link io.macula.gossip.benchmarks.comparison.Place}, followed by
-	 * {@code ours}, {@code multicast} or {@code multicast-no-wait}
+	 * {@code ours} or {@code multicast}
 	 */
 	public static void main(String[] args) {
 		boolean ours = args[2].equals("ours");
 		ApplicationContext context = Applications.start(MemberNode.class, "macula.gossip.enabled=" + ours,
 				"macula.gossip.hazelcast.enabled=" + ours);
-		Config multicast = Applications.hazelcastWithMulticast();
-		if (args[2].equals("multicast-no-wait")) {
-			multicast.setProperty("hazelcast.wait.seconds.before.join", "0");
-		}
-		Applications
-			.reportMembers(ours ? context.getBean(HazelcastInstance.class) : Hazelcast.newHazelcastInstance(multicast));
+		Applications.reportMembers(ours ? context.getBean(HazelcastInstance.class)
+				: Hazelcast.newHazelcastInstance(Applications.hazelcastWithMulticast()));
 	}
 
 }

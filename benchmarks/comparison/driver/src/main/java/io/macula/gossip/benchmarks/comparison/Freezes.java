@@ -1,17 +1,14 @@
 package io.macula.gossip.benchmarks.comparison;
 
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Measures idle resource use and the time to detect a frozen node. The clusters of all
- * systems run at the same time, so that the long waits overlap. An idle JVM is the
- * baseline.
+ * Measures the time to detect a frozen node. The clusters of all systems run at the same
+ * time, so that the long waits overlap.
  */
-final class SideBySide {
+final class Freezes {
 
 	private static final int NODES = 3;
 
@@ -21,23 +18,18 @@ final class SideBySide {
 
 	private final Map<ComparedSystem, Cluster> clusters = new LinkedHashMap<>();
 
-	SideBySide(Options options, Samples samples) {
+	Freezes(Options options, Samples samples) {
 		this.options = options;
 		this.samples = samples;
 	}
 
-	void measure(List<ComparedSystem> systems, Ports ports) throws Exception {
-		boolean steady = this.options.number("--steady") > 0;
-		if (!steady && this.options.number("--freezes") == 0) {
+	void measure(List<ComparedSystem> systems, Ports ports) {
+		if (this.options.number("--freezes") == 0) {
 			return;
 		}
-		try (Cluster idle = new Cluster(Systems.IDLE, ports.next(), Duration.ZERO)) {
+		try {
 			for (ComparedSystem system : systems) {
 				this.samples.attempt(system.key(), () -> start(system, ports.next()));
-			}
-			if (steady) {
-				idle.startTogether(1);
-				steadyState(idle);
 			}
 			for (int round = 0; round < this.options.number("--freezes"); round++) {
 				freeze();
@@ -52,32 +44,6 @@ final class SideBySide {
 		Cluster cluster = new Cluster(system, port, this.options.seconds("--bound"));
 		this.clusters.put(system, cluster);
 		cluster.startTogether(NODES);
-	}
-
-	private void steadyState(Cluster idle) throws Exception {
-		Map<ComparedSystem, Cluster> all = new LinkedHashMap<>(this.clusters);
-		all.put(Systems.IDLE, idle);
-		wait(idle, "--settle");
-		Map<NodeProcess, Double> before = new HashMap<>();
-		all.forEach((system, cluster) -> this.samples.attempt(system.key(), () -> {
-			for (NodeProcess node : cluster.members()) {
-				before.put(node, node.cpuSeconds());
-			}
-		}));
-		wait(idle, "--steady");
-		all.forEach((system, cluster) -> this.samples.attempt(system.key(), () -> {
-			for (NodeProcess node : cluster.members()) {
-				double used = node.cpuSeconds() - before.get(node);
-				this.samples.add(system.key(), Measure.CPU, used * 60 / this.options.number("--steady"));
-				this.samples.add(system.key(), Measure.RESIDENT, node.residentMegabytes());
-			}
-		}));
-	}
-
-	private void wait(Cluster idle, String option) throws InterruptedException {
-		if (!idle.members().get(0).lives(this.options.seconds(option))) {
-			throw new IllegalStateException("The idle JVM exited");
-		}
 	}
 
 	/**
