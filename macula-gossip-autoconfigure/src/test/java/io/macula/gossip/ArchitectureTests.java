@@ -63,7 +63,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void announcementsAndMembershipDoNotKnowEachOther() {
+	void announcementsAndMembershipShouldBeIndependent() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAPackage(ROOT + ".announcement..")
@@ -79,7 +79,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void termsKnowOnlyTheJdk() {
+	void termsShouldDependOnlyOnTheJdk() {
 		check(ArchRuleDefinition.classes()
 			.that()
 			.resideInAPackage(ROOT + ".etf..")
@@ -100,7 +100,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void multicastAndDistributionDoNotKnowEachOther() {
+	void multicastAndDistributionShouldBeIndependent() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAPackage(ROOT + ".multicast..")
@@ -116,13 +116,13 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void handshakeAndEpmdKnowNothingOfLinksNorOfEachOther() {
+	void handshakeAndEpmdShouldNotDependOnLinksOrEachOther() {
 		checkKnowsNoPartOfTheDistributionButItself("handshake");
 		checkKnowsNoPartOfTheDistributionButItself("epmd");
 	}
 
 	@Test
-	void socketsAndLinksKnowNothingOfSpring() {
+	void socketsAndLinksShouldNotDependOnSpring() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAnyPackage(ROOT + ".multicast..", ROOT + ".distribution..")
@@ -132,7 +132,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void onlyAutoConfigurationAndActuatorKnowSpringBoot() {
+	void onlyAutoConfigurationAndActuatorShouldDependOnSpringBoot() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideOutsideOfPackages(ROOT + ".autoconfigure..", ROOT + ".actuate..", ROOT + ".cloud..",
@@ -143,7 +143,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void nothingKnowsTheAutoConfiguration() {
+	void noPackageShouldDependOnAutoConfiguration() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideOutsideOfPackage(ROOT + ".autoconfigure..")
@@ -178,7 +178,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void theRootPackageKnowsNoOther() {
+	void rootPackageShouldNotDependOnOtherPackages() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAPackage(ROOT)

@@ -26,7 +26,7 @@ class DocumentedLinksTests {
 	private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
 	@Test
-	void everyLinkLeadsSomewhere() throws IOException {
+	void everyLinkShouldResolve() throws IOException {
 		List<String> broken = new ArrayList<>();
 		int links = 0;
 		for (Path document : documents()) {
@@ -42,7 +42,7 @@ class DocumentedLinksTests {
 	}
 
 	@Test
-	void oneThatLeadsNowhereIsFound() throws IOException {
+	void brokenLinkShouldBeDetected() throws IOException {
 		Path readme = PROJECT.resolve("README.md");
 		assertThat(leadsSomewhere(readme, "docs/networks.md", "ports")).isTrue();
 		assertThat(leadsSomewhere(readme, "docs/networks.md", "podman")).isFalse();
@@ -50,7 +50,7 @@ class DocumentedLinksTests {
 	}
 
 	@Test
-	void theReadmeLeadsToEveryPageOfTheDocumentation() throws IOException {
+	void readmeShouldLinkToEveryPage() throws IOException {
 		String readme = Files.readString(PROJECT.resolve("README.md"));
 		try (Stream<Path> pages = Files.list(PROJECT.resolve("docs"))) {
 			assertThat(pages.filter((page) -> page.toString().endsWith(".md")))

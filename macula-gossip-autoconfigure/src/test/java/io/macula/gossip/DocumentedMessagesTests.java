@@ -80,7 +80,7 @@ class DocumentedMessagesTests {
 	}
 
 	@Test
-	void whyANodeIsDownIsExplainedOnlyByReasonsThatThereAre() {
+	void documentedDownReasonsShouldExist() {
 		List<String> reasons = Arrays.stream(NodeDownReason.values()).map(Enum::name).toList();
 		List<String> quoted = Pattern.compile("`([A-Z_]+)`")
 			.matcher(String.join("\n", rows("| Down reason | Cause | Fix |\n|---|---|---|\n| `SILENT`")))
@@ -91,7 +91,7 @@ class DocumentedMessagesTests {
 	}
 
 	@Test
-	void aMessageThatIsNotThereIsNotFound() {
+	void unknownMessageShouldBeDetected() {
 		assertThat(found("EPMD at … does not know a node")).isFalse();
 		assertThat(found("its host … is known here")).isFalse();
 	}

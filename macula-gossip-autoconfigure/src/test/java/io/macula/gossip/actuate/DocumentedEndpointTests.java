@@ -43,13 +43,13 @@ class DocumentedEndpointTests {
 	private final List<String> unknown = new ArrayList<>();
 
 	@Test
-	void theExampleShowsFieldsThatThereAre() throws IOException {
+	void exampleShouldShowOnlyExistingFields() throws IOException {
 		check(json("docs/operations.md"), GossipDescriptor.class);
 		assertThat(this.unknown).isEmpty();
 	}
 
 	@Test
-	void theAnswerToWhyShowsFieldsThatThereAre() throws IOException {
+	void diagnosisExampleShouldShowOnlyExistingFields() throws IOException {
 		check(json("docs/troubleshooting.md"), NodeDescriptor.class);
 		assertThat(this.unknown).isEmpty();
 	}
@@ -79,7 +79,7 @@ class DocumentedEndpointTests {
 	}
 
 	@Test
-	void aFieldThatIsNotThereIsFound() {
+	void unknownFieldShouldBeDetected() {
 		check(Map.of("clusters", Map.of("default", Map.of("members", List.of(Map.of("name", "a@b", "host", "b"))))),
 				GossipDescriptor.class);
 		assertThat(this.unknown).containsExactly("MemberDescriptor.host");

@@ -120,7 +120,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void aValidSignatureDoesNotExcuseAnInvalidName() {
+	void whenSignatureIsValidShouldStillRefuseInvalidName() {
 		byte[] datagram = signed(bytes("MACULA_GOSSIP:no name"), (byte) '|');
 		assertThat(decode(this.signed, datagram)).isEqualTo(Decoded.Refusal.MALFORMED);
 	}

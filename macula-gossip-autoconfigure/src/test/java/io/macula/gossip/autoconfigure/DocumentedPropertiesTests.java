@@ -75,7 +75,7 @@ class DocumentedPropertiesTests {
 	}
 
 	@Test
-	void everyPropertyThatTheTextNamesIsThere() throws IOException {
+	void everyDocumentedPropertyShouldExist() throws IOException {
 		Set<String> known = new TreeSet<>(properties("!@.deprecation", "name").keySet());
 		known.addAll(meters());
 
@@ -113,7 +113,7 @@ class DocumentedPropertiesTests {
 	}
 
 	@Test
-	void aSnippetWithAPropertyThatIsNotThereIsFound() {
+	void unknownPropertyInSnippetShouldBeDetected() {
 		assertThatExceptionOfType(BindException.class)
 			.isThrownBy(() -> start("macula:\n  gossip:\n    address: 230.1.1.251\n"));
 	}

@@ -188,7 +188,7 @@ class GossipAutoConfigurationTests {
 	 * As where an application has an executor that is none of Spring's.
 	 */
 	@Test
-	void theApplicationsTasksNeverRunOnTheLoop() {
+	void applicationTasksShouldNotRunOnTheGossipScheduler() {
 		this.contextRunner.withUserConfiguration(TasksConfiguration.class).run((context) -> {
 			TasksConfiguration.Tasks tasks = context.getBean(TasksConfiguration.Tasks.class);
 			assertThat(tasks.thread().get()).startsWith("mine");

@@ -104,7 +104,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void aNameThatErlangCannotWriteIsReported(CapturedOutput output) {
+	void nameThatIsInvalidInErlangShouldBeReported(CapturedOutput output) {
 		run("--macula.gossip.node-name=\u0142@127.0.0.1");
 		assertThat(output).contains("Configuration property 'macula.gossip.node-name'")
 			.contains("@127.0.0.1' cannot be used for links", "ISO 8859-1")
@@ -112,7 +112,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void aCookieThatErlangCannotWriteIsReportedAndNotShown(CapturedOutput output) {
+	void cookieThatIsInvalidInErlangShouldBeReportedWithoutItsValue(CapturedOutput output) {
 		run("--macula.gossip.distribution.cookie=hush\u0142");
 		assertThat(output).contains("Configuration property 'macula.gossip.distribution.cookie'")
 			.contains("ISO 8859-1", "It comes from macula.gossip.distribution.cookie")

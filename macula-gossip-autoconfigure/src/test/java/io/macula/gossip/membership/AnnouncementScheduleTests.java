@@ -42,7 +42,7 @@ class AnnouncementScheduleTests {
 	}
 
 	@Test
-	void aNewcomerDoesNotDelayWhatIsDue() {
+	void whenNodeJoinsShouldNotDelayDueAnnouncement() {
 		this.schedule.announced(0);
 		this.schedule.replyToNewcomer(1, millis(1499));
 		assertThat(this.schedule.nextAt()).isLessThanOrEqualTo(millis(1500));

@@ -185,7 +185,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void anAnnouncementDoesNotMoveALinkedNode() throws Exception {
+	void announcementShouldNotChangeAddressOfLinkedNode() throws Exception {
 		linkUp(0);
 		this.membership.announcementReceived(A, new InetSocketAddress(InetAddress.getByName("10.0.0.66"), PORT), 0,
 				nanos(1));

@@ -126,7 +126,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void namesFromOneAddressDoNotKeepThoseOfAnotherOut() {
+	void whenOneAddressSendsManyNamesShouldStillAdmitOtherAddresses() {
 		Membership open = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 100)
 					.withSourceQuota(),

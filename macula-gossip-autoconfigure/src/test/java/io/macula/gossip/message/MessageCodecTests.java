@@ -69,7 +69,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void aRecordGoesAsJsonThatNamesNoClass() {
+	void recordShouldBeEncodedAsJsonWithoutClassName() {
 		assertThat(this.codec.write(new Quote("ACME"), true))
 			.hasToString("{'$java',<<\"j\">>,<<\"{\\\"symbol\\\":\\\"ACME\\\"}\">>}");
 	}
@@ -215,7 +215,7 @@ class MessageCodecTests {
 
 	@Test
 	@Timeout(20)
-	void aNumberWhoseDigitsWouldTakeMinutesIsRefusedAtOnce() {
+	void hugeNumberShouldBeRefusedBeforeConversion() {
 		Object huge = BigInteger.ONE.shiftLeft(100_000_000);
 		for (boolean typed : new boolean[] { true, false }) {
 			for (Object value : List.of(huge, List.of(huge), Map.of("a", huge))) {

@@ -71,7 +71,7 @@ class GroupChannelTests {
 
 	@Test
 	@Requires(Ipv6.class)
-	void singleNodesAreReachedOverEitherFamily() throws Exception {
+	void unicastShouldWorkOverIpv4AndIpv6() throws Exception {
 		try (GroupChannel first = open(); GroupChannel second = open("127.0.0.1", Loopback.freePort())) {
 			second.send(new InetSocketAddress("::1", this.group.getPort()), bytes("hello"));
 			assertThat(receive(first).text()).isEqualTo("hello");
@@ -103,7 +103,7 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void theInterfaceInUseIsTheOneAskedFor() throws Exception {
+	void shouldUseTheRequestedInterface() throws Exception {
 		try (GroupChannel channel = open()) {
 			NetworkState network = channel.poll();
 			assertThat(network.problems()).isEmpty();
@@ -136,7 +136,7 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void anInterfaceThatIsNotThereIsAwaited() throws Exception {
+	void whenInterfaceIsMissingShouldWaitForIt() throws Exception {
 		try (GroupChannel channel = open("nosuch7", this.group.getPort())) {
 			assertThat(channel.interfaces()).isEmpty();
 			NetworkState network = channel.poll();

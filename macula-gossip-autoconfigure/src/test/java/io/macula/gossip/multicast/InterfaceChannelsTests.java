@@ -40,7 +40,7 @@ class InterfaceChannelsTests {
 	}
 
 	@Test
-	void theSocketsOfAnInterfaceThatStaysStayOpen() {
+	void whenInterfaceIsUnchangedShouldKeepItsSocketsOpen() {
 		follow(this.loopback);
 		InterfaceChannel channel = this.channels.inUse().get(0);
 		assertThat(follow(loopback("another reason")).interfaces()).containsExactly(this.loopback);
@@ -50,7 +50,7 @@ class InterfaceChannelsTests {
 	}
 
 	@Test
-	void theSocketsOfAnInterfaceThatGoesAreClosedAndThoseOfOneThatReturnsAreNew() {
+	void whenInterfaceDisappearsAndReturnsShouldReopenItsSockets() {
 		follow(this.loopback);
 		InterfaceChannel before = this.channels.inUse().get(0);
 		assertThat(this.channels.prepare(NOTHING, this.now)).isEqualTo(NOTHING);
@@ -91,7 +91,7 @@ class InterfaceChannelsTests {
 	}
 
 	@Test
-	void anInterfaceThatWasAwayIsTriedAtOnce() {
+	void whenInterfaceReturnsShouldTryItAtOnce() {
 		this.broken = true;
 		follow(this.loopback);
 		this.channels.prepare(NOTHING, this.now);
@@ -100,7 +100,7 @@ class InterfaceChannelsTests {
 	}
 
 	@Test
-	void anInterfaceThatWasReplacedUnderItsNameHasGone() {
+	void whenInterfaceIsRecreatedWithSameNameShouldTreatItAsRemoved() {
 		InterfaceBinding replaced = new InterfaceBinding(this.loopback.name(), 4711, this.loopback.address(), "test");
 		assertThat(follow(replaced).problems()).singleElement().asString().contains("no longer exists");
 	}

@@ -151,7 +151,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void aVpnIsNoLan() {
+	void vpnShouldNotCountAsLan() {
 		InterfaceBinding vpn = automatic(null, TUN0);
 		assertThat(rules(GROUP, List.of(TUN0), List.of(), null).isLan(vpn)).isFalse();
 	}
@@ -206,7 +206,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void anAddressThatIsAddedBesideTheOneInUseIsNoReasonToMove() {
+	void whenAddressIsAddedShouldKeepTheCurrentOne() {
 		InterfaceBinding used = configured("10.0.0.6").get(0);
 		InterfaceBindings bindings = rules(GROUP, List.of(WLAN0), List.of(used), null)
 			.configured(List.of("10.0.0.0/8"));

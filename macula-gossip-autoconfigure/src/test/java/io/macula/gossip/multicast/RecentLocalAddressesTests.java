@@ -14,7 +14,7 @@ class RecentLocalAddressesTests {
 	private long now;
 
 	@Test
-	void aSourceIsRememberedForAWhile() {
+	void sourceAddressShouldBeRememberedUntilItExpires() {
 		this.former.add(source(1));
 		this.now = Duration.ofSeconds(20).toNanos();
 		this.former.add(source(2));
@@ -35,7 +35,7 @@ class RecentLocalAddressesTests {
 	}
 
 	@Test
-	void noMoreAreRememberedThanTheLastThirtyTwo() {
+	void shouldRememberAtMostThirtyTwoAddresses() {
 		for (int port = 1; port <= 33; port++) {
 			this.former.add(source(port));
 		}

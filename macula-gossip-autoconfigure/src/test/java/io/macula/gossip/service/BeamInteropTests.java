@@ -79,7 +79,7 @@ class BeamInteropTests {
 
 	@ParameterizedTest(name = "{0}, secret \"{1}\", hidden {2}")
 	@MethodSource("clusters")
-	void bothSidesSeeEachOtherComeAndGo(Protocol protocol, String secret, boolean hidden) throws Exception {
+	void bothSidesShouldReportJoinsAndDepartures(Protocol protocol, String secret, boolean hidden) throws Exception {
 		GossipClusterService jvm = jvm(protocol, secret, hidden, this.cluster.epmdPort());
 		jvm.start();
 		BeamPeer.Settings settings = settings(protocol, secret);

@@ -24,7 +24,7 @@ class GossipClusterBuilderTests {
 	private final GossipClusterBuilder builder = new GossipClusterBuilder(mock(TaskScheduler.class));
 
 	@Test
-	void defaultsAreThoseOfTheOriginal() {
+	void defaultsShouldMatchMacula() {
 		GossipClusterService service = this.builder.build();
 		assertThat(service.getCluster()).isEqualTo("default");
 		assertThat(service.isRunning()).isFalse();

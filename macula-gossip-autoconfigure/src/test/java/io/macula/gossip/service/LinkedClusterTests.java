@@ -266,7 +266,7 @@ class LinkedClusterTests {
 	}
 
 	@Test
-	void aForgedAnnouncementMakesNobodyAMember() throws Exception {
+	void forgedAnnouncementShouldNotAddMember() throws Exception {
 		this.a.start();
 		NodeName ghost = NodeName.of("ghost@127.0.0.1");
 		await().until(() -> {
@@ -290,7 +290,7 @@ class LinkedClusterTests {
 	}
 
 	@Test
-	void aPortThatIsTakenIsReportedAndNothingIsLeftBehind() throws Exception {
+	void whenPortIsInUseShouldFailAndReleaseResources() throws Exception {
 		try (ServerSocket taken = new ServerSocket(Loopback.freePort())) {
 			GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1",
 					(builder) -> builder.links((links) -> links.setPort(taken.getLocalPort())));

@@ -44,7 +44,7 @@ class NamespaceClusterTests extends NamespaceFixture {
 	}
 
 	@Test
-	void aPartitionOfTwoSecondsTakesNobodyDown() {
+	void twoSecondPartitionShouldCauseNoDownEvent() {
 		this.lan.run("partition", "1 2", "3 4 5");
 		ClusterView.assertNothingSeenFor(Duration.ofMillis(2000), this.links, this.heartbeat);
 		this.lan.run("heal");

@@ -63,7 +63,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void oneMoreAddressChangesNothing() {
+	void whenAddressIsAddedShouldKeepMembership() {
 		try (JvmPeer one = this.lan.start(1, "cluster=named", "name=one@10.77.0.1", "port=15894");
 				JvmPeer two = this.lan.start(2, "cluster=named", "name=two@10.77.0.2", "port=15894")) {
 			ClusterView named = new ClusterView("named", List.of(one, two));
@@ -77,7 +77,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void anInterfaceThatIsDownForTwoSecondsOrMadeAnewTakesNobodyDown() {
+	void whenInterfaceIsBrieflyDownOrRecreatedShouldCauseNoDownEvent() {
 		this.lan.run("link-down", 3);
 		this.lan.run("replug", 4);
 		ClusterView.assertNothingSeenFor(Duration.ofSeconds(2), this.links, this.heartbeat);
@@ -87,7 +87,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void interfacesThatGoTakeTheirNodesDownUntilTheyComeBack() {
+	void whenInterfacesDisappearNodesShouldBeDownUntilTheyReturn() {
 		List<JvmPeer> staying = this.hosts.subList(0, 2);
 		List<JvmPeer> going = this.hosts.subList(2, 4);
 		long gone = HostCluster.now();

@@ -12,7 +12,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What one test does to the network, and another one must not notice.
+ * Tests that one test's changes to the network do not affect the next test.
  */
 class ClearNetworkTests {
 

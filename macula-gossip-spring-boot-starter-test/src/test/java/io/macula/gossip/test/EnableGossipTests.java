@@ -30,8 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * An application that is configured for a network where others are: a test meets none of
- * them.
+ * Tests that {@link EnableGossip} isolates an application that is configured for a shared
+ * network.
  */
 @SpringBootTest(webEnvironment = WebEnvironment.NONE,
 		properties = { "macula.gossip.addr=255.255.255.255", "macula.gossip.distribution.embedded-epmd=false",

@@ -34,8 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * An application's test, which has nodes come and go. Nothing here waits: what a node
- * does is done when its method returns.
+ * Tests for simulated nodes on the {@link GossipTestNetwork}. No test waits, because each
+ * action of a node is complete when its method returns.
  */
 @SpringBootTest(webEnvironment = WebEnvironment.NONE,
 		properties = { "macula.gossip.metadata.zone=north", "management.endpoints.jmx.exposure.include=*",
@@ -112,7 +112,7 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void aNodeThatIsSuspectedIsUpStillAndCanRecover() {
+	void suspectedNodeShouldStayUpAndRecover() {
 		GossipTestNode billing = this.network.join("billing@db1.example");
 		begin();
 		billing.suspect();
@@ -137,7 +137,7 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void aNodeThatComesBackUnderItsNameIsDownAndUp() {
+	void whenNodeRestartsWithSameNameShouldBeDownThenUp() {
 		this.network.join("billing@db1.example", Map.of("version", "1"));
 		begin();
 		this.network.join("billing@db1.example", Map.of("version", "2"));
@@ -270,7 +270,7 @@ class GossipTestNetworkTests {
 	}
 
 	/**
-	 * Remembers what it was told, but for metadata.
+	 * Records all events except metadata changes.
 	 */
 	static class Events {
 

@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A test that brings the network, as one does whose contexts are to see each other.
+ * Tests an application-defined network bean, which lets several contexts form a cluster.
  */
 @SpringBootTest(webEnvironment = WebEnvironment.NONE)
 @AutoConfigureTestGossip

@@ -24,8 +24,8 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The network in memory, without a web stack and with either, with and without Actuator
- * and Micrometer.
+ * Tests the in-memory network with Spring MVC, WebFlux or neither, and with and without
+ * Actuator and Micrometer.
  */
 class TestNetworkCombinationsTests {
 
@@ -67,7 +67,7 @@ class TestNetworkCombinationsTests {
 	}
 
 	/**
-	 * Return the auto-configurations of the jars that are not there.
+	 * Return the auto-configurations of the hidden packages.
 	 */
 	private static String autoConfigurations(List<String> packages) {
 		return ImportCandidates.load(AutoConfiguration.class, TestNetworkCombinationsTests.class.getClassLoader())
@@ -78,7 +78,7 @@ class TestNetworkCombinationsTests {
 	}
 
 	/**
-	 * An application that has nothing of its own.
+	 * An application without beans.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration

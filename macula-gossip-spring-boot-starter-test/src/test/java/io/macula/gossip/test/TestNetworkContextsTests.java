@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * Several applications on one network in memory.
+ * Tests several applications on one in-memory network.
  */
 class TestNetworkContextsTests {
 
@@ -133,7 +133,7 @@ class TestNetworkContextsTests {
 					count += Files.readSymbolicLink(entry).toString().startsWith("socket:") ? 1 : 0;
 				}
 				catch (NoSuchFileException ex) {
-					// That of the listing itself
+					// The descriptor was closed after it was listed
 				}
 			}
 		}

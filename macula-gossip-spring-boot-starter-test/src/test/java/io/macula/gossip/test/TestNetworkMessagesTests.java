@@ -28,8 +28,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Messages over the network in memory are those of a real one: what is sent arrives as
- * what it was, and records go through Jackson.
+ * Tests that the in-memory network converts messages as a real one does, including
+ * records with Jackson.
  */
 class TestNetworkMessagesTests {
 

@@ -76,7 +76,7 @@ public final class Browser implements AutoCloseable {
 	}
 
 	/**
-	 * Return the value of an expression of JavaScript.
+	 * Return the value of a JavaScript expression.
 	 */
 	public Object eval(String expression, Object... arguments) {
 		return this.driver.executeScript("return " + expression, arguments);

@@ -33,7 +33,7 @@ public final class LinkedNodes implements AutoCloseable {
 	/**
 	 * Start a node.
 	 * @param name the part of its name before the host
-	 * @param webPort the port of its page, 0 for one that is free
+	 * @param webPort the HTTP port, or 0 for a free one
 	 * @param arguments further arguments
 	 */
 	public ConfigurableApplicationContext start(String name, int webPort, String... arguments) {
@@ -43,7 +43,7 @@ public final class LinkedNodes implements AutoCloseable {
 	/**
 	 * Start a node.
 	 * @param name its whole name
-	 * @param webPort the port of its page, 0 for one that is free
+	 * @param webPort the HTTP port, or 0 for a free one
 	 * @param arguments further arguments
 	 */
 	public ConfigurableApplicationContext startNamed(String name, int webPort, String... arguments) {
@@ -57,7 +57,7 @@ public final class LinkedNodes implements AutoCloseable {
 	}
 
 	/**
-	 * Return the arguments of a node of this cluster, for one in a process of its own.
+	 * Return the arguments with which a separate process joins this cluster.
 	 */
 	public List<String> arguments(String name) {
 		return List.of("--macula.gossip.node-name=" + name, "--macula.gossip.port=" + this.port,

@@ -64,7 +64,7 @@ public final class SampleCluster implements AfterTestExecutionCallback {
 	}
 
 	/**
-	 * Return whether a container has links to these and no others.
+	 * Return whether a container is linked to exactly the given containers.
 	 */
 	public boolean sees(SampleContainer container, SampleContainer... others) {
 		Set<String> names = new TreeSet<>(Arrays.stream(others).map(SampleContainer::nodeName).toList());

@@ -86,14 +86,14 @@ public final class SampleContainer extends GenericContainer<SampleContainer> {
 	}
 
 	/**
-	 * Return what the listener logged of one node since the watch began, in order.
+	 * Return the events logged for one node since the watch began, in order.
 	 */
 	public List<String> seenOf(String node) {
 		return seen().stream().filter((line) -> line.startsWith(node + " ")).toList();
 	}
 
 	/**
-	 * Return when the listener logged this since the watch began.
+	 * Return the time at which a line was logged since the watch began.
 	 */
 	public Instant timeOf(String line) {
 		return events().stream()

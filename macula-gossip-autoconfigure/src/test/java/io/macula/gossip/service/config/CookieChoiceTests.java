@@ -53,7 +53,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void whereNothingIsSetTheClusterIsOpenAndTheUsersCookieIsOnlyAccepted() {
+	void whenNothingIsSetShouldBeOpenAndAlsoAcceptTheUsersCookie() {
 		CookieChoice choice = choose(null, List.of(), List.of(), Map.of());
 		assertThat(choice.cookies().proven()).containsExactly(Cookie.of("macula"));
 		assertThat(choice.cookies().acceptedOnly()).containsExactly(Cookie.of("from-file"));

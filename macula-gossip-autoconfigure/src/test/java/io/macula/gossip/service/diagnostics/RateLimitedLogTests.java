@@ -19,7 +19,7 @@ class RateLimitedLogTests {
 	private final RateLimitedLog log = new RateLimitedLog(this.logger, () -> this.now);
 
 	@Test
-	void aKindIsWarnedOfOnceInThirtySecondsAndTheRestIsCounted() {
+	void shouldWarnOncePerKindInThirtySecondsAndCountTheRest() {
 		for (int i = 0; i < 100; i++) {
 			this.log.warn(RateLimitedLog.Kind.FORGED, () -> "forged");
 		}

@@ -55,7 +55,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void aListenerThatThrowsIsLoggedAndTheNextIsServed() {
+	void whenListenerThrowsShouldLogAndContinue() {
 		EventDispatcher dispatcher = dispatcher(10, List.of((event) -> {
 			throw new IllegalStateException("listener");
 		}, (event) -> {
@@ -70,7 +70,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void whileAListenerBlocksUpsAndDownsGoBeforeDiscoveriesAndNoneIsLost() {
+	void whenListenerBlocksShouldDeliverUpAndDownEventsBeforeDiscoveries() {
 		CountDownLatch released = new CountDownLatch(1);
 		CountDownLatch blocked = new CountDownLatch(1);
 		EventDispatcher dispatcher = dispatcher(100, List.of((event) -> {

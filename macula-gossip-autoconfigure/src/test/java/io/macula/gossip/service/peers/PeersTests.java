@@ -116,7 +116,7 @@ class PeersTests {
 	}
 
 	@Test
-	void anotherNodeOnAHostThatIsAnnouncedToAnywayIsAnsweredToo() {
+	void whenHostIsAlreadyAPeerShouldAlsoAnswerItsOtherNodes() {
 		this.peers.refresh();
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 0);
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));

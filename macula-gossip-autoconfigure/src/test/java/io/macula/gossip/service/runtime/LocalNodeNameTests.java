@@ -49,14 +49,14 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void aNameLastsWhileItsAddressIsInUse() {
+	void whenAddressIsInUseShouldKeepName() {
 		take(ETH0);
 		assertThat(outdated(0, ETH0)).isFalse();
 		assertThat(outdated(100, ETH1, ETH0)).isFalse();
 	}
 
 	@Test
-	void aNameLastsWhileThereIsNoNetworkAtAll() {
+	void whenThereIsNoNetworkShouldKeepName() {
 		take(ETH0);
 		assertThat(outdated(0)).isFalse();
 		assertThat(outdated(1000)).isFalse();
