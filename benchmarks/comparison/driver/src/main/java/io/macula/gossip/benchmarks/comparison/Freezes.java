@@ -6,7 +6,8 @@ import java.util.Map;
 
 /**
  * Measures the time to detect a frozen node. The clusters of all systems run at the same
- * time, so that the long waits overlap.
+ * time, so that the long waits overlap. Each round has new clusters, because Pekko admits
+ * no node while a member is unreachable.
  */
 final class Freezes {
 
@@ -24,19 +25,17 @@ final class Freezes {
 	}
 
 	void measure(List<ComparedSystem> systems, Ports ports) {
-		if (this.options.number("--freezes") == 0) {
-			return;
-		}
-		try {
-			for (ComparedSystem system : systems) {
-				this.samples.attempt(system.key(), () -> start(system, ports.next()));
-			}
-			for (int round = 0; round < this.options.number("--freezes"); round++) {
+		for (int round = 0; round < this.options.number("--freezes"); round++) {
+			try {
+				for (ComparedSystem system : systems) {
+					this.samples.attempt(system.key(), () -> start(system, ports.next()));
+				}
 				freeze();
 			}
-		}
-		finally {
-			this.clusters.values().forEach(Cluster::close);
+			finally {
+				this.clusters.values().forEach(Cluster::close);
+				this.clusters.clear();
+			}
 		}
 	}
 
