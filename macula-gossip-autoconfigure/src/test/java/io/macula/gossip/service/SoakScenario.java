@@ -37,6 +37,12 @@ final class SoakScenario implements AutoCloseable {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+	/**
+	 * Starting every JVM and making a TLS handshake for each pair of nodes keeps two
+	 * cores busy for about half a minute.
+	 */
+	private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
 	private final HostLan lan;
 
 	private final CpuLoad load = new CpuLoad();
@@ -72,7 +78,7 @@ final class SoakScenario implements AutoCloseable {
 				this.hosts.add(new SoakHost(this.lan, number, nodesEach));
 			}
 			this.hosts.forEach(SoakHost::start);
-			awaitTruth("the start");
+			awaitTruth("the start", START_TIMEOUT);
 			forget();
 		}
 		catch (RuntimeException | Error ex) {
@@ -184,7 +190,7 @@ final class SoakScenario implements AutoCloseable {
 	 * @param within in which time each node has to know
 	 */
 	void settle(String change, long since, Duration within) {
-		awaitTruth(change);
+		awaitTruth(change, PATIENCE);
 		long limit = since + within.plus(SLACK).plus(this.lossy ? LOSS_SLACK : Duration.ZERO).toMillis();
 		List<SoakHost.Seen> all = this.hosts.stream().flatMap((host) -> host.seen().stream()).toList();
 		List<SoakHost.Seen> late = all.stream()
@@ -245,15 +251,19 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	static void await(String what, Callable<Boolean> condition) {
-		Awaitility.await(what).atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(condition);
+		await(what, PATIENCE, condition);
 	}
 
-	private void awaitTruth(String change) {
+	private static void await(String what, Duration timeout, Callable<Boolean> condition) {
+		Awaitility.await(what).atMost(timeout).pollInterval(Duration.ofMillis(20)).until(condition);
+	}
+
+	private void awaitTruth(String change, Duration timeout) {
 		try {
-			await("all nodes know of " + change, () -> this.hosts.stream().allMatch(this::knowsTheTruth));
+			await("all nodes know of " + change, timeout, () -> this.hosts.stream().allMatch(this::knowsTheTruth));
 		}
 		catch (ConditionTimeoutException ex) {
-			throw new AssertionError("%s: not known by all after %s: %s".formatted(change, PATIENCE,
+			throw new AssertionError("%s: not known by all after %s: %s".formatted(change, timeout,
 					this.hosts.stream().filter((host) -> !knowsTheTruth(host)).toList()), ex);
 		}
 	}
