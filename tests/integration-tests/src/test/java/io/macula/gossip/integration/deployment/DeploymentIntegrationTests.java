@@ -57,6 +57,7 @@ class DeploymentIntegrationTests {
 			this.lan = hosts;
 			database.awaitLine((line) -> line.contains("TCP server running"));
 			deploy();
+			assertConsistentOnceQuiet();
 			do {
 				List<Change> changes = new ArrayList<>(List.of(Change.values()));
 				Collections.shuffle(changes, this.random);
@@ -94,7 +95,7 @@ class DeploymentIntegrationTests {
 	/**
 	 * Three JVMs that start at once can pause each other, which counts as a fault.
 	 */
-	private void deploy() {
+	private void deploy() throws InterruptedException {
 		long begun = System.nanoTime();
 		start(0).name();
 		IntStream.range(1, INSTANCES).forEach(this::start);
@@ -133,8 +134,11 @@ class DeploymentIntegrationTests {
 		// Unlike Process.destroy, this leaves its output open
 		old.signal("TERM");
 		old.awaitExit();
-		Awaitility.await("the last event of a stopped instance")
-			.until(() -> Stream.of(this.shops).allMatch((shop) -> shop == old || History.isUpToDate(shop, old)));
+		for (ShopProcess shop : this.shops) {
+			if (shop != old) {
+				Awaitility.await().untilAsserted(() -> History.assertUpToDate(shop, old));
+			}
+		}
 		start(index);
 		awaitAgreement();
 	}
@@ -169,9 +173,7 @@ class DeploymentIntegrationTests {
 		for (ShopProcess shop : this.shops) {
 			Awaitility.await().untilAsserted(() -> {
 				assertThat(shop.ask("stale")).as(() -> "stale entries\n" + shop.log()).isEqualTo("0");
-				assertThat(Stream.of(this.shops).allMatch((sender) -> History.isUpToDate(shop, sender)))
-					.as(() -> "last events\n" + shop.log())
-					.isTrue();
+				Stream.of(this.shops).forEach((sender) -> History.assertUpToDate(shop, sender));
 			});
 			this.history.count("cache entries compared", Shop.ITEMS);
 		}
@@ -186,7 +188,7 @@ class DeploymentIntegrationTests {
 		return this.shops[index];
 	}
 
-	private void awaitAgreement() {
+	private void awaitAgreement() throws InterruptedException {
 		List<String> names = Stream.of(this.shops).map(ShopProcess::name).toList();
 		Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
 			String leader = this.shops[0].ask("leader");
@@ -196,6 +198,11 @@ class DeploymentIntegrationTests {
 			}
 		});
 		this.history.agreed();
+		// A new instance gets no events from before it joined, so it can be up to date
+		// only with a sender that has published since
+		for (ShopProcess shop : this.shops) {
+			shop.ask("publish");
+		}
 	}
 
 	private int leader() throws InterruptedException {

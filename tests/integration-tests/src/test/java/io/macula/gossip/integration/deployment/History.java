@@ -168,10 +168,10 @@ final class History {
 	}
 
 	/**
-	 * Return whether a receiver has had, or has been told that it missed, a sender's last
+	 * Check that a receiver has had, or has been told that it missed, a sender's last
 	 * event.
 	 */
-	static boolean isUpToDate(ShopProcess receiver, ShopProcess sender) {
+	static void assertUpToDate(ShopProcess receiver, ShopProcess sender) {
 		String name = sender.name();
 		long last = 0;
 		for (String[] report : receiver.reports("received", "missed")) {
@@ -179,7 +179,8 @@ final class History {
 				last = Long.parseLong(report[2]) + (report[0].equals("missed") ? last : 0);
 			}
 		}
-		return last == sender.reports("published").size();
+		assertThat(last).as(() -> "last event from %s on %s\n%s".formatted(name, receiver.name(), receiver.log()))
+			.isEqualTo(sender.reports("published").size());
 	}
 
 	private boolean isOrderly(long from, long to) {

@@ -76,6 +76,7 @@ public class Shop {
 			case "slow" -> slow.compareAndSet(false, true);
 			case "quiet" -> context.getBean(Traffic.class).setWriting(false);
 			case "write" -> context.getBean(Traffic.class).setWriting(true);
+			case "publish" -> context.getBean(Traffic.class).publish();
 			case "stale" -> IntStream.range(0, ITEMS).filter((item) -> prices.get(item) != prices.load(item)).count();
 			default -> throw new IllegalArgumentException(command);
 		};
@@ -201,9 +202,14 @@ public class Shop {
 		@Scheduled(fixedDelay = 100)
 		synchronized void write() {
 			if (this.writing) {
-				this.prices.change(ThreadLocalRandom.current().nextInt(ITEMS), this.published + 1);
-				print("published " + ++this.published);
+				publish();
 			}
+		}
+
+		synchronized long publish() {
+			this.prices.change(ThreadLocalRandom.current().nextInt(ITEMS), this.published + 1);
+			print("published " + ++this.published);
+			return this.published;
 		}
 
 		@Scheduled(fixedDelay = 50)
