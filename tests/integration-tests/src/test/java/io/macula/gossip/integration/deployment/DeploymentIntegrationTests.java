@@ -134,11 +134,9 @@ class DeploymentIntegrationTests {
 		// Unlike Process.destroy, this leaves its output open
 		old.signal("TERM");
 		old.awaitExit();
-		for (ShopProcess shop : this.shops) {
-			if (shop != old) {
-				Awaitility.await().untilAsserted(() -> History.assertUpToDate(shop, old));
-			}
-		}
+		List<ShopProcess> others = Stream.of(this.shops).filter((shop) -> shop != old).toList();
+		Awaitility.await("the last event of a stopped instance")
+			.untilAsserted(() -> others.forEach((shop) -> History.assertUpToDate(shop, old)));
 		start(index);
 		awaitAgreement();
 	}
