@@ -100,7 +100,13 @@ public final class HandshakeException extends IOException {
 		/**
 		 * The handshake began in clear, but both nodes encrypt.
 		 */
-		ENCRYPTION_POSSIBLE
+		ENCRYPTION_POSSIBLE,
+
+		/**
+		 * One side refused the TLS handshake. The alert does not say whether it lacks the
+		 * key or an algorithm.
+		 */
+		TLS_REFUSED
 
 	}
 

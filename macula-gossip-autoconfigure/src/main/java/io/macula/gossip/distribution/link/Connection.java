@@ -53,6 +53,7 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 		if (tls != null) {
 			return tls(TlsHandshake.run(tls, socket, false, ""), socket, tls.verifyHost());
 		}
+		encryption.prepare();
 		if (!encryption.isEnabled()) {
 			return tcp(socket, socket.getInputStream());
 		}

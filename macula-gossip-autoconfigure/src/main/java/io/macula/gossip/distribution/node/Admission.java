@@ -187,7 +187,7 @@ final class Admission {
 			throws IOException, InterruptedException {
 		LinkEncryption encryption = this.settings.encryption();
 		if (encryption.isRequired() && !connection.isEncrypted() && !(peer.encrypts() && encryption.isEnabled())) {
-			return LinkEncryption.REFUSAL;
+			return encryption.refusal();
 		}
 		String rejectionReason = this.table.rejectionReason(peer.name());
 		if (rejectionReason == null && this.settings.open()) {

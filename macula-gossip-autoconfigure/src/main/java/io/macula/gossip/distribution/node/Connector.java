@@ -1,6 +1,7 @@
 package io.macula.gossip.distribution.node;
 
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -8,6 +9,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -15,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLHandshakeException;
 
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.DistributionSettings;
@@ -74,6 +75,7 @@ final class Connector {
 
 	void connect(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline)
 			throws IOException, InterruptedException {
+		this.settings.encryption().prepare();
 		Destination destination = dial.destination();
 		boolean encrypted = destination != null && destination.encrypts() && this.settings.encryption().isEnabled();
 		try {
@@ -102,7 +104,7 @@ final class Connector {
 				String hint = (ex.getReason() == Reason.NAME_MISMATCH)
 						? ". Likely causes: 1) " + TRANSLATED + "; 2) the node has restarted" : "";
 				refusal = new HandshakeException(ex.getReason(), messagePrefix + ex.description() + hint, ex);
-				if (ex.getReason() != Reason.WRONG_COOKIE) {
+				if (ex.getReason() != Reason.WRONG_COOKIE && ex.getReason() != Reason.TLS_REFUSED) {
 					throw refusal;
 				}
 				this.table.restart(dial);
@@ -143,18 +145,22 @@ final class Connector {
 				: cookies;
 	}
 
-	private Connection encrypt(Socket socket, Cookie cookie) throws IOException {
-		try {
-			return Connection.dialled(socket, this.settings.encryption(), cookie);
-		}
-		catch (SSLHandshakeException ex) {
-			// The alert of a node that has no key for the name that was sent
-			if (String.valueOf(ex.getMessage()).contains("handshake_failure")) {
-				throw new HandshakeException(Reason.WRONG_COOKIE,
-						HandshakeException.COOKIES_DIFFER + ": the remote node refused the TLS handshake", ex);
-			}
-			throw ex;
-		}
+	/**
+	 * Return whether a failure is a TLS alert, and not a closed connection. In TLS 1.3,
+	 * the alert for the dialling side's certificate arrives after its handshake.
+	 */
+	private static boolean isTlsRefusal(Throwable failure) {
+		return failure instanceof SSLException
+				&& !(failure.getCause() instanceof EOFException || failure.getCause() instanceof SocketException);
+	}
+
+	private static HandshakeException tlsRefusal(Dial dial, Throwable alert) {
+		// A node that has responded to a challenge has the key
+		Destination destination = dial.destination();
+		String keys = (destination != null && destination.encrypts()) ? ""
+				: "The nodes have no algorithm or no key in common. ";
+		return new HandshakeException(Reason.TLS_REFUSED,
+				"TLS handshake failed: %s. %s%s".formatted(alert.getMessage(), keys, LinkEncryption.TLS_ADVICE), alert);
 	}
 
 	private void attempt(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline, Cookie cookie,
@@ -162,7 +168,7 @@ final class Connector {
 		Socket socket = Sockets.connect(address, deadline.remainingMillis(), dial::setSocket);
 		@Nullable Closeable unused = socket;
 		try {
-			Connection connection = encrypted ? encrypt(socket, cookie)
+			Connection connection = encrypted ? Connection.dialled(socket, this.settings.encryption(), cookie)
 					: Connection.dialled(socket, this.settings.links().tls(), dial.peer().host());
 			String objection = this.table.rejectionReason(dial.peer());
 			if (objection != null) {
@@ -180,6 +186,10 @@ final class Connector {
 				link.start(this.settings.threads(), this.writers);
 				unused = null;
 			}
+		}
+		catch (SSLException | HandshakeException ex) {
+			Throwable cause = (ex instanceof HandshakeException) ? Objects.requireNonNullElse(ex.getCause(), ex) : ex;
+			throw (encrypted && isTlsRefusal(cause)) ? tlsRefusal(dial, cause) : ex;
 		}
 		finally {
 			if (unused != null) {
@@ -221,7 +231,7 @@ final class Connector {
 			throw new HandshakeException(Reason.ENCRYPTION_POSSIBLE, "both nodes encrypt");
 		}
 		if (encryption.isRequired()) {
-			throw new HandshakeException(Reason.NOT_ALLOWED, LinkEncryption.REFUSAL);
+			throw new HandshakeException(Reason.NOT_ALLOWED, encryption.refusal());
 		}
 	}
 

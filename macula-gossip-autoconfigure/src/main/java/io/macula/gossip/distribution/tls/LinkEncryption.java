@@ -1,28 +1,21 @@
 package io.macula.gossip.distribution.tls;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.util.LinkedHashMap;
+import java.security.Provider;
+import java.security.Security;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
 
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
 
 import io.macula.gossip.distribution.handshake.Cookie;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encrypts a node's links with TLS 1.3. Both sides authenticate with the key pair of a
@@ -45,17 +38,22 @@ public final class LinkEncryption {
 	 */
 	public static final String REFUSAL = "it does not encrypt links, and macula.gossip.distribution.encryption is 'required' here. It is an Erlang or Elixir node or an earlier release, or has no key or has encryption off: upgrade it, or use 'preferred'";
 
-	private static final Log logger = LogFactory.getLog(LinkEncryption.class);
+	/** Ends the description of a TLS handshake that one of two nodes refused. */
+	public static final String TLS_ADVICE = "Compare the security providers and jdk.tls.* settings of both JVMs, or set macula.gossip.distribution.ssl.bundle";
 
-	private static final String PROTOCOL = "TLSv1.3";
+	private static final Log logger = LogFactory.getLog(LinkEncryption.class);
 
 	private final List<Cookie> cookies;
 
 	private final boolean required;
 
-	private final FutureTask<SSLSocketFactory> sockets = new FutureTask<>(this::createSocketFactory);
+	private final ReentrantLock checking = new ReentrantLock();
 
-	private volatile boolean unavailable;
+	private volatile List<Provider> checkedProviders = List.of();
+
+	private volatile @Nullable DerivedTls tls;
+
+	private volatile @Nullable String problem;
 
 	/**
 	 * Create the encryption, without deriving keys yet.
@@ -73,7 +71,22 @@ public final class LinkEncryption {
 	 * because saying otherwise would permit a link in clear.
 	 */
 	public boolean isEnabled() {
-		return !this.cookies.isEmpty() && !this.unavailable;
+		return !this.cookies.isEmpty() && this.problem == null;
+	}
+
+	/**
+	 * Return why this JVM cannot encrypt, with the fixes, or {@code null}. Does not
+	 * block.
+	 */
+	public @Nullable String problem() {
+		return this.problem;
+	}
+
+	/**
+	 * Return why a link in clear is refused when encryption is required.
+	 */
+	public String refusal() {
+		return Objects.requireNonNullElse(this.problem, REFUSAL);
 	}
 
 	public boolean isRequired() {
@@ -88,31 +101,55 @@ public final class LinkEncryption {
 	}
 
 	/**
-	 * Derive the keys, unless another thread has begun to. In a new JVM that takes a few
-	 * hundred milliseconds.
+	 * Derive the keys and try a handshake with this node itself, or wait for the thread
+	 * that does. In a new JVM that takes a few hundred milliseconds. The handshake is
+	 * repeated if the application has added a security provider since.
 	 */
 	public void prepare() {
-		this.sockets.run();
+		this.checking.lock();
+		try {
+			if (needsCheck()) {
+				List<Provider> providers = List.of(Security.getProviders());
+				Throwable failure = check();
+				if (failure instanceof VirtualMachineError error) {
+					// It says nothing about TLS, so the next link checks again
+					throw error;
+				}
+				if (failure != null) {
+					report(failure);
+				}
+				this.checkedProviders = providers;
+			}
+		}
+		finally {
+			this.checking.unlock();
+		}
 	}
 
-	private SSLSocketFactory createSocketFactory() throws GeneralSecurityException {
+	/**
+	 * Return whether {@link #prepare()} has work to do.
+	 */
+	public boolean needsCheck() {
+		List<Provider> checked = this.checkedProviders;
+		return isEnabled() && (checked.isEmpty() || !checked.equals(List.of(Security.getProviders())));
+	}
+
+	private @Nullable Throwable check() {
 		try {
-			Map<String, DerivedIdentity> identities = new LinkedHashMap<>();
-			for (Cookie cookie : this.cookies) {
-				identities.put(DerivedIdentity.nameOf(cookie), DerivedIdentity.of(cookie));
-			}
-			SSLContext context = SSLContext.getInstance(PROTOCOL);
-			context.init(new KeyManager[] { new DerivedKeyManager(identities) },
-					new TrustManager[] { new DerivedTrustManager(identities.values()) }, null);
-			return context.getSocketFactory();
+			DerivedTls tls = (this.tls != null) ? this.tls : new DerivedTls(this.cookies);
+			this.tls = tls;
+			return SelfHandshake.run(tls, this.cookies.get(0));
 		}
 		catch (GeneralSecurityException | RuntimeException | Error ex) {
-			this.unavailable = true;
-			logger.warn(
-					"This Java runtime cannot encrypt links, so %s (%s). Add the module jdk.crypto.ec to its image, or set macula.gossip.distribution.encryption=off."
-						.formatted(this.required ? "this node links with no other" : "they are in clear", ex));
-			throw ex;
+			return ex;
 		}
+	}
+
+	private void report(Throwable failure) {
+		this.problem = "This JVM cannot encrypt links, so %s: a TLS handshake with itself failed (%s). Set macula.gossip.distribution.ssl.bundle, or macula.gossip.distribution.encryption=off to accept links in clear. With BouncyCastle as the first security provider, start the JVM with -Dorg.bouncycastle.emulate.oracle=true. A custom runtime image needs the module jdk.crypto.ec."
+			.formatted(this.required ? "this node links with no other, because encryption is 'required'"
+					: "they are in clear", failure);
+		logger.warn(this.problem);
 	}
 
 	/**
@@ -120,11 +157,7 @@ public final class LinkEncryption {
 	 * closed.
 	 */
 	public SSLSocket dial(Socket tcpSocket, Cookie cookie) throws IOException {
-		// Without a host no session is kept, so each link authenticates anew
-		SSLSocket socket = (SSLSocket) socketFactory().createSocket(tcpSocket, null, -1, true);
-		SSLParameters parameters = socket.getSSLParameters();
-		parameters.setServerNames(List.of(new SNIHostName(DerivedIdentity.nameOf(cookie))));
-		return handshake(socket, parameters);
+		return tls().dial(tcpSocket, cookie);
 	}
 
 	/**
@@ -132,32 +165,16 @@ public final class LinkEncryption {
 	 * until it ends or the socket is closed.
 	 */
 	public SSLSocket accept(Socket tcpSocket) throws IOException {
-		SSLSocket socket = (SSLSocket) socketFactory().createSocket(tcpSocket,
-				new ByteArrayInputStream(new byte[] { TLS_HANDSHAKE }), true);
-		SSLParameters parameters = socket.getSSLParameters();
-		parameters.setNeedClientAuth(true);
-		return handshake(socket, parameters);
+		return tls().accept(tcpSocket, TLS_HANDSHAKE);
 	}
 
-	private static SSLSocket handshake(SSLSocket socket, SSLParameters parameters) throws IOException {
-		parameters.setProtocols(new String[] { PROTOCOL });
-		socket.setSSLParameters(parameters);
-		socket.startHandshake();
-		return socket;
-	}
-
-	private SSLSocketFactory socketFactory() throws IOException {
+	private DerivedTls tls() throws SSLException {
 		prepare();
-		try {
-			return this.sockets.get();
+		DerivedTls tls = this.tls;
+		if (tls == null || !isEnabled()) {
+			throw new SSLException("this JVM cannot encrypt links");
 		}
-		catch (ExecutionException ex) {
-			throw new SSLException("this Java runtime cannot encrypt links", ex.getCause());
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw new InterruptedIOException();
-		}
+		return tls;
 	}
 
 }

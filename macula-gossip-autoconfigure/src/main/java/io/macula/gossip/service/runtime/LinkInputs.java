@@ -86,7 +86,7 @@ final class LinkInputs implements DistributionListener {
 		this.state.reporting().connectTimes().failed(node);
 		String mismatch = KeyMismatch.explain(reason, this.state.settings().cookies());
 		String cause = (mismatch != null) ? mismatch : reason;
-		if (mismatch != null || reason.endsWith(LinkEncryption.REFUSAL)) {
+		if (mismatch != null || reason.endsWith(LinkEncryption.REFUSAL) || reason.endsWith(LinkEncryption.TLS_ADVICE)) {
 			this.state.reporting()
 				.warnings()
 				.warn(RateLimitedLog.Kind.LINK, () -> "Cannot link with " + node + ": " + cause);

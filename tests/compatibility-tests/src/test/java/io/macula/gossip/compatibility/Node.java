@@ -1,5 +1,6 @@
 package io.macula.gossip.compatibility;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -8,6 +9,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.jayway.jsonpath.JsonPath;
 import io.macula.gossip.testing.ApplicationProcess;
@@ -27,6 +30,8 @@ final class Node implements AutoCloseable {
 	private final int httpPort = Loopback.freePort();
 
 	private final ChildProcess process;
+
+	private boolean started;
 
 	Node(ProcessBuilder builder, Cluster cluster) {
 		builder.command()
@@ -55,10 +60,21 @@ final class Node implements AutoCloseable {
 	 * Start {@link QuoteApplication} with the libraries in a build's sample.
 	 */
 	static Node of(Build build, Cluster cluster, String... arguments) {
-		List<String> command = ApplicationProcess.javaWith(build.jar("sample-app").toString(),
+		return of(build, List.of(), List.of(), cluster, arguments);
+	}
+
+	/**
+	 * Start {@link QuoteApplication} with additional jars and JVM options.
+	 */
+	static Node of(Build build, List<Path> jars, List<String> options, Cluster cluster, String... arguments) {
+		String classPath = Stream.concat(Stream.of(build.jar("sample-app")), jars.stream())
+			.map(Path::toString)
+			.collect(Collectors.joining(File.pathSeparator));
+		List<String> command = ApplicationProcess.javaWith(classPath,
 				"-Dloader.path=" + Path.of("target", "classes").toAbsolutePath(),
 				"-Dloader.main=" + QuoteApplication.class.getName(),
 				"org.springframework.boot.loader.launch.PropertiesLauncher");
+		command.addAll(1, options);
 		command.addAll(List.of(arguments));
 		return new Node(new ProcessBuilder(command), cluster);
 	}
@@ -73,7 +89,14 @@ final class Node implements AutoCloseable {
 	}
 
 	void awaitStart() throws InterruptedException {
-		this.process.awaitLine((line) -> line.matches(".*Started \\w+Application in .*"));
+		if (!this.started) {
+			this.process.awaitLine((line) -> line.matches(".*Started \\w+Application in .*"));
+			this.started = true;
+		}
+	}
+
+	String log() {
+		return String.join("\n", this.process.lines());
 	}
 
 	String name() throws IOException, InterruptedException {

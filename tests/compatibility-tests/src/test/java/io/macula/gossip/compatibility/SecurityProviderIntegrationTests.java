@@ -1,0 +1,124 @@
+package io.macula.gossip.compatibility;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.Provider;
+import java.security.Security;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Links between JVMs with other security providers and crypto policies.
+ */
+@Timeout(180)
+class SecurityProviderIntegrationTests {
+
+	private static final String CLUSTER = "/actuator/gossip/default";
+
+	private static final String CANNOT_ENCRYPT = "This JVM cannot encrypt links";
+
+	private static final Map<String, String> PROVIDERS = Map.of("bcprov-jdk18on",
+			"org.bouncycastle.jce.provider.BouncyCastleProvider", "bctls-jdk18on",
+			"org.bouncycastle.jsse.provider.BouncyCastleJsseProvider", "bc-fips",
+			"org.bouncycastle.jcajce.provider.BouncyCastleFipsProvider");
+
+	private static final Node.Cluster cluster = new Node.Cluster(true);
+
+	private static Node ordinary;
+
+	@TempDir
+	private Path directory;
+
+	@BeforeAll
+	static void startOrdinaryNode() {
+		ordinary = Node.of(Build.CURRENT, List.of(), List.of("-Djdk.tls.namedGroups=x25519"), cluster);
+	}
+
+	@AfterAll
+	static void stopOrdinaryNode() {
+		ordinary.close();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "bcprov-jdk18on,SSLv3", "bctls-jdk18on bcprov-jdk18on bcutil-jdk18on,SSLv3", "bc-fips,SSLv3",
+			"'',Ed25519", "'',TLSv1.3" })
+	void whenTheJvmCannotEncryptShouldLinkInClearAndNameTheFixes(String jars, String disabled) throws Exception {
+		try (Node limited = start(jars, disabled)) {
+			limited.awaitLinkWith(ordinary);
+			assertThat(limited.<Boolean>read(CLUSTER, "$.members[0].encrypted")).isFalse();
+			assertThat(List.of(limited.log(), limited.get(CLUSTER), limited.get("/actuator/gossipdashboard/data")))
+				.allSatisfy((text) -> assertThat(text).containsOnlyOnce(CANNOT_ENCRYPT)
+					.contains("ssl.bundle", "encryption=off", "emulate.oracle"));
+			assertThat(limited.<String>read("/actuator/health", "$.status")).isEqualTo("UP");
+			assertThat(limited.log() + ordinary.log()).doesNotContain("this node's secret");
+		}
+	}
+
+	@Test
+	void whenBouncyCastleEmulatesOracleShouldEncrypt() throws Exception {
+		try (Node node = start("bcprov-jdk18on", "SSLv3", "-Dorg.bouncycastle.emulate.oracle=true")) {
+			node.awaitLinkWith(ordinary);
+			assertThat(node.<Boolean>read(CLUSTER, "$.members[0].encrypted")).isTrue();
+			assertThat(node.log()).doesNotContain(CANNOT_ENCRYPT);
+		}
+	}
+
+	@Test
+	void whenEncryptionIsRequiredButImpossibleShouldBeDownAndLinkWithNoNode() throws Exception {
+		try (Node node = start("", "TLSv1.3", "-Dmacula.gossip.distribution.encryption=required",
+				"-Dmanagement.endpoint.health.status.http-mapping.down=200")) {
+			node.awaitStart();
+			Awaitility.await()
+				.atMost(Duration.ofMinutes(1))
+				.untilAsserted(() -> assertThat(node.<List<String>>read(CLUSTER, "$.members[*].lastError")).asString()
+					.contains(CANNOT_ENCRYPT));
+			assertThat(node.get("/actuator/health/gossip")).contains("DOWN", CANNOT_ENCRYPT, "'required'");
+			assertThat(node.connected()).isEmpty();
+		}
+	}
+
+	@Test
+	void whenBothCanEncryptButShareNoAlgorithmShouldReportTlsAndNotLinkInClear() throws Exception {
+		try (Node node = start("", "SSLv3", "-Djdk.tls.namedGroups=secp384r1")) {
+			node.awaitStart();
+			Awaitility.await()
+				.atMost(Duration.ofMinutes(1))
+				.untilAsserted(() -> assertThat(node.log()).containsPattern("WARN.*TLS handshake failed.*jdk.tls"));
+			assertThat(node.log()).doesNotContain("this node's secret", "cookies differ", "no key");
+			assertThat(node.connected()).isEmpty();
+		}
+	}
+
+	/**
+	 * Start a node that has the providers of some jars before those of the JDK.
+	 */
+	private Node start(String jars, String disabledAlgorithm, String... options) throws IOException {
+		List<String> providers = Stream
+			.concat(Stream.of(jars.split(" ")).filter(PROVIDERS::containsKey).map(PROVIDERS::get),
+					Stream.of(Security.getProviders()).map(Provider::getName))
+			.toList();
+		List<String> lines = new ArrayList<>(List.of("jdk.tls.disabledAlgorithms=" + disabledAlgorithm));
+		providers.forEach((provider) -> lines.add("security.provider." + lines.size() + "=" + provider));
+		List<String> all = new ArrayList<>(List.of(options));
+		all.add("-Djava.security.properties=" + Files.write(this.directory.resolve("java.security"), lines));
+		return Node.of(Build.CURRENT,
+				Stream.of(jars.split(" ")).map((jar) -> Path.of("target", "providers", jar + ".jar")).toList(), all,
+				cluster);
+	}
+
+}
