@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.macula.gossip.MessageTooLargeException;
@@ -35,9 +36,9 @@ import org.jspecify.annotations.Nullable;
  * an empty frame is a tick.
  * <p>
  * One thread reads. It also triggers the ticks, and closes the link when nothing has
- * arrived, or a write has made no progress, for the whole tick time. While frames are
- * queued, a thread of the node's writer pool writes them. Thread-safe; only sending with
- * a timeout blocks.
+ * arrived for the whole tick time. The node's timer closes it when the reader or the
+ * writer is stuck. While frames are queued, a thread of the node's writer pool writes
+ * them. Thread-safe; only sending with a timeout blocks.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol", section "Protocol between Connected
  * Nodes".
@@ -75,6 +76,9 @@ public final class Link {
 	private volatile @Nullable Executor writers;
 
 	private volatile boolean writerUnavailable;
+
+	/** The stall checks since a read last returned or timed out. */
+	private final AtomicInteger readerStalls = new AtomicInteger();
 
 	private volatile long receivedAt = System.nanoTime();
 
@@ -371,12 +375,25 @@ public final class Link {
 	}
 
 	/**
-	 * Abort the link if its output has stalled, and drop messages that arrive too slowly.
+	 * Abort the link if one of its threads is stuck. Called by one other thread, each
+	 * quarter of the tick time: in a TLS key update, the reader blocks behind the writer
+	 * or in a write of its own.
 	 */
-	private void checkProgress() {
+	public void checkForStall() {
 		if (this.output.stalls() >= IdleTimeoutInput.QUARTERS) {
 			abort("the other node read no data for %d ms".formatted(this.tickTime.toMillis()));
 		}
+		// The reader may wait one tick time for memory
+		if (this.readerStalls.incrementAndGet() > 2 * IdleTimeoutInput.QUARTERS) {
+			abort("the link's reader was blocked for %d ms".formatted(2 * this.tickTime.toMillis()));
+		}
+	}
+
+	/**
+	 * Drop messages that arrive too slowly, and send a tick if one is due.
+	 */
+	private void checkProgress() {
+		this.readerStalls.lazySet(0);
 		this.incoming.dropSlowFrames();
 		this.writer.tickIfDue();
 		ensureWritten();

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.macula.gossip.CallException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.DistributionSettings;
@@ -26,6 +27,7 @@ import io.macula.gossip.distribution.epmd.EpmdNode;
 import io.macula.gossip.distribution.epmd.EpmdRegistrar;
 import io.macula.gossip.distribution.frame.Frames;
 import io.macula.gossip.distribution.frame.Identifiers;
+import io.macula.gossip.distribution.frame.IdleTimeoutInput;
 import io.macula.gossip.distribution.handshake.Challenges;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.distribution.link.Link;
@@ -156,6 +158,18 @@ public final class DistributionNode implements LinkLayer {
 		this.listener.start(this.threads, "gossip-links-" + this.settings.name());
 		register(advertised(acceptor));
 		acceptor.start();
+		long quarter = this.settings.links().getTickTime().toNanos() / IdleTimeoutInput.QUARTERS;
+		this.timer.scheduleWithFixedDelay(this::checkForStalls, quarter, quarter, TimeUnit.NANOSECONDS);
+	}
+
+	private void checkForStalls() {
+		try {
+			this.table.links().forEach(Link::checkForStall);
+		}
+		catch (RuntimeException | Error ex) {
+			// The timer would not repeat a task that throws
+			ThreadFaults.recordIfError(ex);
+		}
 	}
 
 	private void register(int port) {

@@ -32,7 +32,11 @@ public final class SilentLink {
 	 * @return the link
 	 */
 	public static Link create(NodeName peer, Closeable closer, BiConsumer<Link, String> closed) {
-		Connection connection = new Connection(InputStream.nullInputStream(), OutputStream.nullOutputStream(), 2,
+		return create(peer, InputStream.nullInputStream(), closer, closed);
+	}
+
+	static Link create(NodeName peer, InputStream input, Closeable closer, BiConsumer<Link, String> closed) {
+		Connection connection = new Connection(input, OutputStream.nullOutputStream(), 2,
 				InetAddress.getLoopbackAddress(), (millis) -> {
 				}, closer);
 		DistributionSettings settings = new DistributionSettings(NodeName.of("m@host"), new Cookies(TestNode.COOKIE),

@@ -1,0 +1,42 @@
+package io.macula.gossip.distribution.link;
+
+import java.io.InputStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.LinkThreads;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * In a TLS key update, the reader of a link can block without a timeout.
+ */
+class LinkStallTests {
+
+	private final CompletableFuture<String> closed = new CompletableFuture<>();
+
+	private final CompletableFuture<Integer> released = new CompletableFuture<>();
+
+	@Test
+	void whenTheReaderIsStuckShouldCloseTheLink() {
+		InputStream stuck = new InputStream() {
+
+			@Override
+			public int read() {
+				return LinkStallTests.this.released.join();
+			}
+
+		};
+		Link link = SilentLink.create(NodeName.of("a@host"), stuck, () -> this.released.complete(-1),
+				(ended, reason) -> this.closed.complete(reason));
+		link.start(new LinkThreads(Thread::new), Runnable::run);
+		IntStream.range(0, 8).forEach((quarter) -> link.checkForStall());
+		assertThat(this.closed).isNotDone();
+		link.checkForStall();
+		assertThat(this.closed.join()).contains("reader was blocked");
+		assertThat(this.released).isDone();
+	}
+
+}
