@@ -68,6 +68,15 @@ class ConfigurationMistakesTests {
 		});
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "secret={cipher}AQBhush", "secret=ENC(hush)", "secret=${sm://hush}", "secret=${sm@hush}",
+			"secret=@hush.key@", "secret=#{hush}", "distribution.cookie={cipher}hush",
+			"distribution.accepted-cookies[0]={{hush}}", "distribution.accepted-cookies=old,ENC(hush)" })
+	void whenAKeyWasNotDecryptedShouldWarnWithoutShowingIt(String line) {
+		properties(line)
+			.run((context) -> assertThat(this.output).contains("was not decrypted or resolved").doesNotContain("hush"));
+	}
+
 	@Test
 	void whenVariableIsUnsetShouldReportItWithoutTheKey() {
 		SpringApplication application = new SpringApplication(GossipAutoConfiguration.class);

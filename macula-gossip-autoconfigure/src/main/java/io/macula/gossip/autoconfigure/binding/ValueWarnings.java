@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,13 @@ final class ValueWarnings {
 
 	private static final Pattern OTHER_VARIABLE_SYNTAX = Pattern
 		.compile("\\$[A-Z][A-Z_]+|\\$\\(\\w+\\)|%[A-Z][A-Z_]+%");
+
+	/**
+	 * What Spring Cloud Config, Jasypt, the secret managers, Maven's resource filtering,
+	 * SpEL and template engines replace.
+	 */
+	private static final Pattern UNRESOLVED_KEY = Pattern.compile(
+			"(?s)[\"']?(\\{cipher}.+|<n/a>|ENC\\(.+\\)|(sm://|sm@|vault:|aws-secretsmanager:).+|@Microsoft\\.KeyVault\\(.+\\)|\\$\\{[^}]*[@/][^}]*}|@[\\w.-]+@|#\\{.+}|\\{\\{.+}}|\\(\\(.+\\)\\))[\"']?");
 
 	private static final Pattern QUOTED = Pattern.compile("([\"']).+\\1");
 
@@ -41,6 +49,10 @@ final class ValueWarnings {
 		if (UnquotedValues.wasChanged(setting)) {
 			problems.add("was read as a number or boolean, which changed its value. Put the value in quotes.");
 		}
+		if (setting.isKey() && isUnresolvedKey(setting)) {
+			problems.add(
+					"was not decrypted or resolved, so the text in the configuration is the key. Add the decryptor or secret provider, and change the key on every node if that text is not secret.");
+		}
 		if (OTHER_VARIABLE_SYNTAX.matcher(text).matches()) {
 			problems.add(
 					"looks like a variable that was not expanded, and is used as literal text. Spring expands only ${NAME}.");
@@ -64,6 +76,15 @@ final class ValueWarnings {
 				.formatted(text.strip()));
 		}
 		return problems;
+	}
+
+	private static boolean isUnresolvedKey(Setting setting) {
+		String raw = setting.property().getValue().toString();
+		// Spring reads ${sm://name} as the variable sm with the default //name
+		return Stream.concat(Stream.of(setting.text()), Stream.of(setting.text().split(",")))
+			.map(String::strip)
+			.anyMatch((key) -> UNRESOLVED_KEY.matcher(key).matches()
+					|| (key.startsWith("//") && raw.contains(":" + key + "}")));
 	}
 
 	private static void addKeyProblems(String key, List<String> problems) {
