@@ -41,7 +41,7 @@ class ArchitectureTests {
 			"service.runtime", "service.linking", "service.loop", "service.dispatch", "service.diagnostics",
 			"service.config", "service.peers", "transport", "multicast", "distribution.node", "distribution.process",
 			"distribution.link", "distribution", "distribution.tls", "distribution.frame", "distribution.epmd",
-			"distribution.handshake", "membership", "announcement", "message", "etf", "net", "concurrent");
+			"distribution.handshake", "membership", "announcement", "message", "etf", "support", "net", "concurrent");
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
@@ -159,7 +159,8 @@ class ArchitectureTests {
 			.resideInAPackage(ROOT + ".cloud..")
 			.should()
 			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(ROOT + ".*..")
-				.and(JavaClass.Predicates.resideOutsideOfPackages(ROOT + ".cloud..", ROOT + ".net.."))));
+				.and(JavaClass.Predicates.resideOutsideOfPackages(ROOT + ".cloud..", ROOT + ".net..",
+						ROOT + ".support"))));
 	}
 
 	@Test
@@ -174,7 +175,7 @@ class ArchitectureTests {
 			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(ROOT + ".*..")
 				.and(JavaClass.Predicates.resideOutsideOfPackages(integrations))
 				.and(JavaClass.Predicates.resideOutsideOfPackages(ROOT + ".etf", ROOT + ".concurrent",
-						ROOT + ".reactive"))));
+						ROOT + ".reactive", ROOT + ".support"))));
 	}
 
 	@Test

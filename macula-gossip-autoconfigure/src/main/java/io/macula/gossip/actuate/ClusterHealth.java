@@ -5,15 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipStatus;
 import io.macula.gossip.Mocks;
+import io.macula.gossip.support.ServiceInternals;
 
 /**
  * The health of one cluster, independent of the Spring Boot version. It is {@code UP}
- * while this node can send and receive announcements, {@code OUT_OF_SERVICE} once
- * stopped, and {@code UNKNOWN} before the first start.
+ * while this node can find other nodes or keep its links to them, {@code OUT_OF_SERVICE}
+ * once stopped, and {@code UNKNOWN} before the first start.
  */
 public final class ClusterHealth {
 
@@ -60,7 +62,17 @@ public final class ClusterHealth {
 		if (!problems.isEmpty()) {
 			details.put("problems", problems);
 		}
-		return new Result(problems.isEmpty() ? "UP" : "DOWN", details);
+		boolean up = problems.isEmpty() || (connected >= Math.max(1, this.minimumNodes) && staysConnected(status));
+		return new Result(up ? "UP" : "DOWN", details);
+	}
+
+	/**
+	 * A fault that all instances share, such as a firewall rule, must not make a load
+	 * balancer drop them all. Without links or peers, multicast is the only connection.
+	 */
+	private boolean staysConnected(GossipStatus status) {
+		return (status.connectionMode() == ConnectionMode.DISTRIBUTION || !status.peers().isEmpty())
+				&& ServiceInternals.of(this.service).canKeepLinks();
 	}
 
 	private Result notRunning(boolean stopped) {

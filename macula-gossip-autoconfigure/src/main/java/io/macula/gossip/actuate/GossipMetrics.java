@@ -35,6 +35,7 @@ import org.springframework.core.Ordered;
  * <li>{@code macula.gossip.nodes}, tagged with {@code state}</li>
  * <li>{@code macula.gossip.events}, tagged with {@code event}</li>
  * <li>{@code macula.gossip.connect.refusals}, tagged with {@code reason}</li>
+ * <li>{@code macula.gossip.problems}</li>
  * <li>{@code macula.gossip.links}, {@code macula.gossip.connect},
  * {@code macula.gossip.connect.failures} and
  * {@code macula.gossip.handshakes.dropped}</li>
@@ -88,6 +89,10 @@ public class GossipMetrics implements MeterBinder, ApplicationListener<GossipEve
 				.tags(tags.and("state", lowerCase(state)))
 				.register(registry);
 		}
+		Gauge.builder("macula.gossip.problems", service, (source) -> source.getStatus().problems().size())
+			.description("Local faults, including those that leave health UP")
+			.tags(tags)
+			.register(registry);
 		Gauge.builder("macula.gossip.links", service, (source) -> links(source).count())
 			.description("Open links to other nodes")
 			.tags(tags)

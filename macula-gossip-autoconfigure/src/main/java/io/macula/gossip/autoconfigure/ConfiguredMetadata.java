@@ -57,4 +57,9 @@ class ConfiguredMetadata implements SmartApplicationListener {
 		}
 	}
 
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
 }

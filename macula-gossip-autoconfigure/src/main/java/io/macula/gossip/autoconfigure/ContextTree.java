@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.Internal;
+import io.macula.gossip.event.ClusterEventEnvelope;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.ContextClosedEvent;
@@ -56,6 +60,8 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	 */
 	private volatile CompletableFuture<Boolean> delivery = CompletableFuture.completedFuture(true);
 
+	private final AtomicBoolean rejectionReported = new AtomicBoolean();
+
 	ContextTree(ApplicationContext context, ListableBeanFactory beans, ObjectProvider<GossipListener> listeners) {
 		this.context = context;
 		this.beans = beans;
@@ -76,6 +82,11 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 		}
 	}
 
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
 	/**
 	 * Return a publisher for a context and its descendants.
 	 * @param context the context
@@ -84,6 +95,15 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	public static ApplicationEventPublisher publisherOf(ApplicationContext context) {
 		ContextTree tree = context.getBeanProvider(ContextTree.class).getIfUnique();
 		return (tree != null) ? tree::publishNow : context;
+	}
+
+	/**
+	 * Wait while events are held back. As a source of listeners it is not reported as a
+	 * listener that blocks.
+	 */
+	List<GossipListener> awaitListeners() {
+		this.delivery.join();
+		return List.of();
 	}
 
 	void publish(Object event) {
@@ -102,6 +122,10 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	 * Publish an event in all contexts, even while membership events are held back.
 	 */
 	private void publishNow(Object event) {
+		if (isClosing()) {
+			publishOnThisThread(event);
+			return;
+		}
 		this.context.publishEvent(event);
 		for (ApplicationContext child : this.descendants) {
 			// The child's publishEvent would notify the parents a second time
@@ -110,6 +134,41 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 						ApplicationEventMulticaster.class)
 				.multicastEvent((ApplicationEvent) event);
 		}
+	}
+
+	/**
+	 * Call the listeners of all contexts. One whose executor has shut down does not keep
+	 * the event from the others.
+	 */
+	private void publishOnThisThread(Object event) {
+		List<ApplicationContext> contexts = new ArrayList<>();
+		for (ApplicationContext next = this.context; next != null; next = next.getParent()) {
+			contexts.add(next);
+		}
+		contexts.addAll(this.descendants);
+		contexts.forEach(
+				(each) -> DirectDelivery.calls(each, (ApplicationEvent) event).forEach((call) -> deliver(call, event)));
+	}
+
+	private void deliver(Runnable call, Object event) {
+		try {
+			call.run();
+		}
+		catch (RejectedExecutionException ex) {
+			if (!isClosing()) {
+				throw ex;
+			}
+			logger.debug("Skipping a listener whose executor has shut down", ex);
+			if (event instanceof ClusterEventEnvelope && this.rejectionReported.compareAndSet(false, true)) {
+				logger.warn(
+						"An @Async listener misses the cluster events that arrive during shutdown, because its executor has stopped. Remove @Async if a stopping instance must handle them.");
+			}
+		}
+	}
+
+	private boolean isClosing() {
+		return this.context instanceof ConfigurableApplicationContext configurable && configurable.isClosed()
+				&& configurable.isActive();
 	}
 
 	/**

@@ -7,6 +7,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipPeerSource;
+import io.macula.gossip.WarningSource;
 import io.macula.gossip.autoconfigure.binding.PropertyChecks;
 import io.macula.gossip.autoconfigure.handler.GossipHandlers;
 import io.macula.gossip.cloud.Rotation;
@@ -16,6 +17,7 @@ import io.macula.gossip.service.FilteredMetadata;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.macula.gossip.service.ObservedMessages;
+import io.macula.gossip.support.ServiceInternals;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -33,6 +35,7 @@ import org.springframework.boot.system.JavaVersion;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Scope;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
@@ -45,6 +48,7 @@ import org.springframework.scheduling.TaskScheduler;
  */
 @AutoConfiguration
 @Conditional(OnGossipEnabled.class)
+@ImportRuntimeHints(DirectDelivery.Hints.class)
 @EnableConfigurationProperties(GossipProperties.class)
 public final class GossipAutoConfiguration {
 
@@ -109,6 +113,7 @@ public final class GossipAutoConfiguration {
 			.ready(readiness.isReady())
 			.trustOpenCluster(properties.isTrustOpenCluster())
 			.messageConverter(messageConverter.getIfUnique())
+			.listeners(contextTree::awaitListeners)
 			.publishTo(contextTree::publish)
 			.listeners(contextTree::listeners);
 		FilteredMetadata.by(rotation::filter, builder);
@@ -122,7 +127,8 @@ public final class GossipAutoConfiguration {
 			builder.threads(new VirtualThreadTaskExecutor(THREAD_NAME_PREFIX).getVirtualThreadFactory());
 		}
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
-		return builder;
+		// With AOT, the condition was evaluated at build time
+		return FeatureSwitch.GOSSIP.isOn(environment) ? builder : builder.autoStartup(false);
 	}
 
 	/**
@@ -163,6 +169,11 @@ public final class GossipAutoConfiguration {
 	ContextTree gossipContextTree(ApplicationContext context, ListableBeanFactory beans,
 			ObjectProvider<GossipListener> listeners) {
 		return new ContextTree(context, beans, listeners);
+	}
+
+	@Bean
+	WarningSource gossipServiceWarnings() {
+		return (cluster) -> ServiceInternals.of(cluster).limitations();
 	}
 
 	@Bean

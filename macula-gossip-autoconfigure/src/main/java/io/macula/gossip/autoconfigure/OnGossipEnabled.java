@@ -4,7 +4,6 @@ import io.macula.gossip.Internal;
 
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
@@ -26,8 +25,7 @@ public class OnGossipEnabled extends SpringBootCondition {
 	}
 
 	public static boolean isEnabled(Environment environment) {
-		Binder binder = Binder.get(environment);
-		return binder.bind(PROPERTY, Boolean.class).orElseGet(() -> !binder.bind(PROPERTY, String.class).isBound());
+		return FeatureSwitch.GOSSIP.isOn(environment);
 	}
 
 }

@@ -25,13 +25,13 @@ import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.support.ListenerWatch;
+import io.macula.gossip.support.ServiceInternals;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.context.event.SmartApplicationListener;
-import org.springframework.core.Ordered;
 import org.springframework.core.ResolvableType;
 import org.springframework.scheduling.support.TaskUtils;
 
@@ -39,8 +39,7 @@ import org.springframework.scheduling.support.TaskUtils;
  * Takes part in a Phoenix.PubSub with the default adapter, as one more node. Thread-safe.
  */
 @Internal
-public final class GossipPhoenixPubSub
-		implements PhoenixPubSub, WarningSource, SmartLifecycle, SmartApplicationListener, DisposableBean {
+public final class GossipPhoenixPubSub implements PhoenixPubSub, WarningSource, SmartLifecycle, DisposableBean {
 
 	private static final AtomTerm DISPATCHER = AtomTerm.of("Elixir.Phoenix.PubSub");
 
@@ -81,10 +80,13 @@ public final class GossipPhoenixPubSub
 		this.subscriptions = new Subscriptions(trust, this.statistics);
 		this.scope = new PgScope(cluster, trust, this::joinedGroups);
 		this.warnings = new PubSubWarnings(cluster, this.name, this.scope);
+		ServiceInternals.of(cluster).observe(this::membershipChanged);
 	}
 
 	public void subscribe(String topic, String event, ResolvableType parameter, Consumer<@Nullable Object> listener) {
-		this.subscriptions.add(new Subscription(topic, event, parameter, listener, this.reader, this.statistics));
+		ListenerWatch watch = ServiceInternals.of(this.cluster).watchListeners("Phoenix broadcasts");
+		this.subscriptions.add(new Subscription(topic, event, parameter,
+				(value) -> watch.run(() -> listener.accept(value)), this.reader, this.statistics));
 	}
 
 	@Override
@@ -179,27 +181,13 @@ public final class GossipPhoenixPubSub
 		this.subscriptions.awaitIdle(timeout);
 	}
 
-	@Override
-	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
-		return type == NodeUpEvent.class || type == NodeDownEvent.class;
-	}
-
-	@Override
-	public void onApplicationEvent(ApplicationEvent event) {
-		if (event.getSource() == this.cluster && event instanceof NodeUpEvent up) {
+	private void membershipChanged(ApplicationEvent event) {
+		if (event instanceof NodeUpEvent up) {
 			this.scope.discover(up.getNode().name());
 		}
-		else if (event.getSource() == this.cluster && event instanceof NodeDownEvent down) {
+		else if (event instanceof NodeDownEvent down) {
 			this.scope.forget(down.getNode().name());
 		}
-	}
-
-	/**
-	 * A listener of {@code NodeUpEvent} may block, so this one comes first.
-	 */
-	@Override
-	public int getOrder() {
-		return Ordered.HIGHEST_PRECEDENCE;
 	}
 
 	@Override

@@ -9,7 +9,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipStatus;
 import io.macula.gossip.Mocks;
@@ -21,12 +20,12 @@ import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.WarningSource;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.support.ServiceInternals;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.util.Assert;
 import org.springframework.util.unit.DataSize;
 
@@ -34,7 +33,7 @@ import org.springframework.util.unit.DataSize;
  * One channel to the trusted nodes. Each channel has its own queues and thread, so a
  * blocked event listener delays no cache eviction. Thread-safe.
  */
-public final class Broadcast implements WarningSource, SmartLifecycle, SmartApplicationListener, DisposableBean {
+public final class Broadcast implements WarningSource, SmartLifecycle, DisposableBean {
 
 	/**
 	 * The largest payload, unless the maximum message size is smaller.
@@ -95,13 +94,16 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 				() -> this.statistics.warn("early", "",
 						"Too much was published on the channel '%s' while this node is joining. Nodes that connect later miss the rest, and are told so. Wait for a future every few hundred events."
 							.formatted(channel.label())));
-		this.joining = new Joining(cluster, this.destinations, this.timer);
+		this.joining = new Joining(cluster, this.destinations, this.timer, () -> this.statistics.warn("unjoined", "",
+				"This node's %s reached no other node, because none of its peers has responded. Check macula.gossip.peers. If this node may run alone, list it there too."
+					.formatted(policy.items())));
 		this.callbacks = new CallbackQueue(channel, this.timer, this.statistics);
 		this.trust = new SenderTrust(cluster);
 		this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(),
 				this.threads.daemons("gossip-broadcast-" + channel.label() + "-"),
 				new ThreadPoolExecutor.DiscardPolicy());
 		this.thread.allowCoreThreadTimeOut(true);
+		ServiceInternals.of(cluster).observe(this::membershipChanged);
 	}
 
 	/**
@@ -109,7 +111,8 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 	 */
 	public void open(Receiver receiver) {
 		Mocks.messengerOf(this.cluster).ifPresent((messenger) -> {
-			Inbox inbox = new Inbox(receiver, this.thread, this.statistics);
+			Inbox inbox = new Inbox(receiver, this.thread, this.statistics,
+					ServiceInternals.of(this.cluster).watchListeners("cluster " + this.policy.items()));
 			this.receiver = receiver;
 			this.inbox = inbox;
 			messenger.register(this.channel.process(), new BatchHandler(this.channel, this.format, this.trust, inbox,
@@ -132,6 +135,9 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 		this.destinations.offer(PackedItem.of(item), audience, receipt, hold).forEach(Outbox::send);
 		if (hold != Joining.Hold.NO) {
 			this.joining.held();
+		}
+		else {
+			this.joining.warnIfNoPeerResponded();
 		}
 		CompletableFuture<Receipt> result = receipt.seal();
 		if (hasLeft()) {
@@ -237,20 +243,11 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 		}
 	}
 
-	@Override
-	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
-		return GossipEvent.class.isAssignableFrom(type) || NodeReadinessEvent.class.isAssignableFrom(type);
-	}
-
 	/**
 	 * A node that joined before its channel was open learns what it missed once it is
 	 * ready.
 	 */
-	@Override
-	public void onApplicationEvent(ApplicationEvent event) {
-		if (event.getSource() != this.cluster) {
-			return;
-		}
+	private void membershipChanged(ApplicationEvent event) {
 		if (event instanceof NodeUpEvent || event instanceof NodeMetadataEvent || event instanceof NodeReadinessEvent) {
 			this.destinations.connected().forEach(Outbox::send);
 		}
@@ -267,6 +264,7 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 	public void start() {
 		this.running = true;
 		this.refusing = false;
+		this.joining.start();
 	}
 
 	/**
@@ -292,7 +290,7 @@ public final class Broadcast implements WarningSource, SmartLifecycle, SmartAppl
 					"Leaving before this node has found the others; what it published on the channel '%s' may be lost."
 						.formatted(this.channel.label()));
 		}
-		this.joining.release();
+		this.joining.stop();
 		this.running = false;
 		this.refusing = this.policy.mattersAtShutdown() && this.stopsLate;
 		Receiver receiver = this.receiver;

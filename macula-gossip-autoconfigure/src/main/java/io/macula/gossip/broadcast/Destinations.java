@@ -87,8 +87,8 @@ final class Destinations {
 		return !this.held.isEmpty();
 	}
 
-	synchronized List<Receipt> takeReceiptsOfFoundAudiences() {
-		return this.held.takeReceipts(this::isFound);
+	synchronized List<Receipt> takeReceipts(boolean onlyOfFoundAudiences) {
+		return this.held.takeReceipts((audience) -> !onlyOfFoundAudiences || isFound(audience));
 	}
 
 	/**

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.ListTerm;
+import io.macula.gossip.support.ListenerWatch;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,8 @@ final class Inbox {
 
 	private final Statistics statistics;
 
+	private final ListenerWatch watch;
+
 	private final Map<NodeName, Sender> senders = new LinkedHashMap<>(16, 0.75f, true);
 
 	private final Sender own = new Sender(0, 0);
@@ -59,7 +62,8 @@ final class Inbox {
 	 */
 	private boolean blocked;
 
-	Inbox(Receiver receiver, Executor thread, Statistics statistics) {
+	Inbox(Receiver receiver, Executor thread, Statistics statistics, ListenerWatch watch) {
+		this.watch = watch;
 		this.receiver = receiver;
 		this.thread = thread;
 		this.statistics = statistics;
@@ -219,7 +223,7 @@ final class Inbox {
 	private void work() {
 		for (Task task = next(0); task != null; task = next(task.size())) {
 			try {
-				task.action().run();
+				this.watch.run(task.action());
 			}
 			catch (RuntimeException | Error ex) {
 				logger.error("A listener of a cluster event failed", ex);

@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipStatus;
+import io.macula.gossip.support.ServiceInternals;
 
 /**
  * Decides for how long a channel holds its items for nodes that are not connected yet,
@@ -29,9 +30,17 @@ final class Joining {
 
 	private final AtomicBoolean polling = new AtomicBoolean();
 
+	private final ServiceInternals internals;
+
+	private final Runnable noPeerResponded;
+
 	private volatile boolean ended;
 
-	Joining(GossipClusterService cluster, Destinations destinations, ChannelTimer timer) {
+	private volatile boolean stopped;
+
+	Joining(GossipClusterService cluster, Destinations destinations, ChannelTimer timer, Runnable noPeerResponded) {
+		this.internals = ServiceInternals.of(cluster);
+		this.noPeerResponded = noPeerResponded;
 		this.cluster = cluster;
 		this.destinations = destinations;
 		this.timer = timer;
@@ -50,7 +59,10 @@ final class Joining {
 		if (beforeStart) {
 			return Hold.ITEM;
 		}
-		return this.cluster.isJoining() ? Hold.ITEM_AND_RECEIPT : Hold.NO;
+		if (!this.cluster.isJoining()) {
+			return Hold.NO;
+		}
+		return this.internals.isFindingNodes() ? Hold.ITEM_AND_RECEIPT : Hold.ITEM;
 	}
 
 	/**
@@ -65,7 +77,7 @@ final class Joining {
 	private void poll() {
 		this.destinations.connected().forEach(Outbox::send);
 		if (hold() != Hold.NO && this.timer.schedule(this::poll, POLL_NANOS)) {
-			this.destinations.takeReceiptsOfFoundAudiences().forEach(Receipt::seal);
+			this.destinations.takeReceipts(hold() == Hold.ITEM_AND_RECEIPT).forEach(Receipt::seal);
 			return;
 		}
 		this.polling.set(false);
@@ -78,7 +90,7 @@ final class Joining {
 	 */
 	boolean await() {
 		long deadline = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
-		while (this.destinations.isHolding() && this.cluster.isJoining()) {
+		while (this.destinations.isHolding() && this.internals.isFindingNodes()) {
 			if (System.nanoTime() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
 				return false;
 			}
@@ -95,7 +107,31 @@ final class Joining {
 		release();
 	}
 
-	void release() {
+	void start() {
+		this.stopped = false;
+	}
+
+	/**
+	 * Drop the held items, because the node is about to leave.
+	 */
+	void stop() {
+		release();
+		this.stopped = true;
+	}
+
+	/**
+	 * An item is dropped, or was not held.
+	 */
+	void warnIfNoPeerResponded() {
+		if (!this.stopped && !this.ended && this.internals.isAwaitingPeers()) {
+			this.noPeerResponded.run();
+		}
+	}
+
+	private void release() {
+		if (this.destinations.isHolding()) {
+			warnIfNoPeerResponded();
+		}
 		this.destinations.release().forEach(Receipt::seal);
 		this.destinations.connected().forEach(Outbox::send);
 	}
@@ -111,8 +147,8 @@ final class Joining {
 		NO,
 
 		/**
-		 * The item. The node has not started, so a caller that waited for the receipt
-		 * could keep it from starting.
+		 * The item. The node has not started or waits for silent peers, so a caller that
+		 * waited for the receipt would delay start-up.
 		 */
 		ITEM,
 

@@ -12,6 +12,7 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeMetadataEvent;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.support.ServiceInternals;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.cloud.client.ServiceInstance;
@@ -48,6 +49,12 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 	private volatile boolean closed;
 
 	/**
+	 * Whether the service reports membership changes directly, past the application's
+	 * listeners.
+	 */
+	private volatile boolean observing;
+
+	/**
 	 * Create a publisher.
 	 * @param context receives the events
 	 * @param cluster the cluster
@@ -68,7 +75,18 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 	}
 
 	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
+	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
+		if (!this.observing || event.getSource() != this.cluster) {
+			update(event);
+		}
+	}
+
+	private void update(ApplicationEvent event) {
 		if (event instanceof ContextClosedEvent closing && closing.getApplicationContext() == this.context) {
 			this.closed = true;
 		}
@@ -78,8 +96,11 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 		if (this.closed) {
 			return;
 		}
-		if (this.cluster.isReady() && this.registered.compareAndSet(false, true) && !hasAnotherRegistry()) {
-			this.context.publishEvent(new NodeRegisteredEvent(this, this.cluster));
+		if (this.cluster.isReady() && this.registered.compareAndSet(false, true)) {
+			this.observing = ServiceInternals.of(this.cluster).observe(this::update);
+			if (!hasAnotherRegistry()) {
+				this.context.publishEvent(new NodeRegisteredEvent(this, this.cluster));
+			}
 		}
 		if (this.registered.get()) {
 			Map<String, List<ServiceInstance>> instances = this.catalog.all();

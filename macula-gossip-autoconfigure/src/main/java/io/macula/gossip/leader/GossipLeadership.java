@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.GossipNode;
@@ -29,11 +28,13 @@ import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
+import io.macula.gossip.support.ListenerWatch;
+import io.macula.gossip.support.ServiceInternals;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.support.TaskUtils;
 
@@ -42,8 +43,7 @@ import org.springframework.scheduling.support.TaskUtils;
  * Thread-safe.
  */
 @Internal
-public final class GossipLeadership
-		implements Leadership, WarningSource, SmartLifecycle, ApplicationListener<GossipEvent>, DisposableBean {
+public final class GossipLeadership implements Leadership, WarningSource, SmartLifecycle, DisposableBean {
 
 	private static final String PROCESS = "macula_gossip_leader";
 
@@ -101,7 +101,8 @@ public final class GossipLeadership
 		this.settings = settings;
 		this.instances = Audience.of(application);
 		this.publisher = publisher;
-		this.events = new LeadershipEvents(publisher);
+		ListenerWatch watch = ServiceInternals.of(cluster).watchListeners("leadership events");
+		this.events = new LeadershipEvents((event) -> watch.run(() -> publisher.publishEvent(event)));
 	}
 
 	@Override
@@ -174,6 +175,7 @@ public final class GossipLeadership
 		this.running = true;
 		if (!this.started) {
 			this.started = true;
+			ServiceInternals.of(this.cluster).observe(this::membershipChanged);
 			if (this.settings.candidate()) {
 				messenger.register(PROCESS, this::respond);
 			}
@@ -237,8 +239,7 @@ public final class GossipLeadership
 		}
 	}
 
-	@Override
-	public void onApplicationEvent(GossipEvent event) {
+	private void membershipChanged(ApplicationEvent event) {
 		if (event instanceof NodeDownEvent || event instanceof NodeUpEvent) {
 			step();
 		}

@@ -4,13 +4,15 @@ import io.macula.gossip.Internal;
 
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.event.OnGrantedEvent;
 import org.springframework.integration.leader.event.OnRevokedEvent;
 
 /**
  * Repeats leadership events as Spring Integration's, which start and stop its role-based
- * endpoints.
+ * endpoints. It comes first, because an application's listener may block or throw.
  */
 @Internal
 public final class IntegrationLeaderEvents {
@@ -25,11 +27,13 @@ public final class IntegrationLeaderEvents {
 	}
 
 	@EventListener
+	@Order(Ordered.HIGHEST_PRECEDENCE)
 	void granted(LeadershipGrantedEvent event) {
 		this.publisher.publishEvent(new OnGrantedEvent(this, new RoleContext(event.getSource(), this.role), this.role));
 	}
 
 	@EventListener
+	@Order(Ordered.HIGHEST_PRECEDENCE)
 	void revoked(LeadershipRevokedEvent event) {
 		this.publisher.publishEvent(new OnRevokedEvent(this, new RoleContext(event.getSource(), this.role), this.role));
 	}

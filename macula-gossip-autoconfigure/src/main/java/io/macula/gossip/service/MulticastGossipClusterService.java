@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
@@ -31,12 +29,13 @@ import io.macula.gossip.service.diagnostics.ConnectTimes;
 import io.macula.gossip.service.diagnostics.Explanation;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.service.diagnostics.Reporting;
-import io.macula.gossip.service.dispatch.EventDispatcher;
+import io.macula.gossip.service.dispatch.EventDispatchers;
 import io.macula.gossip.service.dispatch.Messenger;
 import io.macula.gossip.service.dispatch.RegisteredHandler;
 import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.LocalNodeName;
 import io.macula.gossip.service.runtime.RunningService;
+import io.macula.gossip.support.ServiceInternals;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +45,7 @@ import org.springframework.beans.factory.DisposableBean;
 /**
  * The {@link GossipClusterService} implementation, based on UDP multicast. Thread-safe.
  */
-final class MulticastGossipClusterService implements GossipClusterService, DisposableBean {
+final class MulticastGossipClusterService implements GossipClusterService, ServiceInternals.Provider, DisposableBean {
 
 	/**
 	 * Between Spring Boot's graceful web shutdown ({@code MAX_VALUE - 1024}) and its
@@ -61,8 +60,6 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 
 	private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(5);
 
-	private static final int MAX_QUEUED_DISCOVERIES = 10_000;
-
 	private final GossipSettings settings;
 
 	private final AnnouncementCounters counters = new AnnouncementCounters();
@@ -73,9 +70,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 
 	private final RateLimitedLog warnings;
 
-	private final ThreadPoolExecutor eventThread;
-
-	private final EventDispatcher dispatcher;
+	private final EventDispatchers dispatchers;
 
 	private final Object lifecycle = new Object();
 
@@ -102,23 +97,35 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	MulticastGossipClusterService(GossipSettings settings) {
 		this.settings = settings;
 		this.warnings = new RateLimitedLog(this.logger, System::nanoTime);
-		this.eventThread = settings.threads().pool("gossip-" + settings.cluster() + "-events", 1, Integer.MAX_VALUE);
-		this.dispatcher = new EventDispatcher(settings.transport().tracked(this.eventThread), MAX_QUEUED_DISCOVERIES,
-				settings.listeners(), settings.readinessListeners(), this.logger, this.warnings);
+		this.dispatchers = new EventDispatchers(settings, this.logger, this.warnings);
 		this.messenger = new Messenger(settings.cluster(), settings.codec(), settings.observer(),
 				settings.membership().limits().suspectAfter().plus(settings.membership().limits().probeTimeout()));
 		this.name = new LocalNodeName(settings);
 		this.local = new LocalState(settings);
 		this.reporting = new Reporting(this.counters, this.connectTimes, this.logger, this.warnings,
-				(event) -> this.dispatcher.dispatch(event.apply(this.source.get())), this.dispatcher::resume);
-		if (settings.autoStartup() && settings.encryption().isEnabled()) {
-			// Beside the application's start-up, so that the first link need not wait
-			settings.threads()
+				(event) -> this.dispatchers.dispatch(event.apply(this.source.get())), this.dispatchers::check);
+		if (settings.autoStartup()) {
+			checkEncryption();
+		}
+	}
+
+	/**
+	 * The check runs beside the application's start-up, so that the first link need not
+	 * wait.
+	 */
+	private void checkEncryption() {
+		if (this.settings.encryption().needsCheck()) {
+			this.settings.threads()
 				.owned()
-				.daemons("gossip-" + settings.cluster() + "-keys-")
-				.newThread(settings.encryption()::prepare)
+				.daemons("gossip-" + this.settings.cluster() + "-keys-")
+				.newThread(this.settings.encryption()::prepare)
 				.start();
 		}
+	}
+
+	@Override
+	public ServiceInternals internals() {
+		return new MulticastServiceInternals(this.dispatchers, this.settings.encryption(), this::session);
 	}
 
 	@Override
@@ -143,6 +150,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 				return;
 			}
 			this.source.set(this);
+			checkEncryption();
 			this.messenger.startHandlers();
 			RunningService starting = new RunningService(this.settings, this.name, this.reporting, this.messenger,
 					this.local);
@@ -180,7 +188,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 		if (!ended && !RegisteredHandler.awaitIdle(handlers, HANDLING_WITHOUT_LINKS_TIMEOUT)) {
 			this.logger.debug("Some messages have not been handled yet");
 		}
-		if (!this.dispatcher.awaitDelivery(DELIVERY_TIMEOUT)) {
+		if (!this.dispatchers.awaitDelivery(DELIVERY_TIMEOUT)) {
 			this.logger.debug("Some events have not been delivered yet");
 		}
 	}
@@ -200,8 +208,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	@Override
 	public void destroy() {
 		stop();
-		// Not a shutdown, because events behind a blocked listener are still delivered
-		this.eventThread.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
+		this.dispatchers.releaseThreads();
 		this.settings.threads().owned().awaitEnd();
 	}
 
@@ -387,7 +394,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 
 	@Override
 	public EventStatistics getEventStatistics() {
-		return this.dispatcher.statistics();
+		return this.dispatchers.statistics();
 	}
 
 	@Override

@@ -69,12 +69,36 @@ class AheadOfTimeTests {
 			GossipNode node = other.getNodes().get(0);
 			assertThat(node.application()).isEqualTo("orders");
 			assertThat(node.metadata()).containsEntry("zone", "north");
+			assertThat(application.lines()).noneMatch((line) -> line.contains("AOT processing fixed"));
 			application.terminate();
 			Awaitility.await().until(() -> other.getConnected().isEmpty());
 		}
 		finally {
 			other.stop();
 			scheduler.shutdown();
+		}
+	}
+
+	@Test
+	void whenAFixedPropertyDiffersAtRunTimeShouldWarnAndHonourEnabled() throws Exception {
+		process();
+		compile();
+		assertThat(startUpLog("--macula.gossip.auto-startup=false", "--macula.gossip.cache.names[0]=prices",
+				"--macula.gossip.leader.enabled=yes", "--macula.gossip.discovery.enabled=false",
+				"--macula.gossip.hazelcast.enabled=false", "--management.endpoints.web.exposure.include=*"))
+			.contains("cache.names as off", "leader.enabled as off", "discovery.enabled as on",
+					"'gossipdashboard' as off")
+			.doesNotContain("hazelcast.enabled", "'gossip' as");
+		assertThat(startUpLog("--macula.gossip.enabled=false", "--macula.gossip.interfaces=127.0.0.1",
+				"--macula.gossip.ttl=0"))
+			.contains("The node does not start")
+			.doesNotContain("joined as");
+	}
+
+	private String startUpLog(String... arguments) throws InterruptedException {
+		try (ChildProcess application = new ChildProcess(command(arguments))) {
+			application.awaitLine((line) -> line.contains("Started AheadOfTimeApplication"));
+			return String.join("\n", application.lines());
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.support.ListenerWatch;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +21,7 @@ class InboxTests implements Receiver {
 
 	private final List<Runnable> work = new ArrayList<>();
 
-	private final Inbox inbox = new Inbox(this, this.work::add, new Statistics());
+	private final Inbox inbox = new Inbox(this, this.work::add, new Statistics(), new ListenerWatch("events"));
 
 	@Test
 	void whenNumbersAreSkippedShouldReportEachGapInItsPlace() throws Exception {

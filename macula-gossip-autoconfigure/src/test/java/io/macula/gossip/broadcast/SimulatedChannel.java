@@ -18,6 +18,7 @@ import io.macula.gossip.GossipNode;
 import io.macula.gossip.GossipStatus;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.Term;
+import io.macula.gossip.support.ListenerWatch;
 
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;
@@ -73,7 +74,8 @@ final class SimulatedChannel implements Receiver {
 
 	void restartReceiver() {
 		this.handler = new BatchHandler(Channel.EVENTS, new BatchFormat(null), new SenderTrust(this.cluster),
-				new Inbox(this, this.work::add, new Statistics()), new Statistics(), () -> this.refusing);
+				new Inbox(this, this.work::add, new Statistics(), new ListenerWatch("events")), new Statistics(),
+				() -> this.refusing);
 	}
 
 	/**

@@ -112,4 +112,9 @@ class PhoenixListenerRegistrar implements SmartInitializingSingleton, Applicatio
 		return Objects.requireNonNullElse(this.beans.resolveEmbeddedValue(value), "");
 	}
 
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
 }

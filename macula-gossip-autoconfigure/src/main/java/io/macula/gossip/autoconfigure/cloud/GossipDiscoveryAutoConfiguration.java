@@ -5,6 +5,7 @@ import java.util.Optional;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.ApplicationName;
 import io.macula.gossip.autoconfigure.EarlyStart;
+import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.cloud.DiscoveryEventPublisher;
@@ -25,7 +26,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnDiscoveryHealthIndicatorEnabled;
@@ -159,17 +159,11 @@ public final class GossipDiscoveryAutoConfiguration {
 
 	}
 
-	/**
-	 * Reads the property as it is bound, so that {@code yes} or a trailing space does not
-	 * turn discovery off.
-	 */
 	static class OnDiscoveryEnabled implements Condition {
 
 		@Override
 		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			return Binder.get(context.getEnvironment())
-				.bind("macula.gossip.discovery.enabled", Boolean.class)
-				.orElseGet(() -> true);
+			return FeatureSwitch.DISCOVERY.isOn(context.getEnvironment());
 		}
 
 	}

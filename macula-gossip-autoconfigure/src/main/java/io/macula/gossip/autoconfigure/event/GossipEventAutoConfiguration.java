@@ -53,10 +53,21 @@ public final class GossipEventAutoConfiguration {
 	@Bean
 	ApplicationListener<ContextRefreshedEvent> gossipChildListenerScanner(ListenerTypeCollector collector,
 			ApplicationContext context) {
-		return (event) -> {
-			if (event.getApplicationContext() != context) {
-				ApplicationMethods.forEach(event.getApplicationContext(), (type, method) -> collector.register(method));
+		return new ApplicationListener<>() {
+
+			@Override
+			public void onApplicationEvent(ContextRefreshedEvent event) {
+				if (event.getApplicationContext() != context) {
+					ApplicationMethods.forEach(event.getApplicationContext(),
+							(type, method) -> collector.register(method));
+				}
 			}
+
+			@Override
+			public boolean supportsAsyncExecution() {
+				return false;
+			}
+
 		};
 	}
 

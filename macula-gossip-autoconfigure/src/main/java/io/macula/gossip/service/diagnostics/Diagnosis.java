@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.GossipInterface;
@@ -108,6 +110,7 @@ public final class Diagnosis {
 		InterfaceState state = this.interfaces.get(sentBy);
 		if (state != null) {
 			state.ownReceivedAt = now;
+			state.sentSinceReceived.set(0);
 		}
 	}
 
@@ -122,6 +125,7 @@ public final class Diagnosis {
 		InterfaceState state = this.interfaces.get(on);
 		if (state != null) {
 			state.sendFailure = failure;
+			state.sentSinceReceived.incrementAndGet();
 		}
 	}
 
@@ -143,7 +147,10 @@ public final class Diagnosis {
 		return described;
 	}
 
-	public List<String> problems(long now) {
+	/**
+	 * Return the problems that also affect the nodes that are already connected.
+	 */
+	public List<String> failures(long now) {
 		List<String> problems = new ArrayList<>();
 		if (now - this.lastTickAt > this.tolerance) {
 			problems
@@ -154,16 +161,25 @@ public final class Diagnosis {
 		if (fault != null) {
 			problems.add(fault + ".");
 		}
+		String unencrypted = this.settings.encryption().problem();
+		if (unencrypted != null && this.settings.encryption().isRequired()) {
+			problems.add(unencrypted);
+		}
+		return problems;
+	}
+
+	/**
+	 * Return the failures, and the problems that hinder finding new nodes.
+	 */
+	public List<String> problems(long now) {
+		List<String> problems = failures(now);
 		this.interfaces.forEach((used, state) -> {
 			String failure = state.sendFailure;
 			if (failure != null) {
 				problems.add("Announcements cannot be sent on '%s': %s.".formatted(used.name(), failure));
 			}
-			else if (this.expectsLoopback && now - state.lastActivityAt() > this.tolerance) {
-				problems.add(
-						"This node's own announcements on '%s' do not loop back from %s, UDP port %d. Likely causes: 1) this machine's firewall drops them; 2) the interface has no multicast: set macula.gossip.interfaces or macula.gossip.peers."
-							.formatted(used.name(), this.settings.group().getAddress().getHostAddress(),
-									this.settings.group().getPort()));
+			else if (missesLoopback(state, now)) {
+				problems.add(describeMissingLoopback(used));
 			}
 		});
 		if (this.receiveFailure != null) {
@@ -183,11 +199,40 @@ public final class Diagnosis {
 	}
 
 	/**
+	 * Describe the interfaces whose announcements do not loop back, each only once. A
+	 * pause of this process does not count, because it sends nothing then.
+	 */
+	public List<String> takeUnreportedLoopbackProblems(long now) {
+		List<String> problems = new ArrayList<>();
+		this.interfaces.forEach((used, state) -> {
+			if (state.sendFailure == null && state.sentSinceReceived.get() > TOLERATED_INTERVALS
+					&& missesLoopback(state, now) && state.loopbackReported.compareAndSet(false, true)) {
+				problems.add(describeMissingLoopback(used));
+			}
+		});
+		return problems;
+	}
+
+	private boolean missesLoopback(InterfaceState state, long now) {
+		return this.expectsLoopback && now - state.lastActivityAt() > this.tolerance;
+	}
+
+	private String describeMissingLoopback(InterfaceBinding used) {
+		return "This node's own announcements on '%s' do not loop back from %s, UDP port %d. Likely causes: 1) this machine's firewall drops them; 2) the interface has no multicast: set macula.gossip.interfaces or macula.gossip.peers."
+			.formatted(used.name(), this.settings.group().getAddress().getHostAddress(),
+					this.settings.group().getPort());
+	}
+
+	/**
 	 * The send and loopback state of one interface.
 	 */
 	private static final class InterfaceState {
 
 		private final long since;
+
+		private final AtomicInteger sentSinceReceived = new AtomicInteger();
+
+		private final AtomicBoolean loopbackReported = new AtomicBoolean();
 
 		private volatile @Nullable Long ownReceivedAt;
 

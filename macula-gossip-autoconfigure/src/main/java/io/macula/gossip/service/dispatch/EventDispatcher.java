@@ -17,6 +17,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
+import io.macula.gossip.support.ListenerWatch;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,8 @@ public final class EventDispatcher {
 
 	private final Object monitor = new Object();
 
+	private final ListenerWatch watch = new ListenerWatch("membership events");
+
 	private boolean delivering;
 
 	private volatile @Nullable Thread thread;
@@ -80,13 +83,21 @@ public final class EventDispatcher {
 	 * Queue an event for delivery on the dispatcher's thread.
 	 */
 	public void dispatch(GossipEvent event) {
+		enqueue(event);
+		startDelivery();
+	}
+
+	void enqueue(GossipEvent event) {
 		boolean added = this.queue.add(event);
 		if (!added || this.queue.size() >= LONG_BACKLOG) {
 			this.warnings.defer(RateLimitedLog.Kind.EVENTS,
 					() -> "A listener is blocking and %d events are queued%s. Move slow work to another thread."
-						.formatted(this.queue.size(), added ? "" : "; dropped " + event + ""));
+						.formatted(this.queue.size(), added ? "" : "; dropped " + event));
 		}
-		startDelivery();
+	}
+
+	ListenerWatch watch() {
+		return this.watch;
 	}
 
 	/**
@@ -210,7 +221,8 @@ public final class EventDispatcher {
 
 	private <E> void deliver(GossipEvent cause, E event, List<Supplier<List<Consumer<E>>>> listeners) {
 		for (Supplier<List<Consumer<E>>> source : listeners) {
-			guarded(cause, () -> source.get().forEach((listener) -> guarded(cause, () -> listener.accept(event))));
+			guarded(cause, () -> source.get()
+				.forEach((listener) -> guarded(cause, () -> this.watch.run(() -> listener.accept(event)))));
 		}
 	}
 

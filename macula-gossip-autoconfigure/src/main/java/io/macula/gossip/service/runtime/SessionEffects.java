@@ -45,6 +45,7 @@ final class SessionEffects implements GossipLoop.Owner {
 				&& this.reviewedAt.compareAndSet(before, now)) {
 			this.session.links().review(this.session.loop().view().members(), now);
 		}
+		this.state.diagnosis().takeUnreportedLoopbackProblems(now).forEach(this.state.reporting().logger()::warn);
 		String unregistered = this.state.diagnosis().registration().takeUnreportedProblem(now);
 		if (unregistered != null) {
 			this.state.reporting().warnings().warn(RateLimitedLog.Kind.REGISTRATION, () -> unregistered);
@@ -64,6 +65,7 @@ final class SessionEffects implements GossipLoop.Owner {
 	@Override
 	public void up(Member member) {
 		this.state.departures().up(member.name());
+		this.session.queries().nodeUp();
 		this.state.trusted().put(this.state.toNode(member));
 		this.session.links().up(member, this.session.loop().view());
 		this.session.links().acknowledge(member);

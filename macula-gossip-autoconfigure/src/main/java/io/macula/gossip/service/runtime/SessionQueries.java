@@ -33,10 +33,20 @@ public final class SessionQueries {
 
 	private final JoinWindow joinWindow;
 
+	/** The join window without the wait for peers. */
+	private final JoinWindow firstIntervals;
+
+	private final Peers peers;
+
+	private volatile boolean wasConnected;
+
 	SessionQueries(SessionState state, GossipLoop loop, Links links, Peers peers) {
 		this.state = state;
 		this.loop = loop;
 		this.links = links;
+		this.peers = peers;
+		this.firstIntervals = new JoinWindow(state.settings().interval(), Duration.ZERO, () -> false,
+				this::isConnecting, System.nanoTime());
 		this.joinWindow = new JoinWindow(state.settings().interval(), state.settings().transport().peerTimeout(),
 				() -> peers.mayBeOutdated() && isAlone(), this::isConnecting, System.nanoTime());
 	}
@@ -104,6 +114,22 @@ public final class SessionQueries {
 	 */
 	public boolean isJoining() {
 		return this.joinWindow.isOpen(System.nanoTime());
+	}
+
+	public boolean isFindingNodes() {
+		return this.firstIntervals.isOpen(System.nanoTime()) && isJoining();
+	}
+
+	public boolean isAwaitingPeers() {
+		return !this.wasConnected && this.peers.mayBeOutdated();
+	}
+
+	public boolean canKeepLinks() {
+		return this.state.diagnosis().failures(this.state.settings().transport().nanoTime()).isEmpty();
+	}
+
+	void nodeUp() {
+		this.wasConnected = true;
 	}
 
 	private boolean isAlone() {

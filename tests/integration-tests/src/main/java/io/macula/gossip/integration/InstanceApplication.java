@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import com.hazelcast.core.HazelcastInstance;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.actuate.ClusterHealth;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.ClusterEventsMissedEvent;
@@ -63,6 +64,7 @@ public class InstanceApplication {
 			case "publish" ->
 				context.getBean(ClusterEventPublisher.class).publish(new Note(words[1])).join().unreachable();
 			case "flood" -> flood(context.getBean(ClusterEventPublisher.class), Integer.parseInt(words[1]));
+			case "health" -> new ClusterHealth(context.getBean(GossipClusterService.class), 0).check();
 			case "block" -> block();
 			case "release" -> release();
 			case "flooded" -> this.received.get();

@@ -7,8 +7,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.actuate.GossipDashboardEndpoint;
+import io.macula.gossip.event.ClusterEvent;
+import io.macula.gossip.event.ClusterEventPublisher;
+import io.macula.gossip.event.PublishResult;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
@@ -94,6 +98,34 @@ class SilentPeerTests {
 			.contains("has responded", "pod=orders-0");
 	}
 
+	@Test
+	void whenNoPeerRespondsShouldCompleteTheFutureAndWarnAtShutdown(CapturedOutput output) {
+		ApplicationContext lone = start(this.first);
+		assertThat(lone.getBean(ClusterEventPublisher.class).publish(new Ping(1)))
+			.succeedsWithin(Duration.ofSeconds(20))
+			.isEqualTo(new PublishResult(List.of(), List.of()));
+		assertThat(lone.getBean(GossipClusterService.class).isJoining()).isTrue();
+		this.cluster.close();
+		assertThat(output.getOut()).containsOnlyOnce("events reached no other node").doesNotContain("Leaving before");
+	}
+
+	@Test
+	void whenAPeerRespondsLateShouldStillDeliverTheHeldEvents(CapturedOutput output) {
+		start(this.first).getBean(ClusterEventPublisher.class).publish(new Ping(1)).join();
+		ApplicationContext late = start(this.second);
+		list(this.first, this.second);
+		Awaitility.await().until(() -> Cluster.count(late, "events", "received") == 1);
+		this.cluster.close();
+		assertThat(output.getOut()).doesNotContain("reached no other node");
+	}
+
+	@Test
+	void whenNothingWasPublishedShouldStopWithoutAWarning(CapturedOutput output) {
+		start(this.first, "macula.gossip.cache.names=prices");
+		this.cluster.close();
+		assertThat(output.getOut()).doesNotContain("reached no other node");
+	}
+
 	private static void list(int... ports) {
 		peers = IntStream.of(ports).mapToObj((port) -> "127.0.0.1:" + port).toList();
 	}
@@ -103,6 +135,10 @@ class SilentPeerTests {
 		all.addAll(List.of("macula.gossip.port=" + port, "macula.gossip.interval=300ms",
 				"macula.gossip.failure-detection.probe-timeout=5s"));
 		return this.cluster.startUnconnected("orders", Application.class, all.toArray(String[]::new));
+	}
+
+	@ClusterEvent("ping")
+	record Ping(int number) {
 	}
 
 	@EnableAutoConfiguration

@@ -1,0 +1,74 @@
+package io.macula.gossip.autoconfigure;
+
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aot.hint.ExecutableMode;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.AbstractApplicationEventMulticaster;
+import org.springframework.context.event.ApplicationEventMulticaster;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Calls a context's listeners on the current thread, even if its multicaster has an
+ * executor. Spring has no public way to do that, so this uses two protected methods.
+ */
+final class DirectDelivery {
+
+	private static final Method LISTENERS = method(AbstractApplicationEventMulticaster.class, "getApplicationListeners",
+			ApplicationEvent.class, ResolvableType.class);
+
+	private static final Method INVOKE = method(SimpleApplicationEventMulticaster.class, "invokeListener",
+			ApplicationListener.class, ApplicationEvent.class);
+
+	private DirectDelivery() {
+	}
+
+	private static Method method(Class<?> type, String name, Class<?>... parameters) {
+		Method method = Objects.requireNonNull(ReflectionUtils.findMethod(type, name, parameters));
+		ReflectionUtils.makeAccessible(method);
+		return method;
+	}
+
+	/**
+	 * Return one call for each of a context's own listeners, in their order.
+	 */
+	static List<Runnable> calls(ApplicationContext context, ApplicationEvent event) {
+		Object multicaster = (context instanceof ConfigurableApplicationContext configurable && configurable.isActive())
+				? configurable.getBeanFactory()
+					.getSingleton(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME)
+				: null;
+		if (multicaster instanceof SimpleApplicationEventMulticaster && ReflectionUtils.invokeMethod(LISTENERS,
+				multicaster, event, ResolvableType.forInstance(event)) instanceof Collection<?> listeners) {
+			return listeners.stream()
+				.<Runnable>map((listener) -> () -> ReflectionUtils.invokeMethod(INVOKE, multicaster, listener, event))
+				.toList();
+		}
+		return (multicaster instanceof ApplicationEventMulticaster custom) ? List.of(() -> custom.multicastEvent(event))
+				: List.of();
+	}
+
+	static class Hints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+			hints.reflection()
+				.registerMethod(LISTENERS, ExecutableMode.INVOKE)
+				.registerMethod(INVOKE, ExecutableMode.INVOKE);
+		}
+
+	}
+
+}

@@ -1,0 +1,34 @@
+package io.macula.gossip.integration;
+
+import java.time.Duration;
+
+import io.macula.gossip.testing.Lan;
+import io.macula.gossip.testing.Requires;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+@Requires(Lan.Possible.class)
+class HealthIntegrationTests {
+
+	@ParameterizedTest
+	@CsvSource({ "input,'',do not loop back,do not loop back", "output,10.77.0.2,cannot be sent,Announcing on" })
+	void whenAFirewallDropsMulticastShouldStayUpWhileLinked(String hook, String peers, String problem, String warning)
+			throws Exception {
+		try (Lan lan = new Lan(2); Cluster cluster = new Cluster()) {
+			Instance filtered = cluster.launch(lan, 1, "macula.gossip.peers=" + peers);
+			Instance other = cluster.launch(lan, 2);
+			filtered.awaitAnswer("members", 2);
+			lan.run("exec", 1, "nft",
+					"add table ip t; add chain ip t c { type filter hook %s priority 0; }; add rule ip t c ip daddr 224.0.0.0/4 drop"
+						.formatted(hook));
+			Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> filtered.log().contains(warning));
+			assertThat(filtered.ask("health")).contains("status=UP", problem);
+			other.kill();
+			Awaitility.await().untilAsserted(() -> assertThat(filtered.ask("health")).contains("status=DOWN", problem));
+		}
+	}
+
+}
