@@ -98,6 +98,17 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	}
 
 	/**
+	 * Return a publisher that returns only after the listeners, even if the application
+	 * has an asynchronous multicaster.
+	 * @param context the context
+	 * @return the publisher
+	 */
+	public static ApplicationEventPublisher synchronousPublisherOf(ApplicationContext context) {
+		ContextTree tree = context.getBeanProvider(ContextTree.class).getIfUnique();
+		return (tree != null) ? tree::publishOnThisThread : context;
+	}
+
+	/**
 	 * Wait while events are held back. As a source of listeners it is not reported as a
 	 * listener that blocks.
 	 */

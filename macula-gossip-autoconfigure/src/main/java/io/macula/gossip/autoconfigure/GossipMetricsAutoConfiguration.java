@@ -4,6 +4,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.BroadcastMetrics;
 import io.macula.gossip.actuate.GossipMetrics;
 import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.leader.GossipLeadership;
 import io.macula.gossip.leader.LeaderOnlyPostProcessor;
 import io.macula.gossip.leader.Leadership;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -64,6 +65,16 @@ public final class GossipMetricsAutoConfiguration {
 				.description("Calls of @LeaderOnly methods that this instance skipped")
 				.tag("cluster", String.valueOf(service.getCluster()))
 				.register(registry))));
+	}
+
+	@Bean
+	MeterBinder gossipMissedRunMetrics(ObjectProvider<GossipLeadership> leadership,
+			ObjectProvider<GossipClusterService> cluster) {
+		return (registry) -> leadership.ifUnique((found) -> cluster.ifUnique(
+				(service) -> FunctionCounter.builder("macula.gossip.leader.missed", found, GossipLeadership::missedRuns)
+					.description("Cron runs that were, or may have been, missed before this instance took the lead")
+					.tag("cluster", String.valueOf(service.getCluster()))
+					.register(registry)));
 	}
 
 }

@@ -82,6 +82,9 @@ final class Election {
 
 	private boolean leader;
 
+	/** Whether the last other leader stepped down while it was linked. */
+	private boolean handedOver;
+
 	Election(NodeName self, String environment, ElectionSettings settings, JobState jobs, long now) {
 		this.self = self;
 		this.environment = environment;
@@ -107,7 +110,7 @@ final class Election {
 	Claim claimFor(NodeName node) {
 		Peer peer = this.peers.get(node);
 		return this.claim.with(new JobReport((peer != null) ? peer.startedJobs : Set.of(),
-				this.leader ? Set.of() : this.jobs.running()));
+				this.leader ? Set.of() : this.jobs.running(), this.jobs.inventory()));
 	}
 
 	boolean isLeader(long now) {
@@ -203,6 +206,33 @@ final class Election {
 			.map(Map.Entry::getKey)
 			.findFirst()
 			.orElse(null);
+	}
+
+	/**
+	 * Return the jobs of another candidate, or {@code null} if they are not known.
+	 */
+	@Nullable JobInventory inventoryOf(NodeName node) {
+		Peer peer = this.peers.get(node);
+		return (peer != null && peer.claim != null) ? peer.claim.jobs().inventory() : null;
+	}
+
+	/**
+	 * Return whether every possible successor skips the jobs that this node still runs.
+	 */
+	boolean allReadJobReports() {
+		return claims().noneMatch((entry) -> entry.getValue().jobs().isAbsent());
+	}
+
+	boolean wasHandedOver() {
+		return this.handedOver;
+	}
+
+	boolean lacksCandidates() {
+		return this.listened && reach() < this.settings.minimumNodes();
+	}
+
+	Set<NodeName> peers() {
+		return Set.copyOf(this.peers.keySet());
 	}
 
 	/**
@@ -323,6 +353,7 @@ final class Election {
 	 * Stop leading, and queue behind the others.
 	 */
 	void dropTicket() {
+		this.handedOver = false;
 		this.leader = false;
 		setTicket(0, false);
 	}
@@ -331,7 +362,7 @@ final class Election {
 	 * This node has finished stepping down, so its successor may start.
 	 */
 	void released() {
-		if (!this.leader) {
+		if (!this.leader && this.claim.leading()) {
 			change(this.claim.ticket(), this.claim.isolated(), false);
 		}
 	}
@@ -390,9 +421,12 @@ final class Election {
 		peer.absent = false;
 		peer.received++;
 		if (peer.claim == null || claim.version() > peer.claim.version()) {
+			if (claim.leading() || (peer.claim != null && peer.claim.leading())) {
+				this.handedOver = !claim.leading();
+			}
 			peer.claim = claim;
 		}
-		this.jobs.startedElsewhere(claim.jobs().started());
+		this.jobs.received(claim.jobs());
 		this.highestTicket = Math.max(this.highestTicket, claim.ticket());
 		if (this.claim.isolated() && !claim.hasTicket()) {
 			// It will queue behind this node
@@ -442,7 +476,10 @@ final class Election {
 		this.ticketVersion = this.claim.version();
 	}
 
-	private void renew() {
+	/**
+	 * Send the claim again, because the job state has changed.
+	 */
+	void renew() {
 		change(this.claim.ticket(), this.claim.isolated(), this.claim.leading());
 	}
 

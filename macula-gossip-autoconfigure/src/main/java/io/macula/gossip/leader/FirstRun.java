@@ -19,8 +19,9 @@ import org.springframework.util.ClassUtils;
  *
  * @param scheduled whether it is a {@code @Scheduled} job, rather than a start-up task
  * @param scheduler the qualifier of its scheduler, or empty for the default one
+ * @param recurring whether it has later runs
  */
-record FirstRun(boolean scheduled, String scheduler) {
+record FirstRun(boolean scheduled, String scheduler, boolean recurring) {
 
 	/**
 	 * By name, because most are Spring Boot's.
@@ -35,12 +36,18 @@ record FirstRun(boolean scheduled, String scheduler) {
 			SmartInitializingSingleton.class.getName());
 
 	static Optional<FirstRun> of(Method method) {
-		return AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class)
-			.stream()
+		Set<Scheduled> schedules = AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class);
+		boolean recurring = schedules.stream().anyMatch(FirstRun::isPeriodic);
+		return schedules.stream()
 			.filter((schedule) -> schedule.cron().isEmpty())
-			.map((schedule) -> new FirstRun(true, schedule.scheduler()))
+			.map((schedule) -> new FirstRun(true, schedule.scheduler(), recurring))
 			.findFirst()
-			.or(() -> Optional.ofNullable(isStartUpTask(method) ? new FirstRun(false, "") : null));
+			.or(() -> Optional.ofNullable(isStartUpTask(method) ? new FirstRun(false, "", false) : null));
+	}
+
+	private static boolean isPeriodic(Scheduled schedule) {
+		return schedule.fixedDelay() >= 0 || schedule.fixedRate() >= 0 || !schedule.fixedDelayString().isEmpty()
+				|| !schedule.fixedRateString().isEmpty();
 	}
 
 	private static boolean isStartUpTask(Method method) {

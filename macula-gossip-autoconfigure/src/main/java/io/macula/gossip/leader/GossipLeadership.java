@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
@@ -70,7 +71,9 @@ public final class GossipLeadership implements Leadership, WarningSource, SmartL
 
 	private final ElectionWarnings warnings = new ElectionWarnings();
 
-	private final JobState jobs = new JobState();
+	private final JobState jobs;
+
+	private final JobWarnings jobWarnings;
 
 	private boolean started;
 
@@ -96,7 +99,9 @@ public final class GossipLeadership implements Leadership, WarningSource, SmartL
 	private volatile Outcome outcome = new Outcome(null, false, 0);
 
 	public GossipLeadership(GossipClusterService cluster, ElectionSettings settings, @Nullable String application,
-			ApplicationEventPublisher publisher) {
+			String version, ApplicationEventPublisher publisher) {
+		this.jobs = new JobState(version);
+		this.jobWarnings = new JobWarnings(this.jobs);
 		this.cluster = cluster;
 		this.settings = settings;
 		this.instances = Audience.of(application);
@@ -163,7 +168,16 @@ public final class GossipLeadership implements Leadership, WarningSource, SmartL
 
 	@Override
 	public List<String> warnings(GossipClusterService cluster) {
-		return (cluster == this.cluster) ? this.warnings.current() : List.of();
+		return (cluster == this.cluster)
+				? Stream.concat(this.warnings.current().stream(), this.jobWarnings.current().stream()).toList()
+				: List.of();
+	}
+
+	/**
+	 * Return how many cron runs this instance has reported as missed.
+	 */
+	public long missedRuns() {
+		return this.jobWarnings.missedRuns();
 	}
 
 	@Override
@@ -195,6 +209,11 @@ public final class GossipLeadership implements Leadership, WarningSource, SmartL
 			this.running = false;
 		}
 		step();
+		synchronized (this) {
+			if (this.election != null) {
+				this.jobWarnings.stopping();
+			}
+		}
 		// If a listener is closing the context, the successor starts when the node leaves
 		if (!this.events.isListenerThread()) {
 			awaitHandover();
@@ -282,6 +301,7 @@ public final class GossipLeadership implements Leadership, WarningSource, SmartL
 		}
 		if (election != null && this.running) {
 			this.warnings.check(election, now);
+			this.jobWarnings.check(election, now);
 		}
 		else {
 			this.warnings.clear();
@@ -312,6 +332,7 @@ public final class GossipLeadership implements Leadership, WarningSource, SmartL
 			revoked.thenRunAsync(this::step, this.timer);
 		}
 		if (leading != null && leading != before) {
+			this.jobWarnings.granted(leading, System.currentTimeMillis());
 			this.events.publish("This instance is now the leader", new LeadershipGrantedEvent(this));
 		}
 		if (this.handover != null && this.handover.tryEnd(this.events, this.jobs, now)) {
@@ -379,11 +400,19 @@ public final class GossipLeadership implements Leadership, WarningSource, SmartL
 		public boolean begin(String job) {
 			boolean news;
 			synchronized (this.leadership) {
+				Election election = this.leadership.election;
 				if (!mayBegin(job)) {
+					this.leadership.jobWarnings.skipped(job, election, System.nanoTime(), System.currentTimeMillis());
 					return false;
 				}
 				this.leadership.jobs.begin(job);
-				news = this.leadership.election != null && this.leadership.election.jobStarted(job);
+				this.leadership.jobWarnings.started(job);
+				news = election != null && election.jobStarted(job);
+				if (this.leadership.jobs.cronRuns().running(job, System.currentTimeMillis()) && election != null) {
+					// After a crash, the successor knows the last run
+					election.renew();
+					news = true;
+				}
 			}
 			if (news) {
 				step();
@@ -396,10 +425,20 @@ public final class GossipLeadership implements Leadership, WarningSource, SmartL
 			boolean news;
 			synchronized (this.leadership) {
 				this.leadership.jobs.end(job);
+				this.leadership.jobs.cronRuns().running(job, System.currentTimeMillis());
 				news = this.leadership.election != null && this.leadership.election.jobEnded();
 			}
 			if (news) {
 				step();
+			}
+		}
+
+		@Override
+		public void declare(DeclaredJob job) {
+			synchronized (this.leadership) {
+				if (this.leadership.jobs.declare(job, System.currentTimeMillis()) && this.leadership.election != null) {
+					this.leadership.election.renew();
+				}
 			}
 		}
 

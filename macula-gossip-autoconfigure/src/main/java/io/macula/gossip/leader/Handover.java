@@ -8,8 +8,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * The time from the loss of leadership until the successor may start. Used under the
- * election's lock.
+ * The time from the loss of leadership until the listeners and jobs have returned. Used
+ * under the election's lock.
  *
  * @param election the election that this instance led
  * @param since when it lost leadership, in nanoseconds
@@ -25,10 +25,14 @@ record Handover(Election election, long since, CompletableFuture<?> revoked) {
 	private static final Log logger = LogFactory.getLog(Leadership.class);
 
 	/**
-	 * Let the successor start if the listeners and jobs have returned, or the time is up.
+	 * Let the successor start once the listeners have returned, or the time is up. A
+	 * successor that does not read job reports also waits for the jobs.
 	 * @return whether the handover has ended
 	 */
 	boolean tryEnd(LeadershipEvents events, JobState jobs, long now) {
+		if (this.revoked.isDone() && this.election.allReadJobReports()) {
+			this.election.released();
+		}
 		if ((!this.revoked.isDone() || !jobs.running().isEmpty()) && now - this.since < TIMEOUT.toNanos()) {
 			return false;
 		}
@@ -38,9 +42,9 @@ record Handover(Election election, long since, CompletableFuture<?> revoked) {
 					"Handing over leadership although %s has not returned within %d s. Run long tasks on a thread of their own."
 						.formatted(listener, TIMEOUT.toSeconds()));
 		}
-		if (!jobs.running().isEmpty()) {
+		if (!jobs.running().isEmpty() && !this.election.allReadJobReports()) {
 			logger.warn(
-					"Handing over leadership although the @LeaderOnly methods %s are still running. The successor skips them while this instance runs them and is connected."
+					"Handing over leadership although the @LeaderOnly methods %s are still running. A successor of an earlier release may start them again."
 						.formatted(new TreeSet<>(jobs.running())));
 		}
 		this.election.released();

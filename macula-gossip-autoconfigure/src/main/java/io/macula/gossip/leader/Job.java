@@ -47,6 +47,10 @@ final class Job {
 		return this.firstRun;
 	}
 
+	boolean isStartUpTask() {
+		return this.firstRun != null && !this.firstRun.recurring();
+	}
+
 	/**
 	 * The next call stands for the first run.
 	 */

@@ -24,6 +24,12 @@ interface JobGate {
 	}
 
 	/**
+	 * Tell the other instances that this one has a job.
+	 */
+	default void declare(DeclaredJob job) {
+	}
+
+	/**
 	 * Return whether another leader has started a job since this instance joined.
 	 */
 	default boolean wasStartedElsewhere(String job) {

@@ -4,20 +4,24 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a candidate reports of its jobs to one other candidate.
  *
  * @param started the jobs that it has started since the two were linked
  * @param running the jobs that it still runs although it no longer leads
+ * @param inventory its jobs, or {@code null} from a release that does not list them
  */
-record JobReport(Set<String> started, Set<String> running) {
+record JobReport(Set<String> started, Set<String> running, @Nullable JobInventory inventory) {
 
-	static final JobReport NONE = new JobReport(Set.of(), Set.of());
+	/** Stands for the report of a release that neither sends nor reads one. */
+	static final JobReport NONE = new JobReport(Set.of(), Set.of(), null);
 
 	/**
 	 * Maximum number of jobs that are read from other nodes.
@@ -29,20 +33,25 @@ record JobReport(Set<String> started, Set<String> running) {
 		running = Set.copyOf(running);
 	}
 
-	Term toTerm() {
-		return TupleTerm.of(toTerm(this.started), toTerm(this.running));
+	boolean isAbsent() {
+		return this == NONE;
 	}
 
-	private static Term toTerm(Set<String> jobs) {
+	Term toTerm() {
+		return TupleTerm.of(toTerm(this.started), toTerm(this.running),
+				(this.inventory != null) ? this.inventory.toTerm() : AtomTerm.UNDEFINED);
+	}
+
+	static Term toTerm(Set<String> jobs) {
 		return ListTerm.of(jobs.stream().<Term>map(BinaryTerm::ofUtf8).toList());
 	}
 
 	static JobReport read(Term term) {
-		return (term instanceof TupleTerm tuple && tuple.size() >= 2)
-				? new JobReport(names(tuple.get(0)), names(tuple.get(1))) : NONE;
+		return (term instanceof TupleTerm tuple && tuple.size() >= 2) ? new JobReport(names(tuple.get(0)),
+				names(tuple.get(1)), (tuple.size() > 2) ? JobInventory.read(tuple.get(2)) : null) : NONE;
 	}
 
-	private static Set<String> names(Term term) {
+	static Set<String> names(Term term) {
 		if (!(term instanceof ListTerm list)) {
 			return Set.of();
 		}

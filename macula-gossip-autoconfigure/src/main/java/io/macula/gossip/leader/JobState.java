@@ -1,21 +1,55 @@
 package io.macula.gossip.leader;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
- * The jobs that this instance is running, and those that another leader has started since
- * it joined. It outlives an {@link Election}, which ends when the node's name changes.
- * Not thread-safe.
+ * The jobs that this instance has, those that it is running, and those that another
+ * leader has started since it joined. It outlives an {@link Election}, which ends when
+ * the node's name changes. Not thread-safe.
  */
 final class JobState {
 
 	private final Map<String, Integer> running = new HashMap<>();
 
 	private final Set<String> startedElsewhere = new HashSet<>();
+
+	private final Map<String, DeclaredJob> declared = new TreeMap<>();
+
+	private final CronRuns cronRuns = new CronRuns();
+
+	private final String version;
+
+	JobState(String version) {
+		this.version = version;
+	}
+
+	/**
+	 * Add a job, and return whether that changed anything.
+	 */
+	boolean declare(DeclaredJob job, long wallTime) {
+		this.cronRuns.declare(job, wallTime);
+		return !job.equals(this.declared.put(job.name(), job));
+	}
+
+	Map<String, DeclaredJob> declared() {
+		return this.declared;
+	}
+
+	CronRuns cronRuns() {
+		return this.cronRuns;
+	}
+
+	JobInventory inventory() {
+		return new JobInventory(this.version, this.declared.keySet(), this.cronRuns.report());
+	}
+
+	String version() {
+		return this.version;
+	}
 
 	void begin(String job) {
 		this.running.merge(job, 1, Integer::sum);
@@ -29,9 +63,13 @@ final class JobState {
 		return this.running.keySet();
 	}
 
-	void startedElsewhere(Collection<String> jobs) {
+	void received(JobReport report) {
+		JobInventory inventory = report.inventory();
+		if (inventory != null) {
+			this.cronRuns.merge(inventory.cronRuns());
+		}
 		if (this.startedElsewhere.size() < JobReport.MAX_JOBS) {
-			this.startedElsewhere.addAll(jobs);
+			this.startedElsewhere.addAll(report.started());
 		}
 	}
 

@@ -28,8 +28,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Runs {@link LeaderOnly} methods on the leader and skips them elsewhere. A method that
- * plain Spring would run at every start is made up when this instance leads, unless a
- * leader has started it since this instance joined. Thread-safe.
+ * plain Spring would run at every start is made up when this instance leads, unless it is
+ * a recurring job that a leader has started since this instance joined. Thread-safe.
  */
 final class LeaderJobs {
 
@@ -60,6 +60,10 @@ final class LeaderJobs {
 		this.defaultScheduling = new JobScheduling(beans);
 		this.scheduling = SingletonSupplier
 			.of(() -> beans.getBeanProvider(JobScheduling.class).getIfUnique(() -> this.defaultScheduling));
+	}
+
+	void declare(DeclaredJob job) {
+		this.gate.get().declare(job);
 	}
 
 	long skipped() {
@@ -120,7 +124,8 @@ final class LeaderJobs {
 	}
 
 	private boolean isSettled(Job job) {
-		return this.startedHere.contains(job.name()) || this.gate.get().wasStartedElsewhere(job.name());
+		return this.startedHere.contains(job.name())
+				|| (!job.isStartUpTask() && this.gate.get().wasStartedElsewhere(job.name()));
 	}
 
 	/**
@@ -131,14 +136,21 @@ final class LeaderJobs {
 		synchronized (this.owed) {
 			calls = new LinkedHashMap<>(this.owed);
 		}
-		calls.forEach((job, call) -> {
+		boolean startUpTaskWaits = false;
+		for (Map.Entry<Job, SkippedCall> call : calls.entrySet()) {
+			Job job = call.getKey();
 			if (isSettled(job)) {
 				take(job);
 			}
-			else if (this.gate.get().mayBegin(job.name()) && call.submitted().compareAndSet(false, true)) {
+			else if (!this.gate.get().mayBegin(job.name())) {
+				// The predecessor still runs it, and start-up tasks keep their order
+				startUpTaskWaits |= job.isStartUpTask();
+			}
+			else if (!(startUpTaskWaits && job.isStartUpTask())
+					&& call.getValue().submitted().compareAndSet(false, true)) {
 				submit(job, () -> makeUp(job), this.startUpTasks);
 			}
-		});
+		}
 	}
 
 	private @Nullable SkippedCall take(Job job) {

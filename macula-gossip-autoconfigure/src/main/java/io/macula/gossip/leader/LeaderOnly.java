@@ -13,15 +13,16 @@ import java.lang.annotation.Target;
  * {@code suspend} function without a result; it counts as running until it completes. As
  * with {@code @Transactional}, a call from within the same bean is not intercepted.
  * <p>
- * A {@code fixedDelay} or {@code fixedRate} job, or a start-up task such as a listener
- * for {@code ApplicationReadyEvent}, that an instance has skipped is run once when that
- * instance leads, unless a leader has started it since the instance joined. A
- * {@code cron} job is not. The annotation has no effect on {@code @PostConstruct}
- * methods.
+ * A start-up task, such as a runner or a listener for {@code ApplicationReadyEvent}, runs
+ * once on each instance that comes to lead, so it must be safe to repeat. The skipped
+ * first run of a {@code fixedDelay} or {@code fixedRate} job is made up when the instance
+ * leads, unless a leader has started the job since the instance joined. A missed
+ * {@code cron} run is reported, and not made up. The annotation has no effect on
+ * {@code @PostConstruct} methods.
  * <p>
- * A leader that steps down waits up to 20 seconds for running methods before its
- * successor starts. The successor then skips a method while its connected predecessor
- * still runs it. Start-up fails unless {@code macula.gossip.leader.enabled} is set.
+ * A leader that stops waits up to 20 seconds for running methods. Its successor starts at
+ * once, but skips a method while its connected predecessor still runs it. Start-up fails
+ * unless {@code macula.gossip.leader.enabled} is set.
  */
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)

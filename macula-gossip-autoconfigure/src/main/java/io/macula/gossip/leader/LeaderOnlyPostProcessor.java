@@ -2,16 +2,15 @@ package io.macula.gossip.leader;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.Internal;
 import io.macula.gossip.reactive.ReactiveMethod;
-import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +29,7 @@ import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.KotlinDetector;
@@ -46,7 +46,8 @@ import org.springframework.util.ReflectionUtils;
  */
 @Internal
 public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
-		implements DestructionAwareBeanPostProcessor, ApplicationListener<LeadershipGrantedEvent>, DisposableBean {
+		implements DestructionAwareBeanPostProcessor, SmartInitializingSingleton,
+		ApplicationListener<LeadershipGrantedEvent>, DisposableBean {
 
 	private static final Log logger = LogFactory.getLog(Leadership.class);
 
@@ -56,9 +57,12 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	private final ScopedJobBeans scoped;
 
-	/**
-	 * Created when the first job is called.
-	 */
+	/** The jobs that were found before the leadership could be looked up. */
+	private final Queue<DeclaredJob> found = new ConcurrentLinkedQueue<>();
+
+	private volatile boolean instantiated;
+
+	/** Created only if there is a job. */
 	private volatile @Nullable LeaderJobs jobs;
 
 	public LeaderOnlyPostProcessor(BeanFactory beans) {
@@ -74,12 +78,19 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	}
 
 	private Advisor advisorFor(String bean) {
-		Map<Method, Job> methods = new ConcurrentHashMap<>();
-		return new DefaultPointcutAdvisor(POINTCUT, (MethodInterceptor) (invocation) -> {
-			Method method = AopUtils.getMostSpecificMethod(invocation.getMethod(),
-					Objects.requireNonNull(invocation.getThis()).getClass());
-			return jobs().invoke(methods.computeIfAbsent(method, (key) -> new Job(bean, method)), invocation);
-		});
+		return new DefaultPointcutAdvisor(POINTCUT, new LeaderOnlyInterceptor(bean, this::jobs));
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.instantiated = true;
+		declareJobs();
+	}
+
+	private void declareJobs() {
+		for (DeclaredJob job = this.found.poll(); job != null; job = this.found.poll()) {
+			jobs().declare(job);
+		}
 	}
 
 	/**
@@ -165,17 +176,23 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+		String beanName = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
 		if (isEligible(type)) {
 			// Kotlin copies the annotation to a synthetic static method
-			ReflectionUtils.doWithMethods(type, (method) -> check(type, method),
-					(method) -> !method.isSynthetic() && AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));
+			ReflectionUtils.doWithMethods(type, (method) -> {
+				check(type, method);
+				DeclaredJob.of(beanName, AopUtils.getMostSpecificMethod(method, type), this.beans)
+					.ifPresent(this.found::add);
+			}, (method) -> !method.isSynthetic() && AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));
+			if (this.instantiated) {
+				declareJobs();
+			}
 		}
 		Object result = super.postProcessAfterInitialization(bean, name);
 		Advisor shared = Objects.requireNonNull(this.advisor);
 		if (result instanceof Advised advised && advised.indexOf(shared) >= 0) {
 			this.scoped.created(name, result);
-			advised.replaceAdvisor(shared, advisorFor(
-					ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name));
+			advised.replaceAdvisor(shared, advisorFor(beanName));
 		}
 		return result;
 	}

@@ -88,7 +88,7 @@ final class SimulatedElection {
 
 	Node join(int side, String environment) {
 		NodeName name = NodeName.of("%03d-%d@host".formatted(this.random.nextInt(1000), this.names++));
-		JobState jobs = new JobState();
+		JobState jobs = new JobState("");
 		Node node = new Node(new Election(name, environment, this.settings, jobs, this.now), jobs, side, environment);
 		this.nodes.add(node);
 		return node;

@@ -12,6 +12,7 @@ import io.macula.gossip.autoconfigure.ContextTree;
 import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.leader.AdviceOrderPostProcessor;
 import io.macula.gossip.leader.ElectionSettings;
 import io.macula.gossip.leader.GossipLeadership;
 import io.macula.gossip.leader.IntegrationLeaderEvents;
@@ -28,6 +29,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -43,7 +45,7 @@ import org.springframework.integration.leader.event.OnGrantedEvent;
  * is always present, so that {@link LeaderOnly} is never silently ignored.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
-@Import(LeaderOnlyPostProcessor.class)
+@Import({ LeaderOnlyPostProcessor.class, AdviceOrderPostProcessor.class })
 public final class GossipLeaderAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
@@ -67,7 +69,12 @@ public final class GossipLeaderAutoConfiguration {
 							properties.getInterval().multipliedBy(2), maxPause(properties)),
 					ApplicationName.expected(context.getEnvironment(),
 							"it shares its leader with every other unnamed application, and may never run its jobs"),
-					ContextTree.publisherOf(context));
+					properties.getMetadata()
+						.getOrDefault("version",
+								Binder.get(context.getEnvironment())
+									.bind("spring.application.version", String.class)
+									.orElseGet(() -> "")),
+					ContextTree.synchronousPublisherOf(context));
 		}
 
 		@Bean
@@ -100,7 +107,8 @@ public final class GossipLeaderAutoConfiguration {
 
 		@Bean
 		IntegrationLeaderEvents gossipIntegrationLeaderEvents(ApplicationContext context, GossipProperties properties) {
-			return new IntegrationLeaderEvents(context, properties.getLeader().getRole());
+			return new IntegrationLeaderEvents(ContextTree.synchronousPublisherOf(context),
+					properties.getLeader().getRole());
 		}
 
 	}

@@ -89,7 +89,8 @@ class LeaderDeploymentTests {
 		Awaitility.await().until(() -> runs.contains("long begins on first"));
 		awaitFollower(start(LongJob.class, "second", "spring.task.scheduling.pool.size=2"));
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(first::close);
-		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> runs.contains("short on second"));
+		Awaitility.await().until(() -> runs.contains("short on second"));
+		assertThat(closed).isNotDone();
 		Awaitility.await().during(Duration.ofSeconds(1)).until(() -> !runs.contains("long begins on second"));
 
 		mayEnd.release();

@@ -1,0 +1,115 @@
+package io.macula.gossip.leader;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds the cron runs that happened nowhere. Instances share the time up to which each
+ * schedule is accounted for, which is usually that of its last run. A run is missed if it
+ * was due after that time, and this instance has passed over it. It has no clock. Not
+ * thread-safe.
+ */
+final class CronRuns {
+
+	/** A scheduler may call slightly before the wall clock reaches the due time. */
+	private static final long EARLY_MILLIS = 20;
+
+	private static final int MAX_COUNTED = 100_000;
+
+	private final Map<String, State> schedules = new LinkedHashMap<>();
+
+	void declare(DeclaredJob job, long now) {
+		this.schedules.values()
+			.removeIf((state) -> state.schedule.job().equals(job.name()) && !job.schedules().contains(state.schedule));
+		job.schedules().forEach((schedule) -> this.schedules.putIfAbsent(schedule.key(), new State(schedule, now)));
+	}
+
+	/**
+	 * A job is running. As in plain Spring, it has no other run meanwhile.
+	 * @return whether it is a cron job
+	 */
+	boolean running(String job, long now) {
+		List<State> states = of(job);
+		states.forEach((state) -> state.accountFor(now + EARLY_MILLIS));
+		return !states.isEmpty();
+	}
+
+	/**
+	 * This instance has skipped a call.
+	 * @param untracked whether a schedule is up to a leader that does not report it
+	 */
+	void skipped(String job, Predicate<String> untracked, long now) {
+		for (State state : of(job)) {
+			state.passedUntil = now + EARLY_MILLIS;
+			if (untracked.test(state.schedule.key())) {
+				state.accountFor(state.passedUntil);
+			}
+		}
+	}
+
+	Map<String, Long> report() {
+		Map<String, Long> report = new HashMap<>();
+		this.schedules.forEach((key, state) -> report.put(key, state.accountedUntil));
+		return report;
+	}
+
+	void merge(Map<String, Long> report) {
+		this.schedules.forEach((key, state) -> state.accountFor(report.getOrDefault(key, 0L)));
+	}
+
+	/**
+	 * Return the missed runs, which are then accounted for.
+	 */
+	List<Missed> takeMissed() {
+		List<Missed> missed = new ArrayList<>();
+		for (State state : this.schedules.values()) {
+			Instant from = Instant.ofEpochMilli((state.accountedUntil > 0) ? state.accountedUntil : state.declaredAt);
+			Instant until = Instant.ofEpochMilli(state.passedUntil);
+			List<Instant> due = Stream
+				.iterate(state.schedule.next(from), (time) -> !time.isAfter(until), state.schedule::next)
+				.limit(MAX_COUNTED)
+				.toList();
+			if (!due.isEmpty()) {
+				missed.add(new Missed(state.schedule, due.size(), due.get(0), due.get(due.size() - 1)));
+			}
+			state.accountFor(state.passedUntil);
+		}
+		return missed;
+	}
+
+	private List<State> of(String job) {
+		return this.schedules.values().stream().filter((state) -> state.schedule.job().equals(job)).toList();
+	}
+
+	record Missed(CronSchedule schedule, int count, Instant first, Instant last) {
+	}
+
+	private static final class State {
+
+		private final CronSchedule schedule;
+
+		private final long declaredAt;
+
+		private long passedUntil;
+
+		private long accountedUntil;
+
+		State(CronSchedule schedule, long now) {
+			this.schedule = schedule;
+			this.declaredAt = now;
+			this.passedUntil = now;
+		}
+
+		void accountFor(long time) {
+			this.accountedUntil = Math.max(this.accountedUntil, time);
+		}
+
+	}
+
+}

@@ -1,0 +1,60 @@
+package io.macula.gossip.leader;
+
+import java.lang.reflect.Method;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
+import org.springframework.scheduling.support.CronExpression;
+import org.springframework.util.StringUtils;
+
+/**
+ * A {@link LeaderOnly} method that Spring calls on this instance: a scheduled one or a
+ * start-up task.
+ *
+ * @param name its {@linkplain Job#name() name}
+ * @param startUpTask whether it runs once
+ * @param schedules its cron expressions
+ */
+record DeclaredJob(String name, boolean startUpTask, List<CronSchedule> schedules) {
+
+	/**
+	 * Describe a method, unless only the application calls it or its schedule is off.
+	 */
+	static Optional<DeclaredJob> of(String bean, Method method, BeanFactory beans) {
+		Job job = new Job(bean, method);
+		boolean scheduling = beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME);
+		List<CronSchedule> schedules = scheduling ? schedules(job.name(), method, beans) : List.of();
+		FirstRun firstRun = job.firstRun();
+		boolean called = !schedules.isEmpty() || (firstRun != null && (scheduling || !firstRun.scheduled()));
+		return called ? Optional.of(new DeclaredJob(job.name(), job.isStartUpTask(), schedules)) : Optional.empty();
+	}
+
+	private static List<CronSchedule> schedules(String job, Method method, BeanFactory beans) {
+		List<CronSchedule> schedules = new ArrayList<>();
+		for (Scheduled scheduled : AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class)) {
+			String cron = resolve(scheduled.cron(), beans);
+			// Spring reports an invalid expression, and "-" turns the job off
+			if (CronExpression.isValidExpression(cron)) {
+				String zone = resolve(scheduled.zone(), beans);
+				schedules.add(new CronSchedule(job, CronExpression.parse(cron),
+						zone.isBlank() ? ZoneId.systemDefault() : StringUtils.parseTimeZoneString(zone).toZoneId()));
+			}
+		}
+		return schedules;
+	}
+
+	private static String resolve(String text, BeanFactory beans) {
+		return (beans instanceof ConfigurableBeanFactory factory)
+				? Objects.toString(new EmbeddedValueResolver(factory).resolveStringValue(text), "") : text;
+	}
+
+}

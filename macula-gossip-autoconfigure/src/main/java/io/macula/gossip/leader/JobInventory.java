@@ -1,0 +1,53 @@
+package io.macula.gossip.leader;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import io.macula.gossip.etf.BinaryTerm;
+import io.macula.gossip.etf.IntegerTerm;
+import io.macula.gossip.etf.ListTerm;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TupleTerm;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The jobs that an instance has.
+ *
+ * @param version the application's version, or empty
+ * @param jobs the names of its {@linkplain DeclaredJob declared jobs}
+ * @param cronRuns for each of its {@linkplain CronSchedule#key() schedules}, the time up
+ * to which the runs are accounted for, in milliseconds since the epoch; 0 if unknown
+ */
+record JobInventory(String version, Set<String> jobs, Map<String, Long> cronRuns) {
+
+	JobInventory {
+		jobs = Set.copyOf(jobs);
+		cronRuns = Map.copyOf(cronRuns);
+	}
+
+	Term toTerm() {
+		return TupleTerm.of(BinaryTerm.ofUtf8(this.version), JobReport.toTerm(this.jobs),
+				ListTerm.of(this.cronRuns.entrySet()
+					.stream()
+					.<Term>map((run) -> TupleTerm.of(BinaryTerm.ofUtf8(run.getKey()), IntegerTerm.of(run.getValue())))
+					.toList()));
+	}
+
+	static @Nullable JobInventory read(Term term) {
+		if (!(term instanceof TupleTerm tuple && tuple.size() >= 3 && tuple.get(0) instanceof BinaryTerm version
+				&& tuple.get(2) instanceof ListTerm runs)) {
+			return null;
+		}
+		Map<String, Long> cronRuns = new HashMap<>();
+		runs.elements().stream().limit(JobReport.MAX_JOBS).forEach((run) -> {
+			if (run instanceof TupleTerm pair && pair.size() == 2 && pair.get(0) instanceof BinaryTerm key
+					&& pair.get(1) instanceof IntegerTerm time && time.isLong()) {
+				cronRuns.put(String.valueOf(key.utf8()), time.longValue());
+			}
+		});
+		return new JobInventory(Objects.toString(version.utf8(), ""), JobReport.names(tuple.get(1)), cronRuns);
+	}
+
+}
