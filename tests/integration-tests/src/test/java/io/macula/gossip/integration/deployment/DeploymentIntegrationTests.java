@@ -49,6 +49,8 @@ class DeploymentIntegrationTests {
 
 	private Lan lan;
 
+	private int version = 1;
+
 	@Test
 	@Timeout(value = 2, unit = TimeUnit.HOURS)
 	void whenInstancesRestartAndFailShouldLoseNothingInSilence() throws Exception {
@@ -70,6 +72,8 @@ class DeploymentIntegrationTests {
 			this.history.assertNoRequestFailedWithoutAFault();
 			this.history.assertTheJobRanOnOneInstanceAtATime();
 			this.history.assertTheLongJobNeverOverlapped();
+			this.history.assertEveryMissedRunWasReported();
+			this.history.assertEachLeaderRanTheStartUpTaskOnce();
 			this.history.assertTheDailyJobFollowedTheRule();
 			this.history.assertEveryEventWasReceivedOrReported();
 			assertThat(this.history.counts()).containsKeys("request", "orderly handovers", "events reported as missed",
@@ -109,9 +113,14 @@ class DeploymentIntegrationTests {
 				: this.random.nextInt(INSTANCES);
 		System.out.println(Instant.now() + " " + change + " of " + this.shops[index].name());
 		if (change == Change.ROLLING_RESTART) {
+			this.version++;
 			for (int i = 0; i < INSTANCES; i++) {
 				restart((index + i) % INSTANCES);
 			}
+			ShopProcess leader = this.shops[leader()];
+			Awaitility.await()
+				.untilAsserted(
+						() -> assertThat(leader.printed("migrated")).containsExactly(String.valueOf(this.version)));
 			return;
 		}
 		if (change == Change.RESTART_DURING_A_LONG_JOB) {
@@ -181,7 +190,7 @@ class DeploymentIntegrationTests {
 	}
 
 	private ShopProcess start(int index) {
-		this.shops[index] = new ShopProcess(this.lan, index + 1, DATABASE);
+		this.shops[index] = new ShopProcess(this.lan, index + 1, DATABASE, this.version);
 		this.history.started(this.shops[index]);
 		return this.shops[index];
 	}

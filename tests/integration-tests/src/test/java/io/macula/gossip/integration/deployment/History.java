@@ -1,12 +1,18 @@
 package io.macula.gossip.integration.deployment;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class History {
 
 	private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+	private static final Pattern MISSED = Pattern.compile("job\\(\\), due (?:at|from) (\\S+Z)(?: to (\\S+Z))?,");
 
 	private final List<ShopProcess> processes = new ArrayList<>();
 
@@ -79,13 +87,11 @@ final class History {
 			else if (run.process() != before.process()) {
 				long skipped = Math.max(0, Math.round((double) (run.begin() - before.begin()) / SECOND) - 1);
 				assertThat(run.begin()).as(() -> "overlap\n" + run.process().log()).isGreaterThan(before.end());
-				// A handover waits for a long job
-				if (before.process().reports("export-slow").isEmpty()) {
-					assertThat(skipped).as(() -> "skipped runs\n" + before.process().log() + run.process().log())
-						.isLessThanOrEqualTo(1);
-					count("orderly handovers", 1);
-					count("runs skipped in orderly handovers", skipped);
-				}
+
+				assertThat(skipped).as(() -> "skipped runs\n" + before.process().log() + run.process().log())
+					.isLessThanOrEqualTo(1);
+				count("orderly handovers", 1);
+				count("runs skipped in orderly handovers", skipped);
 			}
 		}
 	}
@@ -185,6 +191,52 @@ final class History {
 
 	private boolean isOrderly(long from, long to) {
 		return this.faults.stream().noneMatch((fault) -> from <= fault[1] && to >= fault[0]);
+	}
+
+	/**
+	 * Check the seconds between the last run of a leader and the first of the next. A
+	 * fault may hit the first of them in the middle of a run, and delay the last.
+	 */
+	void assertEveryMissedRunWasReported() {
+		Set<Long> reported = new HashSet<>();
+		List<Begin> begins = new ArrayList<>();
+		for (ShopProcess process : this.processes) {
+			MISSED.matcher(process.log())
+				.results()
+				.forEach((missed) -> LongStream.rangeClosed(Instant.parse(missed.group(1)).getEpochSecond(),
+						Instant.parse(Objects.requireNonNullElse(missed.group(2), missed.group(1))).getEpochSecond())
+					.forEach(reported::add));
+			process.reports("job-begin")
+				.forEach((report) -> begins
+					.add(new Begin(process, Long.parseLong(report[1]), Long.parseLong(report[2]))));
+		}
+		begins.sort(Comparator.comparingLong(Begin::at));
+		List<Run> runs = runs("job");
+		for (int i = 1; i < begins.size(); i++) {
+			Begin before = begins.get(i - 1);
+			Begin next = begins.get(i);
+			// As in plain Spring, no run is due during one that a pause has stretched
+			boolean stretched = runs.stream()
+				.anyMatch((run) -> run.begin() == before.at() && run.end() - run.begin() > SECOND);
+			if (before.process() != next.process() && !stretched) {
+				int margin = isOrderly(before.at(), next.at()) ? 0 : 1;
+				assertThat(LongStream.range(before.second() + 1 + margin, next.second() - margin))
+					.as(() -> "missed runs\n" + next.process().log())
+					.allMatch(reported::contains);
+			}
+		}
+		count("runs reported as missed", reported.size());
+	}
+
+	void assertEachLeaderRanTheStartUpTaskOnce() {
+		for (ShopProcess process : this.processes) {
+			assertThat(process.reports("migrated")).as(process::log)
+				.hasSizeBetween((process.reports("job-end").size() < 2) ? 0 : 1, 1);
+			assertThat(process.log()).doesNotContain("does not have them", "stops before a leader");
+		}
+	}
+
+	private record Begin(ShopProcess process, long at, long second) {
 	}
 
 	private record Run(ShopProcess process, long begin, long end) {

@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -103,7 +104,7 @@ public class Shop {
 	@LeaderOnly
 	@Scheduled(cron = "* * * * * *")
 	void job() {
-		print("job-begin " + System.nanoTime());
+		print("job-begin " + System.nanoTime() + " " + Instant.now().plusMillis(20).getEpochSecond());
 		LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
 		print("job-end " + System.nanoTime());
 	}
@@ -112,6 +113,12 @@ public class Shop {
 	@Scheduled(fixedRate = 24, timeUnit = TimeUnit.HOURS)
 	void daily() {
 		print("daily " + System.nanoTime());
+	}
+
+	@LeaderOnly
+	@EventListener
+	void migrate(ApplicationReadyEvent event) {
+		print("migrated " + event.getApplicationContext().getEnvironment().getProperty("spring.application.version"));
 	}
 
 	@LeaderOnly
