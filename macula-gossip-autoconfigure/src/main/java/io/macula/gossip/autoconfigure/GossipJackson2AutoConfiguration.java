@@ -2,7 +2,7 @@ package io.macula.gossip.autoconfigure;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.macula.gossip.GossipMessageConverter;
-import io.macula.gossip.autoconfigure.json.Jackson2MessageConverter;
+import io.macula.gossip.json.Jackson2MessageConverter;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -1,7 +1,7 @@
 package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.GossipMessageConverter;
-import io.macula.gossip.autoconfigure.json.JacksonMessageConverter;
+import io.macula.gossip.json.JacksonMessageConverter;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -12,8 +12,8 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.UnreadableMessageException;
-import io.macula.gossip.autoconfigure.json.Jackson2MessageConverter;
-import io.macula.gossip.autoconfigure.json.JacksonMessageConverter;
+import io.macula.gossip.json.Jackson2MessageConverter;
+import io.macula.gossip.json.JacksonMessageConverter;
 import io.macula.gossip.message.MessageCodec;
 import org.junit.jupiter.api.Test;
 

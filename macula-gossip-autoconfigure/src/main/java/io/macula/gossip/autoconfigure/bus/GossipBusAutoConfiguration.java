@@ -7,12 +7,12 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
-import io.macula.gossip.autoconfigure.json.NamingModule;
 import io.macula.gossip.autoconfigure.scan.PackageScan;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
 import io.macula.gossip.broadcast.ChannelPolicy;
 import io.macula.gossip.bus.GossipBusBridge;
+import io.macula.gossip.json.NamingModule;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure.json;
+package io.macula.gossip.json;
 
 import java.lang.reflect.Type;
 import java.util.Map;

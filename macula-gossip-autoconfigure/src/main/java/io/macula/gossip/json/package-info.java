@@ -3,7 +3,7 @@
  */
 @Internal
 @NullMarked
-package io.macula.gossip.autoconfigure.json;
+package io.macula.gossip.json;
 
 import io.macula.gossip.Internal;
 import org.jspecify.annotations.NullMarked;
