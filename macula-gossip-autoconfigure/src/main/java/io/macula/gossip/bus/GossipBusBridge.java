@@ -13,6 +13,9 @@ import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.broadcast.Receiver;
 import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.json.JsonReader;
+import io.macula.gossip.json.NamingModule;
+import io.macula.gossip.support.CheckingConverter;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +49,10 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 
 	private final JsonMapper mapper;
 
+	private final JsonReader reader;
+
+	private final CheckingConverter check;
+
 	private final Supplier<Consumer<RemoteApplicationEvent>> consumer;
 
 	private final Environment environment;
@@ -65,15 +72,19 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 		accepted.addAll(OPT_IN.keySet());
 		accepted.removeIf(AckRemoteApplicationEvent.class::isAssignableFrom);
 		this.broadcast = broadcast;
+		NamingModule naming = new NamingModule();
 		// The application's mapper may know more subtypes, and it shares them with its
 		// copies
 		this.mapper = mapper.rebuild()
+			.addModule(naming)
 			.subtypeResolver(new StdSubtypeResolver())
 			.registerSubtypes(accepted)
 			.deactivateDefaultTyping()
 			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
 			.build();
+		this.reader = JsonReader.forSpringEvents(this.mapper);
+		this.check = naming.checkFor(this.mapper, this.reader);
 		this.consumer = consumer;
 		this.environment = environment;
 	}
@@ -89,7 +100,9 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 			return;
 		}
 		String name = event.getClass().getSimpleName();
-		this.broadcast.send(new Item(name, this.mapper.writeValueAsBytes(event)), Audience.ALL)
+		byte[] json = this.mapper.writeValueAsBytes(event);
+		this.check.check(event, json);
+		this.broadcast.send(new Item(name, json), Audience.ALL)
 			.thenAccept((receipt) -> receipt.unreachable()
 				.forEach((node) -> this.broadcast.statistics()
 					.warn("unreachable", node.value(),
@@ -113,7 +126,7 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 	private @Nullable RemoteApplicationEvent read(NodeName sender, Item item) {
 		String name = Statistics.quote(item.name());
 		try {
-			return this.mapper.readValue(item.payload(), RemoteApplicationEvent.class);
+			return this.reader.read((mapper) -> mapper.readValue(item.payload(), RemoteApplicationEvent.class));
 		}
 		catch (InvalidTypeIdException ex) {
 			this.broadcast.statistics()

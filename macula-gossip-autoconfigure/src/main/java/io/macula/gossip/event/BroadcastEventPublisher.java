@@ -17,6 +17,7 @@ import io.macula.gossip.broadcast.Receipt;
 import io.macula.gossip.broadcast.Receiver;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.broadcast.Transactions;
+import io.macula.gossip.support.CheckingConverter;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 
@@ -130,6 +131,9 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 			item.headers().put(TYPE_ARGUMENTS, EventTypes.argumentsOf(ResolvableType.forInstance(event)));
 		}
 		this.broadcast.checkSize(item);
+		if (this.converter instanceof CheckingConverter checking) {
+			checking.check(event, item.payload());
+		}
 		return item;
 	}
 

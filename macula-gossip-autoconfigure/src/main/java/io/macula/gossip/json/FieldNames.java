@@ -37,6 +37,12 @@ final class FieldNames {
 
 	private final Map<Class<?>, Set<String>> accepted = new ConcurrentHashMap<>();
 
+	private final DataFields data = new DataFields();
+
+	DataFields data() {
+		return this.data;
+	}
+
 	/**
 	 * Return the name of a property under each of Jackson's naming strategies.
 	 * @param member a field or an accessor, or what declares a parameter

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.message.TreeConverter;
+import io.macula.gossip.support.CheckingConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;
@@ -22,7 +23,7 @@ import org.springframework.util.function.SingletonSupplier;
  * The Jackson 2 counterpart of {@code JacksonMessageConverter}, with the same rules:
  * default typing is off, and fractions are not truncated to integers.
  */
-public class Jackson2MessageConverter implements GossipMessageConverter, TreeConverter {
+public class Jackson2MessageConverter implements GossipMessageConverter, TreeConverter, CheckingConverter {
 
 	private final Supplier<Jackson2NamingModule> naming = SingletonSupplier.of(Jackson2NamingModule::new);
 
@@ -37,6 +38,9 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 	private final Supplier<Jackson2TreeWriter> treeWriter;
 
 	private final Supplier<Jackson2TreeReader> treeReader;
+
+	private final Supplier<RoundTripCheck> check = SingletonSupplier
+		.of(() -> new RoundTripCheck(this.naming.get().names().data(), this::write, this::readLeniently));
 
 	/**
 	 * Create a converter.
@@ -78,6 +82,11 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 					SerializationFeature.FAIL_ON_EMPTY_BEANS)
 			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
 			.build();
+	}
+
+	@Override
+	public void check(Object value, byte[] json) {
+		this.check.get().check(value, json);
 	}
 
 	@Override

@@ -2,7 +2,9 @@ package io.macula.gossip.json;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -118,6 +120,13 @@ public final class Jackson2NamingModule extends SimpleModule {
 			if (byField) {
 				this.names.register(description.getBeanClass(), accepted);
 			}
+			Set<String> ignored = new HashSet<>(description.getIgnoredPropertyNames());
+			Optional
+				.ofNullable(config.getDefaultPropertyIgnorals(description.getBeanClass(), description.getClassInfo()))
+				.ifPresent((ignorals) -> ignored.addAll(ignorals.getIgnored()));
+			this.names.data()
+				.register((builder.getBuildMethod() != null) ? builder.getBuildMethod().getRawType()
+						: description.getBeanClass(), ignored);
 			return builder;
 		}
 

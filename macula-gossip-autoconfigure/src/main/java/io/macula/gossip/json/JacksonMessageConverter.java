@@ -2,10 +2,12 @@ package io.macula.gossip.json;
 
 import java.lang.reflect.Type;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.message.TreeConverter;
+import io.macula.gossip.support.CheckingConverter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
@@ -21,7 +23,7 @@ import org.springframework.util.function.SingletonSupplier;
  * Converts messages to and from JSON with Jackson 3. It uses the application's mapper
  * settings, but does not truncate fractions to integers.
  */
-public class JacksonMessageConverter implements GossipMessageConverter, TreeConverter {
+public class JacksonMessageConverter implements GossipMessageConverter, TreeConverter, CheckingConverter {
 
 	private final Supplier<NamingModule> naming = SingletonSupplier.of(NamingModule::new);
 
@@ -31,9 +33,14 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 	 * Reads values that did not arrive as JSON. Their types are exact, so text is not
 	 * coerced to bytes or numbers, nor numbers to enum constants.
 	 */
-	private final Supplier<JsonMapper> valueMapper;
+	private final Supplier<JsonReader> valueReader;
 
-	private final Map<Type, ObjectReader> lenientReaders = new ConcurrentReferenceHashMap<>();
+	private final Supplier<JsonReader> reader;
+
+	private final Supplier<RoundTripCheck> check = SingletonSupplier
+		.of(() -> new RoundTripCheck(this.naming.get().names().data(), this::write, this::readLeniently));
+
+	private final Map<JsonMapper, Map<Type, ObjectReader>> lenientReaders = new ConcurrentHashMap<>();
 
 	private final Supplier<TreeWriter> treeWriter;
 
@@ -47,12 +54,13 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			.addModule(this.naming.get())
 			.build());
-		this.valueMapper = SingletonSupplier.of(() -> this.mapper.get()
+		this.reader = SingletonSupplier.of(() -> JsonReader.of(this.mapper.get()));
+		this.valueReader = SingletonSupplier.of(() -> JsonReader.of(this.mapper.get()
 			.rebuild()
 			.disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
 			.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
 			.addModule(new SimpleModule("macula-gossip").setDeserializerModifier(new TextToBytesGuard()))
-			.build());
+			.build()));
 		this.treeWriter = SingletonSupplier.of(() -> new TreeWriter(this.mapper.get()));
 		this.treeReader = SingletonSupplier.of(() -> new TreeReader(this.mapper.get()));
 	}
@@ -63,18 +71,25 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 	}
 
 	@Override
+	public void check(Object value, byte[] json) {
+		this.check.get().check(value, json);
+	}
+
+	@Override
 	public @Nullable Object read(byte[] json, Type type) {
-		return read(this.mapper.get(), json, type);
+		return read(this.reader.get(), json, type);
 	}
 
 	@Override
 	public @Nullable Object readLeniently(byte[] json, Type type) {
-		Object value = this.lenientReaders.computeIfAbsent(type, this::lenientReader).readValue(json);
+		Object value = this.reader.get()
+			.read((each) -> this.lenientReaders.computeIfAbsent(each, (key) -> new ConcurrentReferenceHashMap<>())
+				.computeIfAbsent(type, (key) -> lenientReader(each, type))
+				.readValue(json));
 		return this.naming.get().checked(value, json, this.mapper.get());
 	}
 
-	private ObjectReader lenientReader(Type type) {
-		JsonMapper mapper = this.mapper.get();
+	private static ObjectReader lenientReader(JsonMapper mapper, Type type) {
 		return mapper.readerFor(mapper.constructType(type))
 			.withoutFeatures(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
@@ -84,7 +99,7 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 
 	@Override
 	public @Nullable Object convert(Object value, Type type) {
-		return read(this.valueMapper.get(), write(value), type);
+		return read(this.valueReader.get(), write(value), type);
 	}
 
 	@Override
@@ -99,8 +114,9 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 			.checked(this.treeReader.get().read(tree, type), TreeCoercions.fieldNames(tree));
 	}
 
-	private @Nullable Object read(JsonMapper mapper, byte[] json, Type type) {
-		return this.naming.get().checked(mapper.readValue(json, mapper.constructType(type)), json, mapper);
+	private @Nullable Object read(JsonReader reader, byte[] json, Type type) {
+		Object value = reader.read((mapper) -> mapper.readValue(json, mapper.constructType(type)));
+		return this.naming.get().checked(value, json, this.mapper.get());
 	}
 
 }

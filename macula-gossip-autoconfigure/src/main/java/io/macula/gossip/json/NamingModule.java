@@ -1,10 +1,13 @@
 package io.macula.gossip.json;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.macula.gossip.support.CheckingConverter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -22,6 +25,7 @@ import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
 import org.springframework.core.ResolvableType;
@@ -67,6 +71,14 @@ public final class NamingModule extends SimpleModule {
 			}
 		}
 		throw FieldNames.noneMatches(value);
+	}
+
+	/**
+	 * Return a check for the values of a mapper that has this module.
+	 */
+	public CheckingConverter checkFor(JsonMapper mapper, JsonReader reader) {
+		return new RoundTripCheck(this.names.data(), mapper::writeValueAsBytes,
+				(json, type) -> reader.read((each) -> each.readValue(json, each.constructType(type))));
 	}
 
 	FieldNames names() {
@@ -120,6 +132,13 @@ public final class NamingModule extends SimpleModule {
 			if (byField) {
 				this.names.register(description.getBeanClass(), accepted);
 			}
+			Set<String> ignored = new HashSet<>(description.get().getIgnoredPropertyNames());
+			Optional
+				.ofNullable(config.getDefaultPropertyIgnorals(description.getBeanClass(), description.getClassInfo()))
+				.ifPresent((ignorals) -> ignored.addAll(ignorals.getIgnored()));
+			this.names.data()
+				.register((builder.getBuildMethod() != null) ? builder.getBuildMethod().getRawType()
+						: description.getBeanClass(), ignored);
 			return builder;
 		}
 

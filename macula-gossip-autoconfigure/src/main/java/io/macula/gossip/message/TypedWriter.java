@@ -16,6 +16,7 @@ import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TermLimits;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.support.CheckingConverter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,6 +148,9 @@ final class TypedWriter {
 		if (!this.budget.add(json)) {
 			throw new IllegalArgumentException("%s cannot be sent: its JSON has more than %d values, or is not UTF-8"
 				.formatted(value.getClass().getTypeName(), JsonBudget.MAX_VALUES));
+		}
+		if (this.converter instanceof CheckingConverter checking) {
+			checking.check(value, json);
 		}
 		return json;
 	}

@@ -12,7 +12,6 @@ import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
 import io.macula.gossip.broadcast.ChannelPolicy;
 import io.macula.gossip.bus.GossipBusBridge;
-import io.macula.gossip.json.NamingModule;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -76,9 +75,9 @@ public final class GossipBusAutoConfiguration {
 			.get("packagesToScan") instanceof String[] scanned) {
 			packages.addAll(List.of(scanned));
 		}
-		return new GossipBusBridge(broadcast,
-				mapper.getIfUnique(JsonMapper::shared).rebuild().addModule(new NamingModule()).build(), PackageScan
-					.find(packages, new AssignableTypeFilter(RemoteApplicationEvent.class), beans.getBeanClassLoader()),
+		return new GossipBusBridge(
+				broadcast, mapper.getIfUnique(JsonMapper::shared), PackageScan.find(packages,
+						new AssignableTypeFilter(RemoteApplicationEvent.class), beans.getBeanClassLoader()),
 				consumer::getObject, environment);
 	}
 

@@ -26,16 +26,20 @@ import io.macula.gossip.broadcast.Item;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusProperties;
 import org.springframework.cloud.bus.event.Destination;
 import org.springframework.cloud.bus.event.EnvironmentChangeRemoteApplicationEvent;
+import org.springframework.cloud.bus.event.RefreshRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.cloud.bus.event.ShutdownRemoteApplicationEvent;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
@@ -48,6 +52,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for Spring Cloud Bus without a binder.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class BusTests {
 
 	private static final Destination ALL = () -> "**";
@@ -85,6 +90,18 @@ class BusTests {
 		sender.publishEvent(new Greeting(id(sender), () -> "billing:**", "hello"));
 		Awaitility.await()
 			.untilAsserted(() -> assertThat(billing.getBean(Application.class).greetings).containsExactly("hello"));
+	}
+
+	@Test
+	void whenAnEventHasTheUsualPublicConstructorShouldArriveWithoutAWarning(CapturedOutput output) {
+		ApplicationContext sender = start("orders");
+		ApplicationContext billing = start("billing");
+		sendDangerousEvents(sender);
+		sender.publishEvent(new RefreshRemoteApplicationEvent(this, id(sender), ALL));
+		sender.publishEvent(new PublicGreeting(this, id(sender), ALL, "hello"));
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(billing.getBean(Application.class).greetings).containsExactly("hello"));
+		assertThat(output.getOut()).doesNotContain("@Jacksonized");
 	}
 
 	@Test
@@ -189,6 +206,25 @@ class BusTests {
 
 	}
 
+	public static class PublicGreeting extends RemoteApplicationEvent {
+
+		private String text;
+
+		@SuppressWarnings("unused")
+		private PublicGreeting() {
+		}
+
+		public PublicGreeting(Object source, String origin, Destination destination, String text) {
+			super(source, origin, destination);
+			this.text = text;
+		}
+
+		public String getText() {
+			return this.text;
+		}
+
+	}
+
 	@EnableAutoConfiguration
 	static class Application implements DisposableBean {
 
@@ -205,6 +241,11 @@ class BusTests {
 
 		@EventListener
 		void greeted(Greeting greeting) {
+			this.greetings.add(greeting.getText());
+		}
+
+		@EventListener
+		void greeted(PublicGreeting greeting) {
 			this.greetings.add(greeting.getText());
 		}
 
