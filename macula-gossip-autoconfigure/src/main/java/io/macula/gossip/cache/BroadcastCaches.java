@@ -1,8 +1,10 @@
 package io.macula.gossip.cache;
 
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipNode;
@@ -13,6 +15,7 @@ import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.ChannelPolicy;
 import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.broadcast.Receiver;
+import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.broadcast.Transactions;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -55,6 +58,8 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 	private final LoadingKeys loading = new LoadingKeys();
 
 	private final EvictionQueues evictions;
+
+	private final Set<String> renamed = ConcurrentHashMap.newKeySet();
 
 	private final Supplier<Boolean> reactiveTransactions;
 
@@ -123,6 +128,28 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 				? new NotifyingCache(cache, (key) -> send(cache.getName(), key, List.of(), reactive),
 						(key) -> send(cache.getName(), key, List.of(cache), reactive), this.loading)
 				: cache;
+	}
+
+	/**
+	 * Report a configured name that an annotation asks for, if a manager or resolver
+	 * changes it to one that is not configured.
+	 */
+	void checkNames(Set<String> declared, Collection<? extends Cache> resolved) {
+		for (Cache cache : resolved) {
+			if (declared.isEmpty() || declared.contains(cache.getName())) {
+				continue;
+			}
+			this.caches.renamed(cache);
+			if (!this.caches.includes(cache.getName()) && CacheStore.of(cache) != CacheStore.SHARED) {
+				declared.stream()
+					.filter(this.caches::includes)
+					.filter(this.renamed::add)
+					.forEach((name) -> this.broadcast.statistics()
+						.limitation(
+								"The cache '%s' is not covered, so other instances keep stale entries: its manager or resolver calls it '%s'. Put the tenant in the key instead, or set macula.gossip.cache.names to \"*\"."
+									.formatted(name, Statistics.quote(cache.getName()))));
+			}
+		}
 	}
 
 	private List<Cache> named(String cache) {

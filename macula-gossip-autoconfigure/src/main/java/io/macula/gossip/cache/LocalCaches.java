@@ -1,5 +1,6 @@
 package io.macula.gossip.cache;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -11,7 +12,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.macula.gossip.Internal;
 import io.macula.gossip.broadcast.Statistics;
@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -33,15 +32,13 @@ public final class LocalCaches {
 
 	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
 
-	private static final String LOAD_BALANCER = "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager";
-
 	static final String REGION = "Hibernate keeps such a second-level cache region itself, so other instances read old entities after a change. Use Hazelcast's Hibernate module (com.hazelcast:hazelcast-hibernate53), or do not cache entities that change.";
 
 	private static final String NOT_NAMED = "macula.gossip.cache.names does not include it.";
 
 	private final Set<String> names;
 
-	private final Supplier<Map<String, CacheManager>> managers;
+	private final ManagedCaches managed;
 
 	private final Supplier<Set<String>> regions;
 
@@ -51,10 +48,10 @@ public final class LocalCaches {
 	private final Map<StoreKey, Boolean> covered = new ConcurrentHashMap<>();
 
 	/**
-	 * The caches that annotations have used and no manager bean has. A manager's caches
-	 * are not kept, because it may replace them.
+	 * The caches that annotations have used. A manager may show a tenant's caches only to
+	 * that tenant's threads.
 	 */
-	private final Map<StoreKey, Cache> unmanaged = new ConcurrentHashMap<>();
+	private final Map<StoreKey, Used> used = new ConcurrentHashMap<>();
 
 	private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
@@ -68,17 +65,7 @@ public final class LocalCaches {
 			Supplier<Set<String>> regions) {
 		this.regions = SingletonSupplier.of(regions);
 		this.names = Set.copyOf(names);
-		this.managers = SingletonSupplier.of(() -> {
-			Map<String, CacheManager> found = new LinkedHashMap<>(managers.get());
-			found.values().removeIf(LocalCaches::isLoadBalancers);
-			return found;
-		});
-	}
-
-	private static boolean isLoadBalancers(CacheManager manager) {
-		return ClassUtils.getAllInterfacesAsSet(manager)
-			.stream()
-			.anyMatch((type) -> type.getName().equals(LOAD_BALANCER));
+		this.managed = new ManagedCaches(managers, this::warnOnce);
 	}
 
 	/**
@@ -128,19 +115,31 @@ public final class LocalCaches {
 			return false;
 		}
 		StoreKey key = new StoreKey(cache);
-		Boolean known = this.covered.get(key);
-		if (known != null) {
-			return known;
+		Used known = this.used.get(key);
+		if (known != null && known.cache().get() != null) {
+			return known.covered();
 		}
 		Found found = all(cache.getName()::equals).stream()
 			.filter((candidate) -> key.equals(new StoreKey(candidate.cache())))
 			.findFirst()
 			.orElse(new Found(cache, null));
+		boolean covered = isCovered(found);
 		// Without a stable native cache, it would be kept once for each call
-		if (found.manager() == null && key.equals(new StoreKey(cache))) {
-			this.unmanaged.putIfAbsent(key, cache);
+		if (key.equals(new StoreKey(cache))) {
+			this.used.values().removeIf((each) -> each.cache().get() == null);
+			// A manager that holds the cache may replace it
+			boolean held = found.manager() != null && found.cache() == cache;
+			this.used.put(key,
+					new Used(held ? new WeakReference<>(cache)::get : () -> cache, found.manager(), covered));
 		}
-		return isCovered(found);
+		return covered;
+	}
+
+	/**
+	 * An annotation got a cache under another name than it asked for.
+	 */
+	void renamed(Cache cache) {
+		this.managed.renamed(cache.getName());
 	}
 
 	/**
@@ -161,23 +160,12 @@ public final class LocalCaches {
 
 	private Collection<Found> all(Predicate<String> name) {
 		Map<StoreKey, Found> all = new LinkedHashMap<>();
-		this.managers.get().forEach((bean, manager) -> {
-			try {
-				manager.getCacheNames()
-					.stream()
-					.filter(name)
-					.flatMap((found) -> Stream.ofNullable(manager.getCache(found)))
-					.forEach((cache) -> all.putIfAbsent(new StoreKey(cache), new Found(cache, bean)));
-			}
-			catch (RuntimeException ex) {
-				warnOnce(
-						"Skipping the caches of '%s', which cannot be listed (%s). Make that cache manager a singleton."
-							.formatted(bean, ex.getClass().getName()));
-			}
-		});
-		this.unmanaged.forEach((key, cache) -> {
-			if (name.test(cache.getName())) {
-				all.putIfAbsent(key, new Found(cache, null));
+		this.managed.forEach(name, (cache, manager) -> all.putIfAbsent(new StoreKey(cache), new Found(cache, manager)));
+		this.used.forEach((key, used) -> {
+			Cache cache = used.cache().get();
+			// Another tenant's shared store must not be changed
+			if (cache != null && name.test(cache.getName()) && (used.covered() || used.manager() == null)) {
+				all.putIfAbsent(key, new Found(cache, used.manager()));
 			}
 		});
 		return all.values();
@@ -227,6 +215,9 @@ public final class LocalCaches {
 		if (this.logged.add(message)) {
 			logger.warn(message);
 		}
+	}
+
+	private record Used(Supplier<@Nullable Cache> cache, @Nullable String manager, boolean covered) {
 	}
 
 	private record Found(Cache cache, @Nullable String manager) {

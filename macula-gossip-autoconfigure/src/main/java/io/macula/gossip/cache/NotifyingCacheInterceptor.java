@@ -100,9 +100,12 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 		Collection<? extends Cache> resolved = super.getCaches(context, resolver);
 		// Absent if a test has replaced the ClusterCaches bean
 		BroadcastCaches caches = this.caches.get().orElse(null);
+		if (caches == null) {
+			return resolved;
+		}
+		caches.checkNames(context.getOperation().getCacheNames(), resolved);
 		ReactiveEvictions reactive = observed ? this.reactiveCall.get() : null;
-		return (caches != null) ? resolved.stream().map((cache) -> caches.resolve(cache, observed, reactive)).toList()
-				: resolved;
+		return resolved.stream().map((cache) -> caches.resolve(cache, observed, reactive)).toList();
 	}
 
 }

@@ -1,0 +1,94 @@
+package io.macula.gossip.cache;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Lists the caches of the cache manager beans, as the current thread sees them. A manager
+ * that adds a tenant to each name would create a cache for each look-up of a name that it
+ * lists, so such names and managers are left alone. Thread-safe.
+ */
+final class ManagedCaches {
+
+	private static final String LOAD_BALANCER = "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager";
+
+	private final Supplier<Map<String, CacheManager>> managers;
+
+	private final Consumer<String> warnings;
+
+	private final Set<String> changedNames = ConcurrentHashMap.newKeySet();
+
+	private final Set<String> renamingManagers = ConcurrentHashMap.newKeySet();
+
+	ManagedCaches(Supplier<Map<String, CacheManager>> managers, Consumer<String> warnings) {
+		this.warnings = warnings;
+		this.managers = SingletonSupplier.of(() -> {
+			Map<String, CacheManager> found = new LinkedHashMap<>(managers.get());
+			found.values().removeIf(ManagedCaches::isLoadBalancers);
+			return found;
+		});
+	}
+
+	private static boolean isLoadBalancers(CacheManager manager) {
+		return ClassUtils.getAllInterfacesAsSet(manager)
+			.stream()
+			.anyMatch((type) -> type.getName().equals(LOAD_BALANCER));
+	}
+
+	/**
+	 * An annotation got a cache of this name, although it asked for another.
+	 */
+	void renamed(String name) {
+		if (!this.changedNames.contains(name)) {
+			this.changedNames.add(name);
+		}
+	}
+
+	/**
+	 * Pass each cache with a matching name, and its manager's bean name, to an action.
+	 */
+	void forEach(Predicate<String> name, BiConsumer<Cache, String> action) {
+		this.managers.get().forEach((bean, manager) -> {
+			try {
+				for (String listed : manager.getCacheNames().stream().filter(name).toList()) {
+					Cache cache = lookUp(bean, manager, listed);
+					if (cache != null) {
+						action.accept(cache, bean);
+					}
+				}
+			}
+			catch (RuntimeException ex) {
+				this.warnings.accept(
+						"The caches of '%s' cannot be listed (%s), so evictions reach only those that annotations use. Make that cache manager a singleton that works on any thread."
+							.formatted(bean, ex.getClass().getName()));
+			}
+		});
+	}
+
+	private @Nullable Cache lookUp(String bean, CacheManager manager, String name) {
+		Cache cache = (this.changedNames.contains(name) || this.renamingManagers.contains(bean)) ? null
+				: manager.getCache(name);
+		if (cache != null && !cache.getName().equals(name) && manager.getCacheNames().contains(cache.getName())) {
+			this.renamingManagers.add(bean);
+			this.warnings.accept(
+					"The cache manager '%s' changes cache names, so evictions reach only the caches that annotations use. Put the tenant in the key instead."
+						.formatted(bean));
+			return null;
+		}
+		return cache;
+	}
+
+}
