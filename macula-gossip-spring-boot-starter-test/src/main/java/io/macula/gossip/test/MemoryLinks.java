@@ -111,7 +111,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 
 	@Override
 	public boolean send(NodeName node, String name, Payload message) {
-		Endpoint peer = this.table.peer(this, node);
+		Endpoint peer = route(node);
 		if (peer == null) {
 			return false;
 		}
@@ -136,7 +136,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	@Override
 	public <T extends @Nullable Object> CompletableFuture<T> call(NodeName node, String name, Payload request,
 			Duration timeout, ResponseReader<T> reader) {
-		Endpoint peer = this.table.peer(this, node);
+		Endpoint peer = route(node);
 		if (peer == null) {
 			return CompletableFuture.failedFuture(new CallException(CallException.Reason.NODE_DOWN,
 					"Call to '%s' on '%s' failed: there is no link to the node".formatted(name, node)));
@@ -145,7 +145,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 				new Message(name(), Message.Kind.CALL, Wire.carry(request.encode(true)), true));
 		this.calls.put(answer, node);
 		answer.whenComplete((value, failure) -> this.calls.remove(answer));
-		if (this.table.peer(this, node) == null) {
+		if (route(node) == null) {
 			endCalls(node, "the link to the node closed");
 		}
 		Duration limit = (timeout.compareTo(LONGEST_TIMEOUT) < 0) ? timeout : LONGEST_TIMEOUT;
@@ -219,6 +219,10 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	public void linkDown(Endpoint other, String reason) {
 		endCalls(other.name(), reason);
 		this.listener.linkDown(other.name(), reason);
+	}
+
+	private @Nullable Endpoint route(NodeName node) {
+		return (this.alive && node.equals(name())) ? this : this.table.peer(this, node);
 	}
 
 	private void endCalls(NodeName node, String reason) {

@@ -10,6 +10,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.NodeName;
@@ -35,6 +36,7 @@ import io.macula.gossip.distribution.link.LinkMemory;
 import io.macula.gossip.distribution.link.LinkReceiver;
 import io.macula.gossip.distribution.link.LinkTable;
 import io.macula.gossip.distribution.link.ListenerThread;
+import io.macula.gossip.distribution.link.LocalLink;
 import io.macula.gossip.distribution.process.CallbackExecutor;
 import io.macula.gossip.distribution.process.Calls;
 import io.macula.gossip.distribution.process.ControlMessageHandler;
@@ -98,6 +100,8 @@ public final class DistributionNode implements LinkLayer {
 
 	private final LinkReceiver incoming;
 
+	private final LocalLink local;
+
 	private final Dialer dialer;
 
 	private final Admission admission;
@@ -133,6 +137,7 @@ public final class DistributionNode implements LinkLayer {
 				new Delivery(this.identifiers, this.table), this.drops);
 		Challenges challenges = new Challenges();
 		HandshakeNode self = settings.self(this.incarnation);
+		this.local = new LocalLink(settings, self, this.incoming, this.writers);
 		this.dialer = new Dialer(settings, self, this.table,
 				new Connector(settings, this.table, this.incoming, this.timer, this.writers, challenges), this.timer);
 		this.admission = new Admission(settings, self, this.table, this.prober, this.incoming, this.timer, this.writers,
@@ -258,14 +263,18 @@ public final class DistributionNode implements LinkLayer {
 	 */
 	@Override
 	public boolean send(NodeName node, String name, Payload message) {
-		Link link = this.table.link(node);
+		Link link = route(node);
 		return link != null && link.send(frame(link, name, message));
 	}
 
 	@Override
 	public boolean send(NodeName node, String name, Payload message, Duration timeout) throws InterruptedException {
-		Link link = this.table.link(node);
+		Link link = route(node);
 		return link != null && link.send(frame(link, name, message), TimeUnit.NANOSECONDS.convert(timeout));
+	}
+
+	private @Nullable Link route(NodeName node) {
+		return node.equals(this.settings.name()) ? this.local.open() : this.table.link(node);
 	}
 
 	private byte[] frame(Link link, String name, Payload message) {
@@ -294,7 +303,7 @@ public final class DistributionNode implements LinkLayer {
 	@Override
 	public <T extends @Nullable Object> CompletableFuture<T> call(NodeName node, String name, Payload request,
 			Duration timeout, ResponseReader<T> reader) {
-		Link link = this.table.link(node);
+		Link link = route(node);
 		return (link != null)
 				? this.calls.call(link, name, request.encode(link.peer().supportsTypedMessages()), timeout, reader)
 				: Calls.failed(CallException.Reason.NODE_DOWN, name, node, "there is no link to the node");
@@ -320,7 +329,7 @@ public final class DistributionNode implements LinkLayer {
 	public void unregister(String name) {
 		Mailbox mailbox = this.processes.remove(name);
 		if (mailbox != null) {
-			for (Link link : this.table.links()) {
+			for (Link link : Stream.concat(this.table.links().stream(), this.local.stream()).toList()) {
 				// Queue the exit signal behind the process's responses, if there is room
 				link.remoteMonitors()
 					.end(mailbox.process(), AtomTerm.of("normal"))
@@ -394,6 +403,7 @@ public final class DistributionNode implements LinkLayer {
 		if (this.registrar != null) {
 			this.registrar.close();
 		}
+		this.local.close("this node left the cluster");
 		this.timer.shutdownNow();
 		this.writers.shutdown();
 		this.callbacks.close();
