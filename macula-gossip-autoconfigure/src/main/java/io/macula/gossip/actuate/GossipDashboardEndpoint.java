@@ -14,6 +14,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.WarningSource;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -92,7 +93,8 @@ public class GossipDashboardEndpoint {
 	@ReadOperation(produces = { "application/json", "text/javascript", "text/css" })
 	public WebEndpointResponse<Object> resource(@Selector String name) {
 		if (name.equals("data")) {
-			return new WebEndpointResponse<>(this.data.describe(this.services), MimeTypeUtils.APPLICATION_JSON);
+			return new WebEndpointResponse<>(OperationResponseBody.of(this.data.describe(this.services)),
+					MimeTypeUtils.APPLICATION_JSON);
 		}
 		String type = FILES.get(name);
 		return (type != null) ? text(read(name), type)
@@ -111,7 +113,7 @@ public class GossipDashboardEndpoint {
 		return this.services.stream()
 			.filter((service) -> service.getCluster().equals(cluster) && NodeName.isValid(node))
 			.findFirst()
-			.map((service) -> service.explain(NodeName.of(node)))
+			.map((service) -> new ListBody<>(service.explain(NodeName.of(node))))
 			.orElse(null);
 	}
 

@@ -28,13 +28,15 @@ class NoWebServerAdvice implements ApplicationListener<ApplicationReadyEvent> {
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
 		ConfigurableEnvironment environment = event.getApplicationContext().getEnvironment();
+		// A test keeps its context running, and its servlet context may be a mock
+		if (environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME)) {
+			return;
+		}
 		if (WebServerMetadata.isInContainer(event.getApplicationContext())) {
 			warnOfMissingPort();
 			return;
 		}
-		// A test keeps its context running for as long as it needs it
-		boolean kept = environment.getProperty("spring.main.keep-alive", Boolean.class, false)
-				|| environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME);
+		boolean kept = environment.getProperty("spring.main.keep-alive", Boolean.class, false);
 		if (!kept && isAnyRunning() && !isAnotherThreadAlive()) {
 			logger.warn("Nothing keeps this application running: it will leave the cluster and exit when main() "
 					+ "returns. Set spring.main.keep-alive=true to keep it running");

@@ -402,6 +402,9 @@ public final class GossipLeadership implements Leadership, WarningSource, SmartL
 			synchronized (this.leadership) {
 				Election election = this.leadership.election;
 				if (!mayBegin(job)) {
+					if (!this.leadership.cluster.isAutoStartup() && !this.leadership.cluster.isRunning()) {
+						this.leadership.jobWarnings.notStarted(job);
+					}
 					this.leadership.jobWarnings.skipped(job, election, System.nanoTime(), System.currentTimeMillis());
 					return false;
 				}

@@ -50,6 +50,8 @@ final class JobWarnings {
 
 	private long since;
 
+	private boolean notStartedLogged;
+
 	private volatile List<String> current = List.of();
 
 	JobWarnings(JobState jobs) {
@@ -66,6 +68,15 @@ final class JobWarnings {
 
 	void started(String job) {
 		this.handled.add(job);
+	}
+
+	void notStarted(String job) {
+		if (!this.notStartedLogged) {
+			this.notStartedLogged = true;
+			logger.info(
+					"Skipping %s and other @LeaderOnly methods, because the node is not started. In a test, add @AutoConfigureTestGossip and call GossipTestNetwork.grantLeadership()."
+						.formatted(job));
+		}
 	}
 
 	void skipped(String job, @Nullable Election election, long now, long wallTime) {

@@ -7,14 +7,23 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.GossipJackson2AutoConfiguration;
+import io.macula.gossip.autoconfigure.GossipJacksonAutoConfiguration;
+import io.macula.gossip.autoconfigure.beam.GossipBeamAutoConfiguration;
+import io.macula.gossip.autoconfigure.cache.GossipCacheAutoConfiguration;
+import io.macula.gossip.autoconfigure.cloud.GossipDiscoveryAutoConfiguration;
+import io.macula.gossip.autoconfigure.event.GossipEventAutoConfiguration;
+import io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 
 /**
- * Annotation for a {@code @SpringBootTest} that runs the application's cluster services
- * on an in-memory network. The test adds and removes simulated nodes through the
- * {@link GossipTestNetwork} bean. No packets are sent.
+ * Annotation for a {@code @SpringBootTest}, or a slice such as {@code @WebMvcTest}, that
+ * runs the application's cluster services on an in-memory network. The test adds and
+ * removes simulated nodes through the {@link GossipTestNetwork} bean. No packets are
+ * sent.
  * <p>
  * Simulated nodes leave after each test method. Application contexts that share the same
  * network bean see each other. When JUnit runs tests in parallel, classes with this
@@ -25,7 +34,10 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 @Documented
 @Inherited
 @ResourceLock("io.macula.gossip.test.GossipTestNetwork")
-@ImportAutoConfiguration(TestNetworkConfiguration.class)
+@ImportAutoConfiguration({ TestNetworkConfiguration.class, GossipAutoConfiguration.class,
+		GossipJackson2AutoConfiguration.class, GossipJacksonAutoConfiguration.class, GossipEventAutoConfiguration.class,
+		GossipCacheAutoConfiguration.class, GossipLeaderAutoConfiguration.class, GossipBeamAutoConfiguration.class,
+		GossipDiscoveryAutoConfiguration.class })
 public @interface AutoConfigureTestGossip {
 
 }

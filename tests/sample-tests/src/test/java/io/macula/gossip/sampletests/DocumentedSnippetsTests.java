@@ -43,6 +43,7 @@ class DocumentedSnippetsTests {
 			import io.macula.gossip.leader.*;
 			import io.macula.gossip.service.*;
 			import io.macula.gossip.test.*;
+			import io.micrometer.core.instrument.config.MeterFilter;
 			import java.net.URI;
 			import java.nio.file.*;
 			import java.time.*;
@@ -58,6 +59,8 @@ class DocumentedSnippetsTests {
 			import org.springframework.context.ConfigurableApplicationContext;
 			import org.springframework.context.annotation.*;
 			import org.springframework.context.event.*;
+			import org.springframework.core.annotation.Order;
+			import org.springframework.cache.annotation.*;
 			import org.springframework.messaging.simp.SimpMessagingTemplate;
 			import org.springframework.scheduling.annotation.*;
 			import org.springframework.stereotype.*;

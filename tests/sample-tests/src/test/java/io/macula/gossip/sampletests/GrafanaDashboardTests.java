@@ -94,6 +94,13 @@ class GrafanaDashboardTests {
 	}
 
 	@Test
+	void everyQueryShouldFilterByJobAndInstance() {
+		assertThat(this.dashboard.<List<String>>read("$.templating.list[*].name")).contains("job", "instance");
+		assertThat(this.dashboard.<List<String>>read("$..expr")).flatMap(GrafanaDashboardTests::selectors)
+			.allSatisfy((selector) -> assertThat(selector.group(2)).contains("$job", "$instance"));
+	}
+
+	@Test
 	void everyMeterShouldBeShown() {
 		Set<String> shown = new TreeSet<>();
 		this.dashboard.<List<String>>read("$..expr")
