@@ -113,6 +113,28 @@
 			<artifactId>reactor-core</artifactId>
 			<optional>true</optional>
 		</dependency>
+		<dependency>
+			<groupId>io.grpc</groupId>
+			<artifactId>grpc-api</artifactId>
+			<optional>true</optional>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.grpc</groupId>
+			<artifactId>spring-grpc-core</artifactId>
+			<optional>true</optional>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
 		<!-- Events, caches, the leader and Hazelcast; most of their tests are in the module integration-tests -->
 		<dependency>
 			<groupId>org.springframework</groupId>
@@ -311,6 +333,8 @@
 						<exclude>org.springframework.cloud:*</exclude>
 						<exclude>org.springframework.integration:*</exclude>
 						<exclude>org.springframework.data:*</exclude>
+						<exclude>org.springframework.grpc:*</exclude>
+						<exclude>io.grpc:*</exclude>
 						<exclude>javax.cache:*</exclude>
 						<exclude>org.hibernate.orm:*</exclude>
 						<exclude>jakarta.persistence:*</exclude>

@@ -18,6 +18,7 @@
 		<module>discovery-tests</module>
 		<module>integration-tests</module>
 		<module>kotlin-tests</module>
+		<module>registry-tests</module>
 		<module>sample-tests</module>
 	</modules>
 

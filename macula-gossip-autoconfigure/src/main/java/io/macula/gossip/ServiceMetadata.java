@@ -59,6 +59,21 @@ public final class ServiceMetadata {
 	public static final String HEALTH_PATH = "health.path";
 
 	/**
+	 * Path of the Prometheus endpoint, relative to {@link #MANAGEMENT_CONTEXT_PATH}.
+	 * Defaults to {@code prometheus}.
+	 */
+	public static final String PROMETHEUS_PATH = "prometheus.path";
+
+	/** Port of the gRPC server. */
+	public static final String GRPC_PORT = "grpc.port";
+
+	/** Takes the place of {@link #GRPC_PORT} while the node is out of rotation. */
+	public static final String GRPC_INACTIVE_PORT = "grpc.inactive-port";
+
+	/** Host of the gRPC server. Defaults to the address of the node's link. */
+	public static final String GRPC_HOST = "grpc.host";
+
+	/**
 	 * Name of the Kubernetes pod, for operators. Published only in a pod.
 	 */
 	public static final String POD = "pod";

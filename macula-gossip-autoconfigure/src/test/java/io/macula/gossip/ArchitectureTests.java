@@ -34,14 +34,15 @@ class ArchitectureTests {
 	private static final String ROOT = "io.macula.gossip";
 
 	private static final List<String> TOP_TO_BOTTOM = List.of("autoconfigure.diagnostics", "autoconfigure.beam",
-			"autoconfigure.cloud", "autoconfigure.dashboard", "autoconfigure.event", "autoconfigure.cache",
-			"autoconfigure.bus", "autoconfigure.hazelcast", "autoconfigure.leader", "autoconfigure",
-			"autoconfigure.binding", "autoconfigure.handler", "autoconfigure.scan", "actuate", "beam", "cloud", "event",
-			"cache", "bus", "leader", "hazelcast", "broadcast", "reactive", "service", "service.runtime",
-			"service.linking", "service.loop", "service.dispatch", "service.diagnostics", "service.config",
-			"service.peers", "transport", "multicast", "distribution.node", "distribution.process", "distribution.link",
-			"distribution", "distribution.tls", "distribution.frame", "distribution.epmd", "distribution.handshake",
-			"membership", "announcement", "json", "message", "etf", "support", "net", "concurrent");
+			"autoconfigure.cloud", "autoconfigure.grpc", "autoconfigure.dashboard", "autoconfigure.event",
+			"autoconfigure.cache", "autoconfigure.bus", "autoconfigure.hazelcast", "autoconfigure.leader",
+			"autoconfigure", "autoconfigure.binding", "autoconfigure.handler", "autoconfigure.scan", "actuate", "beam",
+			"grpc", "cloud", "event", "cache", "bus", "leader", "hazelcast", "broadcast", "reactive", "service",
+			"service.runtime", "service.linking", "service.loop", "service.dispatch", "service.diagnostics",
+			"service.config", "service.peers", "transport", "multicast", "distribution.node", "distribution.process",
+			"distribution.link", "distribution", "distribution.tls", "distribution.frame", "distribution.epmd",
+			"distribution.handshake", "membership", "announcement", "json", "message", "etf", "support", "net",
+			"concurrent");
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())

@@ -20,6 +20,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.WarningSource;
+import io.macula.gossip.cloud.Rotation;
 import io.macula.gossip.service.diagnostics.Departures;
 import org.jspecify.annotations.Nullable;
 
@@ -129,8 +130,7 @@ final class DashboardData {
 		if (!node.isReady()) {
 			return "not ready";
 		}
-		return (node.metadata().containsKey(ServiceMetadata.HTTP_INACTIVE_PORT)
-				&& !node.metadata().containsKey(ServiceMetadata.HTTP_PORT)) ? "out of rotation" : "ready";
+		return Rotation.isOut(node.metadata()) ? "out of rotation" : "ready";
 	}
 
 	private List<String> problems(GossipClusterService service, GossipStatus status) {

@@ -51,6 +51,9 @@ public enum FeatureSwitch {
 			(binder, name) -> isExposed(binder, "web", "gossip")
 					|| (flag(binder, "spring.jmx.enabled", false) && isExposed(binder, "jmx", "gossip"))),
 
+	TARGETS("the exposure of the endpoint 'gossiptargets'",
+			(binder, name) -> isExposed(binder, "web", "gossiptargets")),
+
 	DASHBOARD("the exposure of the endpoint 'gossipdashboard'",
 			(binder, name) -> isExposed(binder, "web", "gossipdashboard"));
 
@@ -79,7 +82,7 @@ public enum FeatureSwitch {
 	 * Return whether the feature can be turned off although its beans exist.
 	 */
 	boolean turnsOffAtRunTime() {
-		return this == ENDPOINT || this == DASHBOARD;
+		return this == ENDPOINT || this == TARGETS || this == DASHBOARD;
 	}
 
 	private static boolean flag(Binder binder, String name, boolean byDefault) {

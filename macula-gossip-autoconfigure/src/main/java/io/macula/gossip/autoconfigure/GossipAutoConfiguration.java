@@ -1,7 +1,11 @@
 package io.macula.gossip.autoconfigure;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
@@ -107,9 +111,7 @@ public final class GossipAutoConfiguration {
 			.protocol(properties.getProtocol())
 			.links(properties.getDistribution())
 			.metadata(metadata::values)
-			.defaultMetadata(PodMetadata.addTo(
-					new WebServerMetadata(context, properties.getDiscovery(), properties.getAdvertisedHost()),
-					environment))
+			.defaultMetadata(defaultMetadata(context, properties))
 			.ready(readiness.isReady())
 			.trustOpenCluster(properties.isTrustOpenCluster())
 			.messageConverter(messageConverter.getIfUnique())
@@ -129,6 +131,18 @@ public final class GossipAutoConfiguration {
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
 		// With AOT, the condition was evaluated at build time
 		return FeatureSwitch.GOSSIP.isOn(environment) ? builder : builder.autoStartup(false);
+	}
+
+	private static Supplier<Map<String, String>> defaultMetadata(ApplicationContext context,
+			GossipProperties properties) {
+		WebServerMetadata web = new WebServerMetadata(context, properties.getDiscovery(),
+				properties.getAdvertisedHost());
+		List<ServerMetadata> others = context.getBeanProvider(ServerMetadata.class).stream().toList();
+		return PodMetadata.addTo(() -> {
+			Map<String, String> metadata = new HashMap<>(web.get());
+			others.forEach((server) -> metadata.putAll(server.entries()));
+			return metadata;
+		}, context.getEnvironment());
 	}
 
 	/**

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.WarningSource;
 import io.macula.gossip.actuate.GossipEndpoint;
+import io.macula.gossip.actuate.GossipTargetsEndpoint;
 import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.leader.Leadership;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.SimpleAutowireCandidateResolver;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -92,6 +94,16 @@ public final class GossipEndpointAutoConfiguration {
 					.map(BroadcastCaches::coverage)
 					.orElseGet(List::of),
 				WarningSource.of(warnings::stream)::warnings);
+	}
+
+	@Bean
+	@ConditionalOnBean(GossipClusterService.class)
+	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
+	@ConditionalOnMissingBean
+	GossipTargetsEndpoint gossipTargetsEndpoint(ConfigurableListableBeanFactory beanFactory) {
+		return new GossipTargetsEndpoint(
+				SimpleAutowireCandidateResolver.resolveAutowireCandidates(beanFactory, GossipClusterService.class)
+					.values());
 	}
 
 }

@@ -92,8 +92,13 @@ class ReadinessListener implements SmartApplicationListener {
 			service.drain(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
 			routedTo |= !service.getConnected().isEmpty();
 		}
-		if (routedTo && this.wasReady && (this.context.getEnvironment().containsProperty("local.server.port")
-				|| WebServerMetadata.isInContainer(this.context))) {
+		if (routedTo && this.wasReady
+				&& (this.context.getEnvironment().containsProperty("local.server.port")
+						|| WebServerMetadata.isInContainer(this.context)
+						|| this.context.getBeansOfType(ServerMetadata.class, false, false)
+							.values()
+							.stream()
+							.anyMatch((server) -> !server.entries().isEmpty()))) {
 			// A caller may have chosen this instance just before its node acknowledged
 			pause(Math.min(this.delay.toNanos(), deadline - System.nanoTime()));
 		}

@@ -73,6 +73,9 @@ final class WebServerMetadata implements Supplier<Map<String, String>> {
 				managementPath + path("management.endpoints.web.base-path", "/actuator"), "/actuator");
 		put(metadata, ServiceMetadata.HEALTH_PATH,
 				path("management.endpoints.web.path-mapping.health", "/health").replaceFirst("^/", ""), "health");
+		put(metadata, ServiceMetadata.PROMETHEUS_PATH,
+				path("management.endpoints.web.path-mapping.prometheus", "/prometheus").replaceFirst("^/", ""),
+				"prometheus");
 		return metadata;
 	}
 

@@ -35,7 +35,7 @@ public class GossipRegistration implements Registration {
 	 */
 	public GossipRegistration(GossipClusterService cluster, String serviceId, ServiceCatalog catalog) {
 		this.cluster = cluster;
-		this.serviceId = GossipServiceInstance.toServiceId(serviceId);
+		this.serviceId = ServiceNames.toServiceId(serviceId);
 		this.startNode = catalog.startUp()::startNode;
 	}
 
@@ -64,7 +64,7 @@ public class GossipRegistration implements Registration {
 				.stream()
 				.filter((node) -> node.name().equals(this.cluster.getNodeName()))
 				.findFirst()
-				.map(GossipServiceInstance::host)
+				.map(NodeAddresses::host)
 				.orElseGet(InetAddress.getLoopbackAddress()::getHostAddress);
 		}
 		return ServiceAddresses.toUriHost(host);

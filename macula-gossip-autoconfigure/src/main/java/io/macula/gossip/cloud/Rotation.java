@@ -2,6 +2,7 @@ package io.macula.gossip.cloud;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class Rotation {
 
 	private static final Log logger = LogFactory.getLog(Rotation.class);
+
+	private static final Map<String, String> INACTIVE_KEYS = Map.of(ServiceMetadata.HTTP_PORT,
+			ServiceMetadata.HTTP_INACTIVE_PORT, ServiceMetadata.GRPC_PORT, ServiceMetadata.GRPC_INACTIVE_PORT);
 
 	private final Set<Reason> reasons = ConcurrentHashMap.newKeySet();
 
@@ -63,12 +67,22 @@ public final class Rotation {
 	 * Return the metadata to publish.
 	 */
 	public Map<String, String> filter(Map<String, String> metadata) {
-		if (this.reasons.isEmpty() || !metadata.containsKey(ServiceMetadata.HTTP_PORT)) {
+		if (this.reasons.isEmpty()) {
 			return metadata;
 		}
 		Map<String, String> filtered = new HashMap<>(metadata);
-		filtered.put(ServiceMetadata.HTTP_INACTIVE_PORT, filtered.remove(ServiceMetadata.HTTP_PORT));
+		INACTIVE_KEYS.forEach((active, inactive) -> Optional.ofNullable(filtered.remove(active))
+			.ifPresent((port) -> filtered.put(inactive, port)));
 		return Map.copyOf(filtered);
+	}
+
+	/**
+	 * Return whether a node's metadata says that it is out of rotation.
+	 */
+	public static boolean isOut(Map<String, String> metadata) {
+		return INACTIVE_KEYS.entrySet()
+			.stream()
+			.anyMatch((keys) -> metadata.containsKey(keys.getValue()) && !metadata.containsKey(keys.getKey()));
 	}
 
 	/**

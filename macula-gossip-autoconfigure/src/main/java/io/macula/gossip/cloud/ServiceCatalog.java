@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -55,7 +54,10 @@ public final class ServiceCatalog {
 	}
 
 	List<ServiceInstance> instances(String serviceId) {
-		return snapshot().instances().getOrDefault(key(serviceId), List.of());
+		Snapshot current = snapshot();
+		List<ServiceInstance> exact = current.instances().get(ServiceNames.key(serviceId));
+		return (exact != null) ? exact
+				: current.instances().getOrDefault(ServiceNames.resolve(serviceId, current.nodes()), List.of());
 	}
 
 	List<String> services() {
@@ -67,10 +69,6 @@ public final class ServiceCatalog {
 	 */
 	Map<String, List<ServiceInstance>> all() {
 		return snapshot().instances();
-	}
-
-	private static String key(String serviceId) {
-		return GossipServiceInstance.toServiceId(serviceId).toLowerCase(Locale.ROOT);
 	}
 
 	private Snapshot snapshot() {
@@ -93,7 +91,7 @@ public final class ServiceCatalog {
 			if (serviceId != null) {
 				try {
 					ServiceInstance instance = GossipServiceInstance.of(node, serviceId);
-					instances.computeIfAbsent(key(serviceId), (id) -> new ArrayList<>()).add(instance);
+					instances.computeIfAbsent(ServiceNames.key(serviceId), (id) -> new ArrayList<>()).add(instance);
 				}
 				catch (IllegalArgumentException ex) {
 					problems.add("Leaving %s out of service discovery: %s.".formatted(node.name(), ex.getMessage()));

@@ -71,6 +71,7 @@ public final class GossipDiscoveryAutoConfiguration {
 		if (context.containsBean("servletContext") || context.containsBean("httpHandler")) {
 			ApplicationName.expected(context.getEnvironment(), "other applications cannot discover it");
 		}
+		RegistryNameCheck.run(context);
 		return new ServiceCatalog(cluster,
 				new StartUpLookUps(cluster, earlyStart::startCluster, properties.getInterval().multipliedBy(2)));
 	}

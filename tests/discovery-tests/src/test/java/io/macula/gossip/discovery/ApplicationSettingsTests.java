@@ -36,8 +36,8 @@ class ApplicationSettingsTests {
 	void whenTheMapperHasDefaultTypingShouldNotChangeAnEndpoint(String type) {
 		int port = Applications.port(this.applications.start("orders", Application.class,
 				"spring.main.web-application-type=" + type, "management.endpoints.web.exposure.include=*"));
-		for (String path : List.of("gossip", "gossip/default", "gossip/default/a@b", "gossipdashboard/data",
-				"gossipdashboard/default/a@b")) {
+		for (String path : List.of("gossip", "gossip/default", "gossip/default/a@b", "gossiptargets",
+				"gossipdashboard/data", "gossipdashboard/default/a@b")) {
 			assertThat(Applications.get(port, "/actuator/" + path, "Accept", "application/json")).as(path)
 				.matches("200 [\\[{].*")
 				.doesNotContain("java.util", "io.macula", "connection_mode");

@@ -79,6 +79,25 @@ class MigrationTests {
 	}
 
 	@Test
+	void whenNoApplicationHasTheExactNameShouldMatchAnUnderscoreAsAHyphen(CapturedOutput output) {
+		DiscoveryClient client = this.applications
+			.start("order_service", OrdersApplication.class, "spring.cloud.consul.discovery.service-name=order.service",
+					"eureka.instance.appname=ORDER-SERVICE")
+			.getBean(DiscoveryClient.class);
+		assertThat(client.getInstances("order-service")).hasSize(1);
+		assertThat(output.getOut()).doesNotContain("The registry knows");
+		this.applications.start("order-service", OrdersApplication.class, "macula.gossip.discovery.register=false");
+		Awaitility.await().until(() -> client.getInstances("order-service").isEmpty());
+	}
+
+	@Test
+	void whenARegistryHasAnotherNameShouldWarn(CapturedOutput output) {
+		this.applications.start("orders", OrdersApplication.class, "spring.cloud.consul.discovery.serviceName=shop",
+				"eureka.instance.appname=store");
+		assertThat(output.getOut()).contains("as 'shop' (spring.cloud.consul", "as 'store' (eureka.instance.appname)");
+	}
+
+	@Test
 	void whenAListenerWantsEurekasEventShouldNotGetOurs() {
 		EurekaListener listener = this.applications.start("orders", EurekaListener.class).getBean(EurekaListener.class);
 		assertThat(listener.seen).containsExactly("any");

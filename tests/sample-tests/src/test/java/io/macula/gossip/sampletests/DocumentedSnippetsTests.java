@@ -45,6 +45,9 @@ class DocumentedSnippetsTests {
 			import io.macula.gossip.test.*;
 			import io.micrometer.core.instrument.config.MeterFilter;
 			import java.net.URI;
+			import java.io.IOException;
+			import java.net.Socket;
+			import org.springframework.boot.health.contributor.*;
 			import java.nio.file.*;
 			import java.time.*;
 			import java.util.List;

@@ -1,0 +1,176 @@
+package io.macula.gossip.registry;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+import com.google.protobuf.StringValue;
+import io.grpc.BindableService;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.ServerCalls;
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.cloud.Rotation;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.grpc.client.ChannelBuilderOptions;
+import org.springframework.grpc.client.GrpcChannelFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+class GrpcTests {
+
+	private static final String NO_WEB = "spring.main.web-application-type=none";
+
+	private static final MethodDescriptor<StringValue, StringValue> LABEL = MethodDescriptor
+		.newBuilder(ProtoUtils.marshaller(StringValue.of("")), ProtoUtils.marshaller(StringValue.of("")))
+		.setType(MethodDescriptor.MethodType.UNARY)
+		.setFullMethodName("Orders/Label")
+		.build();
+
+	private final Instances instances = new Instances();
+
+	@AfterEach
+	void close() {
+		this.instances.close();
+	}
+
+	@Test
+	void whenServersAreReplacedUnderLoadShouldFailNoCall() {
+		List<ConfigurableApplicationContext> old = List.of(server("old-0"), server("old-1"));
+		Client client = this.instances.start("caller", Client.class, NO_WEB).getBean(Client.class);
+		awaitLabels(client, "old-0", "old-1");
+		AtomicBoolean done = new AtomicBoolean();
+		CompletableFuture<List<String>> load = CompletableFuture.supplyAsync(() -> Stream.generate(() -> {
+			LockSupport.parkNanos(1_000_000);
+			return client.call();
+		}).limit(100_000).takeWhile((label) -> !done.get()).toList());
+		try {
+			for (int i = 0; i < old.size(); i++) {
+				String label = "new-" + i;
+				server(label);
+				Awaitility.await().until(() -> client.call().equals(label));
+				old.get(i).close();
+			}
+			awaitLabels(client, "new-0", "new-1");
+		}
+		finally {
+			done.set(true);
+		}
+		System.out.println(load.join().size() + " calls");
+		assertThat(Set.copyOf(load.join())).containsOnly("old-0", "old-1", "new-0", "new-1");
+	}
+
+	@Test
+	void whenNoInstanceIsInRotationShouldFailWithTheNameAndRecover() {
+		Client client = this.instances.start("caller", Client.class, NO_WEB).getBean(Client.class);
+		assertThat(client.call()).contains("UNAVAILABLE", "orders");
+		Rotation rotation = server("a").getBean(Rotation.class);
+		awaitLabels(client, "a");
+		rotation.set(Rotation.Reason.PAUSED, true);
+		awaitLabels(client, "UNAVAILABLE: The cluster has no ready instance of 'orders' with a gRPC server");
+		rotation.set(Rotation.Reason.PAUSED, false);
+		server("b").getBean(GossipClusterService.class).updateMetadata(Map.of());
+		awaitLabels(client, "a", "b");
+	}
+
+	@Test
+	void whenContextsShareAJvmOrRestartEachShouldUseItsOwnCluster() {
+		server("here");
+		try (Instances others = new Instances()) {
+			others.start("orders", Server.class, NO_WEB, "label=there");
+			Client other = others.start("caller", Client.class, NO_WEB).getBean(Client.class);
+			for (int start = 0; start < 2; start++) {
+				try (ConfigurableApplicationContext caller = this.instances.start("caller", EagerClient.class,
+						NO_WEB)) {
+					assertThat(caller.getBean(EagerClient.class).first).isEqualTo("here");
+				}
+				awaitLabels(other, "there");
+			}
+		}
+	}
+
+	@Test
+	void whenTheTargetHasTwoSlashesShouldNameTheFix() {
+		GrpcChannelFactory channels = this.instances.start("caller", Client.class, NO_WEB)
+			.getBean(GrpcChannelFactory.class);
+		assertThatIllegalArgumentException().isThrownBy(() -> channels.createChannel("gossip://orders"))
+			.withMessageContaining("three slashes");
+	}
+
+	private ConfigurableApplicationContext server(String label) {
+		return this.instances.start("orders", Server.class, NO_WEB, "label=" + label);
+	}
+
+	private static void awaitLabels(Client client, String... labels) {
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(Stream.generate(client::call).limit(20)).containsOnly(labels));
+	}
+
+	@EnableAutoConfiguration
+	static class Server {
+
+		@Bean
+		BindableService orders(@Value("${label}") String label) {
+			return () -> ServerServiceDefinition.builder("Orders")
+				.addMethod(LABEL, ServerCalls.asyncUnaryCall((request, response) -> {
+					response.onNext(StringValue.of(label));
+					response.onCompleted();
+				}))
+				.build();
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class Client {
+
+		private final Channel channel;
+
+		Client(GrpcChannelFactory channels) {
+			this.channel = channels.createChannel("orders",
+					ChannelBuilderOptions.defaults().withCustomizer((target, builder) -> builder.disableRetry()));
+		}
+
+		final String call() {
+			try {
+				return ClientCalls
+					.blockingUnaryCall(this.channel, LABEL, CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS),
+							StringValue.of(""))
+					.getValue();
+			}
+			catch (StatusRuntimeException ex) {
+				return ex.getMessage();
+			}
+		}
+
+	}
+
+	static class EagerClient extends Client {
+
+		private final String first = call();
+
+		EagerClient(GrpcChannelFactory channels) {
+			super(channels);
+		}
+
+	}
+
+}
