@@ -33,6 +33,12 @@ final class FieldNames {
 	private static final Pattern WORD_START_OR_ABBREVIATION_END = Pattern
 		.compile("(?<=[^A-Z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
 
+	/**
+	 * Elixir code often has {@code address_line_1}, where Jackson has
+	 * {@code address_line1}.
+	 */
+	private static final Pattern NUMBER_START = Pattern.compile("(?<=[a-z])(?=\\d)");
+
 	private static final Pattern ACCESSOR_PREFIX = Pattern.compile("^(set|get|with)(?=[A-Z])");
 
 	private final Map<Class<?>, Set<String>> accepted = new ConcurrentHashMap<>();
@@ -57,7 +63,8 @@ final class FieldNames {
 		String kebab = WORD_START_OR_ABBREVIATION_END.matcher(name).replaceAll("-").toLowerCase(Locale.ROOT);
 		return Stream
 			.of(name, StringUtils.capitalize(name), name.toLowerCase(Locale.ROOT), snake,
-					snake.toUpperCase(Locale.ROOT), kebab, kebab.replace('-', '.'))
+					snake.toUpperCase(Locale.ROOT), kebab, kebab.replace('-', '.'),
+					NUMBER_START.matcher(snake).replaceAll("_"))
 			.distinct()
 			.toList();
 	}

@@ -33,7 +33,7 @@ final class Jackson2TreeReader {
 	Jackson2TreeReader(ObjectMapper copy) {
 		copy.enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
 			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.UNWRAP_ROOT_VALUE)
-			.addHandler(new Lists())
+			.addHandler(new RefusedValues())
 			.registerModule(new SimpleModule("macula-gossip-trees").setDeserializerModifier(new Scalars()));
 		this.mapper = copy.setConfig(copy.getDeserializationConfig()
 			.without(MapperFeature.ALLOW_COERCION_OF_SCALARS)
@@ -50,7 +50,13 @@ final class Jackson2TreeReader {
 		return tokens;
 	}
 
-	private final class Lists extends DeserializationProblemHandler {
+	private final class RefusedValues extends DeserializationProblemHandler {
+
+		@Override
+		public Object handleWeirdStringValue(DeserializationContext context, Class<?> type, String text,
+				String message) {
+			return TreeCoercions.naiveTime(text, type).orElse(NOT_HANDLED);
+		}
 
 		@Override
 		public @Nullable Object handleUnexpectedToken(DeserializationContext context, JavaType type, JsonToken token,

@@ -3,9 +3,15 @@ package io.macula.gossip.json;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.macula.gossip.message.ErlangForms;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +69,22 @@ final class TreeCoercions {
 	static Collection<?> fieldNames(Object tree) {
 		Map<?, ?> fields = (tree instanceof Map<?, ?> map) ? map : ErlangForms.keywords(tree);
 		return (fields != null) ? fields.keySet() : Set.of();
+	}
+
+	/**
+	 * Read a time without a zone, such as Ecto's default timestamp, as UTC.
+	 * @param text the text that Jackson has refused for the type
+	 */
+	static Optional<Object> naiveTime(String text, Class<?> type) {
+		try {
+			OffsetDateTime time = LocalDateTime.parse(text).atOffset(ZoneOffset.UTC);
+			return Stream.<Object>of(time, time.toInstant(), time.toZonedDateTime())
+				.filter(type::isInstance)
+				.findFirst();
+		}
+		catch (DateTimeParseException ex) {
+			return Optional.empty();
+		}
 	}
 
 }

@@ -36,7 +36,7 @@ final class TreeReader {
 			.enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
 			.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
 			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.UNWRAP_ROOT_VALUE)
-			.addHandler(new Lists())
+			.addHandler(new RefusedValues())
 			.addModule(new SimpleModule("macula-gossip-trees").setDeserializerModifier(new Scalars()))
 			.build();
 	}
@@ -51,7 +51,13 @@ final class TreeReader {
 		return tokens;
 	}
 
-	private final class Lists extends DeserializationProblemHandler {
+	private final class RefusedValues extends DeserializationProblemHandler {
+
+		@Override
+		public Object handleWeirdStringValue(DeserializationContext context, Class<?> type, String text,
+				String message) {
+			return TreeCoercions.naiveTime(text, type).orElse(NOT_HANDLED);
+		}
 
 		@Override
 		public @Nullable Object handleUnexpectedToken(DeserializationContext context, JavaType type, JsonToken token,

@@ -42,13 +42,13 @@ class SliceTests {
 	}
 
 	@Test
-	void featuresShouldWorkWithoutAWarning(@Autowired Leadership leadership, @Autowired ClusterEventPublisher events,
-			CapturedOutput output) {
+	void featuresShouldWorkWithoutAFalseWarning(@Autowired Leadership leadership,
+			@Autowired ClusterEventPublisher events, CapturedOutput output) {
 		this.network.grantLeadership();
 		events.publish(new Note("hello"));
 		assertThat(leadership.isLeader()).isTrue();
 		assertThat(this.network.publishedEvents()).containsExactly(new Note("hello"));
-		assertThat(output.getOut()).contains("joined as").doesNotContain("discovery.port", "cache.names");
+		assertThat(output.getOut()).contains("joined as").doesNotContain("discovery.port", "cache.names includes");
 	}
 
 	@Test

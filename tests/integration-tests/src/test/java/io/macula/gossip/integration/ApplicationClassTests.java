@@ -1,6 +1,7 @@
 package io.macula.gossip.integration;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.json.Jackson2MessageConverter;
 import io.macula.gossip.json.JacksonMessageConverter;
+import io.macula.gossip.message.TreeConverter;
 import io.macula.gossip.support.CheckingConverter;
 import lombok.Builder;
 import lombok.Data;
@@ -76,8 +78,14 @@ class ApplicationClassTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenAClassCannotBeConstructedShouldWarn(GossipMessageConverter converter, CapturedOutput output) {
-		send(converter, Built.builder().text("confidential").count(1).build());
+	void whenAClassHasOnlyABuilderShouldArriveOrWarn(GossipMessageConverter converter, CapturedOutput output) {
+		Built built = Built.builder().text("confidential").count(1).build();
+		byte[] json = send(converter, built);
+		if (converter instanceof Jackson2MessageConverter) {
+			// Jackson 2 uses the package-private constructor
+			assertThat(converter.read(json, Built.class)).isEqualTo(built);
+			return;
+		}
 		assertThat(output.getOut()).contains("Built cannot be read", "Built.text", "@Jacksonized")
 			.doesNotContain("confidential");
 	}
@@ -95,6 +103,13 @@ class ApplicationClassTests {
 		assertThat(converter.readLeniently(send(converter, new Annotated("a", true)), Annotated.class))
 			.isEqualTo(new Annotated("a", true));
 		assertThat(output.getOut()).doesNotContain("WARN");
+	}
+
+	@ParameterizedTest
+	@MethodSource("converters")
+	void whenATimeFromElixirHasNoZoneShouldReadItAsUtc(GossipMessageConverter converter) {
+		assertThat(((TreeConverter) converter).fromTree("2030-01-02T03:04:05", Instant.class))
+			.isEqualTo(Instant.parse("2030-01-02T03:04:05Z"));
 	}
 
 	@Test
