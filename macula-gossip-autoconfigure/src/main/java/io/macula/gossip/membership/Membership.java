@@ -279,6 +279,15 @@ public final class Membership {
 	}
 
 	/**
+	 * Apply failure detection to a linked node that does not announce itself, because it
+	 * is probed in each interval.
+	 * @param node the node
+	 */
+	public void monitor(NodeName node) {
+		ifKnown(node, (entry) -> entry.announces = true);
+	}
+
+	/**
 	 * Record that the receiver read its pending datagrams, or found none. Call this more
 	 * often than every two intervals, even when idle. Otherwise no node is declared down
 	 * for silence, because its announcements may still be buffered.

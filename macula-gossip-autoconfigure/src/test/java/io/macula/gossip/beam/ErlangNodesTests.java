@@ -75,8 +75,8 @@ class ErlangNodesTests {
 				downs.add(event);
 			}
 		});
-		Awaitility.await().untilAsserted(() -> assertThat(output).contains("Cannot link with shop@127.0.0.1"));
-		Awaitility.await().during(Duration.ofSeconds(3)).until(downs::isEmpty);
+		Awaitility.await().during(Duration.ofSeconds(6)).until(downs::isEmpty);
+		assertThat(output).doesNotContain("Cannot link");
 	}
 
 	@Test

@@ -111,7 +111,7 @@ public final class EpmdClient {
 	 * {@value #MAX_NAMES_BYTES} bytes
 	 * @throws EpmdException if the response is missing or malformed
 	 */
-	Map<String, Integer> names() throws EpmdException {
+	public Map<String, Integer> names() throws EpmdException {
 		try (EpmdExchange exchange = open()) {
 			return names(exchange);
 		}

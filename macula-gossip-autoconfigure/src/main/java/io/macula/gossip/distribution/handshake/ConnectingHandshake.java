@@ -88,8 +88,7 @@ public final class ConnectingHandshake {
 		Challenge challenge = HandshakeMessages.readChallenge(this.channel.read("challenge"));
 		HandshakeNode node = challenge.node();
 		if (!node.name().equals(this.peer)) {
-			throw new HandshakeException(Reason.NAME_MISMATCH,
-					"a different node responded at that address: %s".formatted(node.name()));
+			throw new HandshakeException(Reason.NAME_MISMATCH, HandshakeException.OTHER_NODE + node.name());
 		}
 		List<String> missing = DistributionFlags.missing(node.flags());
 		if (!missing.isEmpty()) {

@@ -16,6 +16,9 @@ public final class HandshakeException extends IOException {
 	 */
 	public static final String COOKIES_DIFFER = "the cookies differ";
 
+	/** Precedes the other node's name in the message for {@link Reason#NAME_MISMATCH}. */
+	public static final String OTHER_NODE = "a different node responded at that address: ";
+
 	private final Reason reason;
 
 	public HandshakeException(Reason reason, String message, @Nullable Throwable cause) {

@@ -4,8 +4,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +11,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.NodeLink;
+import io.macula.gossip.distribution.handshake.HandshakeException;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
@@ -26,6 +27,8 @@ import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.service.config.GossipSettings;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.PatternMatchUtils;
 
 /**
  * Dials the BEAM nodes of {@code erlang-nodes}, and the visible nodes that they report.
@@ -39,11 +42,16 @@ final class ErlangNodes {
 
 	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
+	/** How long a node may fail to link before that is reported. */
+	private static final Duration FIRST_LINK = Duration.ofSeconds(5);
+
 	/**
-	 * After this many attempts a node is reported, and dialled only in every so many
-	 * rounds.
+	 * The same once the settings have worked. In a rollout, DNS lists nodes that are
+	 * still starting or have stopped.
 	 */
-	private static final int QUICK_ATTEMPTS = 4;
+	private static final Duration ROLLOUT = Duration.ofSeconds(90);
+
+	private static final Pattern OTHER_NODE = Pattern.compile(HandshakeException.OTHER_NODE + "(\\S+?)\\.?( |$)");
 
 	private final GossipSettings settings;
 
@@ -62,12 +70,11 @@ final class ErlangNodes {
 	 */
 	private final Map<NodeName, List<NodeName>> reports = new ConcurrentHashMap<>();
 
-	/**
-	 * Why the last attempt failed, for the names that are being dialled.
-	 */
-	private final Map<NodeName, String> failures = new ConcurrentHashMap<>();
+	private final Map<Target, Attempts> attempts = new ConcurrentHashMap<>();
 
-	private final Map<Target, Attempts> attempts = new HashMap<>();
+	private final EpmdListings listings;
+
+	private boolean hasLinked;
 
 	ErlangNodes(GossipSettings settings, NodeName self, LinkLayer node, BiPredicate<NodeName, InetAddress> wasLinked,
 			Log logger) {
@@ -78,6 +85,7 @@ final class ErlangNodes {
 		this.logger = logger;
 		this.thread = settings.threads().pool("gossip-" + settings.cluster() + "-erlang-nodes", 1, 1);
 		this.thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+		this.listings = new EpmdListings(settings, this::review);
 	}
 
 	/**
@@ -86,16 +94,42 @@ final class ErlangNodes {
 	void review() {
 		// A test's network has no BEAM nodes
 		if (!this.settings.erlangNodes().isEmpty() && this.settings.transport().requiresChallenge()) {
+			// The responses take the place of announcements in failure detection
+			this.node.links()
+				.stream()
+				.filter((link) -> !link.sendsMetadata())
+				.forEach((link) -> this.node.probe(link.node()));
 			this.thread.execute(this::round);
 		}
 	}
 
 	void connectFailed(NodeName name, String cause) {
-		this.failures.replace(name, cause);
+		NodeName reported = OTHER_NODE.matcher(cause)
+			.results()
+			.map((match) -> match.group(1))
+			.filter(NodeName::isValid)
+			.map(NodeName::of)
+			.filter((other) -> other.localPart().equals(name.localPart()))
+			.findFirst()
+			.orElse(null);
+		this.attempts.forEach((target, attempts) -> {
+			if (!attempts.name.equals(name)) {
+				return;
+			}
+			if (reported == null || target.address() == null) {
+				attempts.failure = cause;
+				return;
+			}
+			attempts.name = reported;
+			if (name.equals(target.name())) {
+				review();
+			}
+		});
 	}
 
 	void close() {
 		this.thread.shutdownNow();
+		this.listings.close();
 	}
 
 	private void round() {
@@ -103,44 +137,59 @@ final class ErlangNodes {
 		this.settings.erlangNodes().forEach((name) -> targets.addAll(resolve(name)));
 		this.reports.keySet().removeIf((name) -> this.node.link(name) == null);
 		this.node.links().forEach(this::askForNodes);
+		Set<NodeName> listed = targets.stream().map((target) -> attemptsOf(target).name).collect(Collectors.toSet());
 		this.reports.values()
 			.stream()
 			.flatMap(List::stream)
 			.distinct()
-			.filter((name) -> targets.stream().noneMatch((target) -> target.names().contains(name)))
+			.filter((name) -> !listed.contains(name))
 			.limit(this.settings.membership().maxNodes())
-			.toList()
-			.forEach((name) -> targets.add(new Target(List.of(name), null)));
-		targets.removeIf((target) -> target.names()
-			.stream()
-			.anyMatch((name) -> name.equals(this.self) || this.node.link(name) != null));
-		Set<NodeName> names = new HashSet<>();
-		targets.forEach((target) -> names.addAll(target.names()));
-		this.failures.keySet().retainAll(names);
+			.forEach((name) -> targets.add(new Target(name, null)));
 		this.attempts.keySet().retainAll(targets);
-		targets.forEach((target) -> dial(target, this.attempts.computeIfAbsent(target, (key) -> new Attempts())));
+		this.listings.retain((host) -> targets.stream().anyMatch((target) -> host.equals(target.address())));
+		List<NodeLink> links = this.node.links();
+		targets.forEach((target) -> dialUnlessLinked(target, attemptsOf(target), links));
+	}
+
+	private Attempts attemptsOf(Target target) {
+		return this.attempts.computeIfAbsent(target, (key) -> new Attempts(key.name()));
 	}
 
 	/**
-	 * The node at each address of a host is named after that address, or after the host.
+	 * The node at each address of a host is first dialled as if it were named after that
+	 * address. Its handshake reports the real name.
 	 */
 	private List<Target> resolve(NodeName name) {
-		if (IpLiteral.parse(name.host()) != null) {
-			return List.of(new Target(List.of(name), IpLiteral.parse(name.host())));
+		InetAddress literal = IpLiteral.parse(name.host());
+		if (literal != null) {
+			return targetsAt(name, name.host(), literal);
 		}
 		List<Target> targets = new ArrayList<>();
 		try {
 			for (InetAddress address : this.settings.transport().lookUp(name.host())) {
-				String byAddress = name.localPart() + "@" + IpLiteral.format(address);
-				targets.add(new Target(
-						NodeName.isValid(byAddress) ? List.of(NodeName.of(byAddress), name) : List.of(name), address));
+				targets.addAll(targetsAt(name, IpLiteral.format(address), address));
 			}
 		}
 		catch (UnknownHostException ex) {
 			// The attempt reports that
-			targets.add(new Target(List.of(name), null));
+			targets.add(new Target(name, null));
 		}
 		return targets;
+	}
+
+	private List<Target> targetsAt(NodeName name, String host, InetAddress address) {
+		List<Target> targets = (isPattern(name) ? this.listings.of(address) : Set.of(name.localPart())).stream()
+			.filter((local) -> PatternMatchUtils.simpleMatch(name.localPart(), local))
+			.map((local) -> local + "@" + host)
+			.filter(NodeName::isValid)
+			.limit(this.settings.membership().maxNodes())
+			.map((found) -> new Target(NodeName.of(found), address))
+			.toList();
+		return targets.isEmpty() ? List.of(new Target(name, address)) : targets;
+	}
+
+	private static boolean isPattern(NodeName name) {
+		return name.localPart().contains("*");
 	}
 
 	/**
@@ -162,50 +211,66 @@ final class ErlangNodes {
 			.toList();
 	}
 
-	private void dial(Target target, Attempts attempts) {
-		if (attempts.made >= QUICK_ATTEMPTS) {
-			report(target, attempts);
-			if (++attempts.rounds % QUICK_ATTEMPTS != 0) {
-				return;
-			}
-		}
-		NodeName name = target.names().get((int) (attempts.made++ % target.names().size()));
+	private void dialUnlessLinked(Target target, Attempts attempts, List<NodeLink> links) {
+		NodeName name = attempts.name;
 		InetAddress address = target.address();
-		this.failures.putIfAbsent(name, "");
+		if (name.equals(this.self)) {
+			return;
+		}
+		if (links.stream()
+			.anyMatch((link) -> link.node().equals(name)
+					|| (link.node().localPart().equals(name.localPart()) && link.remote().equals(address)))) {
+			this.hasLinked = true;
+			attempts.reset();
+			return;
+		}
+		report(attempts);
+		if (address != null && isPattern(name)) {
+			attempts.failure = "EPMD at %s lists no such name, or does not respond".formatted(address.getHostAddress());
+			return;
+		}
 		this.node.connect(name,
 				(address != null) ? Destination.at(address).guessed(!this.wasLinked.test(name, address)) : null);
 	}
 
-	private void report(Target target, Attempts attempts) {
-		List<String> causes = target.names()
-			.stream()
-			.map((name) -> this.failures.getOrDefault(name, ""))
-			.filter((cause) -> !cause.isEmpty())
-			.distinct()
-			.toList();
-		if (!attempts.reported && !causes.isEmpty()) {
+	private void report(Attempts attempts) {
+		String failure = attempts.failure;
+		if (!attempts.reported && failure != null
+				&& System.nanoTime() - attempts.since >= (this.hasLinked ? ROLLOUT : FIRST_LINK).toNanos()) {
 			attempts.reported = true;
 			this.logger.warn("Cannot link with %s, found through macula.gossip.erlang-nodes; still trying: %s"
-				.formatted(target.names().get(0), String.join("; or ", causes)));
+				.formatted(attempts.name, failure));
 		}
 	}
 
 	/**
 	 * One node to link with.
 	 *
-	 * @param names the names that it may have, which are tried in turn
-	 * @param address its address, or {@code null} for the host in its name
+	 * @param name its presumed name, or a pattern that nothing matches
+	 * @param address its address, or {@code null} to resolve the host in its name
 	 */
-	private record Target(List<NodeName> names, @Nullable InetAddress address) {
+	private record Target(NodeName name, @Nullable InetAddress address) {
 	}
 
 	private static final class Attempts {
 
-		private long made;
+		private volatile NodeName name;
 
-		private long rounds;
+		private volatile @Nullable String failure;
+
+		private long since = System.nanoTime();
 
 		private boolean reported;
+
+		Attempts(NodeName name) {
+			this.name = name;
+		}
+
+		void reset() {
+			this.failure = null;
+			this.since = System.nanoTime();
+			this.reported = false;
+		}
 
 	}
 

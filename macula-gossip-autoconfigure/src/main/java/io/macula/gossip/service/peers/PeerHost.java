@@ -24,6 +24,9 @@ final class PeerHost {
 	 */
 	private static final long GRACE_NANOS = Duration.ofSeconds(10).toNanos();
 
+	/** The cluster's DNS and the JVM each keep the address of a deleted pod for 30 s. */
+	private static final long POD_GRACE_NANOS = Duration.ofSeconds(75).toNanos();
+
 	private static final String POD_ADVICE = "check that the headless service is in this pod's namespace, that its selector matches the labels of this pod and the others, and that it has publishNotReadyAddresses";
 
 	private final PeerAddress peer;
@@ -107,13 +110,13 @@ final class PeerHost {
 	 * @param isSelf tests for this node's own addresses, which count as responding
 	 * @return whether it has just become overdue
 	 */
-	boolean review(Predicate<InetSocketAddress> isSelf, long now) {
+	boolean review(Predicate<InetSocketAddress> isSelf, boolean inPod, long now) {
 		if (this.responded || this.addresses.stream().anyMatch(isSelf)) {
 			this.responded = true;
 			return false;
 		}
 		this.listedAt = (this.listedAt != null) ? this.listedAt : now;
-		if (this.overdue || now - this.listedAt < GRACE_NANOS) {
+		if (this.overdue || now - this.listedAt < (inPod ? POD_GRACE_NANOS : GRACE_NANOS)) {
 			return false;
 		}
 		this.overdue = true;
@@ -132,7 +135,10 @@ final class PeerHost {
 			.filter(PeerHost::isPresent)
 			.findFirst()
 			.orElse(null);
-		if (this.unresolved) {
+		if (this.unresolved && this.responded && inPod) {
+			lastError = "the name no longer resolves, as when its service has no pod";
+		}
+		else if (this.unresolved) {
 			lastError = "the name does not resolve: correct %s, or %s".formatted(this.source,
 					inPod ? POD_ADVICE : "add the name to DNS or the hosts file");
 		}

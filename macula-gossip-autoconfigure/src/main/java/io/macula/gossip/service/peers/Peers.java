@@ -92,7 +92,7 @@ public final class Peers {
 		List<GossipPeer> overdue = new ArrayList<>();
 		for (SourcedPeers source : this.sources) {
 			for (PeerHost host : source.hosts()) {
-				if (host.review(this.isSelf, now)) {
+				if (host.review(this.isSelf, this.inPod, now)) {
 					overdue.add(host.describe(this.failures, this.inPod));
 				}
 			}

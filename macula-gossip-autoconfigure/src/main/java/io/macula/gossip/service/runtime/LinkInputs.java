@@ -59,6 +59,9 @@ final class LinkInputs implements DistributionListener {
 		boolean local = this.state.trusted().mayBeProxied(link.remote());
 		this.session.loop()
 			.input((membership, now) -> membership.linkUp(node, link.remote(), link.sendsMetadata(), local, now));
+		if (!link.sendsMetadata() && !this.state.settings().erlangNodes().isEmpty()) {
+			this.session.loop().input((membership, now) -> membership.monitor(node));
+		}
 	}
 
 	@Override

@@ -84,6 +84,21 @@ class PeersTests {
 		this.peers.setLocalNode((peer) -> false, true);
 		this.peers.refresh();
 		assertThat(this.peers.list().get(0).lastError()).contains("namespace", "selector").doesNotContain("hosts file");
+		assertThat(this.peers.takeOverdue(0)).isEmpty();
+		assertThat(this.peers.takeOverdue(60 * SECOND)).isEmpty();
+		assertThat(this.peers.takeOverdue(75 * SECOND)).hasSize(2)
+			.allSatisfy((peer) -> assertThat(peer.lastError()).contains("namespace", "selector"));
+	}
+
+	@Test
+	void whenTheLastPodOfAServiceIsDeletedShouldNotBlameItsSelector() {
+		this.peers.setLocalNode((peer) -> false, true);
+		this.names.put("gossip", List.of("10.0.0.1"));
+		this.peers.refresh();
+		this.peers.heardFrom(at("10.0.0.1", 7).getAddress());
+		this.names.remove("gossip");
+		this.peers.refresh();
+		assertThat(this.peers.list().get(0).lastError()).contains("no pod").doesNotContain("selector");
 	}
 
 	@Test

@@ -86,16 +86,19 @@ class SilentPeerTests {
 	}
 
 	@Test
-	void whenAPeerNeverRespondsInAPodShouldWarnOnceAboutTheService(CapturedOutput output) {
+	void whenAPeerIsSilentShouldWarnOnceButAllowForOutdatedDnsInAPod(CapturedOutput output) {
 		ApplicationContext pod = start(this.first, "spring.main.cloud-platform=kubernetes", "HOSTNAME=orders-0",
 				"spring.main.web-application-type=servlet", "management.endpoints.web.exposure.include=*");
+		start(this.second);
 		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> output.getOut().contains("has responded"));
 		Awaitility.await()
 			.during(Duration.ofSeconds(1))
 			.untilAsserted(() -> assertThat(output.getOut()).containsOnlyOnce("has responded")
-				.containsPattern("WARN.*has responded.*namespace.*selector"));
+				.containsPattern("WARN.*has responded")
+				.doesNotContain("selector"));
 		assertThat(pod.getBean(GossipDashboardEndpoint.class).resource("data").getBody()).asString()
-			.contains("has responded", "pod=orders-0");
+			.contains("pod=orders-0")
+			.doesNotContain("selector");
 	}
 
 	@Test
