@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
@@ -39,7 +40,7 @@ public final class GossipErlangRpc implements ErlangRpc {
 
 	private static final AtomTerm EXCEPTION = AtomTerm.of("exception");
 
-	private static final int REASON_LENGTH = 300;
+	private static final int REASON_LENGTH = 1000;
 
 	private final GossipClusterService cluster;
 
@@ -47,7 +48,12 @@ public final class GossipErlangRpc implements ErlangRpc {
 
 	private final ElixirReader reader;
 
-	public GossipErlangRpc(GossipClusterService cluster, @Nullable GossipMessageConverter converter) {
+	/** Whether {@code erlang-nodes} is set. */
+	private final boolean nodesListed;
+
+	public GossipErlangRpc(GossipClusterService cluster, boolean nodesListed,
+			@Nullable GossipMessageConverter converter) {
+		this.nodesListed = nodesListed;
 		this.cluster = cluster;
 		this.writer = new ElixirWriter(converter);
 		this.reader = new ElixirReader(converter);
@@ -57,14 +63,14 @@ public final class GossipErlangRpc implements ErlangRpc {
 	public <T> CompletableFuture<@Nullable T> call(NodeName node, String module, String function, List<?> arguments,
 			ParameterizedTypeReference<T> type, Duration timeout) {
 		Call call = call(node, module, function, arguments);
-		return sendWithStructs(call, timeout).<@Nullable T>thenApply((result) -> read(call, result, type.getType()));
+		return sendOnceLinked(call, timeout).<@Nullable T>thenApply((result) -> read(call, result, type.getType()));
 	}
 
 	@Override
 	public <T> CompletableFuture<@Nullable T> callOk(NodeName node, String module, String function, List<?> arguments,
 			ParameterizedTypeReference<T> type, Duration timeout) {
 		Call call = call(node, module, function, arguments);
-		return sendWithStructs(call, timeout).<@Nullable T>thenApply(
+		return sendOnceLinked(call, timeout).<@Nullable T>thenApply(
 				(result) -> result.equals(OK) ? null : read(call, unwrap(call, result), type.getType()));
 	}
 
@@ -83,6 +89,45 @@ public final class GossipErlangRpc implements ErlangRpc {
 			}
 		}
 		return new Call(node, name, AtomTerm.of(function), ListTerm.of(terms), structs);
+	}
+
+	/**
+	 * A call during start-up waits for its node. A later one fails at once, so that the
+	 * caller can try another.
+	 */
+	private CompletableFuture<Term> sendOnceLinked(Call call, Duration timeout) {
+		if (isTrusted(call.node()) || !StartUp.isInProgress(this.cluster)) {
+			return sendWithStructs(call, timeout);
+		}
+		CompletableFuture<Duration> left = new CompletableFuture<>();
+		awaitLink(call.node(), System.nanoTime(), timeout, left);
+		return left.thenComposeAsync((rest) -> sendWithStructs(call, rest));
+	}
+
+	private void awaitLink(NodeName node, long since, Duration timeout, CompletableFuture<Duration> left) {
+		Duration rest = timeout.minusNanos(System.nanoTime() - since);
+		boolean mayLink = StartUp.isInProgress(this.cluster) || (this.nodesListed && this.cluster.isRunning());
+		if (isTrusted(node) || rest.isNegative() || !mayLink) {
+			left.complete(rest);
+		}
+		else {
+			CompletableFuture.delayedExecutor(StartUp.POLL_NANOS, TimeUnit.NANOSECONDS, Runnable::run)
+				.execute(() -> awaitLink(node, since, timeout, left));
+		}
+	}
+
+	private boolean isTrusted(NodeName name) {
+		return this.cluster.getTrustedNodes().stream().anyMatch((node) -> node.name().equals(name));
+	}
+
+	private String whyUnreachable(NodeName node) {
+		if (this.cluster.getConnected().contains(node)) {
+			return "the node is not trusted, because no secret or cookie is set";
+		}
+		return "the node is not connected; " + (this.nodesListed
+				? "check that it runs, and use its real name. Connected nodes: "
+						+ Statistics.quote(this.cluster.getConnected().toString())
+				: "if it does not announce itself, name it in macula.gossip.erlang-nodes");
 	}
 
 	private static AtomTerm moduleName(String module) {
@@ -117,12 +162,9 @@ public final class GossipErlangRpc implements ErlangRpc {
 	}
 
 	private CompletableFuture<Term> send(Call call, Duration timeout) {
-		if (this.cluster.getTrustedNodes().stream().noneMatch((node) -> node.name().equals(call.node()))) {
+		if (!isTrusted(call.node())) {
 			return CompletableFuture
-				.failedFuture(call.failure(Reason.UNREACHABLE, this.cluster.getConnected().contains(call.node())
-						? "the node is not trusted, because no secret or cookie is set"
-						: "the node is not connected; if it does not announce itself, name it in macula.gossip.erlang-nodes",
-						null, null));
+				.failedFuture(call.failure(Reason.UNREACHABLE, whyUnreachable(call.node()), null, null));
 		}
 		Term request = TupleTerm.of(AtomTerm.of("call"), AtomTerm.of("erpc"), AtomTerm.of("multicall"), ListTerm
 			.of(ListTerm.of(AtomTerm.of(call.node().value())), call.module(), call.function(), call.arguments()),
@@ -217,7 +259,8 @@ public final class GossipErlangRpc implements ErlangRpc {
 			return new RpcException(reason,
 					"Call of %s.%s/%d on %s failed: %s%s".formatted(this.module.name().replaceFirst("^Elixir\\.", ""),
 							this.function.name(), this.arguments.elements().size(), this.node, problem,
-							(remote != null) ? ": " + Statistics.quote(remote.toString(REASON_LENGTH)) : ""),
+							(remote != null) ? ": " + Statistics
+								.quote(Changesets.summarize(remote).toString(REASON_LENGTH), REASON_LENGTH) : ""),
 					remote, cause);
 		}
 

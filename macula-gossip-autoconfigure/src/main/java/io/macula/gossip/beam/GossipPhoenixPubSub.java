@@ -1,7 +1,6 @@
 package io.macula.gossip.beam;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -61,16 +60,19 @@ public final class GossipPhoenixPubSub implements PhoenixPubSub, WarningSource, 
 
 	private final PgScope scope;
 
+	private final BroadcastSender sender;
+
+	private final QueueMemory memory = new QueueMemory(Runtime.getRuntime().maxMemory());
+
 	private final PubSubWarnings warnings;
 
 	private final OwnedThreads threads = new OwnedThreads();
 
 	private volatile @Nullable ScheduledExecutorService timer;
 
-	private volatile Consumer<PhoenixMessage<Object>> recorder = (message) -> {
-	};
+	private volatile @Nullable Consumer<PhoenixMessage<Object>> recorder;
 
-	public GossipPhoenixPubSub(GossipClusterService cluster, String name, int poolSize,
+	public GossipPhoenixPubSub(GossipClusterService cluster, String name, int poolSize, boolean nodesListed,
 			@Nullable GossipMessageConverter converter) {
 		SenderTrust trust = new SenderTrust(cluster);
 		this.cluster = cluster;
@@ -78,15 +80,17 @@ public final class GossipPhoenixPubSub implements PhoenixPubSub, WarningSource, 
 		this.writer = new ElixirWriter(converter);
 		this.reader = new ElixirReader(converter);
 		this.subscriptions = new Subscriptions(trust, this.statistics);
-		this.scope = new PgScope(cluster, trust, this::joinedGroups);
-		this.warnings = new PubSubWarnings(cluster, this.name, this.scope);
+		this.scope = new PgScope(cluster, trust, this::joinedGroups, this::synced);
+		// Every pool has the first group, and using one group keeps the order
+		this.sender = new BroadcastSender(cluster, this.scope, this.name.group(1), this.statistics);
+		this.warnings = new PubSubWarnings(cluster, this.name, this.scope, nodesListed);
 		ServiceInternals.of(cluster).observe(this::membershipChanged);
 	}
 
 	public void subscribe(String topic, String event, ResolvableType parameter, Consumer<@Nullable Object> listener) {
 		ListenerWatch watch = ServiceInternals.of(this.cluster).watchListeners("Phoenix broadcasts");
 		this.subscriptions.add(new Subscription(topic, event, parameter,
-				(value) -> watch.run(() -> listener.accept(value)), this.reader, this.statistics));
+				(value) -> watch.run(() -> listener.accept(value)), this.reader, this.statistics, this.memory));
 	}
 
 	@Override
@@ -119,34 +123,19 @@ public final class GossipPhoenixPubSub implements PhoenixPubSub, WarningSource, 
 		return (tag != null) ? TupleTerm.of(AtomTerm.of(tag), term) : term;
 	}
 
-	/**
-	 * Every pool has the first group, and using one group keeps the order.
-	 */
+	private void synced() {
+		this.sender.update();
+	}
+
 	private List<NodeName> send(PhoenixMessage<Object> original, Term message, AtomTerm dispatcher) {
-		this.recorder.accept(original);
 		this.statistics.count(Statistics.Result.PUBLISHED, 1);
-		if (!this.cluster.isRunning() && this.cluster.isAutoStartup()) {
-			this.statistics.warn("stopped", original.topic(),
-					"A Phoenix broadcast on '%s' was not sent, because this node is not in the cluster. Broadcast only between start-up and shutdown."
-						.formatted(Statistics.quote(original.topic())));
-		}
-		String group = this.name.group(1);
 		Term forwarded = TupleTerm.of(Subscriptions.FORWARD, BinaryTerm.ofUtf8(original.topic()), message, dispatcher);
-		List<NodeName> queued = new ArrayList<>();
-		for (NodeName node : this.scope.otherNodes()) {
-			if (!this.scope.groupsOf(node).contains(group)) {
-				continue;
-			}
-			if (this.cluster.getMessenger().send(node, group, forwarded)) {
-				queued.add(node);
-			}
-			else {
-				this.statistics.discarded(Statistics.Result.UNREACHABLE, node.value(),
-						"Dropping Phoenix broadcasts to %s, because its link is closed or its send queue is full."
-							.formatted(node));
-			}
+		Consumer<PhoenixMessage<Object>> recorder = this.recorder;
+		if (recorder == null) {
+			return this.sender.send(forwarded);
 		}
-		return List.copyOf(queued);
+		recorder.accept(original);
+		return this.sender.sendWithoutHolding(forwarded);
 	}
 
 	@Override
@@ -210,6 +199,7 @@ public final class GossipPhoenixPubSub implements PhoenixPubSub, WarningSource, 
 
 	private void round() {
 		this.scope.round();
+		this.sender.update();
 		this.warnings.round();
 	}
 
@@ -219,6 +209,7 @@ public final class GossipPhoenixPubSub implements PhoenixPubSub, WarningSource, 
 		if (timer == null) {
 			return;
 		}
+		this.sender.flush();
 		this.timer = null;
 		this.threads.shutDown(timer);
 		this.cluster.getMessenger().unregister(PgScope.NAME);
@@ -248,6 +239,7 @@ public final class GossipPhoenixPubSub implements PhoenixPubSub, WarningSource, 
 	@Override
 	public void destroy() {
 		stop();
+		this.sender.flush();
 		this.subscriptions.close();
 	}
 

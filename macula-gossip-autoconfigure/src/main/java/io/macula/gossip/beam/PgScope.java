@@ -44,11 +44,14 @@ final class PgScope implements GossipMessageHandler {
 
 	private final Supplier<List<String>> ownGroups;
 
+	private final Runnable synced;
+
 	private final DisconnectTimers timers;
 
 	private final Map<NodeName, Set<String>> groups = new ConcurrentHashMap<>();
 
-	PgScope(GossipClusterService cluster, SenderTrust trust, Supplier<List<String>> ownGroups) {
+	PgScope(GossipClusterService cluster, SenderTrust trust, Supplier<List<String>> ownGroups, Runnable synced) {
+		this.synced = synced;
 		this.cluster = cluster;
 		this.trust = trust;
 		this.ownGroups = ownGroups;
@@ -115,7 +118,7 @@ final class PgScope implements GossipMessageHandler {
 		return this.groups.getOrDefault(node, Set.of());
 	}
 
-	private boolean isBeamNode(NodeName node) {
+	boolean isBeamNode(NodeName node) {
 		return this.cluster.getMessenger() instanceof ProcessDirectory directory && directory.isBeamNode(node);
 	}
 
@@ -134,6 +137,7 @@ final class PgScope implements GossipMessageHandler {
 		}
 		else if (tuple.get(0).equals(SYNC) && tuple.size() > 2 && tuple.get(2) instanceof ListTerm joined) {
 			this.groups.put(node, names(joined));
+			this.synced.run();
 		}
 		else if (isBeamNode(node)) {
 			// A join or a leave; the response has the whole state

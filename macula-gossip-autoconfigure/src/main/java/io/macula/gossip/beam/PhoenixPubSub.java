@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Broadcasts to the subscribers of Phoenix.PubSub, and to the {@link PhoenixListener
- * listeners} of other JVM nodes. As in Phoenix, delivery is not confirmed. A record or
+ * listeners} of other JVM nodes. As in Phoenix, delivery is not confirmed. In this node's
+ * first intervals, a broadcast is also held for the nodes that link later. A record or
  * other object becomes a map with atom keys in snake case. Thread-safe; no method blocks.
  */
 public interface PhoenixPubSub {

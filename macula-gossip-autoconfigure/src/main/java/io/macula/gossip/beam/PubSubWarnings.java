@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
@@ -36,6 +37,12 @@ final class PubSubWarnings {
 	 */
 	private static final int ROUNDS = 6;
 
+	/**
+	 * The same for missing nodes once a listed one has linked, because a rollout replaces
+	 * them.
+	 */
+	private static final int ROLLOUT_ROUNDS = 90;
+
 	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
 	private final GossipClusterService cluster;
@@ -54,27 +61,45 @@ final class PubSubWarnings {
 	 */
 	private final Map<String, Long> ages = new HashMap<>();
 
-	PubSubWarnings(GossipClusterService cluster, PubSubName name, PgScope scope) {
+	/** Whether {@code erlang-nodes} is set. */
+	private final boolean nodesListed;
+
+	/** Whether a BEAM node has been linked. */
+	private boolean hasWorked;
+
+	PubSubWarnings(GossipClusterService cluster, PubSubName name, PgScope scope, boolean nodesListed) {
+		this.nodesListed = nodesListed;
 		this.cluster = cluster;
 		this.name = name;
 		this.scope = scope;
 	}
 
 	List<String> list() {
+		return Stream.concat(wrongSettings().stream(), missingNodes().stream()).toList();
+	}
+
+	private List<String> wrongSettings() {
 		Map<NodeName, Set<String>> remote = new LinkedHashMap<>();
 		this.scope.beamNodes().forEach((node) -> remote.put(node, this.scope.groupsOf(node)));
-		List<String> warnings = new ArrayList<>(this.name.compare(remote));
+		return this.name.compare(remote);
+	}
+
+	private List<String> missingNodes() {
+		List<NodeName> remote = this.scope.beamNodes();
+		List<String> warnings = new ArrayList<>();
 		if (remote.isEmpty() && this.cluster.isRunning()) {
-			warnings.add(
-					"macula.gossip.phoenix.pubsub is set, but no Elixir node is linked. Name one in macula.gossip.erlang-nodes, and set macula.gossip.distribution.cookie to its cookie.");
+			warnings.add("macula.gossip.phoenix.pubsub is set, but no Elixir node is linked. " + (this.nodesListed
+					? "Check that the listed nodes are running; the log says why they do not link."
+					: "Name one in macula.gossip.erlang-nodes, and set macula.gossip.distribution.cookie to its cookie."));
 		}
 		Set<String> missing = new TreeSet<>();
-		remote.keySet().forEach((node) -> missing.addAll(this.known.getOrDefault(node, List.of())));
+		remote.forEach((node) -> missing.addAll(this.known.getOrDefault(node, List.of())));
 		this.cluster.getTrustedNodes().forEach((node) -> missing.remove(node.name().value()));
 		if (!missing.isEmpty()) {
 			warnings.add(
-					"%s also runs on %s. This node is not linked with those nodes, so it misses their broadcasts and their subscribers. Set macula.gossip.erlang-nodes, and check that this node can reach them."
-						.formatted(this.name.name(), Statistics.quote(missing.toString())));
+					"%s also runs on %s. This node is not linked with those nodes, so it misses their broadcasts and their subscribers. %s that this node can reach them."
+						.formatted(this.name.name(), Statistics.quote(missing.toString()),
+								this.nodesListed ? "Check" : "Set macula.gossip.erlang-nodes, and check"));
 		}
 		return warnings;
 	}
@@ -82,8 +107,10 @@ final class PubSubWarnings {
 	void round() {
 		List<String> warnings = list();
 		this.ages.keySet().retainAll(warnings);
+		this.hasWorked |= !this.scope.beamNodes().isEmpty();
+		List<String> temporary = (this.nodesListed && this.hasWorked) ? missingNodes() : List.of();
 		for (String warning : warnings) {
-			if (this.ages.merge(warning, 1L, Long::sum) == ROUNDS) {
+			if (this.ages.merge(warning, 1L, Long::sum) == (temporary.contains(warning) ? ROLLOUT_ROUNDS : ROUNDS)) {
 				logger.warn(warning);
 			}
 		}

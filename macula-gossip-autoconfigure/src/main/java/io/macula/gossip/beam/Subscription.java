@@ -8,6 +8,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.concurrent.LogThrottle;
@@ -28,7 +29,8 @@ final class Subscription {
 
 	private static final Log logger = LogFactory.getLog(PhoenixPubSub.class);
 
-	private static final long MAX_BYTES = 8 * 1024 * 1024;
+	/** Beyond this backlog, messages wait in their encoded form. */
+	private static final long MAX_DECODED_BYTES = 1024 * 1024;
 
 	private final String pattern;
 
@@ -52,10 +54,13 @@ final class Subscription {
 
 	private final AtomicBoolean explained = new AtomicBoolean();
 
-	private long bytes;
+	private final QueueMemory memory;
+
+	private volatile long bytes;
 
 	Subscription(String pattern, String event, ResolvableType parameter, Consumer<@Nullable Object> listener,
-			ElixirReader values, Statistics statistics) {
+			ElixirReader values, Statistics statistics, QueueMemory memory) {
+		this.memory = memory;
 		this.pattern = pattern;
 		this.event = event;
 		this.parameter = parameter;
@@ -74,23 +79,36 @@ final class Subscription {
 	 * Queue a message unless it has another event. Does not block.
 	 */
 	void offer(String topic, Term message) {
-		Envelope envelope = this.event.isEmpty() ? Envelope.open(message) : Envelope.openForEvent(message);
+		Envelope envelope = open(message);
 		if (!this.event.isEmpty() && !this.event.equals(envelope.event())) {
 			explainUnlessAnotherEvent(envelope);
 			return;
 		}
-		// One large message must leave room for those that follow it
-		long size = Math.min(topic.length() + envelope.size(), MAX_BYTES / 2);
+		long size = topic.length() + envelope.size();
+		if (this.bytes + size <= MAX_DECODED_BYTES) {
+			enqueue(topic, size, () -> envelope);
+		}
+		else {
+			EncodedTerm encoded = EncodedTerm.of(message);
+			enqueue(topic, topic.length() + encoded.size(), () -> open(encoded.decode()));
+		}
+	}
+
+	private Envelope open(Term message) {
+		return this.event.isEmpty() ? Envelope.open(message) : Envelope.openForEvent(message);
+	}
+
+	private void enqueue(String topic, long size, Supplier<Envelope> envelope) {
 		if (!reserve(size)) {
 			this.statistics.discarded(Statistics.Result.MISSED, this.pattern,
-					"Dropping Phoenix broadcasts on '%s', because the listener's queue is full. The meter macula.gossip.broadcasts counts them. Move slow work out of the listener."
-						.formatted(this.pattern));
+					"Dropping Phoenix broadcasts on '%s', because the listener's queue is full at %d KiB. The meter macula.gossip.broadcasts counts them. Broadcast less at once, or make the listener faster."
+						.formatted(this.pattern, this.bytes / 1024));
 			return;
 		}
 		this.statistics.count(Statistics.Result.RECEIVED, 1);
 		this.thread.execute(() -> {
 			try {
-				deliver(topic, envelope);
+				deliver(topic, envelope.get());
 			}
 			finally {
 				release(size);
@@ -107,12 +125,13 @@ final class Subscription {
 	}
 
 	private synchronized boolean reserve(long size) {
-		boolean room = this.bytes + size <= MAX_BYTES;
+		boolean room = this.memory.reserve(this.bytes, size);
 		this.bytes += room ? size : 0;
 		return room;
 	}
 
 	private synchronized void release(long size) {
+		this.memory.release(size);
 		this.bytes -= size;
 		notifyAll();
 	}

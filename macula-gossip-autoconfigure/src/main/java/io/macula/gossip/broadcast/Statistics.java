@@ -91,8 +91,12 @@ public final class Statistics {
 	 * Make text from another node fit for one line of a log.
 	 */
 	public static String quote(@Nullable String text) {
+		return quote(text, MAX_QUOTED);
+	}
+
+	public static String quote(@Nullable String text, int maxLength) {
 		String whole = String.valueOf(text);
-		return whole.substring(0, Math.min(whole.length(), MAX_QUOTED)).replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
+		return whole.substring(0, Math.min(whole.length(), maxLength)).replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
 	}
 
 	private LongAdder adder(Result result) {

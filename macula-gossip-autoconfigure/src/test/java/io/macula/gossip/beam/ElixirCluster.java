@@ -75,6 +75,10 @@ final class ElixirCluster implements AutoCloseable {
 		this.elixir.await(code, expected);
 	}
 
+	int epmdPort() {
+		return this.epmdPort;
+	}
+
 	void killElixir() throws InterruptedException {
 		this.elixir.kill();
 	}

@@ -120,12 +120,12 @@ class PhoenixPubSubTests {
 		Listeners listeners = jvm.getBean(Listeners.class);
 		this.cluster.eval("Enum.each(1..50_000, &Phoenix.PubSub.broadcast(MyApp.PubSub, \"busy\", &1))");
 		this.cluster.eval(
-				"Enum.each(1..200, fn _ -> Phoenix.PubSub.broadcast(MyApp.PubSub, \"stuck\", String.duplicate(\"x\", 100_000)) end)");
+				"Enum.each(1..500, fn _ -> Phoenix.PubSub.broadcast(MyApp.PubSub, \"stuck\", String.duplicate(\"x\", 100_000)) end)");
 		broadcast("orders", "%{id: 7}");
 		assertThat(listeners.next()).isEqualTo(new Order(7, null, null));
 		Statistics statistics = jvm.getBean(GossipPhoenixPubSub.class).statistics();
 		assertThat(statistics.get(Statistics.Result.MISSED)).isGreaterThan(100)
-			.isEqualTo(201 - statistics.get(Statistics.Result.RECEIVED));
+			.isEqualTo(501 - statistics.get(Statistics.Result.RECEIVED));
 		assertThat(output).containsOnlyOnce("listener's queue is full");
 		listeners.release.countDown();
 	}

@@ -40,8 +40,9 @@ public final class GossipBeamAutoConfiguration {
 	@Lazy
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@ConditionalOnMissingBean
-	ErlangRpc gossipErlangRpc(GossipClusterService cluster, ObjectProvider<GossipMessageConverter> converter) {
-		return new GossipErlangRpc(cluster, converter.getIfUnique());
+	ErlangRpc gossipErlangRpc(GossipClusterService cluster, GossipProperties properties,
+			ObjectProvider<GossipMessageConverter> converter) {
+		return new GossipErlangRpc(cluster, !properties.getErlangNodes().isEmpty(), converter.getIfUnique());
 	}
 
 	@Bean
@@ -52,7 +53,7 @@ public final class GossipBeamAutoConfiguration {
 			ObjectProvider<GossipMessageConverter> converter) {
 		properties.requireLinks("phoenix.pubsub");
 		return new GossipPhoenixPubSub(cluster, Objects.requireNonNullElse(properties.getPhoenix().getPubsub(), ""),
-				properties.getPhoenix().getPoolSize(), converter.getIfUnique());
+				properties.getPhoenix().getPoolSize(), !properties.getErlangNodes().isEmpty(), converter.getIfUnique());
 	}
 
 	@Bean

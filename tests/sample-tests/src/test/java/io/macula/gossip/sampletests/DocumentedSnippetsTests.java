@@ -52,7 +52,7 @@ class DocumentedSnippetsTests {
 			import java.time.*;
 			import java.util.List;
 			import java.util.Map;
-			import java.util.concurrent.CompletableFuture;
+			import java.util.concurrent.*;
 			import org.junit.jupiter.api.Test;
 			import org.slf4j.*;
 			import org.springframework.beans.factory.annotation.*;
