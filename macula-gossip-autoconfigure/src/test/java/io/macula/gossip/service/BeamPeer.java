@@ -25,7 +25,8 @@ final class BeamPeer extends ChildProcess {
 	}
 
 	/**
-	 * Return one that links to who connects to it, and does no more until a line comes.
+	 * Start a node that accepts links, but does not gossip until it reads a line of
+	 * input.
 	 */
 	static BeamPeer erlangThatWaits(Path directory, String name, Settings settings) {
 		return erlang(directory, name, settings, "io:get_line(\"\"), " + settings.call("gossip_peer", "start"));
@@ -79,7 +80,7 @@ final class BeamPeer extends ChildProcess {
 	}
 
 	/**
-	 * What a peer goes by.
+	 * The settings of a peer.
 	 */
 	record Settings(String format, String group, int port, String secret, String cookie, int epmdPort) {
 

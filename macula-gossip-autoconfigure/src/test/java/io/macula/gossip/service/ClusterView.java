@@ -22,8 +22,8 @@ final class ClusterView {
 	private static final Log logger = LogFactory.getLog(ClusterView.class);
 
 	/**
-	 * For the start of five JVMs at once, and for what takes longer than it may: the
-	 * bounds are asserted of what the nodes told, and not of when the test read it.
+	 * Timeout for waits, long enough to start five JVMs at once. Time limits are
+	 * asserted separately, against the timestamps that the nodes report.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(25);
 
@@ -41,7 +41,7 @@ final class ClusterView {
 	}
 
 	/**
-	 * Return the names of those that are up by what a node told.
+	 * Return the names of the nodes that the observer reports as up.
 	 */
 	Set<String> up(JvmPeer observer) {
 		return observer.up(this.name);
@@ -52,7 +52,7 @@ final class ClusterView {
 	}
 
 	/**
-	 * Say whether each node has seen just the others up.
+	 * Return whether each node reports exactly the other nodes as up.
 	 */
 	boolean isWhole() {
 		List<String> names = names(this.peers);
@@ -87,8 +87,8 @@ final class ClusterView {
 	}
 
 	/**
-	 * Wait until each observer has seen just this of each of the subjects but itself, and
-	 * assert that the last of it came in time.
+	 * Wait until each observer has reported exactly the expected events for each subject
+	 * other than itself, and assert that the last event came in time.
 	 */
 	void assertSeen(long since, Duration within, List<JvmPeer> observers, List<String> subjects, String... expected) {
 		await("saw " + List.of(expected), () -> observations(observers, subjects).stream()
@@ -122,7 +122,7 @@ final class ClusterView {
 	}
 
 	/**
-	 * Assert that nobody sees anything for a while.
+	 * Assert that no node has any up or down events throughout the given time.
 	 */
 	static void assertNothingSeenFor(Duration time, ClusterView... clusters) {
 		Awaitility.await().during(time).atMost(time.plusSeconds(1)).pollInterval(Duration.ofMillis(50)).until(() -> {
@@ -138,7 +138,7 @@ final class ClusterView {
 	}
 
 	/**
-	 * Assert that nobody sees more than it has for a while.
+	 * Assert that no node reports further up or down events for the given time.
 	 */
 	void assertNothingMoreSeenFor(Duration time) {
 		List<List<JvmPeer.Told>> before = this.peers.stream().map((peer) -> peer.allSeen(this.name)).toList();
@@ -187,7 +187,7 @@ final class ClusterView {
 	}
 
 	/**
-	 * What one node saw of another.
+	 * The events that one node reported about another.
 	 */
 	record Observation(String observer, String subject, List<JvmPeer.Told> told) {
 

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Records how busy the cores of a Linux machine are. Time in which they are all busy says
- * how fast the machine is; only the rest shows that a node waited for a timeout.
+ * Records CPU load on Linux, so that tests can distinguish time spent on busy cores from
+ * time spent waiting for a timeout.
  */
 final class CpuLoad implements AutoCloseable {
 

@@ -63,13 +63,12 @@ final class Debugger implements AutoCloseable {
 	}
 
 	/**
-	 * Have the next thread of a name that comes to a method throw
-	 * {@link PeerProgram#FAULT} there.
-	 * @param type the name of the class; where it has several methods of the name, the
-	 * one with the fewest parameters is meant
-	 * @param method the name of the method
-	 * @param thread what the name of the thread begins with
-	 * @param provoke has some thread come there, sooner or later; called again and again
+	 * Make the next matching thread that enters a method throw
+	 * {@link PeerProgram#FAULT}.
+	 * @param type the class name
+	 * @param method the method name; the overload with the fewest parameters is used
+	 * @param thread the prefix of the thread name
+	 * @param provoke causes a thread to reach the method eventually; called repeatedly
 	 */
 	void throwAt(String type, String method, String thread, Runnable provoke) throws Exception {
 		Method there = type(type).methodsByName(method)
@@ -141,7 +140,7 @@ final class Debugger implements AutoCloseable {
 			this.machine.dispose();
 		}
 		catch (VMDisconnectedException ex) {
-			// It has ended
+			// The process has already exited
 		}
 	}
 

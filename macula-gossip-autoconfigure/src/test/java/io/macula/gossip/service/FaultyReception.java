@@ -25,8 +25,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.withSettings;
 
 /**
- * The network of this machine, with the reception of announcements controlled by the
- * test.
+ * A socket transport that lets a test control how announcements are received.
  */
 final class FaultyReception implements Transport {
 
@@ -35,16 +34,16 @@ final class FaultyReception implements Transport {
 	private volatile Reception reception = AnnouncementChannel::receive;
 
 	/**
-	 * Have each node receive in another way from its next round on.
+	 * Replace the receive operation of every node, starting with its next call.
 	 */
 	void receiveBy(Reception reception) {
 		this.reception = reception;
 	}
 
 	/**
-	 * Hold the receiving thread of a node once it has heard another one, which is not
-	 * silent for a moment longer than the thread is held. Returns when that is so.
-	 * @return what lets it go on
+	 * Block the receiver thread right after it handles a peer's datagram, so that the
+	 * peer appears silent only while the thread is blocked. Returns once it is blocked.
+	 * @return an action that releases the thread
 	 */
 	Runnable hold() throws InterruptedException {
 		CountDownLatch held = new CountDownLatch(1);
@@ -91,7 +90,7 @@ final class FaultyReception implements Transport {
 	}
 
 	/**
-	 * Does a round of receiving, as {@link AnnouncementChannel#receive} does.
+	 * A replacement for {@link AnnouncementChannel#receive}.
 	 */
 	interface Reception {
 

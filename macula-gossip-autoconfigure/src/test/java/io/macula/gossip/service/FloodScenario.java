@@ -35,22 +35,23 @@ final class FloodScenario implements AutoCloseable {
 	private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("gossip.flood.seconds", 1));
 
 	/**
-	 * A second is promised, and asserted in the long form, which has the machine for
-	 * itself; a build may be on one that does other things as well. A connection that the
-	 * system drops takes it a second, then three.
+	 * Maximum join time. Long runs have the machine to themselves and assert the
+	 * promised second. Short runs may share it, and allow for TCP retrying a dropped
+	 * connection attempt after one and three seconds.
 	 */
 	private static final Duration UP_WITHIN = Duration.ofSeconds((LENGTH.toSeconds() < 60) ? 4 : 1);
 
 	/**
-	 * Where a machine that does other things has the nodes lose a half of all datagrams,
-	 * a pair of them hears nothing of each other in one of four intervals: six of those.
+	 * Maximum join time when announcements may be lost: six intervals. If a busy machine
+	 * drops half of all datagrams, two nodes receive nothing from each other in one
+	 * interval out of four.
 	 */
 	private static final Duration HEARD_WITHIN = Duration.ofSeconds(9);
 
 	/**
-	 * Without links a farewell may be lost in a flood: then the node is down for its
-	 * silence. That takes up to 53.4 s where it was down so before, and passes for a slow
-	 * one ({@code OverloadTests}).
+	 * Maximum time to detect that a node has left in heartbeat mode, where a flood can
+	 * drop its leave message. Detection takes up to 53.4 s if the node has timed out
+	 * before and is treated as slow (see {@code OverloadTests}).
 	 */
 	private static final Duration GONE_WITHIN = Duration.ofSeconds(56);
 
@@ -59,46 +60,49 @@ final class FloodScenario implements AutoCloseable {
 	private static final Duration BETWEEN_NEWCOMERS = Duration.ofSeconds(5);
 
 	/**
-	 * For half an interval what comes from a node that has left is taken for sent before.
+	 * Delay before rejoining. For half an interval after a leave message, the node's
+	 * announcements are ignored as stale.
 	 */
 	private static final Duration SINCE_FAREWELL = Duration.ofMillis(800);
 
 	private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
 
 	/**
-	 * Names that lead nowhere are connected to until they are forgotten, 30 s after they
-	 * were last heard.
+	 * Maximum time to release resources. Nodes keep dialling fake names until those
+	 * expire, 30 s after their last announcement.
 	 */
 	private static final Duration BACK_WITHIN = Duration.ofSeconds(45);
 
 	private static final long MEGABYTE = 1024 * 1024;
 
 	/**
-	 * Of all nodes in this process: their tables may hold thousands of names.
+	 * Maximum heap growth of all nodes together. Their tables may hold thousands of
+	 * names.
 	 */
 	private static final long MOST_HEAP = 64 * MEGABYTE;
 
 	private static final long MOST_HEAP_LEFT = 32 * MEGABYTE;
 
 	/**
-	 * For each node, 64 handshakes and 16 dials, and what always runs.
+	 * Thread limit per node: 64 handshakes, 16 dials and the permanent threads.
 	 */
 	private static final int MOST_THREADS_EACH = 100;
 
 	/**
-	 * For each node, 64 handshakes and 16 dials; of one, what EPMD grants.
+	 * Limit on additional descriptors: 64 handshakes and 16 dials per node, plus the
+	 * connections that the one embedded EPMD allows.
 	 */
 	private static final int MOST_DESCRIPTORS = 6 * 100 + 256 + 1024;
 
 	/**
-	 * Of all nodes together, but that each may log as many at once when it begins;
-	 * without links, where each tells of strangers that are up, of each node.
+	 * Log rate limit for all nodes together, with an initial burst of this size per
+	 * node. In heartbeat mode the limit is per node, because each logs fake names as up.
 	 */
 	private static final int LINES_A_SECOND = 2;
 
 	/**
-	 * For each node. Its scheduler logs queued warnings later, so those of the previous
-	 * flood may appear during this one.
+	 * Additional log lines allowed per node. Its scheduler logs queued warnings later,
+	 * so those of the previous flood may appear during this one.
 	 */
 	private static final int QUEUED_LINES = 2;
 
@@ -130,14 +134,14 @@ final class FloodScenario implements AutoCloseable {
 	private final ChildProcess flood;
 
 	/**
-	 * What was used before the first flood.
+	 * Resource use before the first flood.
 	 */
 	private final Use before;
 
 	/**
-	 * Start the nodes and wait until each has each other one.
-	 * @param mode how they go about it
-	 * @param settings what is not as by default
+	 * Start the nodes and wait for a full mesh.
+	 * @param mode the connection mode
+	 * @param settings overrides of the default settings
 	 */
 	FloodScenario(ConnectionMode mode, UnaryOperator<GossipClusterBuilder> settings) throws Exception {
 		this.mode = mode;
@@ -148,7 +152,7 @@ final class FloodScenario implements AutoCloseable {
 		this.nodes.forEach(GossipClusterService::start);
 		await(Duration.ofSeconds(20)).until(() -> isWhole(this.nodes));
 		this.newcomer = node("newcomer@127.0.0.1", UnaryOperator.identity());
-		// What is made once, such as classes, is made before anything is counted
+		// Warm up, so that one-time costs such as class loading are not measured
 		comeAndGo();
 		this.joinsWithout = comeAndGo();
 		String names = this.nodes.stream().map((node) -> node.getNodeName().value()).collect(Collectors.joining(","));
@@ -172,8 +176,9 @@ final class FloodScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Flood the nodes, have another one come meanwhile, and assert that all is as it was.
-	 * @return what was sent, in words
+	 * Flood the nodes while another node joins and leaves. Assert that membership is
+	 * stable and that resource use and logging are bounded.
+	 * @return the flood process's summary of what it sent
 	 */
 	String survives(Flood.Kind kind) throws Exception {
 		this.recorder.events.clear();
@@ -219,7 +224,7 @@ final class FloodScenario implements AutoCloseable {
 			.isLessThan(MOST_HEAP_LEFT);
 		String newcomerIsDown = "NodeDownEvent newcomer@127.0.0.1 "
 				+ ((this.mode == ConnectionMode.HEARTBEAT) ? "(LEFT|SILENT)" : "LINK_CLOSED");
-		// Listeners are told later than the table, after what a thousand names led to
+		// Events lag behind the table, because they queue behind those for fake names
 		await(TOLD_WITHIN).untilAsserted(() -> assertThat(downs()).as("%s: what listeners were told", kind)
 			.hasSize(joins.size() * this.nodes.size())
 			.allMatch((event) -> event.matches(newcomerIsDown)));
@@ -227,12 +232,12 @@ final class FloodScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Assert that the heap, threads and descriptors of the floods are back. The threads
-	 * wait for more to do for five seconds.
+	 * Assert that the heap, threads and descriptors used during the floods are released.
+	 * Idle threads exit after five seconds.
 	 */
 	void gaveAllBack() {
 		await(BACK_WITHIN).untilAsserted(() -> {
-			// Each node goes on remembering the last announcements, up to 2 MB of them
+			// Each node retains up to 2 MB of recent announcements
 			assertThat(Use.afterCollection().heap() - this.before.heap()).as("bytes of heap after it")
 				.isLessThan(MOST_HEAP_LEFT / 2);
 			assertThat(Use.now().threads()).as("threads after it").isLessThanOrEqualTo(this.before.threads() + 8);
@@ -246,9 +251,8 @@ final class FloodScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Remember who comes and goes. Who is discovered is forgotten, and strangers without
-	 * links, who are up then: there are as many as are sent, and what the test keeps of
-	 * them counts as heap of the nodes.
+	 * Record an event. Discovery events are skipped, as are events for fake names in
+	 * heartbeat mode: they grow with the flood and would inflate the measured heap.
 	 */
 	private void record(GossipEvent event) {
 		boolean stranger = event.getNode().name().value().startsWith(Flood.STRANGER);
@@ -258,8 +262,8 @@ final class FloodScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Start another node, and stop it once all nodes have it and it has all of them.
-	 * @return how long that took
+	 * Start another node, and stop it once the cluster is a full mesh.
+	 * @return the time that the node took to join
 	 */
 	private Duration comeAndGo() {
 		List<GossipClusterService> all = new ArrayList<>(this.nodes);
@@ -302,11 +306,11 @@ final class FloodScenario implements AutoCloseable {
 	}
 
 	/**
-	 * What this process uses.
+	 * The resource use of this process.
 	 *
-	 * @param heap how many bytes of its heap
-	 * @param threads how many threads
-	 * @param descriptors how many files and sockets it has open
+	 * @param heap the used heap in bytes
+	 * @param threads the number of threads
+	 * @param descriptors the number of open files and sockets
 	 */
 	private record Use(long heap, int threads, long descriptors) {
 
@@ -323,7 +327,7 @@ final class FloodScenario implements AutoCloseable {
 		}
 
 		/**
-		 * Return the same heap with the threads and descriptors of another time.
+		 * Return a copy with the thread and descriptor counts of another sample.
 		 */
 		Use with(Use other) {
 			return new Use(this.heap, other.threads, other.descriptors);

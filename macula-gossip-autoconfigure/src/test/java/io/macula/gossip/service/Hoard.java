@@ -25,12 +25,12 @@ final class Hoard {
 	private static final int SMALLEST = 1 << 12;
 
 	/**
-	 * What a node needs to live.
+	 * Bytes of heap left free so that a node can keep running.
 	 */
 	private static final int LEFT = 1 << 17;
 
 	/**
-	 * Room for all there is, since nothing more can be made once the heap is full.
+	 * Preallocated, because it could not grow once the heap is full.
 	 */
 	private static final Object[] hoarded = new Object[1 << 17];
 
@@ -40,10 +40,10 @@ final class Hoard {
 	}
 
 	/**
-	 * Hoard something, and give it back. Returns then.
-	 * @param what what and for how many milliseconds: {@code descriptors 3000},
-	 * {@code heap 3000} for all of the heap but what a node needs to live, or
-	 * {@code whole-heap 3000} for that as well
+	 * Exhaust a resource, and release it before returning.
+	 * @param what the resource and the duration in milliseconds:
+	 * {@code descriptors 3000}, {@code heap 3000} to leave a small reserve, or
+	 * {@code whole-heap 3000} to leave none
 	 */
 	static void of(String what) {
 		String[] words = what.split(" ");
@@ -69,9 +69,9 @@ final class Hoard {
 	}
 
 	/**
-	 * Load and initialize the product's classes: one that cannot be once is broken for
-	 * ever. As tests have them in a directory, each would take a descriptor; those of a
-	 * jar that is open take none.
+	 * Load and initialize the product's classes in advance, because a failure to do so
+	 * is permanent. Tests load them from a directory, which needs a descriptor for each
+	 * class, unlike an open jar.
 	 */
 	private static void loadAll() {
 		try {
@@ -93,7 +93,7 @@ final class Hoard {
 			Class.forName(name);
 		}
 		catch (ClassNotFoundException | LinkageError ex) {
-			// What is optional is not in use either
+			// The class needs an optional dependency that is not in use
 		}
 	}
 
@@ -105,13 +105,13 @@ final class Hoard {
 			}
 		}
 		catch (IOException ex) {
-			// There are none left
+			// No descriptors are left
 		}
 	}
 
 	/**
-	 * Take the heap.
-	 * @param left how many bytes others find at any time, beside what this takes
+	 * Fill the heap.
+	 * @param left the number of bytes to leave free for other threads
 	 * @param end when to stop; while other threads free memory, each array can cost a
 	 * full collection
 	 */
@@ -126,7 +126,7 @@ final class Hoard {
 				}
 			}
 			catch (OutOfMemoryError ex) {
-				// There is less left
+				// Continue with smaller arrays
 			}
 		}
 	}
@@ -139,7 +139,7 @@ final class Hoard {
 					stream.close();
 				}
 				catch (IOException ex) {
-					// Its descriptor is free all the same
+					// The descriptor is released anyway
 				}
 			}
 			hoarded[size] = null;

@@ -15,32 +15,32 @@ import io.macula.gossip.testing.Loopback;
 final class HostCluster implements AutoCloseable {
 
 	/**
-	 * Up to ten nodes share two cores with the test: what is due may be this late.
+	 * Margin for scheduling delays, as up to ten nodes share two cores with the test.
 	 */
 	private static final Duration SLACK = Duration.ofMillis(1500);
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
 	/**
-	 * At the default interval a node that vanished is suspected after 2.1 intervals of
-	 * silence, and has 1.2 to answer: 4.95 s.
+	 * Failure detection time with links: 2.1 intervals until suspicion and 1.2 for the
+	 * probe (4.95 s), plus the margin.
 	 */
 	static final Duration UNRESPONSIVE_WITHIN = INTERVAL.multipliedBy(33).dividedBy(10).plus(SLACK);
 
 	/**
-	 * By heartbeats it is down after 3.2 intervals: 4.8 s.
+	 * Failure detection time with heartbeats: 3.2 intervals (4.8 s), plus the margin.
 	 */
 	static final Duration SILENT_WITHIN = INTERVAL.multipliedBy(32).dividedBy(10).plus(SLACK);
 
 	/**
-	 * A node that was heard late or not at all is given more time for as many
-	 * announcements as gaps are remembered, which are 4.
+	 * Time until a node's timeout returns to normal after late or lost announcements.
+	 * The failure detector keeps the last four gaps between announcements.
 	 */
 	static final Duration GAPS_FORGOTTEN_WITHIN = INTERVAL.multipliedBy(4).plus(SLACK);
 
 	/**
-	 * The next announcement comes within one interval; the link, or the answer to the
-	 * announcement, may wait for the one after it.
+	 * Maximum time until a node is up. Its next announcement comes within one interval,
+	 * and the link or the reply may take another.
 	 */
 	static final Duration UP_WITHIN = INTERVAL.multipliedBy(2).plus(SLACK);
 

@@ -139,8 +139,7 @@ final class JvmPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Return the nodes of a cluster that are up by all that was seen, whatever was
-	 * forgotten.
+	 * Return the nodes of a cluster that are up, regardless of {@link #forget()}.
 	 */
 	Set<String> up(String cluster) {
 		Set<String> up = new TreeSet<>();
@@ -156,7 +155,7 @@ final class JvmPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Return what a process told of itself, such as {@code returned}, and when.
+	 * Return the process's reports of one kind, such as {@code returned}.
 	 */
 	List<Told> told(String what) {
 		return this.told.stream().filter((line) -> line.what.equals(what)).toList();
@@ -174,7 +173,7 @@ final class JvmPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Have what was seen begin now.
+	 * Exclude the events so far from {@code seen} and {@code allSeen}.
 	 */
 	void forget() {
 		this.from = this.told.size();
@@ -204,7 +203,7 @@ final class JvmPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Return what a node counted by a name that {@link PeerProgram} has for it.
+	 * Return the value of a counter that {@link PeerProgram} reports.
 	 */
 	long count(String cluster, String what) {
 		String begin = "count " + what + " ";
@@ -219,7 +218,7 @@ final class JvmPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Have the process do something that {@link PeerProgram} knows.
+	 * Send a {@link PeerProgram} command to the process.
 	 */
 	void command(String line) {
 		this.process.writeLine(line);
@@ -260,8 +259,8 @@ final class JvmPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Return what came since, without the end of the answer before: one has a part for
-	 * each cluster, and only the part that was asked for is waited for.
+	 * Return the status response after the given index, skipping any remainder of the
+	 * previous one. A response covers all clusters, but callers wait for only one.
 	 */
 	private Stream<Told> answer(String cluster, int start) {
 		return of(cluster, start).dropWhile((line) -> !line.what.equals("health"));
@@ -278,12 +277,12 @@ final class JvmPeer implements AutoCloseable {
 	}
 
 	/**
-	 * What a node told.
+	 * A report from a node.
 	 *
 	 * @param at milliseconds of the machine's monotonic clock
 	 * @param cluster the cluster
-	 * @param what what it told, such as {@code up} or {@code down SILENT}
-	 * @param about what about, such as the name of a node
+	 * @param what the kind of report, such as {@code up} or {@code down SILENT}
+	 * @param about the subject, such as the name of a node
 	 */
 	record Told(long at, String cluster, String what, String about) {
 

@@ -14,7 +14,7 @@ import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.transport.Transport;
 
 /**
- * The network of this machine for one node, whose links a test can close from this side.
+ * A socket transport that lets a test close the node's links.
  */
 final class LinkCutter implements Transport {
 

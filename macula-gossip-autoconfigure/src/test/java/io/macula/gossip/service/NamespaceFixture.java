@@ -20,7 +20,8 @@ import org.junit.jupiter.api.extension.TestWatcher;
 abstract class NamespaceFixture {
 
 	/**
-	 * What a test that failed left as it is must not be the next one's concern.
+	 * Discards the hosts after a failure, so that their state cannot affect the next
+	 * test.
 	 */
 	@RegisterExtension
 	static final TestWatcher afterFailure = new TestWatcher() {

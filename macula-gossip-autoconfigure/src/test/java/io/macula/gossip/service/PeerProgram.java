@@ -33,29 +33,28 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
- * A program of one node or several, each of a cluster of its own, that runs until
- * standard input ends. The settings of a node are {@code key=value}, those of the next
- * one follow {@code --}.
+ * Runs one or more nodes, each with its own cluster name, until standard input ends.
+ * Settings are {@code key=value} arguments, with {@code --} between nodes.
  * <p>
- * It prints {@code > <ms> <cluster> ready <name>}, {@code renamed <name>},
- * {@code up <name>} and {@code down <name> <reason> <why, in words>}, with the
- * milliseconds of the machine's monotonic clock; and {@code held-up <ms>} where it was
- * kept from running for more than 200 ms. To {@code status} on standard input it answers,
- * for each node, with {@code health}, {@code problem}, {@code count}, {@code interface}
- * and {@code member} lines and {@code end}, to {@code use} with what the process uses:
- * bytes of heap, threads, descriptors. To {@code restart} it stops and starts its nodes,
- * to {@code call} it calls the nodes that are up, too late for an answer, and to what
- * {@link Hoard} knows it hoards that.
+ * Reports start with {@code > <ms> <cluster>}, using the machine's monotonic clock. They
+ * are {@code ready <name>}, {@code renamed <name>}, {@code up <name>},
+ * {@code down <name> <reason> <detail>}, and {@code held-up <ms>} after a stall of more
+ * than 200 ms.
+ * <p>
+ * Commands are read from standard input. {@code status} prints each node's health,
+ * problems, counters, interfaces and members, then {@code end}. {@code use} prints heap
+ * bytes, threads and descriptors. {@code restart} restarts the nodes. {@code call} calls
+ * the first node's peers with a zero timeout. Other input is passed to {@link Hoard}.
  */
 public final class PeerProgram implements GossipListener {
 
 	/**
-	 * What a debugger has threads of this program throw.
+	 * The error that {@link Debugger} injects into this program's threads.
 	 */
 	static final Error FAULT = new NoClassDefFoundError("thrown by a debugger");
 
 	/**
-	 * To whom a load is sent, which counts it.
+	 * Name of the handler that counts load messages.
 	 */
 	static final String LOAD = "load";
 
@@ -125,7 +124,7 @@ public final class PeerProgram implements GossipListener {
 	}
 
 	/**
-	 * Tell for how long this process was kept from running.
+	 * Report the duration of each stall of this process.
 	 */
 	private static void watch(PeerProgram node) {
 		long before = System.nanoTime();
@@ -265,7 +264,8 @@ public final class PeerProgram implements GossipListener {
 	}
 
 	/**
-	 * Print what is left of the heap after a collection, the threads and the descriptors.
+	 * Print the used heap after garbage collection, and the thread and descriptor
+	 * counts.
 	 */
 	private void printUse() {
 		System.gc();

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class SoakHost implements AutoCloseable {
 
 	/**
-	 * In milliseconds. One that goes on again is told so a bit later.
+	 * Stalls up to this many milliseconds are ignored, because a resumed process records
+	 * the end of its pause slightly late.
 	 */
 	private static final int WORTH_A_WORD = 100;
 
@@ -33,7 +34,7 @@ final class SoakHost implements AutoCloseable {
 	private final List<Seen> seen = new ArrayList<>();
 
 	/**
-	 * For how long the process was kept from running, by when it went on.
+	 * Durations of the process's stalls in milliseconds, keyed by their end time.
 	 */
 	private final Map<Long, Long> heldUp = new TreeMap<>();
 
@@ -64,7 +65,7 @@ final class SoakHost implements AutoCloseable {
 	}
 
 	/**
-	 * Start the process anew, under the same names.
+	 * Start a new process with the same node names.
 	 */
 	void start() {
 		List<String> settings = new ArrayList<>();
@@ -91,7 +92,7 @@ final class SoakHost implements AutoCloseable {
 	}
 
 	/**
-	 * End the process as a user would.
+	 * Shut the process down gracefully.
 	 */
 	void stop() throws InterruptedException {
 		this.process.endInput();
@@ -128,23 +129,23 @@ final class SoakHost implements AutoCloseable {
 	}
 
 	/**
-	 * Return whom a node here has up.
+	 * Return the peers that a node on this host considers up.
 	 */
 	synchronized Set<String> up(String node) {
 		return new TreeSet<>(this.up.getOrDefault(node, Set.of()));
 	}
 
 	/**
-	 * Return what its nodes have told since the last {@link #forget()}.
+	 * Return the events reported since the last {@link #forget()}.
 	 */
 	synchronized List<Seen> seen() {
 		return List.copyOf(this.seen);
 	}
 
 	/**
-	 * Return for how long the process was kept from running.
-	 * @param since from when on
-	 * @return milliseconds
+	 * Return the total time for which the process was stalled.
+	 * @param since the start of the period
+	 * @return the time in milliseconds
 	 */
 	synchronized long heldUpSince(long since) {
 		return this.heldUp.entrySet()
@@ -183,7 +184,7 @@ final class SoakHost implements AutoCloseable {
 				this.use = new Use(Arrays.stream(words).skip(4).mapToLong(Long::parseLong).toArray());
 			}
 			default -> {
-				// Nothing that matters here
+				// Ignore other output
 			}
 		}
 	}
@@ -205,12 +206,12 @@ final class SoakHost implements AutoCloseable {
 	}
 
 	/**
-	 * What a node told of another.
+	 * An up or down event.
 	 *
 	 * @param at milliseconds of the machine's monotonic clock
-	 * @param observer which node told it
-	 * @param subject which node it told of
-	 * @param what {@code up}, or {@code down} and why
+	 * @param observer the reporting node
+	 * @param subject the node that went up or down
+	 * @param what {@code up}, or {@code down} and the reason
 	 */
 	record Seen(long at, String observer, String subject, String what) {
 
@@ -221,11 +222,11 @@ final class SoakHost implements AutoCloseable {
 	}
 
 	/**
-	 * What a process uses.
+	 * The resource use of a process.
 	 *
-	 * @param heap bytes of its heap after a collection
-	 * @param threads how many threads
-	 * @param descriptors how many files and sockets are open
+	 * @param heap the used heap in bytes after garbage collection
+	 * @param threads the number of threads
+	 * @param descriptors the number of open files and sockets
 	 */
 	record Use(long heap, long threads, long descriptors) {
 

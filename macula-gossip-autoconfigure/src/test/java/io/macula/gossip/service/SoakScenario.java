@@ -23,13 +23,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class SoakScenario implements AutoCloseable {
 
 	/**
-	 * Beside the bound, as the machine has two cores for all of the nodes.
+	 * Margin added to each time limit, because all nodes share two cores.
 	 */
 	private static final Duration SLACK = Duration.ofMillis(1500);
 
 	/**
-	 * Where packets are lost: TCP sends each again after 0.2 s, 0.4, 0.8 and so on. Of
-	 * ten thousand messages one is lost four times in a row, and is there after 3 s.
+	 * Additional margin under packet loss. TCP retransmits after 0.2 s, 0.4 s and so on.
+	 * One message in ten thousand is lost four times in a row and arrives after 3 s.
 	 */
 	private static final Duration LOSS_SLACK = Duration.ofSeconds(4);
 
@@ -52,7 +52,8 @@ final class SoakScenario implements AutoCloseable {
 	private final Set<Integer> away = new TreeSet<>();
 
 	/**
-	 * The pairs of hosts between which not all passes, each way.
+	 * Pairs of hosts with traffic blocked in at least one direction. Each pair is stored
+	 * in both orders.
 	 */
 	private final Set<List<Integer>> separated = new TreeSet<>(
 			(one, other) -> one.toString().compareTo(other.toString()));
@@ -92,31 +93,30 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Return what was measured: for each kind of change the longest time until all nodes
-	 * knew, and how often it was measured.
+	 * Return the measured convergence times in milliseconds, by kind of change.
 	 */
 	Map<String, List<Long>> times() {
 		return this.times;
 	}
 
 	/**
-	 * Return how often somebody was told that another one is up or down, later than usual
-	 * where packets are lost.
+	 * Return the number of events that exceeded their time limit under packet loss.
 	 */
 	int lateInLoss() {
 		return this.lateInLoss;
 	}
 
 	/**
-	 * Return how many that may be: two links, and one in a thousand.
+	 * Return the number of late events allowed under packet loss: four for both ends of
+	 * two links, plus one per thousand events.
 	 */
 	int mostLateInLoss() {
 		return 4 + this.toldInLoss / 1000;
 	}
 
 	/**
-	 * Return how often somebody was told later than usual, as the machine kept his
-	 * process or that of the other one from running for some time.
+	 * Return the number of events that were late because the observer's or the subject's
+	 * process was stalled.
 	 */
 	int lateSinceHeldUp() {
 		return this.lateSinceHeldUp;
@@ -182,12 +182,12 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until every node has just those up that it should, and assert that the last of
-	 * that came in time. Where packets are lost, those that did not are counted. The time
-	 * for which the cores were busy does not count, because it varies with the machine.
-	 * @param change what has changed
-	 * @param since when
-	 * @param within in which time each node has to know
+	 * Wait until every node has the expected membership, and assert that all events came
+	 * in time. Under packet loss, late events are only counted. Time during which the
+	 * cores were busy is excluded, because it varies with the machine.
+	 * @param change a description of the change
+	 * @param since the time of the change
+	 * @param within the time limit for each node to report it
 	 */
 	void settle(String change, long since, Duration within) {
 		awaitTruth(change, PATIENCE);
@@ -211,8 +211,8 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Return how much later a process may be that the machine kept from running: by that
-	 * time, and what such a one gives others to be heard again.
+	 * Return the extra time allowed for a stalled process: the length of its stalls,
+	 * plus the grace period that it gives its peers after resuming.
 	 */
 	private long heldUp(String node, long since) {
 		long millis = this.hosts.get(number(node) - 1).heldUpSince(since);
@@ -220,11 +220,11 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Count what was told since the last call, and begin anew. Nobody may be told twice
-	 * in that time that the same node is down.
-	 * @param mayGoDown says of which host's nodes those of another may have been told
-	 * that they are down
-	 * @return what was told that must not be
+	 * Count and clear the events since the last call. A node may report the same peer as
+	 * down only once in that period.
+	 * @param mayGoDown tests whether a down event is allowed, given the host numbers of
+	 * the observer and the subject
+	 * @return the unexpected down events
 	 */
 	List<SoakHost.Seen> count(BiPredicate<Integer, Integer> mayGoDown) {
 		List<SoakHost.Seen> wrong = new ArrayList<>();

@@ -43,26 +43,27 @@ class SoakTests {
 	private static final Duration STARTED = Duration.ofSeconds(1);
 
 	/**
-	 * Of a host that vanished: 2.1 intervals until a suspicion, 1.2 to answer.
+	 * Time to detect a vanished host: 2.1 intervals until suspicion, 1.2 for the probe.
 	 */
 	private static final Duration UNRESPONSIVE = Duration.ofMillis(4950);
 
 	/**
-	 * An attempt to connect that nothing answered ends after 5 s; the second one then
-	 * waits an interval, and the announcement that leads to it comes within another.
+	 * Time to reconnect after a network fault: a 5 s connect timeout, one interval of
+	 * back-off, and one interval until an announcement triggers the next attempt.
 	 */
 	private static final Duration HEALED = Duration.ofMillis(5000 + 2 * 1500);
 
 	private static final Duration RESUMED = Duration.ofMillis(2 * 1500);
 
 	/**
-	 * Whoever ends a pause can be late himself: of one that takes longer nothing is
-	 * promised.
+	 * Longest pause that must not cause a down event, in milliseconds. A short pause can
+	 * exceed it if the test is late in resuming the process.
 	 */
 	private static final int MOST_SHORT_PAUSE = 3200;
 
 	/**
-	 * Longer than a suspicion of somebody who is silent takes to be dealt with.
+	 * How long to watch for down events after a pause begins, in milliseconds. This
+	 * exceeds the failure detection time.
 	 */
 	private static final int WATCH = 5200;
 
@@ -75,7 +76,7 @@ class SoakTests {
 	private static final long MOST_HEAP_DRIFT = 2 << 20;
 
 	/**
-	 * How many looks at the heap show where it is going.
+	 * Minimum number of heap samples needed to detect a trend.
 	 */
 	private static final int MANY_LOOKS = 10;
 
@@ -95,7 +96,7 @@ class SoakTests {
 	@Test
 	void whenFaultsAreRandomShouldConvergeWithinTheBound() throws Exception {
 		this.scenario = new SoakScenario(HOSTS, NODES_EACH);
-		// What is made once is made before anything is counted
+		// Warm up, so that one-time allocations are not measured
 		kill(true);
 		SoakHost.Use before = use();
 		long began = HostCluster.now() / 1000;
@@ -153,7 +154,7 @@ class SoakTests {
 				this.lostPackets = true;
 				this.scenario.lose(this.random.nextInt(3) == 0 || first);
 				if (first) {
-					// So that the shortest soak has a change meanwhile
+					// Ensure that even the shortest run has a fault under packet loss
 					kill(true);
 				}
 			}
@@ -240,9 +241,9 @@ class SoakTests {
 	}
 
 	/**
-	 * Without other loss: a link is closed by one packet, and where that is lost as well,
-	 * and nothing that would show it comes through, the other node hears announcements
-	 * and learns of it after the tick time.
+	 * Block one direction between two hosts, with random loss turned off. If the packet
+	 * that closes a link were also lost, the peer would still receive announcements and
+	 * would notice the closed link only after the tick time.
 	 */
 	private void oneWayLoss() {
 		this.scenario.lose(false);
@@ -274,7 +275,7 @@ class SoakTests {
 	}
 
 	/**
-	 * Any host but the first, whose process is the one that has to live through it all.
+	 * Pick any host but the first, which runs throughout to measure resource use.
 	 */
 	private SoakHost someone() {
 		return this.scenario.hosts().get(between(1, HOSTS));
@@ -299,7 +300,7 @@ class SoakTests {
 	}
 
 	/**
-	 * Threads that have nothing to do any more wait for some seconds before they end.
+	 * Measure resource use after idle threads have exited, which takes a few seconds.
 	 */
 	private SoakHost.Use useOnceItIsQuiet(SoakHost.Use before) {
 		long until = HostCluster.now() + QUIET_AFTER;
@@ -322,7 +323,7 @@ class SoakTests {
 	}
 
 	/**
-	 * What may happen.
+	 * The kinds of fault to inject.
 	 */
 	private enum Change {
 

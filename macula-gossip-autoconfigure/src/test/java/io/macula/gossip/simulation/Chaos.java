@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * What may happen to a cluster, at random.
+ * Injects random faults into a simulated cluster.
  */
 final class Chaos {
 
@@ -25,7 +25,7 @@ final class Chaos {
 	}
 
 	/**
-	 * Have this and that happen, and time pass in between.
+	 * Apply the given number of random changes, each followed by a random delay.
 	 */
 	void happen(int times) {
 		for (int i = 0; i < times; i++) {
@@ -35,7 +35,7 @@ final class Chaos {
 	}
 
 	/**
-	 * Have processes end and start, and nothing else.
+	 * Stop a random node, or restart it if it is not running.
 	 */
 	void comeAndGo() {
 		int node = someone();

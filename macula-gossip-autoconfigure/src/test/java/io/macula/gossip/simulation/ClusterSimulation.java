@@ -17,9 +17,8 @@ import io.macula.gossip.membership.MembershipSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes that announce themselves to each other over a simulated network and link, by a
- * clock that advances a millisecond at a time. The same seed and the same calls give the
- * same history.
+ * Simulates nodes that announce themselves and link over a simulated network. The clock
+ * advances one millisecond at a time. The same seed and calls give the same history.
  */
 public final class ClusterSimulation {
 
@@ -45,7 +44,8 @@ public final class ClusterSimulation {
 	private final Watcher watcher;
 
 	/**
-	 * What arrives in each of the next milliseconds, sender and receiver in turn.
+	 * Ring buffer of datagrams in flight, indexed by arrival time in milliseconds. Each
+	 * slot holds pairs of sender and receiver.
 	 */
 	private final List<IntList> inFlight = new ArrayList<>();
 
@@ -53,9 +53,9 @@ public final class ClusterSimulation {
 
 	/**
 	 * Create nodes that are about to start.
-	 * @param size how many
-	 * @param mode what makes them count as connected
-	 * @param seed decides all that is chance
+	 * @param size the number of nodes
+	 * @param mode the connection mode
+	 * @param seed the random seed
 	 */
 	public ClusterSimulation(int size, ConnectionMode mode, long seed) {
 		this(size, mode, size, seed, (at, observer, subject, reason) -> {
@@ -64,11 +64,11 @@ public final class ClusterSimulation {
 
 	/**
 	 * Create nodes that are about to start.
-	 * @param size how many
-	 * @param mode what makes them count as connected
-	 * @param maxNodes most nodes in a table
-	 * @param seed decides all that is chance
-	 * @param watcher is told who comes and goes
+	 * @param size the number of nodes
+	 * @param mode the connection mode
+	 * @param maxNodes the maximum size of each membership table
+	 * @param seed the random seed
+	 * @param watcher receives the up and down events
 	 */
 	public ClusterSimulation(int size, ConnectionMode mode, int maxNodes, long seed, Watcher watcher) {
 		SplittableRandom random = new SplittableRandom(seed);
@@ -86,7 +86,7 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Return what the nodes are joined by.
+	 * Return the network that connects the nodes.
 	 * @return the network
 	 */
 	public SimulatedNetwork network() {
@@ -95,15 +95,15 @@ public final class ClusterSimulation {
 
 	/**
 	 * Return the nodes.
-	 * @return all of them, by their numbers
+	 * @return all nodes, in index order
 	 */
 	public List<SimulatedNode> nodes() {
 		return this.nodes;
 	}
 
 	/**
-	 * Let time pass.
-	 * @param millis up to which time, from 0 at the start
+	 * Run the simulation until the given time.
+	 * @param millis the time since the start
 	 */
 	public void runUntil(int millis) {
 		while (this.timeline.now() < millis) {
@@ -118,8 +118,8 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Let time pass.
-	 * @param millis how much
+	 * Run the simulation for the given duration.
+	 * @param millis the duration
 	 */
 	public void run(int millis) {
 		runUntil(now() + millis);
@@ -134,7 +134,7 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * End a process at once; its host answers that it is not there.
+	 * Kill a node's process. Its host stays reachable and refuses connections.
 	 * @param node the node
 	 */
 	public void kill(int node) {
@@ -142,7 +142,7 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Take a host away without a word.
+	 * Make a node's host unreachable without closing its links, as in a power failure.
 	 * @param node the node
 	 */
 	public void vanish(int node) {
@@ -150,7 +150,7 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Have a node say farewell and end.
+	 * Stop a node gracefully, with a leave message.
 	 * @param node the node
 	 */
 	public void leave(int node) {
@@ -161,7 +161,7 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Start a process under the name of one that ended.
+	 * Restart a stopped node under the same name.
 	 * @param node the node
 	 */
 	public void restart(int node) {
@@ -171,9 +171,9 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Have a process stand still.
+	 * Pause a node's process.
 	 * @param node the node
-	 * @param millis how long
+	 * @param millis the duration of the pause
 	 */
 	public void pause(int node, int millis) {
 		SimulatedNode paused = this.nodes.get(node);
@@ -182,9 +182,9 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Have a node hear a name that no node has.
-	 * @param node the node
-	 * @param number which one of such names
+	 * Deliver an announcement for a node that does not exist.
+	 * @param node the receiving node
+	 * @param number determines the fake name and address
 	 */
 	public void hearStranger(int node, int number) {
 		SimulatedNode hearer = this.nodes.get(node);
@@ -193,16 +193,16 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Return how many others each running process has up.
-	 * @return a number for each
+	 * Return the number of peers that each running node considers up.
+	 * @return one count per running node
 	 */
 	public IntStream view() {
 		return this.nodes.stream().filter(SimulatedNode::isRunning).mapToInt((node) -> node.up().cardinality());
 	}
 
 	/**
-	 * Say whether each running process has all others up that run, and nobody else.
-	 * @return whether it has
+	 * Return whether each running node considers exactly the other running nodes up.
+	 * @return whether membership has converged
 	 */
 	public boolean isWhole() {
 		BitSet running = new BitSet();
@@ -215,24 +215,25 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Say whether of each link each end knows, and nobody has two with one other.
-	 * @return whether that is so
+	 * Return whether both ends of every link hold that same link.
+	 * @return whether the links are consistent
 	 */
 	public boolean areLinksConsistent() {
 		return this.links.isConsistent();
 	}
 
 	/**
-	 * Return how often a node was told to be up that was, or down that was not.
-	 * @return 0
+	 * Count the events that were out of sequence: an up event for a node that was
+	 * already up, or a down or metadata event for one that was not up.
+	 * @return the count, which should be 0
 	 */
 	public int alternationErrors() {
 		return this.nodes.stream().mapToInt(SimulatedNode::alternationErrors).sum();
 	}
 
 	/**
-	 * Return what arrived in datagrams.
-	 * @return bytes, with the headers of IP and UDP, at all nodes since the start
+	 * Return the total size of the multicast datagrams delivered to all nodes.
+	 * @return the size in bytes, including IP and UDP headers
 	 */
 	public long bytesReceived() {
 		return this.bytesReceived;
@@ -243,7 +244,7 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Return the number of a node; those of names without a node are greater.
+	 * Return the index of a node. Fake names have indexes above those of real nodes.
 	 */
 	int index(NodeName name) {
 		String local = name.localPart();
@@ -295,16 +296,16 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Is told what the listeners of the nodes are told.
+	 * Receives the up and down events of all nodes.
 	 */
 	public interface Watcher {
 
 		/**
-		 * A node came or went.
-		 * @param at when, in milliseconds
-		 * @param observer which node was told
-		 * @param subject which node it was told of
-		 * @param reason why that is down, or {@code null} if it is up
+		 * Called when a node reports a peer as up or down.
+		 * @param at the time in milliseconds
+		 * @param observer the reporting node
+		 * @param subject the peer
+		 * @param reason why the peer is down, or {@code null} if it is up
 		 */
 		void told(int at, int observer, int subject, @Nullable NodeDownReason reason);
 

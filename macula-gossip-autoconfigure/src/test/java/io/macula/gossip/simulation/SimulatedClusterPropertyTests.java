@@ -15,8 +15,8 @@ import net.jqwik.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What holds in every cluster, whatever the network and the processes do. A seed that
- * fails is printed and tried again the next time.
+ * Tests cluster invariants under random network and process faults. A failing seed is
+ * printed and retried on the next run.
  */
 @Tag("slow")
 class SimulatedClusterPropertyTests {
@@ -24,21 +24,23 @@ class SimulatedClusterPropertyTests {
 	private static final int INTERVAL = 1500;
 
 	/**
-	 * By links 2.1 intervals until a suspicion, and 1.2 to answer; by heartbeats 3.2.
+	 * Failure detection time in milliseconds. With links, it is 2.1 intervals until
+	 * suspicion plus 1.2 for the probe. With heartbeats, it is 3.2 intervals.
 	 */
 	private static final int DOWN = 4950;
 
 	private static final int MAX_DELAY = 80;
 
 	/**
-	 * The longest back-off, in which an attempt is under way, and the next announcement.
+	 * Maximum time to link again, in milliseconds: the longest back-off, a connect
+	 * timeout, the wait for the next announcement and a margin.
 	 */
 	private static final int LINKED = 16 * INTERVAL + 5000 + INTERVAL + 1000;
 
 	private static final int FORGOTTEN = 20 * INTERVAL;
 
 	/**
-	 * How many of a cluster are unsound where some are.
+	 * Number of faulty nodes in a partly healthy cluster.
 	 */
 	private static final int UNSOUND = 4;
 
@@ -57,7 +59,7 @@ class SimulatedClusterPropertyTests {
 			assertThat(cluster.nodes()).allMatch((node) -> node.view().members().size() <= 2 * size);
 		}
 		cluster.network().heal();
-		// Who is paused may be so for a while
+		// Wait for the longest possible pause to end
 		cluster.run(12_000);
 		assertThat(within(cluster, LINKED, cluster::isWhole)).as("after\n%s", chaos).isTrue();
 		cluster.run(DOWN);
@@ -67,8 +69,8 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * A process that ended may be noticed only when another has taken its place: who was
-	 * up since before that start is not the one that is there.
+	 * A crash may be detected only after the node has restarted. A down event for a
+	 * running node is therefore valid if the up event preceded the restart.
 	 */
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
 	void whenFewPacketsAreLostShouldMarkNoLiveNodeDown(@ForAll long seed) {
@@ -100,7 +102,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * For that, who is suspected has to be asked by datagram as well.
+	 * This holds only because a suspected node is also probed by datagram.
 	 */
 	@Property(tries = 8, shrinking = ShrinkingMode.OFF)
 	void whereOnePacketInFiveIsLostNobodyIsDown(@ForAll long seed) {
@@ -112,7 +114,8 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * As in the paper on Rapid: some nodes lose all that comes in for 20 s, then nothing.
+	 * As in the Rapid paper, some nodes alternate every 20 s between losing all incoming
+	 * packets and losing none.
 	 */
 	@Property(tries = 6, shrinking = ShrinkingMode.OFF)
 	void whenNodeLosesAllIncomingPacketsShouldMarkNoHealthyNodeDown(@ForAll long seed, @ForAll ConnectionMode mode) {
@@ -126,8 +129,8 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * As in the paper on Lifeguard: some nodes have the processor for half a second only,
-	 * between two seconds without it.
+	 * As in the Lifeguard paper, some nodes repeatedly pause for two seconds and then
+	 * run for half a second.
 	 */
 	@Property(tries = 6, shrinking = ShrinkingMode.OFF)
 	void whenNodeIsStarvedOfCpuShouldNotBeDown(@ForAll long seed, @ForAll ConnectionMode mode) {
@@ -213,7 +216,7 @@ class SimulatedClusterPropertyTests {
 		int paused = chaos.someone();
 		cluster.network().delay(1, 10);
 		cluster.run(INTERVAL + MAX_DELAY);
-		// At the least longer than until a suspicion, at the most an interval before it
+		// Long enough to be suspected, but too short to be marked down
 		int pause = new SplittableRandom(seed).nextInt(3170, 3250);
 		cluster.pause(paused, pause);
 		cluster.run(pause - 1);
@@ -224,7 +227,8 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * Return a cluster of which no sound node may be told that some others are down.
+	 * Create a cluster that fails the test if a healthy node reports a node that matches
+	 * {@code mustStay} as down.
 	 */
 	private static ClusterSimulation partlySound(long seed, ConnectionMode mode, IntPredicate mustStay) {
 		ClusterSimulation cluster = new ClusterSimulation(20, mode, 20, seed,

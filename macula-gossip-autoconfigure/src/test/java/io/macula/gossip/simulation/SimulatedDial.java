@@ -14,19 +14,20 @@ final class SimulatedDial {
 	final int to;
 
 	/**
-	 * Whether the other node was told who connects.
+	 * Whether the dialer has sent its name.
 	 */
 	boolean named;
 
 	int namedAt;
 
 	/**
-	 * Whether the other node may make it the link.
+	 * Whether the dialer has sent its challenge response, which allows the acceptor to
+	 * establish the link.
 	 */
 	boolean proving;
 
 	/**
-	 * Whether that of the other node goes on in its place.
+	 * Whether this attempt gave way to the peer's simultaneous attempt.
 	 */
 	boolean yielded;
 

@@ -1,7 +1,7 @@
 package io.macula.gossip.simulation;
 
 /**
- * A link that the acceptor has, and the dialer before long.
+ * A link between two nodes, established first at the acceptor and then at the dialer.
  */
 final class SimulatedLink {
 
@@ -14,7 +14,7 @@ final class SimulatedLink {
 	private boolean acceptorOpen = true;
 
 	/**
-	 * Whether the dialer knows of it.
+	 * Whether the dialer has completed the handshake.
 	 */
 	private boolean known;
 

@@ -7,12 +7,13 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections as TCP and the handshake make them: what is lost is sent again after 0.2 s,
- * 0.4 s and so on, a host whose process has ended resets what comes for it, one that is
- * away answers nothing. Who may link is as in the handshake: of two attempts at once that
- * of the greater node goes on, and a link that stands is replaced only after it failed a
- * probe. That a node proves the key before it is dialled is left out, as in an open
- * cluster.
+ * Simulates TCP connections and the link handshake. Lost packets are retransmitted after
+ * 0.2 s, 0.4 s and so on. A host whose process has ended resets connections, and an
+ * unreachable host does not respond.
+ * <p>
+ * Of two simultaneous attempts, the one from the node with the higher index wins. An
+ * established link is replaced only after it fails a probe. As in an open cluster, there
+ * is no UDP challenge before dialling.
  */
 final class SimulatedLinks {
 
@@ -21,7 +22,7 @@ final class SimulatedLinks {
 	private static final int CONNECT_TIMEOUT = 5_000;
 
 	/**
-	 * For how long an attempt of ours that is not answered stands in the other's way.
+	 * How long a pending attempt blocks one in the opposite direction, in milliseconds.
 	 */
 	private static final int PATIENCE = 1_000;
 
@@ -53,7 +54,7 @@ final class SimulatedLinks {
 		from.dials.put(to, dial);
 		this.timeline.after(CONNECT_TIMEOUT, () -> from.input(() -> fail(dial, "no answer in time")));
 		if (to >= this.nodes.size()) {
-			// A name without a node
+			// A fake name: the attempt times out
 			return;
 		}
 		transmit(from.index, to, dial::isOver, () -> {
@@ -68,7 +69,7 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Tell the other node our name, unless it is telling us its own.
+	 * Send the dialer's name, after waiting for any incoming handshake from the peer.
 	 */
 	private void begin(SimulatedDial dial, int until) {
 		SimulatedDial accepting = dial.from.accepting.get(dial.to);
@@ -110,7 +111,8 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * The process is about to end, or its host.
+	 * Drop the dials and links of a process that is about to end. Peers are notified
+	 * only if its host stays up.
 	 */
 	void end(SimulatedNode node, boolean withHost) {
 		node.dials.values().forEach((dial) -> dial.over = true);
@@ -126,8 +128,7 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Say whether of each link that two running processes share each knows, and nobody
-	 * has two with one other.
+	 * Return whether both ends of every link hold that same link.
 	 */
 	boolean isConsistent() {
 		return this.nodes.stream()
@@ -186,8 +187,8 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Let the other node make the connection the link, unless ours is the greater name
-	 * and the other node's own may become it.
+	 * Send the challenge response that lets the acceptor establish the link. A dialer
+	 * with the higher index first waits for any incoming handshake from the peer.
 	 */
 	private void prove(SimulatedNode here, SimulatedDial dial, int until) {
 		SimulatedDial other = dial.from.accepting.get(here.index);
@@ -256,7 +257,7 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Send something on a link that the other process acts on.
+	 * Send a message on a link. The receiving process runs the action on arrival.
 	 */
 	private void send(SimulatedLink link, int from, Runnable action) {
 		int to = link.other(from);
@@ -281,7 +282,7 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * A link was ended from the other side.
+	 * Handle a link that the peer has closed.
 	 */
 	private void ended(SimulatedLink link, int end) {
 		SimulatedNode node = this.nodes.get(end);
@@ -310,7 +311,8 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * An attempt to connect by the name of a node that is linked.
+	 * A connection attempt from a node that already has a link, pending while that link
+	 * is probed.
 	 */
 	private static final class Contest {
 

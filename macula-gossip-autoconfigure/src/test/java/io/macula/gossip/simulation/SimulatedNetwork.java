@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Loses, doubles and delays what nodes send, each packet by itself, so that later ones
- * overtake earlier ones.
+ * Simulates packet loss, duplication and delay. Each packet is delayed independently, so
+ * packets can be reordered.
  */
 public final class SimulatedNetwork {
 
@@ -36,43 +36,42 @@ public final class SimulatedNetwork {
 	}
 
 	/**
-	 * Lose some of what is sent.
-	 * @param loss which part of all packets, from 0 to 1
+	 * Set the loss rate for all packets.
+	 * @param loss the probability, from 0 to 1
 	 */
 	public void loss(double loss) {
 		this.loss = loss;
 	}
 
 	/**
-	 * Lose some announcements, beside what is lost of all packets: multicast has nobody
-	 * who sends again.
-	 * @param loss which part of them, from 0 to 1
+	 * Set an additional loss rate for announcements, as multicast is not retransmitted.
+	 * @param loss the probability, from 0 to 1
 	 */
 	public void announcementLoss(double loss) {
 		this.announcementLoss = loss;
 	}
 
 	/**
-	 * Lose some of what comes in at one node, beside what is lost of all packets.
+	 * Set an additional loss rate for the incoming packets of one node.
 	 * @param node the node
-	 * @param loss which part of its packets, from 0 to 1
+	 * @param loss the probability, from 0 to 1
 	 */
 	public void incomingLoss(int node, double loss) {
 		this.incomingLoss[node] = loss;
 	}
 
 	/**
-	 * Have some datagrams arrive twice.
-	 * @param duplication which part of them, from 0 to 1
+	 * Set the rate at which multicast datagrams are duplicated.
+	 * @param duplication the probability, from 0 to 1
 	 */
 	public void duplication(double duplication) {
 		this.duplication = duplication;
 	}
 
 	/**
-	 * Have packets take some time.
-	 * @param min the least of it, 1 or more milliseconds
-	 * @param max the most of it, up to a second
+	 * Set the range of packet delays.
+	 * @param min the minimum in milliseconds, at least 1
+	 * @param max the maximum in milliseconds, at most 1000
 	 */
 	public void delay(int min, int max) {
 		this.minDelay = min;
@@ -80,16 +79,16 @@ public final class SimulatedNetwork {
 	}
 
 	/**
-	 * Lose all that one node sends to another.
-	 * @param from who sends
-	 * @param to who does not get it
+	 * Drop all packets from one node to another, in that direction only.
+	 * @param from the sender
+	 * @param to the receiver
 	 */
 	public void cut(int from, int to) {
 		this.cut[from].set(to);
 	}
 
 	/**
-	 * Lose all that goes from one group to another.
+	 * Drop all packets between nodes of different groups.
 	 * @param groups the groups
 	 */
 	public void partition(List<List<Integer>> groups) {
@@ -103,7 +102,7 @@ public final class SimulatedNetwork {
 	}
 
 	/**
-	 * Let all pass.
+	 * Remove all partitions and packet loss. Delay and duplication remain.
 	 */
 	public void heal() {
 		for (int node = 0; node < this.cut.length; node++) {

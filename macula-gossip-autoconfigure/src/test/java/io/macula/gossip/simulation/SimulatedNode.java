@@ -21,15 +21,15 @@ import io.macula.gossip.membership.MembershipView;
 import io.macula.gossip.membership.PublishedMetadata;
 
 /**
- * A host and the process on it, which may have been killed and started again. A process
- * that is paused has what arrives wait.
+ * A simulated host and its process, which can be killed and restarted. Input is queued
+ * while the process is paused.
  */
 public final class SimulatedNode implements Effect.Executor {
 
 	private static final int PORT = 45892;
 
 	/**
-	 * Those of IP and UDP, and what stands before the name.
+	 * Size of the IP and UDP headers and the announcement prefix.
 	 */
 	private static final int HEADER_BYTES = 28 + "MACULA_GOSSIP:".length();
 
@@ -38,19 +38,19 @@ public final class SimulatedNode implements Effect.Executor {
 	final NodeName name;
 
 	/**
-	 * What its announcement takes on the wire.
+	 * Size of this node's announcement, including headers.
 	 */
 	final int datagramBytes;
 
 	/**
-	 * The ends of links that this process holds, by the other node.
+	 * The links of this process, by peer index.
 	 */
 	final Map<Integer, SimulatedLink> links = new TreeMap<>();
 
 	final Map<Integer, SimulatedDial> dials = new TreeMap<>();
 
 	/**
-	 * The attempts of others whose handshake goes on here.
+	 * Incoming handshakes in progress, by peer index.
 	 */
 	final Map<Integer, SimulatedDial> accepting = new TreeMap<>();
 
@@ -99,16 +99,16 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	/**
-	 * Return the table of the process.
-	 * @return the table for those who only look at it
+	 * Return the membership table.
+	 * @return a read-only view
 	 */
 	public MembershipView view() {
 		return this.membership.view();
 	}
 
 	/**
-	 * Return the nodes that its listeners were told are up.
-	 * @return the bits of their numbers
+	 * Return the nodes that this node currently reports as up.
+	 * @return their indexes
 	 */
 	public BitSet up() {
 		return this.up;
@@ -123,24 +123,24 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	/**
-	 * Say whether its process runs, paused or not.
-	 * @return whether it does
+	 * Return whether the process is alive.
+	 * @return {@code true} if it is running or paused
 	 */
 	public boolean isRunning() {
 		return this.running;
 	}
 
 	/**
-	 * Return how often it announced itself.
-	 * @return a number that never falls
+	 * Return the number of announcements sent.
+	 * @return the total across restarts
 	 */
 	public int announcements() {
 		return this.announcements;
 	}
 
 	/**
-	 * Return how often its listeners were told that a node is down.
-	 * @return a number that never falls while the process runs
+	 * Return the number of down events that this node has reported.
+	 * @return the count since the process last started
 	 */
 	public int downs() {
 		return this.downs;
@@ -151,7 +151,7 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	/**
-	 * Whether its host answers, if only that no such process is there.
+	 * Return whether the host is reachable, even if its process has ended.
 	 */
 	boolean isReachable() {
 		return this.reachable;
@@ -180,7 +180,7 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	/**
-	 * Go on. Whether the loop or the receiving thread is first is chance.
+	 * Resume after a pause. The gossip loop and the receiver thread run in random order.
 	 */
 	void resume() {
 		if (!this.paused) {
@@ -197,8 +197,8 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	/**
-	 * Have the process do something, now or when it goes on, unless another has taken its
-	 * place by then.
+	 * Run an action now, or on resume if the process is paused. The action is dropped if
+	 * the process has ended or restarted by then.
 	 */
 	void input(Runnable action) {
 		int addressee = this.incarnation;
@@ -217,7 +217,7 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	/**
-	 * Do what is due, and say whether to send an announcement.
+	 * Run the work that is due, and return whether to send an announcement.
 	 */
 	boolean advance(long now) {
 		if (!this.running || this.paused) {
@@ -241,7 +241,7 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	/**
-	 * A datagram has arrived, which waits if the process is paused.
+	 * Receive a datagram, or queue it if the process is paused.
 	 */
 	void arrived(SimulatedNode sender, boolean farewell, int millis) {
 		if (this.paused) {

@@ -3,8 +3,8 @@ package io.macula.gossip.simulation;
 import java.util.PriorityQueue;
 
 /**
- * What is to happen, by a clock of milliseconds. What is to happen at one time happens in
- * the order in which it was planned.
+ * A scheduler with a simulated millisecond clock. Actions that are due at the same time
+ * run in the order in which they were scheduled.
  */
 final class Timeline {
 
@@ -19,16 +19,16 @@ final class Timeline {
 	}
 
 	/**
-	 * Plan something.
-	 * @param delay in how many milliseconds it happens, at least one
-	 * @param action what happens
+	 * Schedule an action.
+	 * @param delay the delay in milliseconds, raised to 1 if it is lower
+	 * @param action the action to run
 	 */
 	void after(int delay, Runnable action) {
 		this.planned.add(new Planned(this.now + Math.max(1, delay), this.count++, action));
 	}
 
 	/**
-	 * Let a millisecond pass.
+	 * Advance the clock by one millisecond and run the actions that are due.
 	 */
 	void advance() {
 		this.now++;
@@ -38,11 +38,11 @@ final class Timeline {
 	}
 
 	/**
-	 * Something planned.
+	 * A scheduled action.
 	 *
-	 * @param at when it happens
-	 * @param number how many were planned before it
-	 * @param action what happens
+	 * @param at the due time
+	 * @param number the sequence number, which breaks ties
+	 * @param action the action to run
 	 */
 	private record Planned(int at, long number, Runnable action) implements Comparable<Planned> {
 

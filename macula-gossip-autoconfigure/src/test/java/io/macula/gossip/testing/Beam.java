@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The Erlang/OTP and the Elixir that the PATH leads to. What is started of them keeps to
- * 127.0.0.1 and to an EPMD port of the test.
+ * Erlang/OTP and Elixir on the PATH. Their processes use an EPMD on 127.0.0.1, at a port
+ * that the test chooses.
  */
 public final class Beam implements Need {
 

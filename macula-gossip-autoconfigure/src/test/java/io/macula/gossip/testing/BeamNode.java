@@ -42,9 +42,9 @@ public final class BeamNode extends ChildProcess {
 	}
 
 	/**
-	 * Start a node that may well not come up.
+	 * Start a node without waiting for it, for tests in which start-up may fail.
 	 * @param epmdPort the port of EPMD
-	 * @param arguments further arguments, {@code -name} or {@code -sname} among them
+	 * @param arguments further arguments, including {@code -name} or {@code -sname}
 	 * @return the process
 	 */
 	public static BeamNode launch(int epmdPort, String... arguments) {

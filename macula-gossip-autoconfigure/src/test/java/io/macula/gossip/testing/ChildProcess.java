@@ -78,7 +78,7 @@ public class ChildProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Start a process that does not speak in lines, and that ends with this JVM.
+	 * Start a process without reading its output. It is killed when this JVM exits.
 	 * @param builder its builder
 	 * @return the process
 	 */
@@ -160,8 +160,8 @@ public class ChildProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Skip lines up to one, and wait for it if it is still to come.
-	 * @param wanted says which one
+	 * Wait for the next matching line, skipping the lines before it.
+	 * @param wanted matches the line
 	 * @return the line
 	 * @throws InterruptedException if the thread is interrupted
 	 */

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Chromium and the driver that tests steer it with, which the PATH leads to.
+ * Chromium and ChromeDriver on the PATH.
  */
 public final class Chromium implements Need {
 

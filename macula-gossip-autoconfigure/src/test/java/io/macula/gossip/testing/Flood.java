@@ -24,19 +24,19 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A program that sends as much as one core can, from 127.0.0.66: a script that knows the
- * protocols by their bytes, and no class of the product. It may know the keys too, as a
- * member does that went bad.
+ * Floods test nodes from 127.0.0.66 as fast as one core can send. It encodes the
+ * protocols itself, without product classes. It can use the keys, to simulate a
+ * compromised member.
  * <p>
- * Its arguments are the UDP port, the port of EPMD, the secret, the cookie, the names of
- * nodes on 127.0.0.1 and the ports at which they accept links, these two separated by
- * commas. To the name of a {@link Kind} on standard input it answers {@code begun} when
- * the first of it is sent, and to {@code end}, {@code sent} and how many were.
+ * Its arguments are the UDP port, the EPMD port, the secret, the cookie, and
+ * comma-separated lists of node names and link ports on 127.0.0.1. A {@link Kind} name
+ * on standard input starts a flood and prints {@code begun}. The line {@code end} stops
+ * it and prints {@code sent} with the count.
  */
 public final class Flood {
 
 	/**
-	 * What the names of those begin with that are nobody's.
+	 * Prefix of the fake node names.
 	 */
 	public static final String STRANGER = "stranger";
 
@@ -91,9 +91,9 @@ public final class Flood {
 	}
 
 	/**
-	 * Do what standard input says until it ends.
-	 * @param args what there is to flood
-	 * @throws Exception if that cannot be
+	 * Run commands from standard input until it ends.
+	 * @param args the arguments described in the class comment
+	 * @throws Exception if set-up or a command fails
 	 */
 	public static void main(String[] args) throws Exception {
 		Flood flood = new Flood(args);
@@ -144,7 +144,7 @@ public final class Flood {
 			}
 		}
 		catch (IOException ex) {
-			// The other side has had enough
+			// Failures are expected when the target is overloaded
 		}
 		this.sent++;
 	}
@@ -167,8 +167,8 @@ public final class Flood {
 	}
 
 	/**
-	 * Every other one stops within its name and goes on with it byte by byte; the others
-	 * stop behind it.
+	 * Start a handshake that stalls after the name message. Every second connection
+	 * sends the end of that message one byte at a time.
 	 */
 	private void handshake() throws IOException {
 		byte[] name = stranger().getBytes(StandardCharsets.US_ASCII);
@@ -211,7 +211,7 @@ public final class Flood {
 		}
 		SocketChannel channel = SocketChannel.open();
 		this.open.add(new Connection(channel, message, atOnce));
-		// No port is kept for a minute after each of so many connections
+		// Avoid TIME_WAIT, which would exhaust the local ports
 		channel.setOption(StandardSocketOptions.SO_LINGER, 0);
 		channel.bind(new InetSocketAddress(this.host, 0));
 		channel.configureBlocking(false);
@@ -293,7 +293,7 @@ public final class Flood {
 	}
 
 	/**
-	 * What may be sent.
+	 * The kinds of flood.
 	 */
 	public enum Kind {
 
@@ -302,37 +302,37 @@ public final class Flood {
 		 */
 		JUNK,
 		/**
-		 * Announcements, each of another name, without a signature or with a false one.
+		 * Announcements of distinct names, with a missing or invalid signature.
 		 */
 		FORGED_NAMES,
 		/**
-		 * Announcements, each of another name, signed with the secret.
+		 * Announcements of distinct names, signed with the secret.
 		 */
 		NAMES,
 		/**
-		 * Farewells of the members, signed with the secret.
+		 * Leave messages for the members, signed with the secret.
 		 */
 		FAREWELLS,
 		/**
-		 * Questions to the members for a proof of the key, asked with the key.
+		 * Challenges to the members, signed with the key.
 		 */
 		ASKS,
 		/**
-		 * TCP connections to the members' links on which nothing comes.
+		 * Idle TCP connections to the members' link ports.
 		 */
 		SILENT_CONNECTIONS,
 		/**
-		 * Handshakes with members that end within the name or behind it.
+		 * Handshakes that stall during or after the name message.
 		 */
 		SLOW_HANDSHAKES,
 		/**
-		 * Names, each another one, that EPMD is to register, and keeps as long as the
-		 * connection.
+		 * EPMD registrations of distinct names, each lasting until its connection
+		 * closes.
 		 */
 		REGISTRATIONS,
 		/**
-		 * Announcements of a thousand names that EPMD knows, at a port that accepts
-		 * connections and says nothing.
+		 * Announcements of a thousand names, registered with EPMD at a port that accepts
+		 * connections but never responds.
 		 */
 		TARPIT
 

@@ -18,9 +18,9 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
- * Looks for what takes a parser long: reads what its fuzz test keeps, what the fuzzer has
- * found on this machine, and random changes of both, and again and again of what took the
- * longest. Runs without the fuzzer's agent, so that the time counts.
+ * Searches for inputs that a parser handles slowly. It mutates the fuzz test's seeds,
+ * the local fuzzer corpus and the slowest inputs so far. It runs without the fuzzer's
+ * agent, which would distort the timings.
  */
 public final class HostileInputs implements Callable<HostileInputs.Slowest> {
 
@@ -33,13 +33,13 @@ public final class HostileInputs implements Callable<HostileInputs.Slowest> {
 	private static final int MOST_UNCOUNTED = 100_000;
 
 	/**
-	 * One input in so many is made of one of the slowest.
+	 * One in this many inputs is derived from the slowest inputs.
 	 */
 	private static final int ONE_SLOW_IN = 16;
 
 	/**
-	 * How many may be tried for each that is to be read: a message has to be a term
-	 * first.
+	 * Maximum attempts per requested input. Some inputs never reach the parser: a
+	 * message, for example, must first decode as a term.
 	 */
 	private static final int MOST_TRIES = 4;
 
@@ -56,19 +56,19 @@ public final class HostileInputs implements Callable<HostileInputs.Slowest> {
 	private final List<byte[]> seeds = new ArrayList<>();
 
 	/**
-	 * Of these the fastest first.
+	 * The slowest inputs so far, with the fastest of them at the head.
 	 */
 	private final PriorityQueue<Slow> slowest = new PriorityQueue<>(Comparator.comparingLong(Slow::nanos));
 
 	private volatile byte[] current = new byte[0];
 
 	/**
-	 * Create inputs.
-	 * @param target the class that fuzzes, with one fuzz test and its {@link ParserCost}
-	 * in the field {@code COST}
-	 * @param seed the start of the randomness, which times have a part in
-	 * @param count how many inputs the parser is to read
-	 * @throws Exception if there is no such test or it keeps no inputs
+	 * Create a search.
+	 * @param target a class with one fuzz test and a {@link ParserCost} in the field
+	 * {@code COST}
+	 * @param seed the random seed; measured times also affect the inputs
+	 * @param count the number of inputs to parse
+	 * @throws Exception if the fuzz test or its seed inputs are missing
 	 */
 	public HostileInputs(Class<?> target, int seed, long count) throws Exception {
 		this.random = new Random(seed);
@@ -90,7 +90,7 @@ public final class HostileInputs implements Callable<HostileInputs.Slowest> {
 	}
 
 	/**
-	 * Return where the inputs of a target are kept that were slow beside the fuzzer.
+	 * Return the directory of the inputs that were slow during fuzzing.
 	 */
 	static Path slow(Class<?> target) {
 		return found(target).resolve("slow");
@@ -120,8 +120,8 @@ public final class HostileInputs implements Callable<HostileInputs.Slowest> {
 	}
 
 	/**
-	 * Read inputs: first some that do not count, for the code to be compiled, then the
-	 * slowest of these among the others.
+	 * Warm up the JIT compiler, then measure with the slowest warm-up inputs as
+	 * additional seeds.
 	 */
 	@Override
 	public Slowest call() throws Exception {
@@ -147,7 +147,7 @@ public final class HostileInputs implements Callable<HostileInputs.Slowest> {
 	private boolean read(byte[] input) throws IllegalAccessException {
 		long nanos = time(input);
 		if (nanos > 0 && (this.slowest.size() < MOST_SLOW || nanos > this.slowest.element().nanos)) {
-			// Not what was held up by something else
+			// Measure again to exclude unrelated delays
 			this.slowest.add(new Slow(Math.min(nanos, time(input)), input));
 			if (this.slowest.size() > MOST_SLOW) {
 				this.slowest.remove();
@@ -217,7 +217,7 @@ public final class HostileInputs implements Callable<HostileInputs.Slowest> {
 	}
 
 	/**
-	 * Return what is read now. For any thread.
+	 * Describe the current input. Safe to call from any thread.
 	 */
 	@Override
 	public String toString() {
@@ -225,12 +225,12 @@ public final class HostileInputs implements Callable<HostileInputs.Slowest> {
 	}
 
 	/**
-	 * What came of it.
+	 * The result of a search.
 	 *
-	 * @param target the name of the class that fuzzes
-	 * @param inputs how many inputs the parser has read
-	 * @param nanos how long the slowest took, of several times the shortest
-	 * @param input the slowest
+	 * @param target the name of the fuzz test class
+	 * @param inputs the number of inputs parsed
+	 * @param nanos the best of several timings of the slowest input
+	 * @param input the slowest input
 	 */
 	public record Slowest(String target, long inputs, long nanos, byte[] input) {
 
@@ -243,7 +243,7 @@ public final class HostileInputs implements Callable<HostileInputs.Slowest> {
 	}
 
 	/**
-	 * An input and what it takes.
+	 * An input and its parse time.
 	 */
 	private record Slow(long nanos, byte[] input) {
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Several hosts on this machine, and a LAN that nothing leaves. See {@code hosts.sh}.
+ * An isolated LAN of virtual hosts on this machine. See {@code hosts.sh}.
  */
 public class Lan implements AutoCloseable {
 
@@ -86,7 +86,7 @@ public class Lan implements AutoCloseable {
 	}
 
 	/**
-	 * Hosts can be made here.
+	 * Checks that this machine can create virtual hosts.
 	 */
 	public static final class Possible implements Need {
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Keeps what tests send on this machine.
+ * Loopback ports and sockets, which keep test traffic on this machine.
  */
 public final class Loopback {
 
@@ -31,8 +31,8 @@ public final class Loopback {
 	}
 
 	/**
-	 * Return a port that nobody uses now, for UDP and TCP alike. It is not one of those
-	 * that the system gives to outgoing connections, which could take it meanwhile.
+	 * Return a port that is free for both UDP and TCP. It is outside the ephemeral
+	 * range, so no outgoing connection can take it.
 	 * @return the port
 	 */
 	public static int freePort() {
@@ -42,7 +42,7 @@ public final class Loopback {
 				return port;
 			}
 			catch (IOException ex) {
-				// Somebody has it: try another.
+				// The port is in use; try another
 			}
 		}
 	}

@@ -3,23 +3,23 @@ package io.macula.gossip.testing;
 import java.util.Optional;
 
 /**
- * What tests need beside a JDK and Maven, and a machine may lack. Looked for once in a
- * run, by a constructor without arguments.
+ * A test prerequisite other than the JDK and Maven. Each is created with its no-argument
+ * constructor and checked once per run.
  *
  * @see Requires
  */
 public interface Need {
 
 	/**
-	 * Look for it.
-	 * @return what is missing and how to get it, or nothing if it is here
-	 * @throws Exception if it cannot be looked for
+	 * Check the prerequisite.
+	 * @return what is missing and how to get it, or empty if it is available
+	 * @throws Exception if the check fails
 	 */
 	Optional<String> missing() throws Exception;
 
 	/**
-	 * Whether a build server has to have it.
-	 * @return {@code false} if tests are skipped without it there as well
+	 * Return whether the prerequisite is mandatory on CI.
+	 * @return {@code false} if CI may also skip the tests
 	 */
 	default boolean isDueOnCi() {
 		return true;

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Network namespaces with nothing in them but loopback, which what runs there cannot
- * leave.
+ * Isolated network namespaces that have only a loopback interface.
  */
 public final class NetworkNamespaces implements Need {
 

@@ -10,9 +10,9 @@ import java.util.Arrays;
 import com.sun.management.ThreadMXBean;
 
 /**
- * What hostile bytes cost the thread that reads them. The memory is bounded. The time is
- * counted: the fuzzer's agent changes every class, so that what is slow with it is kept
- * for {@link HostileInputs}, which have no agent. One thread counts at a time.
+ * Measures a parser's allocation and time per input. Only allocation is asserted,
+ * because the fuzzer's agent distorts timings. Slow inputs are saved for
+ * {@link HostileInputs}, which runs without the agent. Not thread-safe.
  */
 public final class ParserCost {
 
@@ -24,15 +24,15 @@ public final class ParserCost {
 	private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
 	/**
-	 * What an exception with its stack trace takes, and a buffer or two.
+	 * Fixed allowance for an exception with its stack trace, and a few buffers.
 	 */
 	private static final long BASE_BYTES = 64 * 1024;
 
 	private static final long SLOW_NANOS = 1_000_000;
 
 	/**
-	 * Classes are loaded, code is compiled and garbage collected within somebody's turn:
-	 * only what costs as much again and again is the input's doing.
+	 * Maximum measurements per input. The lowest counts, because class loading,
+	 * compilation or garbage collection can inflate any one of them.
 	 */
 	private static final int TURNS = 6;
 
@@ -51,9 +51,9 @@ public final class ParserCost {
 	private long slowestNanos;
 
 	/**
-	 * Begin to count.
-	 * @param target the class that fuzzes
-	 * @param bytesPerByte how many bytes each byte of an input may cost, beside 64 KiB
+	 * Create a measurement for a fuzz test.
+	 * @param target the fuzz test class
+	 * @param bytesPerByte the allocation allowed per input byte, in addition to 64 KiB
 	 */
 	public ParserCost(Class<?> target, long bytesPerByte) {
 		this.target = target;
@@ -64,11 +64,11 @@ public final class ParserCost {
 	}
 
 	/**
-	 * Read an input in one way or several, and several times where it costs too much.
+	 * Measure each way of parsing an input, repeating those that exceed a limit.
 	 * @param input the input
-	 * @param more how many bytes more it counts for
-	 * @param readings read it, each time from its beginning, and throw nothing
-	 * @throws AssertionError if one always takes more memory than it may
+	 * @param more bytes added to the input's length when computing the allocation limit
+	 * @param readings actions that parse the input from its start, without throwing
+	 * @throws AssertionError if an action exceeds the allocation limit on every attempt
 	 */
 	public void of(byte[] input, long more, Runnable... readings) {
 		this.inputs++;
@@ -87,7 +87,7 @@ public final class ParserCost {
 	}
 
 	/**
-	 * Return the nanoseconds that it takes.
+	 * Assert the allocation limit, and return the best time in nanoseconds.
 	 */
 	private long measure(long length, Runnable reading) {
 		long mostBytes = BASE_BYTES + this.bytesPerByte * length;

@@ -17,8 +17,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A port of 127.0.0.1 that leads to another one, and holds what comes through in each
- * direction until a test lets it go.
+ * A TCP proxy on 127.0.0.1 that holds traffic in each direction until a test releases
+ * it.
  */
 public final class Relay implements AutoCloseable {
 
@@ -33,8 +33,8 @@ public final class Relay implements AutoCloseable {
 	private final Gate back = new Gate();
 
 	/**
-	 * Start to listen.
-	 * @param port where the way leads
+	 * Start a relay that holds traffic.
+	 * @param port the target port
 	 * @throws IOException if no port is free
 	 */
 	public Relay(int port) throws IOException {
@@ -50,8 +50,8 @@ public final class Relay implements AutoCloseable {
 	}
 
 	/**
-	 * Start to listen, and hold nothing.
-	 * @param port where the way leads
+	 * Start a relay that forwards traffic immediately.
+	 * @param port the target port
 	 * @return the relay
 	 * @throws IOException if no port is free
 	 */
@@ -82,7 +82,7 @@ public final class Relay implements AutoCloseable {
 				carriage.run();
 			}
 			catch (IOException ex) {
-				// An end of it is closed
+				// One of the sockets is closed
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();
@@ -97,25 +97,24 @@ public final class Relay implements AutoCloseable {
 	}
 
 	/**
-	 * Return what holds the bytes on their way to the other port.
+	 * Return the gate for traffic to the target.
 	 */
 	public Gate there() {
 		return this.there;
 	}
 
 	/**
-	 * Return what holds the bytes on their way back.
+	 * Return the gate for traffic from the target.
 	 */
 	public Gate back() {
 		return this.back;
 	}
 
 	/**
-	 * Reset the connections that are open, to both ends of each. Who connects from now on
-	 * comes through.
-	 * @param relays whose connections, all at once: one of which ends may be followed by
-	 * one over another of them
-	 * @throws IOException if one cannot be closed
+	 * Reset both ends of all open connections. New connections are still accepted.
+	 * @param relays the relays to reset together, so that a reconnection through another
+	 * of them is not reset too
+	 * @throws IOException if a socket cannot be closed
 	 */
 	public static void reset(Relay... relays) throws IOException {
 		List<Socket> sockets = Stream.of(relays)
@@ -123,13 +122,13 @@ public final class Relay implements AutoCloseable {
 			.filter(Socket.class::isInstance)
 			.map(Socket.class::cast)
 			.toList();
-		// All before the first is closed: what carries its bytes then closes the other
+		// Configure all sockets first: closing one makes its thread close the other
 		for (Socket socket : sockets) {
 			try {
 				socket.setSoLinger(true, 0);
 			}
 			catch (SocketException ex) {
-				// It has ended by itself
+				// The socket is already closed
 			}
 		}
 		for (Socket socket : sockets) {
@@ -142,7 +141,7 @@ public final class Relay implements AutoCloseable {
 		for (Closeable closeable : this.open) {
 			closeable.close();
 		}
-		// What is held has nowhere to go now, and its thread ends
+		// Release the blocked threads so that they exit
 		this.there.open();
 		this.back.open();
 	}
@@ -161,7 +160,7 @@ public final class Relay implements AutoCloseable {
 		private volatile UnaryOperator<byte[]> filter = UnaryOperator.identity();
 
 		/**
-		 * Block until there is something to hold.
+		 * Block until the first bytes arrive.
 		 */
 		public void awaitBytes() throws InterruptedException {
 			await(this.held);
@@ -175,7 +174,7 @@ public final class Relay implements AutoCloseable {
 		}
 
 		/**
-		 * Let go what is held, and all that comes.
+		 * Forward the held bytes and all later ones.
 		 */
 		public void open() {
 			this.opened.countDown();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RelayTests {
 
 	/**
-	 * Else it fails later, beside another test, which would fail for it.
+	 * A relay thread that stayed blocked would leak into later tests.
 	 */
 	@Test
 	void whenRelayClosesShouldReleaseHeldTraffic() throws Exception {

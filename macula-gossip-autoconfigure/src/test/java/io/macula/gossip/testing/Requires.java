@@ -11,8 +11,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Skips tests where what they need is missing, and says so in one line for all that miss
- * the same. Where the environment says {@code CI=true} they fail instead.
+ * Skips tests whose prerequisite is missing, and prints one line per prerequisite. With
+ * {@code CI=true} in the environment, a missing mandatory prerequisite fails them
+ * instead.
  */
 @Target({ ElementType.TYPE, ElementType.METHOD })
 @Retention(RetentionPolicy.RUNTIME)
@@ -39,8 +40,8 @@ public @interface Requires {
 	@interface All {
 
 		/**
-		 * What the tests need.
-		 * @return each of it
+		 * The repeated annotations.
+		 * @return the annotations
 		 */
 		Requires[] value();
 

@@ -10,8 +10,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Tests that start Erlang/OTP, its EPMD or Elixir. Their tag has them run again by
- * themselves, against other releases.
+ * Marks tests that start Erlang/OTP, its EPMD or Elixir. The {@code beam} tag selects
+ * them for runs against other releases.
  */
 @Target({ ElementType.TYPE, ElementType.METHOD })
 @Retention(RetentionPolicy.RUNTIME)

@@ -15,7 +15,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 import org.opentest4j.AssertionFailedError;
 
 /**
- * What {@link Requires} means.
+ * The JUnit condition that implements {@link Requires}.
  */
 final class RequiresCondition implements ExecutionCondition {
 

@@ -3,8 +3,8 @@ package io.macula.gossip.testing;
 import java.util.Random;
 
 /**
- * The start of a test's randomness: another one in each run, printed, and repeated on
- * demand by the system property {@value #PROPERTY}.
+ * Chooses and prints a random seed for each run. Set the system property
+ * {@value #PROPERTY} to reproduce a run.
  */
 public final class Seed {
 

@@ -3,8 +3,8 @@ package io.macula.gossip.testing;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells how long something took, for the tables of the documentation: what a test asserts
- * is a loose limit.
+ * Prints elapsed times for the tables in the documentation. The tests themselves assert
+ * only loose limits.
  */
 public final class Stopwatch {
 
@@ -14,16 +14,16 @@ public final class Stopwatch {
 	}
 
 	/**
-	 * Start to measure.
-	 * @return what measures
+	 * Start a stopwatch.
+	 * @return the stopwatch
 	 */
 	public static Stopwatch start() {
 		return new Stopwatch();
 	}
 
 	/**
-	 * Print how long it took until now.
-	 * @param what what happened now
+	 * Print the elapsed time.
+	 * @param what a description of the event
 	 */
 	public void tell(String what) {
 		System.out.printf("%s after %d ms%n", what, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.started));

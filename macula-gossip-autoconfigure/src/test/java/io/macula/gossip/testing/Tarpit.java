@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A thousand names in EPMD at a port that accepts connections and says nothing on any.
+ * Registers a thousand names with EPMD, at a port that accepts connections but never
+ * responds.
  */
 final class Tarpit implements Closeable {
 

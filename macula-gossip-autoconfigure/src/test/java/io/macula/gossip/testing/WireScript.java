@@ -17,9 +17,8 @@ import java.util.List;
 import org.awaitility.Awaitility;
 
 /**
- * What somebody can do who knows the protocols and has no key: a script on 127.0.0.1 that
- * knows EPMD and the handshake of Erlang's distribution by their bytes, and no class of
- * the product.
+ * A scripted peer on 127.0.0.1 that implements the EPMD protocol and the Erlang
+ * distribution handshake without product classes.
  * <p>
  * Source: ERTS User's Guide, "Distribution Protocol".
  */
@@ -30,12 +29,12 @@ public final class WireScript implements AutoCloseable {
 	private static final int CHALLENGE = 4711;
 
 	/**
-	 * The creation of those that link.
+	 * The default creation number in the script's handshakes.
 	 */
 	public static final int CREATION = 66;
 
 	/**
-	 * What a node of OTP 25 says of itself.
+	 * The distribution flags of an OTP 25 node.
 	 */
 	private static final long FLAGS = 0xD_07DF_7FBDL;
 
@@ -45,7 +44,7 @@ public final class WireScript implements AutoCloseable {
 	private static final long ENCRYPTS = 1L << 58;
 
 	/**
-	 * What JVM nodes say beyond it.
+	 * The additional flag that JVM nodes set for metadata exchange.
 	 */
 	private static final long INTRODUCES_ITSELF = 1L << 62;
 
@@ -64,10 +63,10 @@ public final class WireScript implements AutoCloseable {
 	}
 
 	/**
-	 * Take a name in EPMD and listen for those who want to connect to it.
+	 * Listen on a free port and register it with EPMD.
 	 * @param name the part before the {@code @}
-	 * @return what listens
-	 * @throws IOException if EPMD does not give the name
+	 * @return the server socket
+	 * @throws IOException if EPMD rejects the name
 	 */
 	public ServerSocket listenAs(String name) throws IOException {
 		ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -78,10 +77,10 @@ public final class WireScript implements AutoCloseable {
 	}
 
 	/**
-	 * Take a name in EPMD, until the script ends.
+	 * Register a name with EPMD until the script is closed.
 	 * @param name the part before the {@code @}
-	 * @param port the port to have told for it
-	 * @throws IOException if EPMD does not give the name
+	 * @param port the port to register
+	 * @throws IOException if EPMD rejects the name
 	 */
 	public void register(String name, int port) throws IOException {
 		Socket epmd = connect(this.epmdPort);
@@ -99,7 +98,7 @@ public final class WireScript implements AutoCloseable {
 	}
 
 	/**
-	 * Return the port of a node, which may have started without having told EPMD yet.
+	 * Wait until a node is registered with EPMD, and return its port.
 	 * @param name the part before the {@code @}
 	 * @return the port
 	 * @throws IOException if EPMD fails
@@ -132,9 +131,9 @@ public final class WireScript implements AutoCloseable {
 	}
 
 	/**
-	 * Say whether EPMD knows a node.
+	 * Return whether a node is registered with EPMD.
 	 * @param name the part before the {@code @}
-	 * @return whether it does; not where none answers
+	 * @return {@code false} if it is not, or if EPMD does not respond
 	 */
 	public boolean isRegistered(String name) {
 		try {
@@ -159,13 +158,13 @@ public final class WireScript implements AutoCloseable {
 	}
 
 	/**
-	 * Be let in by one node with what another one proves that connects to this script.
-	 * @param dialler the connection of the node that connects
-	 * @param as the name that it expects
-	 * @param port where the node is that is to let us in
-	 * @param intruder the name under which
-	 * @return whether it did: it sent its {@code ack}
-	 * @throws IOException if either ends its connection before that
+	 * Test whether a node accepts a challenge response relayed from another node.
+	 * @param dialler the connection from the node that dialled this script
+	 * @param as the name that the dialling node expects
+	 * @param port the port of the target node
+	 * @param intruder the name to present to the target
+	 * @return whether the target sent its {@code ack}
+	 * @throws IOException if either node aborts the handshake
 	 */
 	public boolean relay(Socket dialler, String as, int port, String intruder) throws IOException {
 		dialler.setSoTimeout(TIMEOUT_MILLIS);
@@ -203,13 +202,13 @@ public final class WireScript implements AutoCloseable {
 	}
 
 	/**
-	 * Let a node connect that wants to, and see what it proves.
-	 * @param dialler the connection of the node that connects
+	 * Challenge a dialling node and check which cookie it uses.
+	 * @param dialler the connection from the dialling node
 	 * @param as the name that it expects
 	 * @param creation the creation that it expects, or any
-	 * @param cookie the cookie
-	 * @return whether that is what it proves
-	 * @throws IOException if it proves nothing
+	 * @param cookie the expected cookie
+	 * @return whether the response matches the cookie
+	 * @throws IOException if the node sends no response
 	 */
 	public static boolean proves(Socket dialler, String as, int creation, String cookie) throws IOException {
 		dialler.setSoTimeout(TIMEOUT_MILLIS);
@@ -265,8 +264,8 @@ public final class WireScript implements AutoCloseable {
 	}
 
 	/**
-	 * Link to a node under the name of one that it has a link to, as that does when it
-	 * returns and the node has not seen its link end.
+	 * Link under a name that is already linked, like a peer that reconnects before the
+	 * node has detected the loss of the old link.
 	 * @param port the port of the node
 	 * @param name the name to use
 	 * @param creation the creation to use

@@ -42,7 +42,7 @@ abstract class ChallengesFixture {
 	static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
 	/**
-	 * Three secrets by three cookies are as many.
+	 * Nine keys, as for every combination of three secrets and three cookies.
 	 */
 	static final List<Secret> KEYS = IntStream.range(0, 9).mapToObj((i) -> ChallengeFormat.key("", "" + i)).toList();
 
@@ -131,7 +131,7 @@ abstract class ChallengesFixture {
 	}
 
 	/**
-	 * Return where the announcements of the node that is asked come from.
+	 * Send an announcement from the challenged node and return its source address.
 	 */
 	InetSocketAddress announce() throws Exception {
 		this.asked.interfaces().get(0).send(ANNOUNCEMENT);
@@ -154,7 +154,7 @@ abstract class ChallengesFixture {
 			}
 		}
 		catch (IOException ex) {
-			// It is closed
+			// The channel is closed
 		}
 	}
 
@@ -168,8 +168,7 @@ abstract class ChallengesFixture {
 		else if (channel == this.asking && Arrays.equals(datagram, ANNOUNCEMENT)) {
 			this.announcements.add(source);
 		}
-		// Both sockets have the port, and the system chooses which gets what is for one
-		// of them
+		// Both sockets share the port, so the OS may deliver a unicast to either one
 		else if ((channel == this.asked || arrival == Arrival.UNICAST) && decoded instanceof Decoded.Challenge ask) {
 			this.questions.add(received);
 			if (ask.node().equals(NODE) && this.answered.contains(arrival)) {

@@ -99,7 +99,8 @@ class DialRuleTests {
 	}
 
 	/**
-	 * Who hears a question can pass it on, and be the first to bring the answer.
+	 * A host that receives a challenge can relay it to the real node and deliver that
+	 * node's response first.
 	 */
 	@Test
 	void whenResponseComesFromAnotherHostShouldKeepTheChallengePending() throws Exception {
@@ -123,8 +124,8 @@ class DialRuleTests {
 	}
 
 	/**
-	 * Such names are long in bytes, and who seems to announce them would get each
-	 * question.
+	 * Such names can be long in bytes, and every challenge would go to the
+	 * announcement's source address, which may be spoofed.
 	 */
 	@Test
 	void whenNameIsInvalidForALinkShouldSendNoChallenge() {
@@ -152,7 +153,7 @@ class DialRuleTests {
 
 	@Test
 	void whenHostExceedsItsChallengeQuotaShouldRefuseOnlyThatHost() throws Exception {
-		// Without rounds none of them is silent, and leaves its place, meanwhile
+		// Disable retries so that no challenge times out and releases its permit
 		willDoNothing().given(this.channel).wakeUp();
 		InetSocketAddress many = new InetSocketAddress("10.0.0.9", 40_000);
 		for (int i = 0; i < PendingChallenges.MAX_PER_HOST; i++) {
@@ -167,7 +168,8 @@ class DialRuleTests {
 	}
 
 	/**
-	 * A name alone gives nobody that place: it is the host's.
+	 * Any host can announce a known name, so priority also requires the address of the
+	 * previous link.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10.0.0.2, true", "10.0.0.3, false" })
@@ -203,8 +205,8 @@ class DialRuleTests {
 	}
 
 	/**
-	 * Have the rule ask the node.
-	 * @return the proof that would answer
+	 * Make the rule send a challenge to the node.
+	 * @return a valid response, not yet delivered
 	 */
 	private Decoded.Response askAndProve() throws Exception {
 		connect();
