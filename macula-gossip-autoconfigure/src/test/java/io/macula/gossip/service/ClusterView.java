@@ -22,8 +22,8 @@ final class ClusterView {
 	private static final Log logger = LogFactory.getLog(ClusterView.class);
 
 	/**
-	 * Timeout for waits, long enough to start five JVMs at once. Time limits are
-	 * asserted separately, against the timestamps that the nodes report.
+	 * Timeout for waits, long enough to start five JVMs at once. Time limits are asserted
+	 * separately, against the timestamps that the nodes report.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(25);
 

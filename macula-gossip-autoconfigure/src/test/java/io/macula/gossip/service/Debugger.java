@@ -63,8 +63,7 @@ final class Debugger implements AutoCloseable {
 	}
 
 	/**
-	 * Make the next matching thread that enters a method throw
-	 * {@link PeerProgram#FAULT}.
+	 * Make the next matching thread that enters a method throw {@link PeerProgram#FAULT}.
 	 * @param type the class name
 	 * @param method the method name; the overload with the fewest parameters is used
 	 * @param thread the prefix of the thread name

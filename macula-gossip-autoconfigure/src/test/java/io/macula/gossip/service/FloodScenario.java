@@ -35,9 +35,9 @@ final class FloodScenario implements AutoCloseable {
 	private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("gossip.flood.seconds", 1));
 
 	/**
-	 * Maximum join time. Long runs have the machine to themselves and assert the
-	 * promised second. Short runs may share it, and allow for TCP retrying a dropped
-	 * connection attempt after one and three seconds.
+	 * Maximum join time. Long runs have the machine to themselves and assert the promised
+	 * second. Short runs may share it, and allow for TCP retrying a dropped connection
+	 * attempt after one and three seconds.
 	 */
 	private static final Duration UP_WITHIN = Duration.ofSeconds((LENGTH.toSeconds() < 60) ? 4 : 1);
 
@@ -95,14 +95,14 @@ final class FloodScenario implements AutoCloseable {
 	private static final int MOST_DESCRIPTORS = 6 * 100 + 256 + 1024;
 
 	/**
-	 * Log rate limit for all nodes together, with an initial burst of this size per
-	 * node. In heartbeat mode the limit is per node, because each logs fake names as up.
+	 * Log rate limit for all nodes together, with an initial burst of this size per node.
+	 * In heartbeat mode the limit is per node, because each logs fake names as up.
 	 */
 	private static final int LINES_A_SECOND = 2;
 
 	/**
-	 * Additional log lines allowed per node. Its scheduler logs queued warnings later,
-	 * so those of the previous flood may appear during this one.
+	 * Additional log lines allowed per node. Its scheduler logs queued warnings later, so
+	 * those of the previous flood may appear during this one.
 	 */
 	private static final int QUEUED_LINES = 2;
 

@@ -69,8 +69,8 @@ final class Hoard {
 	}
 
 	/**
-	 * Load and initialize the product's classes in advance, because a failure to do so
-	 * is permanent. Tests load them from a directory, which needs a descriptor for each
+	 * Load and initialize the product's classes in advance, because a failure to do so is
+	 * permanent. Tests load them from a directory, which needs a descriptor for each
 	 * class, unlike an open jar.
 	 */
 	private static void loadAll() {

@@ -33,8 +33,8 @@ final class HostCluster implements AutoCloseable {
 	static final Duration SILENT_WITHIN = INTERVAL.multipliedBy(32).dividedBy(10).plus(SLACK);
 
 	/**
-	 * Time until a node's timeout returns to normal after late or lost announcements.
-	 * The failure detector keeps the last four gaps between announcements.
+	 * Time until a node's timeout returns to normal after late or lost announcements. The
+	 * failure detector keeps the last four gaps between announcements.
 	 */
 	static final Duration GAPS_FORGOTTEN_WITHIN = INTERVAL.multipliedBy(4).plus(SLACK);
 

@@ -264,8 +264,7 @@ public final class PeerProgram implements GossipListener {
 	}
 
 	/**
-	 * Print the used heap after garbage collection, and the thread and descriptor
-	 * counts.
+	 * Print the used heap after garbage collection, and the thread and descriptor counts.
 	 */
 	private void printUse() {
 		System.gc();

@@ -211,8 +211,8 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Return the extra time allowed for a stalled process: the length of its stalls,
-	 * plus the grace period that it gives its peers after resuming.
+	 * Return the extra time allowed for a stalled process: the length of its stalls, plus
+	 * the grace period that it gives its peers after resuming.
 	 */
 	private long heldUp(String node, long since) {
 		long millis = this.hosts.get(number(node) - 1).heldUpSince(since);

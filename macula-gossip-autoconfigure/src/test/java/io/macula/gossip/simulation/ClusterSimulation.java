@@ -223,8 +223,8 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Count the events that were out of sequence: an up event for a node that was
-	 * already up, or a down or metadata event for one that was not up.
+	 * Count the events that were out of sequence: an up event for a node that was already
+	 * up, or a down or metadata event for one that was not up.
 	 * @return the count, which should be 0
 	 */
 	public int alternationErrors() {

@@ -129,8 +129,8 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * As in the Lifeguard paper, some nodes repeatedly pause for two seconds and then
-	 * run for half a second.
+	 * As in the Lifeguard paper, some nodes repeatedly pause for two seconds and then run
+	 * for half a second.
 	 */
 	@Property(tries = 6, shrinking = ShrinkingMode.OFF)
 	void whenNodeIsStarvedOfCpuShouldNotBeDown(@ForAll long seed, @ForAll ConnectionMode mode) {

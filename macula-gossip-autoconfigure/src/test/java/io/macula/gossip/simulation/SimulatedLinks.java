@@ -111,8 +111,8 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Drop the dials and links of a process that is about to end. Peers are notified
-	 * only if its host stays up.
+	 * Drop the dials and links of a process that is about to end. Peers are notified only
+	 * if its host stays up.
 	 */
 	void end(SimulatedNode node, boolean withHost) {
 		node.dials.values().forEach((dial) -> dial.over = true);

@@ -29,9 +29,9 @@ import javax.crypto.spec.SecretKeySpec;
  * compromised member.
  * <p>
  * Its arguments are the UDP port, the EPMD port, the secret, the cookie, and
- * comma-separated lists of node names and link ports on 127.0.0.1. A {@link Kind} name
- * on standard input starts a flood and prints {@code begun}. The line {@code end} stops
- * it and prints {@code sent} with the count.
+ * comma-separated lists of node names and link ports on 127.0.0.1. A {@link Kind} name on
+ * standard input starts a flood and prints {@code begun}. The line {@code end} stops it
+ * and prints {@code sent} with the count.
  */
 public final class Flood {
 
@@ -167,8 +167,8 @@ public final class Flood {
 	}
 
 	/**
-	 * Start a handshake that stalls after the name message. Every second connection
-	 * sends the end of that message one byte at a time.
+	 * Start a handshake that stalls after the name message. Every second connection sends
+	 * the end of that message one byte at a time.
 	 */
 	private void handshake() throws IOException {
 		byte[] name = stranger().getBytes(StandardCharsets.US_ASCII);
@@ -326,8 +326,7 @@ public final class Flood {
 		 */
 		SLOW_HANDSHAKES,
 		/**
-		 * EPMD registrations of distinct names, each lasting until its connection
-		 * closes.
+		 * EPMD registrations of distinct names, each lasting until its connection closes.
 		 */
 		REGISTRATIONS,
 		/**

@@ -18,9 +18,9 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
- * Searches for inputs that a parser handles slowly. It mutates the fuzz test's seeds,
- * the local fuzzer corpus and the slowest inputs so far. It runs without the fuzzer's
- * agent, which would distort the timings.
+ * Searches for inputs that a parser handles slowly. It mutates the fuzz test's seeds, the
+ * local fuzzer corpus and the slowest inputs so far. It runs without the fuzzer's agent,
+ * which would distort the timings.
  */
 public final class HostileInputs implements Callable<HostileInputs.Slowest> {
 

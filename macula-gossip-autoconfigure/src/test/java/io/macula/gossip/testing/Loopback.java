@@ -31,8 +31,8 @@ public final class Loopback {
 	}
 
 	/**
-	 * Return a port that is free for both UDP and TCP. It is outside the ephemeral
-	 * range, so no outgoing connection can take it.
+	 * Return a port that is free for both UDP and TCP. It is outside the ephemeral range,
+	 * so no outgoing connection can take it.
 	 * @return the port
 	 */
 	public static int freePort() {

@@ -10,9 +10,9 @@ import java.util.Arrays;
 import com.sun.management.ThreadMXBean;
 
 /**
- * Measures a parser's allocation and time per input. Only allocation is asserted,
- * because the fuzzer's agent distorts timings. Slow inputs are saved for
- * {@link HostileInputs}, which runs without the agent. Not thread-safe.
+ * Measures a parser's allocation and time per input. Only allocation is asserted, because
+ * the fuzzer's agent distorts timings. Slow inputs are saved for {@link HostileInputs},
+ * which runs without the agent. Not thread-safe.
  */
 public final class ParserCost {
 

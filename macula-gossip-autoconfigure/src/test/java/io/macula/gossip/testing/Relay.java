@@ -17,8 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A TCP proxy on 127.0.0.1 that holds traffic in each direction until a test releases
- * it.
+ * A TCP proxy on 127.0.0.1 that holds traffic in each direction until a test releases it.
  */
 public final class Relay implements AutoCloseable {
 

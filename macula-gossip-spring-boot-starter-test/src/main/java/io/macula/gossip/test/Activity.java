@@ -11,7 +11,7 @@ final class Activity {
 
 	private final ThreadLocal<Boolean> within = ThreadLocal.withInitial(() -> false);
 
-	private int underWay;
+	private int pending;
 
 	private long count;
 
@@ -49,12 +49,12 @@ final class Activity {
 	}
 
 	synchronized void began() {
-		this.underWay++;
+		this.pending++;
 		this.count++;
 	}
 
 	synchronized void ended() {
-		this.underWay--;
+		this.pending--;
 		notifyAll();
 	}
 
@@ -62,8 +62,8 @@ final class Activity {
 	 * Wait until no tracked task is queued or running.
 	 * @param deadline when to give up, by {@link System#nanoTime()}
 	 */
-	synchronized void awaitQuiet(long deadline) throws InterruptedException {
-		for (long left = deadline - System.nanoTime(); this.underWay > 0
+	synchronized void awaitIdle(long deadline) throws InterruptedException {
+		for (long left = deadline - System.nanoTime(); this.pending > 0
 				&& left > 0; left = deadline - System.nanoTime()) {
 			TimeUnit.NANOSECONDS.timedWait(this, left);
 		}

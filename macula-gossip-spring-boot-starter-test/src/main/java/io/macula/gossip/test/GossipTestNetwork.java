@@ -50,7 +50,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 
 	static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final long STEP_NANOS = Duration.ofMillis(50).toNanos();
 
@@ -69,11 +69,11 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	 * Maximum simulated time, in minutes, that {@link #clear()} waits for services to
 	 * forget a node.
 	 */
-	private static final int MOST_MINUTES = 60;
+	private static final int MAX_CLEAR_MINUTES = 60;
 
-	private static final int MOST_STEPS = 100_000;
+	private static final int MAX_STEPS = 100_000;
 
-	private static final int MOST_NODE_THREADS = 8;
+	private static final int MAX_NODE_THREADS = 8;
 
 	private static final int FIRST_PORT = 50_000;
 
@@ -81,7 +81,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 
 	private final Executor worker = this.activity.counting(threads(1));
 
-	private final Executor nodes = this.activity.counting(threads(MOST_NODE_THREADS));
+	private final Executor nodes = this.activity.counting(threads(MAX_NODE_THREADS));
 
 	private final MemoryTime time = new MemoryTime(this.worker);
 
@@ -132,7 +132,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	 */
 	@Override
 	public void customize(GossipClusterBuilder builder) {
-		builder.transport(this.transport).autoStartup(true).listener(GossipListener.of(this::told));
+		builder.transport(this.transport).autoStartup(true).listener(GossipListener.of(this::recordService));
 	}
 
 	/**
@@ -259,7 +259,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 		this.table.nodes().forEach(GossipTestNode::leave);
 		Set<NodeName> gone = Set.copyOf(this.joined);
 		this.joined.removeAll(gone);
-		for (int minutes = 0; minutes < MOST_MINUTES && gone.stream().anyMatch(this::isRemembered); minutes++) {
+		for (int minutes = 0; minutes < MAX_CLEAR_MINUTES && gone.stream().anyMatch(this::isRemembered); minutes++) {
 			advance(FORGET_AFTER);
 		}
 	}
@@ -312,7 +312,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 		this.table.remove(node, "the node left the cluster");
 		// A linked node needs no leave message: closing its links reports it as down
 		if (!linked) {
-			this.channels.forEach((channel) -> channel.farewell(node.name(), node.address()));
+			this.channels.forEach((channel) -> channel.announceLeave(node.name(), node.address()));
 		}
 		settle();
 	}
@@ -329,10 +329,10 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	void deliver(MemoryChannel from, InetSocketAddress destination, byte[] datagram) {
 		for (MemoryChannel to : this.channels) {
 			if (destination.equals(to.group())) {
-				to.take(datagram, from, Arrival.GROUP);
+				to.enqueue(datagram, from, Arrival.GROUP);
 			}
 			else if (destination.equals(to.source())) {
-				to.take(datagram, from, Arrival.ANSWER);
+				to.enqueue(datagram, from, Arrival.ANSWER);
 			}
 		}
 	}
@@ -340,8 +340,8 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	/**
 	 * Advance the simulated time until the condition holds or the step limit is reached.
 	 */
-	void passUntil(BooleanSupplier condition) {
-		for (int i = 0; i < MOST_STEPS && !condition.getAsBoolean() && !this.activity.isWithin(); i++) {
+	void advanceUntil(BooleanSupplier condition) {
+		for (int i = 0; i < MAX_STEPS && !condition.getAsBoolean() && !this.activity.isWithin(); i++) {
 			step(STEP_NANOS);
 		}
 	}
@@ -354,7 +354,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 		if (this.activity.isWithin()) {
 			return;
 		}
-		long deadline = System.nanoTime() + PATIENCE.toNanos();
+		long deadline = System.nanoTime() + SETTLE_TIMEOUT.toNanos();
 		try {
 			long count;
 			do {
@@ -363,7 +363,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 				for (MemoryChannel channel : this.channels) {
 					channel.flush(deadline);
 				}
-				this.activity.awaitQuiet(deadline);
+				this.activity.awaitIdle(deadline);
 			}
 			while (count != this.activity.count() && System.nanoTime() - deadline < 0);
 			this.integrations.awaitIdle();
@@ -374,7 +374,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	}
 
 	private void step(long nanos) {
-		this.time.pass(nanos);
+		this.time.advance(nanos);
 		for (GossipTestNode node : this.table.nodes()) {
 			if (!node.isSilent()) {
 				this.channels.forEach((channel) -> channel.announce(node.name(), node.address()));
@@ -385,7 +385,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 		settle();
 	}
 
-	private void told(GossipEvent event) {
+	private void recordService(GossipEvent event) {
 		NodeName name = event.getSource().getNodeName();
 		if (name != null) {
 			this.services.put(name, event.getSource());
@@ -408,8 +408,8 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	 * Create an executor whose threads exit when idle, so that the network does not need
 	 * to be closed.
 	 */
-	private static Executor threads(int most) {
-		ThreadPoolExecutor executor = new ThreadPoolExecutor(most, most, 1, TimeUnit.SECONDS,
+	private static Executor threads(int maxThreads) {
+		ThreadPoolExecutor executor = new ThreadPoolExecutor(maxThreads, maxThreads, 1, TimeUnit.SECONDS,
 				new LinkedBlockingQueue<>(), (task) -> {
 					Thread thread = new Thread(task, "gossip-test-network");
 					thread.setDaemon(true);

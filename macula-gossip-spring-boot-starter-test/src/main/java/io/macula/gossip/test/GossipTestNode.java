@@ -55,7 +55,7 @@ public final class GossipTestNode implements Endpoint {
 
 	private final Map<String, GossipMessageHandler> handlers = new ConcurrentHashMap<>();
 
-	private final Map<NodeName, Map<String, String>> told = new ConcurrentHashMap<>();
+	private final Map<NodeName, Map<String, String>> peerMetadata = new ConcurrentHashMap<>();
 
 	private final List<GossipMessage> received = new ArrayList<>();
 
@@ -104,7 +104,7 @@ public final class GossipTestNode implements Endpoint {
 	public void vanish() {
 		this.alive = false;
 		this.silent = true;
-		this.network.passUntil(() -> this.network.table().peers(this).isEmpty());
+		this.network.advanceUntil(() -> this.network.table().peers(this).isEmpty());
 	}
 
 	/**
@@ -115,7 +115,7 @@ public final class GossipTestNode implements Endpoint {
 	public void suspect() {
 		this.alive = false;
 		this.silent = true;
-		this.network.passUntil(() -> this.network.table().peers(this).stream().allMatch(this::isSuspectedBy));
+		this.network.advanceUntil(() -> this.network.table().peers(this).stream().allMatch(this::isSuspectedBy));
 	}
 
 	/**
@@ -133,7 +133,7 @@ public final class GossipTestNode implements Endpoint {
 	 */
 	public void updateMetadata(Map<String, String> metadata) {
 		this.metadata = Map.copyOf(metadata);
-		this.network.table().peers(this).forEach(this::tellMetadata);
+		this.network.table().peers(this).forEach(this::sendMetadata);
 		this.network.settle();
 	}
 
@@ -152,7 +152,7 @@ public final class GossipTestNode implements Endpoint {
 	 * @return the service's metadata, empty if it published none
 	 */
 	public Map<String, String> metadataOf(@Nullable NodeName service) {
-		return (service != null) ? this.told.getOrDefault(service, Map.of()) : Map.of();
+		return (service != null) ? this.peerMetadata.getOrDefault(service, Map.of()) : Map.of();
 	}
 
 	/**
@@ -235,11 +235,11 @@ public final class GossipTestNode implements Endpoint {
 			return CompletableFuture.failedFuture(new CallException(CallException.Reason.NODE_DOWN,
 					"Call to '%s' on '%s' failed: there is no link to the node".formatted(process, service)));
 		}
-		CompletableFuture<Term> answer = peer.receive(process, message(Message.Kind.CALL, request))
+		CompletableFuture<Term> response = peer.receive(process, message(Message.Kind.CALL, request))
 			.orTimeout(CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 		this.network.settle();
 		CompletableFuture<@Nullable T> result = new CompletableFuture<>();
-		answer.whenComplete((term, failure) -> {
+		response.whenComplete((term, failure) -> {
 			if (failure != null) {
 				result.completeExceptionally((failure instanceof TimeoutException) ? new CallException(
 						CallException.Reason.TIMED_OUT,
@@ -270,26 +270,26 @@ public final class GossipTestNode implements Endpoint {
 
 	@Override
 	public void linkUp(Endpoint other) {
-		tellMetadata(other);
+		sendMetadata(other);
 	}
 
 	@Override
 	public void linkDown(Endpoint other, String reason) {
-		this.told.remove(other.name());
+		this.peerMetadata.remove(other.name());
 	}
 
 	@Override
 	public CompletableFuture<Term> receive(String process, Message message) {
-		CompletableFuture<Term> answer = new CompletableFuture<>();
+		CompletableFuture<Term> response = new CompletableFuture<>();
 		synchronized (this.received) {
 			this.last = this.last.handleAsync((before, failure) -> {
 				if (this.alive) {
-					handle(process, message, answer);
+					handle(process, message, response);
 				}
 				return null;
 			}, this.network.nodes());
 		}
-		return answer;
+		return response;
 	}
 
 	InetAddress address() {
@@ -314,22 +314,22 @@ public final class GossipTestNode implements Endpoint {
 		return new Message(this.name, kind, Wire.carry(this.network.codec().write(body, true)), true);
 	}
 
-	private void tellMetadata(Endpoint other) {
+	private void sendMetadata(Endpoint other) {
 		other.receive(ReservedNames.METADATA, new Message(this.name, Message.Kind.PLAIN,
-				Metadata.message(this.name, introduction(), this.readiness), true));
+				Metadata.message(this.name, publishedMetadata(), this.readiness), true));
 	}
 
-	private PublishedMetadata introduction() {
+	private PublishedMetadata publishedMetadata() {
 		return new PublishedMetadata(this.application, this.metadata);
 	}
 
-	private void handle(String process, Message message, CompletableFuture<Term> answer) {
+	private void handle(String process, Message message, CompletableFuture<Term> response) {
 		if (process.equals(ReservedNames.METADATA)) {
-			handleMetadata(message, answer);
+			handleMetadata(message, response);
 			return;
 		}
 		if (Integrations.isBroadcast(process) || process.equals("Elixir.Phoenix.PubSub")) {
-			answer.complete(BatchFormat.response(Integer.MAX_VALUE));
+			response.complete(BatchFormat.response(Integer.MAX_VALUE));
 			return;
 		}
 		boolean call = message.kind() == Message.Kind.CALL;
@@ -339,25 +339,25 @@ public final class GossipTestNode implements Endpoint {
 		}
 		GossipMessageHandler handler = this.handlers.get(process);
 		if (handler == null) {
-			answer.completeExceptionally(new CallException(CallException.Reason.NO_PROCESS,
+			response.completeExceptionally(new CallException(CallException.Reason.NO_PROCESS,
 					"Call to '%s' on '%s' failed: no handler with that name is registered on the node"
 						.formatted(process, this.name)));
 			return;
 		}
 		try {
 			Object value = AsyncResults.await(handler.handle(taken));
-			answer.complete(Wire.carry(this.network.codec().write((call) ? value : null, message.typed())));
+			response.complete(Wire.carry(this.network.codec().write((call) ? value : null, message.typed())));
 		}
 		catch (Exception | Error ex) {
-			answer.completeExceptionally(new CallException((ex instanceof UnreadableMessageException)
+			response.completeExceptionally(new CallException((ex instanceof UnreadableMessageException)
 					? CallException.Reason.REQUEST_UNREADABLE : CallException.Reason.HANDLER_FAILED,
 					"The handler failed: " + ex, ex));
 		}
 	}
 
-	private void handleMetadata(Message message, CompletableFuture<Term> answer) {
+	private void handleMetadata(Message message, CompletableFuture<Term> response) {
 		if (message.kind() == Message.Kind.CALL) {
-			answer.complete(Metadata.message(this.name, introduction()));
+			response.complete(Metadata.message(this.name, publishedMetadata()));
 		}
 		else if (message.body() instanceof TupleTerm tuple && tuple.size() == 3
 				&& tuple.get(2) instanceof MapTerm map) {
@@ -366,7 +366,7 @@ public final class GossipTestNode implements Endpoint {
 				.forEach((entry) -> metadata.put(String.valueOf(entry.getKey().toJava()),
 						String.valueOf(entry.getValue().toJava())));
 			metadata.remove(APPLICATION);
-			this.told.put(message.node(), Map.copyOf(metadata));
+			this.peerMetadata.put(message.node(), Map.copyOf(metadata));
 		}
 	}
 

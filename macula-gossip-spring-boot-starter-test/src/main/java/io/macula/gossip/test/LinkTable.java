@@ -20,10 +20,10 @@ final class LinkTable {
 
 	private final Map<Endpoint, Set<Endpoint>> links = new LinkedHashMap<>();
 
-	private final Executor teller;
+	private final Executor notifier;
 
-	LinkTable(Executor teller) {
-		this.teller = teller;
+	LinkTable(Executor notifier) {
+		this.notifier = notifier;
 	}
 
 	/**
@@ -31,7 +31,7 @@ final class LinkTable {
 	 */
 	synchronized void add(MemoryLinks service, Runnable added) {
 		this.links.put(service, new LinkedHashSet<>());
-		this.teller.execute(added);
+		this.notifier.execute(added);
 		for (Endpoint other : List.copyOf(this.links.keySet())) {
 			if (other instanceof GossipTestNode && other.isAlive()) {
 				link(other, service);
@@ -68,10 +68,11 @@ final class LinkTable {
 			.findFirst()
 			.orElse(null);
 		if (other == null || !other.isAlive()) {
-			this.teller.execute(() -> failed.accept("the node is not on this in-memory network, or does not respond"));
+			this.notifier
+				.execute(() -> failed.accept("the node is not on this in-memory network, or does not respond"));
 		}
 		else if (!other.accepts(from)) {
-			this.teller.execute(() -> failed.accept("the cookies differ"));
+			this.notifier.execute(() -> failed.accept("the cookies differ"));
 		}
 		else {
 			link(from, other);
@@ -83,15 +84,15 @@ final class LinkTable {
 		if (other != null) {
 			linksOf(from).remove(other);
 			linksOf(other).remove(from);
-			this.teller.execute(() -> from.linkDown(other, reason));
-			this.teller.execute(() -> other.linkDown(from, reasonThere));
+			this.notifier.execute(() -> from.linkDown(other, reason));
+			this.notifier.execute(() -> other.linkDown(from, reasonThere));
 		}
 	}
 
-	synchronized boolean probe(Endpoint from, NodeName to, Runnable answered) {
+	synchronized boolean probe(Endpoint from, NodeName to, Runnable onResponse) {
 		Endpoint other = peer(from, to);
 		if (other != null && other.isAlive()) {
-			this.teller.execute(answered);
+			this.notifier.execute(onResponse);
 		}
 		return other != null;
 	}
@@ -99,9 +100,9 @@ final class LinkTable {
 	/**
 	 * Deliver a node's metadata, unless its link has closed.
 	 */
-	synchronized void introduce(Endpoint to, NodeName from, Runnable told) {
+	synchronized void deliverMetadata(Endpoint to, NodeName from, Runnable delivery) {
 		if (peer(to, from) != null) {
-			this.teller.execute(told);
+			this.notifier.execute(delivery);
 		}
 	}
 
@@ -129,8 +130,8 @@ final class LinkTable {
 	private void link(Endpoint from, Endpoint to) {
 		linksOf(from).add(to);
 		linksOf(to).add(from);
-		this.teller.execute(() -> to.linkUp(from));
-		this.teller.execute(() -> from.linkUp(to));
+		this.notifier.execute(() -> to.linkUp(from));
+		this.notifier.execute(() -> from.linkUp(to));
 	}
 
 	private Set<Endpoint> linksOf(Endpoint endpoint) {

@@ -93,17 +93,17 @@ final class MemoryChannel implements AnnouncementChannel {
 	 * secret.
 	 */
 	void announce(NodeName node, InetAddress address) {
-		take(new Datagram(this.format.announcement(node), new InetSocketAddress(address, this.source.getPort()),
+		enqueue(new Datagram(this.format.announcement(node), new InetSocketAddress(address, this.source.getPort()),
 				Arrival.GROUP, Origin.OTHER));
 	}
 
 	/**
 	 * Queue a leave message from a simulated node, if the format has one.
 	 */
-	void farewell(NodeName node, InetAddress address) {
-		byte[] farewell = this.format.leave(node, System.currentTimeMillis());
-		if (farewell != null) {
-			take(new Datagram(farewell, new InetSocketAddress(address, this.source.getPort()), Arrival.GROUP,
+	void announceLeave(NodeName node, InetAddress address) {
+		byte[] leaveMessage = this.format.leave(node, System.currentTimeMillis());
+		if (leaveMessage != null) {
+			enqueue(new Datagram(leaveMessage, new InetSocketAddress(address, this.source.getPort()), Arrival.GROUP,
 					Origin.OTHER));
 		}
 	}
@@ -111,12 +111,12 @@ final class MemoryChannel implements AnnouncementChannel {
 	/**
 	 * Queue a datagram sent by a service.
 	 */
-	void take(byte[] datagram, MemoryChannel from, Arrival arrival) {
-		take(new Datagram(datagram, from.source, arrival, (from == this) ? this.own : Origin.OTHER));
+	void enqueue(byte[] datagram, MemoryChannel from, Arrival arrival) {
+		enqueue(new Datagram(datagram, from.source, arrival, (from == this) ? this.own : Origin.OTHER));
 	}
 
 	@Override
-	public @Nullable IOException receive(ByteBuffer buffer, Duration patience, GroupChannel.Handler handler)
+	public @Nullable IOException receive(ByteBuffer buffer, Duration timeout, GroupChannel.Handler handler)
 			throws IOException {
 		List<Datagram> taken;
 		synchronized (this) {
@@ -165,7 +165,7 @@ final class MemoryChannel implements AnnouncementChannel {
 	synchronized void flush(long deadline) throws InterruptedException {
 		this.woken = true;
 		notifyAll();
-		for (long left = deadline - System.nanoTime(); !isQuiet() && left > 0; left = deadline - System.nanoTime()) {
+		for (long left = deadline - System.nanoTime(); !isIdle() && left > 0; left = deadline - System.nanoTime()) {
 			TimeUnit.NANOSECONDS.timedWait(this, left);
 		}
 	}
@@ -179,11 +179,11 @@ final class MemoryChannel implements AnnouncementChannel {
 		this.network.remove(this);
 	}
 
-	private boolean isQuiet() {
+	private boolean isIdle() {
 		return this.closed || (this.receiving && this.waiting.isEmpty() && !this.woken);
 	}
 
-	private synchronized void take(Datagram datagram) {
+	private synchronized void enqueue(Datagram datagram) {
 		this.waiting.add(datagram);
 		notifyAll();
 	}

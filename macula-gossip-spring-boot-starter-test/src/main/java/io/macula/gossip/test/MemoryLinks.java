@@ -141,20 +141,20 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 			return CompletableFuture.failedFuture(new CallException(CallException.Reason.NODE_DOWN,
 					"Call to '%s' on '%s' failed: there is no link to the node".formatted(name, node)));
 		}
-		CompletableFuture<Term> answer = peer.receive(name,
+		CompletableFuture<Term> response = peer.receive(name,
 				new Message(name(), Message.Kind.CALL, Wire.carry(request.encode(true)), true));
-		this.calls.put(answer, node);
-		answer.whenComplete((value, failure) -> this.calls.remove(answer));
+		this.calls.put(response, node);
+		response.whenComplete((value, failure) -> this.calls.remove(response));
 		if (route(node) == null) {
 			endCalls(node, "the link to the node closed");
 		}
 		Duration limit = (timeout.compareTo(LONGEST_TIMEOUT) < 0) ? timeout : LONGEST_TIMEOUT;
 		CompletableFuture.delayedExecutor(limit.toNanos(), TimeUnit.NANOSECONDS)
-			.execute(() -> answer.completeExceptionally(new CallException(CallException.Reason.TIMED_OUT,
+			.execute(() -> response.completeExceptionally(new CallException(CallException.Reason.TIMED_OUT,
 					"Call to '%s' on '%s' failed: no response within %s".formatted(name, node, timeout))));
 		CompletableFuture<T> result = new CompletableFuture<>();
-		result.whenComplete((value, failure) -> answer.cancel(false));
-		answer.whenComplete((response, failure) -> reader.complete(result, response, failure));
+		result.whenComplete((value, failure) -> response.cancel(false));
+		response.whenComplete((term, failure) -> reader.complete(result, term, failure));
 		return result;
 	}
 
@@ -226,9 +226,9 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	}
 
 	private void endCalls(NodeName node, String reason) {
-		this.calls.forEach((answer, callee) -> {
+		this.calls.forEach((response, callee) -> {
 			if (callee.equals(node)) {
-				answer.completeExceptionally(new CallException(CallException.Reason.NODE_DOWN,
+				response.completeExceptionally(new CallException(CallException.Reason.NODE_DOWN,
 						"Call to '%s' failed: %s".formatted(node, reason)));
 			}
 		});
@@ -237,7 +237,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	@Override
 	public CompletableFuture<Term> receive(String process, Message message) {
 		if (process.equals(ReservedNames.METADATA) && message.kind() != Message.Kind.CALL) {
-			this.table.introduce(this, message.node(),
+			this.table.deliverMetadata(this, message.node(),
 					() -> this.listener.metadataReceived(message.node(), message.body()));
 			return CompletableFuture.completedFuture(AtomTerm.UNDEFINED);
 		}
@@ -260,7 +260,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 		/**
 		 * Responses that are still pending.
 		 */
-		private final Set<CompletableFuture<Term>> answers = ConcurrentHashMap.newKeySet();
+		private final Set<CompletableFuture<Term>> responses = ConcurrentHashMap.newKeySet();
 
 		private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
@@ -272,39 +272,39 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 		}
 
 		private synchronized CompletableFuture<Term> put(Message message) {
-			CompletableFuture<Term> answer = new CompletableFuture<>();
-			this.answers.add(answer);
-			answer.whenComplete((value, failure) -> this.answers.remove(answer));
+			CompletableFuture<Term> response = new CompletableFuture<>();
+			this.responses.add(response);
+			response.whenComplete((value, failure) -> this.responses.remove(response));
 			CallException ended = this.ended;
 			if (ended != null) {
-				answer.completeExceptionally(ended);
-				return answer;
+				response.completeExceptionally(ended);
+				return response;
 			}
 			this.last = this.last.handleAsync((before, failure) -> {
-				this.handler.runBatch(() -> handle(message, answer));
+				this.handler.runBatch(() -> handle(message, response));
 				return null;
 			}, this.executor);
-			return answer;
+			return response;
 		}
 
 		private void end(CallException.Reason reason, String why) {
 			CallException failure = new CallException(reason, "The call failed: %s".formatted(why));
 			this.ended = failure;
-			this.answers.forEach((answer) -> answer.completeExceptionally(failure));
+			this.responses.forEach((response) -> response.completeExceptionally(failure));
 		}
 
-		private void handle(Message message, CompletableFuture<Term> answer) {
+		private void handle(Message message, CompletableFuture<Term> response) {
 			if (this.handler.isStopped()) {
-				answer.completeExceptionally(new CallException(CallException.Reason.PROCESS_ENDED,
+				response.completeExceptionally(new CallException(CallException.Reason.PROCESS_ENDED,
 						"The call failed: the service has stopped"));
 				return;
 			}
 			try {
 				Term term = this.handler.handle(message);
-				answer.complete((term != null) ? Wire.carry(term) : AtomTerm.UNDEFINED);
+				response.complete((term != null) ? Wire.carry(term) : AtomTerm.UNDEFINED);
 			}
 			catch (Exception | Error ex) {
-				answer.completeExceptionally(new CallException((ex instanceof UnreadableMessageException)
+				response.completeExceptionally(new CallException((ex instanceof UnreadableMessageException)
 						? CallException.Reason.REQUEST_UNREADABLE : CallException.Reason.HANDLER_FAILED,
 						"The handler failed: " + ex, ex));
 			}

@@ -45,7 +45,7 @@ final class MemoryTime implements TaskScheduler {
 	 * Advance the time by one step, or to the next scheduled task if that is sooner.
 	 * @param step the maximum advance, in nanoseconds
 	 */
-	void pass(long step) {
+	void advance(long step) {
 		synchronized (this.waiting) {
 			long end = this.nanos + step;
 			Task next = this.waiting.peek();

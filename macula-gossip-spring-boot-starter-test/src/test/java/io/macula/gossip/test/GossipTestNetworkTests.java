@@ -274,7 +274,7 @@ class GossipTestNetworkTests {
 	 */
 	static class Events {
 
-		private final List<String> told = new ArrayList<>();
+		private final List<String> recorded = new ArrayList<>();
 
 		private volatile Runnable onUp;
 
@@ -286,8 +286,8 @@ class GossipTestNetworkTests {
 				this.up = event.getNode();
 			}
 			if (event.getKind() != GossipEvent.Kind.METADATA) {
-				synchronized (this.told) {
-					this.told
+				synchronized (this.recorded) {
+					this.recorded
 						.add(event.getKind() + ((event instanceof NodeDownEvent down) ? " " + down.getReason() : ""));
 				}
 			}
@@ -306,9 +306,9 @@ class GossipTestNetworkTests {
 		}
 
 		List<String> take() {
-			synchronized (this.told) {
-				List<String> taken = List.copyOf(this.told);
-				this.told.clear();
+			synchronized (this.recorded) {
+				List<String> taken = List.copyOf(this.recorded);
+				this.recorded.clear();
 				return taken;
 			}
 		}

@@ -124,8 +124,8 @@ class DialRuleTests {
 	}
 
 	/**
-	 * Such names can be long in bytes, and every challenge would go to the
-	 * announcement's source address, which may be spoofed.
+	 * Such names can be long in bytes, and every challenge would go to the announcement's
+	 * source address, which may be spoofed.
 	 */
 	@Test
 	void whenNameIsInvalidForALinkShouldSendNoChallenge() {
