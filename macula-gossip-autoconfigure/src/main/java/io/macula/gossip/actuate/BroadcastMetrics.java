@@ -5,9 +5,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.Mocks;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.support.Mocks;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;

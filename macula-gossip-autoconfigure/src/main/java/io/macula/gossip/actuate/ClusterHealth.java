@@ -9,7 +9,7 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipStatus;
-import io.macula.gossip.Mocks;
+import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
 
 /**

@@ -19,9 +19,9 @@ import io.macula.gossip.GossipStatus;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.ServiceMetadata;
-import io.macula.gossip.WarningSource;
 import io.macula.gossip.cloud.Rotation;
 import io.macula.gossip.service.diagnostics.Departures;
+import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.Mocks;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.WarningSource;
+import io.macula.gossip.support.Mocks;
+import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

@@ -17,9 +17,9 @@ import io.macula.gossip.GossipNode;
 import io.macula.gossip.GossipPeer;
 import io.macula.gossip.GossipRefusal;
 import io.macula.gossip.GossipStatus;
-import io.macula.gossip.Mocks;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.cache.CacheCoverage;
+import io.macula.gossip.support.Mocks;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

@@ -7,11 +7,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.WarningSource;
 import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.actuate.GossipTargetsEndpoint;
 import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -4,12 +4,12 @@ import java.time.Duration;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.ProcessDirectory;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.IntegerTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.support.ProcessDirectory;
 
 /**
  * Has BEAM nodes disconnect this node when it freezes. Otherwise every process that

@@ -13,12 +13,12 @@ import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.ProcessDirectory;
 import io.macula.gossip.broadcast.SenderTrust;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.support.ProcessDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**

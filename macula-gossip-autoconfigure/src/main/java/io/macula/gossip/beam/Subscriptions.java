@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.macula.gossip.GossipMessage;
-import io.macula.gossip.InlineMessageHandler;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.SenderTrust;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.support.InlineMessageHandler;
 import org.jspecify.annotations.Nullable;
 
 /**

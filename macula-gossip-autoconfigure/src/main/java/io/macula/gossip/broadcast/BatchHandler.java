@@ -3,10 +3,10 @@ package io.macula.gossip.broadcast;
 import java.util.function.BooleanSupplier;
 
 import io.macula.gossip.GossipMessage;
-import io.macula.gossip.InlineMessageHandler;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
+import io.macula.gossip.support.InlineMessageHandler;
 import org.jspecify.annotations.Nullable;
 
 /**

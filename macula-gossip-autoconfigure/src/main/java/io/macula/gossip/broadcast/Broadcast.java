@@ -11,16 +11,16 @@ import java.util.concurrent.TimeUnit;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipStatus;
-import io.macula.gossip.Mocks;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeMetadataEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.NodeUpEvent;
-import io.macula.gossip.WarningSource;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
+import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.Mocks;
+import io.macula.gossip.support.Mocks;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package io.macula.gossip.autoconfigure.dashboard;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.WarningSource;
 import io.macula.gossip.actuate.GossipDashboardEndpoint;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.RuntimeHints;

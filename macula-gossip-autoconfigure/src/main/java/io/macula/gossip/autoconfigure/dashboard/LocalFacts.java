@@ -5,9 +5,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
-import io.macula.gossip.Mocks;
 import io.macula.gossip.actuate.InstanceFacts;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.support.Mocks;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;

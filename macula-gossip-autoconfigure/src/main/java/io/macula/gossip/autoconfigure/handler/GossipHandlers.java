@@ -10,9 +10,9 @@ import java.util.Map;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipHandler;
 import io.macula.gossip.GossipMessenger;
-import io.macula.gossip.Mocks;
 import io.macula.gossip.autoconfigure.scan.AnnotatedMethods;
 import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.support.Mocks;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;

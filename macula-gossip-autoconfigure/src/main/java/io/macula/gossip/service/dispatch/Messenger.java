@@ -12,7 +12,6 @@ import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.MessageStatistics;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.ProcessDirectory;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.NodeLink;
@@ -21,6 +20,7 @@ import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
+import io.macula.gossip.support.ProcessDirectory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ParameterizedTypeReference;

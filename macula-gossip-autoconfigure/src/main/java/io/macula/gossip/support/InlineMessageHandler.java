@@ -1,5 +1,8 @@
-package io.macula.gossip;
+package io.macula.gossip.support;
 
+import io.macula.gossip.GossipMessage;
+import io.macula.gossip.GossipMessageHandler;
+import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * which saves a hand-off. Such messages keep their order for each node, but those of
  * different nodes are handled concurrently.
  */
-@Internal
 public interface InlineMessageHandler extends GossipMessageHandler {
 
 	/**

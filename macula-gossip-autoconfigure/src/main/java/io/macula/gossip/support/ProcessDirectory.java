@@ -1,14 +1,15 @@
-package io.macula.gossip;
+package io.macula.gossip.support;
 
 import java.time.Duration;
 
+import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What protocols of OTP need to know beyond a {@link GossipMessenger}. The library's
  * messenger implements it.
  */
-@Internal
 public interface ProcessDirectory {
 
 	/**

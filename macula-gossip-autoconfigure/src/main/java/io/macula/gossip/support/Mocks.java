@@ -1,7 +1,10 @@
-package io.macula.gossip;
+package io.macula.gossip.support;
 
 import java.util.Optional;
 
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.GossipStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * {@code @MockitoBean}. A method that is not stubbed returns {@code null}, whatever its
  * contract says.
  */
-@Internal
 public final class Mocks {
 
 	private Mocks() {

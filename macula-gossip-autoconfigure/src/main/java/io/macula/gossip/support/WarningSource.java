@@ -1,14 +1,15 @@
-package io.macula.gossip;
+package io.macula.gossip.support;
 
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.macula.gossip.GossipClusterService;
+
 /**
  * A bean that reports what its feature cannot cover at present. The endpoint and the
  * dashboard show the warnings; they do not affect health.
  */
-@Internal
 public interface WarningSource {
 
 	/**
