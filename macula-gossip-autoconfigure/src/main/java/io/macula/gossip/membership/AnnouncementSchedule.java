@@ -83,7 +83,7 @@ public final class AnnouncementSchedule {
 	 * Make the next announcement due immediately.
 	 * @param now the current time
 	 */
-	public void expedite(long now) {
+	public void announceAtOnce(long now) {
 		this.nextAt = MonotonicTime.earlier(this.nextAt, now);
 	}
 

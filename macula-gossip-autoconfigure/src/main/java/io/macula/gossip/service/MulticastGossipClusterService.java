@@ -235,7 +235,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Servi
 		}
 		GossipSession current = session();
 		if (current != null) {
-			current.announceNow();
+			current.announceOnThisThread();
 		}
 	}
 

@@ -51,9 +51,9 @@ class AnnouncementScheduleTests {
 	@Test
 	void whenRequestedShouldAnnounceNowUnlessAlreadyDue() {
 		this.schedule.announced(0);
-		this.schedule.expedite(millis(3));
+		this.schedule.announceAtOnce(millis(3));
 		assertThat(this.schedule.nextAt()).isEqualTo(millis(3));
-		this.schedule.expedite(millis(5));
+		this.schedule.announceAtOnce(millis(5));
 		assertThat(this.schedule.nextAt()).isEqualTo(millis(3));
 	}
 

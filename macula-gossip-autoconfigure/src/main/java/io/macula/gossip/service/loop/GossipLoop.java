@@ -172,8 +172,8 @@ public final class GossipLoop {
 	/**
 	 * Request an immediate announcement.
 	 */
-	public void expedite() {
-		input((membership, now) -> this.schedule.expedite(now));
+	public void announceAtOnce() {
+		input((membership, now) -> this.schedule.announceAtOnce(now));
 	}
 
 	/**

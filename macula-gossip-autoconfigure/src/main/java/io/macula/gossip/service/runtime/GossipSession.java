@@ -66,7 +66,7 @@ public final class GossipSession {
 				new SessionEffects(this, this.state, inputs, now), now);
 		this.links = (cookies != null)
 				? new DistributionLinks(settings, cookies, self, channel, inputs, local,
-						this.state.diagnosis().registration(), reporting, peers.learned(), this::peersFound)
+						this.state.diagnosis().registration(), reporting, peers.learned(), this::announceSoon)
 				: new NoLinks();
 		this.queries = new SessionQueries(this.state, this.loop, this.links, peers);
 		this.announcer = new Announcer(settings, channel, self, this.links::port, peers, this.state.diagnosis(),
@@ -122,7 +122,7 @@ public final class GossipSession {
 		return this.announcer;
 	}
 
-	public void announceNow() {
+	public void announceOnThisThread() {
 		this.loop.announced();
 		this.announcer.announce();
 	}
@@ -150,14 +150,17 @@ public final class GossipSession {
 	}
 
 	/**
-	 * Announce this node to newly resolved peers.
+	 * Have the loop announce this node early. Repeated requests are coalesced.
 	 */
-	void peersFound() {
+	void announceSoon() {
 		this.loop.announceSoon();
 	}
 
-	void announceSoon() {
-		this.loop.expedite();
+	/**
+	 * Have the loop announce this node without delay.
+	 */
+	void announceAtOnce() {
+		this.loop.announceAtOnce();
 	}
 
 	void localAddresses(List<InetAddress> addresses) {

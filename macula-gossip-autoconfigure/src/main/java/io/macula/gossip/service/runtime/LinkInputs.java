@@ -131,7 +131,7 @@ final class LinkInputs implements DistributionListener {
 				.logger()
 				.info("Cluster '" + this.state.settings().cluster() + "': this node is registered with EPMD again");
 		}
-		this.session.loop().expedite();
+		this.session.loop().announceAtOnce();
 	}
 
 	@Override

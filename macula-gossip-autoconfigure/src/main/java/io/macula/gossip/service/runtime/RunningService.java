@@ -261,7 +261,7 @@ public final class RunningService {
 				if (!before.containsAll(found.interfaces())) {
 					current.interfaceAdded();
 				}
-				current.announceSoon();
+				current.announceAtOnce();
 			}
 		}
 		return found.settled() && this.session != null && this.name.matches(found);
@@ -277,7 +277,7 @@ public final class RunningService {
 		this.networkMonitor.wakeUp();
 		GossipSession current = this.session;
 		if (current != null) {
-			current.peersFound();
+			current.announceSoon();
 		}
 	}
 

@@ -54,7 +54,7 @@ class GossipLoopTests {
 
 	@Test
 	void whenExpeditedShouldAnnounceAtOnce() {
-		this.loop.expedite();
+		this.loop.announceAtOnce();
 		verify(this.owner, timeout(LIMIT_MILLIS)).announce();
 	}
 
