@@ -6,16 +6,28 @@ import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
 /**
- * Remembers the threads that one component creates, so that it can wait for them when it
- * closes. The application may close its context on one of them, so the current thread is
- * never interrupted or waited for. Thread-safe.
+ * Creates the daemon threads and pools of one component, and remembers them, so that it
+ * can wait for them when it closes. The application may close its context on one of them,
+ * so the current thread is never interrupted or waited for. Thread-safe.
  */
 public final class OwnedThreads {
+
+	private static final Log logger = LogFactory.getLog(OwnedThreads.class);
+
+	private static final int IDLE_SECONDS = 5;
 
 	/**
 	 * Idle threads end at once. One that is stuck in application code or a DNS look-up is
@@ -25,6 +37,122 @@ public final class OwnedThreads {
 
 	private final Set<Thread> threads = Collections.newSetFromMap(new WeakHashMap<>());
 
+	private final ThreadFactory factory;
+
+	public OwnedThreads() {
+		this(Thread::new);
+	}
+
+	/**
+	 * Use the kind of thread that the application has chosen, such as virtual ones.
+	 */
+	public OwnedThreads(ThreadFactory factory) {
+		this.factory = factory;
+	}
+
+	/**
+	 * Create a thread that never waits for a carrier thread.
+	 */
+	public static Thread platformDaemon(String name, Runnable task) {
+		return daemon(new Thread(task), name);
+	}
+
+	private static Thread daemon(Thread thread, String name) {
+		thread.setName(name);
+		// Virtual threads are always daemons
+		if (!thread.isDaemon()) {
+			thread.setDaemon(true);
+		}
+		return thread;
+	}
+
+	/**
+	 * Create a thread whose errors count towards health.
+	 */
+	public Thread create(String name, Runnable task) {
+		return add(daemon(this.factory.newThread(ThreadFaults.recordingErrors(task)), name));
+	}
+
+	public void start(String name, Runnable task) {
+		create(name, task).start();
+	}
+
+	/**
+	 * Start a thread with a clean-up action that always runs, and is repeated if memory
+	 * runs out.
+	 */
+	public void start(String name, Runnable task, Runnable cleanup) {
+		start(name, () -> {
+			try {
+				task.run();
+			}
+			finally {
+				ThreadFaults.runUntilDone(cleanup);
+			}
+		});
+	}
+
+	/**
+	 * Create a pool with a queue, whose idle threads exit.
+	 */
+	public ThreadPoolExecutor pool(String name, int threads, int capacity) {
+		ThreadPoolExecutor executor = new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS,
+				new LinkedBlockingQueue<>(capacity), (task) -> create(name, task));
+		executor.allowCoreThreadTimeOut(true);
+		return executor;
+	}
+
+	/**
+	 * Create an unbounded pool without a queue. The caller must limit the number of
+	 * concurrent tasks.
+	 */
+	public ThreadPoolExecutor elastic(String name) {
+		return elastic(name, Integer.MAX_VALUE);
+	}
+
+	public ThreadPoolExecutor elastic(String name, int maxThreads) {
+		return new ThreadPoolExecutor(0, maxThreads, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
+				(task) -> create(name, task));
+	}
+
+	/**
+	 * Create a timer whose thread exits while nothing is scheduled. Task failures are
+	 * logged, because no caller checks the futures.
+	 */
+	public ScheduledThreadPoolExecutor timer(String name) {
+		ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, (task) -> create(name, task)) {
+
+			@Override
+			public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+				return super.schedule(() -> runLoggingFailure(name, task), delay, unit);
+			}
+
+		};
+		timer.setRemoveOnCancelPolicy(true);
+		timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+		timer.allowCoreThreadTimeOut(true);
+		return timer;
+	}
+
+	private static void runLoggingFailure(String name, Runnable task) {
+		try {
+			task.run();
+		}
+		catch (RuntimeException | Error ex) {
+			ThreadFaults.recordIfError(ex);
+			log(name, ex);
+		}
+	}
+
+	private static void log(String name, Throwable failure) {
+		try {
+			logger.error("A task of '%s' failed".formatted(name), failure);
+		}
+		catch (RuntimeException | Error ex) {
+			// The same fault may break logging, and this thread must survive
+		}
+	}
+
 	/**
 	 * Wrap a factory so that its threads are tracked.
 	 */
@@ -33,15 +161,12 @@ public final class OwnedThreads {
 	}
 
 	/**
-	 * Return a factory of numbered daemon threads.
+	 * Return a factory of numbered platform threads, whose errors do not count towards
+	 * health.
 	 */
 	public ThreadFactory daemons(String namePrefix) {
 		AtomicInteger count = new AtomicInteger();
-		return (task) -> {
-			Thread thread = new Thread(task, namePrefix + count.incrementAndGet());
-			thread.setDaemon(true);
-			return add(thread);
-		};
+		return (task) -> add(platformDaemon(namePrefix + count.incrementAndGet(), task));
 	}
 
 	public synchronized Thread add(Thread thread) {

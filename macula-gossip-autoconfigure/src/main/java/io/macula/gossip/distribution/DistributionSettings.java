@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.distribution.epmd.EpmdSettings;
 import io.macula.gossip.distribution.handshake.DistributionFlags;
 import io.macula.gossip.distribution.handshake.HandshakeMessages;
@@ -80,8 +80,8 @@ public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings 
 		return EpmdSettings.of(this.links.getEpmdPort(), this.links.isEmbeddedEpmd()).within(this.scope);
 	}
 
-	public LinkThreads threads() {
-		return new LinkThreads(this.links.threads());
+	public OwnedThreads threads() {
+		return new OwnedThreads(this.links.threads());
 	}
 
 }

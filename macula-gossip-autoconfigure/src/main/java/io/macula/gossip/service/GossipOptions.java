@@ -22,7 +22,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.announcement.Secret;
-import io.macula.gossip.concurrent.DaemonThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.service.config.AdvertisedAddress;
@@ -136,9 +136,9 @@ final class GossipOptions {
 		if (this.secret == null && !this.acceptedSecrets.isEmpty()) {
 			SettingChecks.acceptedSecretsAlone(this.protocol, cookies);
 		}
-		DaemonThreads threads = new DaemonThreads((this.threads != null) ? this.threads : Thread::new);
+		OwnedThreads threads = new OwnedThreads((this.threads != null) ? this.threads : Thread::new);
 		LinkSettings links = new LinkSettings(this.links);
-		links.useThreads(threads.owned().tracking((this.threads != null) ? this.threads : links.threads()));
+		links.useThreads(threads.tracking((this.threads != null) ? this.threads : links.threads()));
 		String group = (this.addr != null) ? this.addr : this.protocol.defaultAddr();
 		NodeName name = SettingChecks.nodeName(this.nodeName);
 		return new GossipSettings(this.cluster, this.autoStartup, name, this.applicationName,

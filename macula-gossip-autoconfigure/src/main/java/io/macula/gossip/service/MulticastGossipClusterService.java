@@ -116,7 +116,6 @@ final class MulticastGossipClusterService implements GossipClusterService, Servi
 	private void checkEncryption() {
 		if (this.settings.encryption().needsCheck()) {
 			this.settings.threads()
-				.owned()
 				.daemons("gossip-" + this.settings.cluster() + "-keys-")
 				.newThread(this.settings.encryption()::prepare)
 				.start();
@@ -209,7 +208,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Servi
 	public void destroy() {
 		stop();
 		this.dispatchers.releaseThreads();
-		this.settings.threads().owned().awaitEnd();
+		this.settings.threads().awaitEnd();
 	}
 
 	@Override

@@ -14,7 +14,7 @@ import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.announcement.MaculaFormat;
-import io.macula.gossip.concurrent.DaemonThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.membership.FailureDetection;
 import io.macula.gossip.membership.MembershipSettings;
@@ -59,7 +59,7 @@ public final class TestSettings {
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 10),
 				new LinkSettings(), null, LinkEncryption.NONE, transport, new MessageCodec(null), MessageObserver.NONE,
 				Map::of, Map::of, UnaryOperator.identity(), true, false, new ThreadPoolTaskScheduler(),
-				new DaemonThreads(Thread::new), Clock.systemUTC(), List.of(), List.of());
+				new OwnedThreads(Thread::new), Clock.systemUTC(), List.of(), List.of());
 	}
 
 	public static GossipClusterService service(GossipSettings settings) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.epmd.EpmdException.Reason;
 import io.macula.gossip.net.ListeningScope;
@@ -45,8 +46,7 @@ public final class EmbeddedEpmd implements AutoCloseable {
 	private EmbeddedEpmd(int port, EpmdServerLoop loop) {
 		this.port = port;
 		this.loop = loop;
-		this.thread = new Thread(loop, "macula-epmd-" + port);
-		this.thread.setDaemon(true);
+		this.thread = OwnedThreads.platformDaemon("macula-epmd-" + port, loop);
 	}
 
 	/**

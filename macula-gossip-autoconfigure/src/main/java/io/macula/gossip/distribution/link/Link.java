@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.macula.gossip.MessageTooLargeException;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.DistributionSettings;
@@ -150,7 +150,7 @@ public final class Link {
 	 * @param threads creates the reader thread
 	 * @param writers runs each write on a thread of its own, because a write may block
 	 */
-	public void start(LinkThreads threads, Executor writers) {
+	public void start(OwnedThreads threads, Executor writers) {
 		this.writers = writers;
 		Runnable end = this::readerEnded;
 		boolean started = false;

@@ -5,7 +5,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.NodeLink;
@@ -37,7 +37,7 @@ public final class ListenerThread implements EpmdListener {
 		this.listener = listener;
 	}
 
-	public void start(LinkThreads threads, String name) {
+	public void start(OwnedThreads threads, String name) {
 		this.thread = threads.create(name, this::run);
 		this.thread.start();
 	}

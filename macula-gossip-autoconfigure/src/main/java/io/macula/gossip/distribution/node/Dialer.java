@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -30,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  * Connects to other nodes on a dedicated thread pool, with a concurrency limit.
  */
 final class Dialer {
-
-	private static final int KEEP_THREADS_SECONDS = 5;
 
 	private static final int MAX_ADDRESSES = 4;
 
@@ -76,10 +73,7 @@ final class Dialer {
 		this.timer = timer;
 		this.connector = connector;
 		int size = settings.limits().connecting();
-		this.executor = new ThreadPoolExecutor(size, size, KEEP_THREADS_SECONDS, TimeUnit.SECONDS,
-				new LinkedBlockingQueue<>(),
-				(task) -> settings.threads().create("gossip-dial-" + settings.name(), task));
-		this.executor.allowCoreThreadTimeOut(true);
+		this.executor = settings.threads().pool("gossip-dial-" + settings.name(), size, Integer.MAX_VALUE);
 		this.hostExecutor = new FairHostExecutor(this.executor, size, MAX_QUEUED_PER_THREAD * size, System::nanoTime);
 		this.ports = new NodePorts(settings.epmd());
 	}

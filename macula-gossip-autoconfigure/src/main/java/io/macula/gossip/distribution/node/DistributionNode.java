@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.DistributionListener;
@@ -63,7 +63,7 @@ public final class DistributionNode implements LinkLayer {
 
 	private final DistributionSettings settings;
 
-	private final LinkThreads threads;
+	private final OwnedThreads threads;
 
 	private final ScheduledThreadPoolExecutor timer;
 
@@ -121,7 +121,7 @@ public final class DistributionNode implements LinkLayer {
 		this.settings = settings;
 		this.threads = settings.threads();
 		this.timer = this.threads.timer("gossip-timer-" + settings.name());
-		this.writers = this.threads.pool("gossip-writer-" + settings.name(), Integer.MAX_VALUE);
+		this.writers = this.threads.elastic("gossip-writer-" + settings.name(), Integer.MAX_VALUE);
 		this.writers.setCorePoolSize(1);
 		this.listener = new ListenerThread(listener);
 		this.drops = new DroppedMessages(this.listener);

@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.net.QuietClose;
@@ -31,7 +31,7 @@ final class LinkAcceptor {
 
 	private final DistributionSettings settings;
 
-	private final LinkThreads threads;
+	private final OwnedThreads threads;
 
 	private final Handshake handshake;
 
@@ -47,12 +47,13 @@ final class LinkAcceptor {
 
 	private volatile long warnAgainAt = System.nanoTime();
 
-	private LinkAcceptor(DistributionSettings settings, LinkThreads threads, Handshake handshake, ServerSocket server) {
+	private LinkAcceptor(DistributionSettings settings, OwnedThreads threads, Handshake handshake,
+			ServerSocket server) {
 		this.settings = settings;
 		this.threads = threads;
 		this.handshake = handshake;
 		this.pendingHandshakes = new PendingHandshakes(settings.limits().accepting(), System::nanoTime);
-		this.handshakes = threads.pool("gossip-handshake-" + settings.name(), Integer.MAX_VALUE);
+		this.handshakes = threads.elastic("gossip-handshake-" + settings.name(), Integer.MAX_VALUE);
 		this.server = server;
 	}
 
@@ -64,7 +65,7 @@ final class LinkAcceptor {
 	 * @return the acceptor
 	 * @throws IOException if the port cannot be bound
 	 */
-	static LinkAcceptor open(DistributionSettings settings, LinkThreads threads, Handshake handshake)
+	static LinkAcceptor open(DistributionSettings settings, OwnedThreads threads, Handshake handshake)
 			throws IOException {
 		int port = settings.links().getPort();
 		try {

@@ -5,7 +5,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 
 /**
@@ -28,8 +28,8 @@ public final class CallbackExecutor {
 	 * @param name the thread name
 	 * @param maxThreads the maximum number of threads, excluding the reserve thread
 	 */
-	public CallbackExecutor(LinkThreads threads, String name, int maxThreads) {
-		this.pool = threads.pool(name, maxThreads);
+	public CallbackExecutor(OwnedThreads threads, String name, int maxThreads) {
+		this.pool = threads.elastic(name, maxThreads);
 		this.reserve = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
 				(task) -> threads.create(name, task));
 	}

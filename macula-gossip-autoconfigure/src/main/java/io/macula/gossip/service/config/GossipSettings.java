@@ -16,7 +16,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.announcement.AnnouncementFormat;
-import io.macula.gossip.concurrent.DaemonThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.membership.MembershipSettings;
 import io.macula.gossip.message.MessageCodec;
@@ -37,7 +37,7 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 		MembershipSettings membership, LinkSettings links, @Nullable CookieChoice cookies, LinkEncryption encryption,
 		Transport transport, MessageCodec codec, MessageObserver observer, Supplier<Map<String, String>> metadata,
 		Supplier<Map<String, String>> defaultMetadata, UnaryOperator<Map<String, String>> metadataFilter, boolean ready,
-		boolean trustOpenCluster, TaskScheduler taskScheduler, DaemonThreads threads, Clock clock,
+		boolean trustOpenCluster, TaskScheduler taskScheduler, OwnedThreads threads, Clock clock,
 		List<Supplier<List<Consumer<GossipEvent>>>> listeners,
 		List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners) {
 

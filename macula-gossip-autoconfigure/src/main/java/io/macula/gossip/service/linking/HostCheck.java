@@ -6,7 +6,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.concurrent.DaemonThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.net.FairHostExecutor;
 import io.macula.gossip.net.IpLiteral;
@@ -40,7 +40,7 @@ final class HostCheck {
 
 	private final Transport transport;
 
-	HostCheck(Transport transport, DaemonThreads threads) {
+	HostCheck(Transport transport, OwnedThreads threads) {
 		this.transport = transport;
 		this.resolvers = threads.pool("gossip-resolve", THREADS, Integer.MAX_VALUE);
 		this.comparers = threads.pool("gossip-compare", 1, Integer.MAX_VALUE);

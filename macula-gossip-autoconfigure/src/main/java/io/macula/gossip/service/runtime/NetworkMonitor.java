@@ -5,6 +5,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import org.apache.commons.logging.Log;
 
@@ -47,8 +48,7 @@ final class NetworkMonitor implements Runnable {
 		this.settledPeriod = (period.compareTo(LONGEST_SETTLED_PERIOD) < 0) ? period : LONGEST_SETTLED_PERIOD;
 		this.poll = poll;
 		this.logger = logger;
-		this.thread = new Thread(this, threadName);
-		this.thread.setDaemon(true);
+		this.thread = OwnedThreads.platformDaemon(threadName, this);
 	}
 
 	Thread thread() {

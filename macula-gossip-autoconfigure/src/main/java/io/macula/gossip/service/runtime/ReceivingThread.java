@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.announcement.AnnouncementFormat;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.multicast.AnnouncementChannel;
 
@@ -44,8 +45,7 @@ final class ReceivingThread implements Runnable {
 		this.channel = channel;
 		this.receiver = receiver;
 		this.receiveTimeout = receiveTimeout;
-		this.thread = new Thread(this, name);
-		this.thread.setDaemon(true);
+		this.thread = OwnedThreads.platformDaemon(name, this);
 	}
 
 	void start() {

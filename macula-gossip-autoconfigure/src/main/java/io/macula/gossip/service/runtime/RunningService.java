@@ -134,7 +134,7 @@ public final class RunningService {
 		openSession();
 		logStart();
 		logProblems();
-		this.settings.threads().owned().add(this.networkMonitor.thread());
+		this.settings.threads().add(this.networkMonitor.thread());
 		this.networkMonitor.start();
 		this.networkMonitor.wakeUp();
 	}

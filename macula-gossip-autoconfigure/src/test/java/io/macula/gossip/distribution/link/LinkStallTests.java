@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +31,7 @@ class LinkStallTests {
 		};
 		Link link = SilentLink.create(NodeName.of("a@host"), stuck, () -> this.released.complete(-1),
 				(ended, reason) -> this.closed.complete(reason));
-		link.start(new LinkThreads(Thread::new), Runnable::run);
+		link.start(new OwnedThreads(Thread::new), Runnable::run);
 		IntStream.range(0, 8).forEach((quarter) -> link.checkForStall());
 		assertThat(this.closed).isNotDone();
 		link.checkForStall();

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.distribution.handshake.HandshakeException;
 import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
@@ -48,7 +48,7 @@ class LinkTableTests {
 
 	@BeforeEach
 	void start() {
-		this.listener.start(new LinkThreads(Thread::new), "listener");
+		this.listener.start(new OwnedThreads(Thread::new), "listener");
 	}
 
 	@AfterEach

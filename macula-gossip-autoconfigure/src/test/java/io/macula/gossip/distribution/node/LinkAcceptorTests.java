@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.distribution.Cookies;
 import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.DistributionSettings;
@@ -47,7 +47,7 @@ class LinkAcceptorTests {
 	private void listensAfterAnInterrupt(ThreadFactory factory) throws Exception {
 		DistributionSettings settings = new DistributionSettings(NodeName.of("a@127.0.0.1"),
 				new Cookies(TestNode.COOKIE), new LinkSettings(), DistributionLimits.defaults(), Runnable::run);
-		LinkAcceptor acceptor = LinkAcceptor.open(settings, new LinkThreads((task) -> {
+		LinkAcceptor acceptor = LinkAcceptor.open(settings, new OwnedThreads((task) -> {
 			Thread thread = factory.newThread(task);
 			this.threads.add(thread);
 			return thread;

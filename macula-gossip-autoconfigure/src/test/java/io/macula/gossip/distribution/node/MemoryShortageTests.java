@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.distribution.link.Dial;
 import io.macula.gossip.distribution.link.IncomingHandshake;
 import io.macula.gossip.distribution.link.Link;
@@ -34,7 +34,7 @@ class MemoryShortageTests {
 
 	@BeforeEach
 	void start() {
-		this.listener.start(new LinkThreads(Thread::new), "listener");
+		this.listener.start(new OwnedThreads(Thread::new), "listener");
 	}
 
 	@AfterEach
@@ -71,7 +71,7 @@ class MemoryShortageTests {
 		});
 		this.table.claim(link, new IncomingHandshake(PEER));
 		this.table.reportUp(link);
-		link.start(new LinkThreads(Thread::new), Runnable::run);
+		link.start(new OwnedThreads(Thread::new), Runnable::run);
 		assertThat(this.events.next()).isEqualTo("up a@host hidden");
 		assertThat(this.events.next()).startsWith("down a@host: ");
 	}

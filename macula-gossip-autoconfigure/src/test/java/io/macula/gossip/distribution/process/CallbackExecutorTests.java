@@ -5,7 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,7 +19,7 @@ class CallbackExecutorTests {
 
 	private final AtomicBoolean exhausted = new AtomicBoolean();
 
-	private final CallbackExecutor threads = new CallbackExecutor(new LinkThreads((task) -> {
+	private final CallbackExecutor threads = new CallbackExecutor(new OwnedThreads((task) -> {
 		if (this.exhausted.get()) {
 			throw new OutOfMemoryError("unable to create native thread, for the test");
 		}

@@ -7,7 +7,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.concurrent.LinkThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.MessageHandler;
 import io.macula.gossip.distribution.link.ListenerThread;
@@ -46,7 +46,7 @@ class MailboxTests {
 
 	@BeforeEach
 	void start() {
-		this.listener.start(new LinkThreads(Thread::new), "mailbox-tests");
+		this.listener.start(new OwnedThreads(Thread::new), "mailbox-tests");
 	}
 
 	@AfterEach

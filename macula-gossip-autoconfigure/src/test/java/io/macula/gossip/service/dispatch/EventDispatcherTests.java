@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 import io.macula.gossip.EventStatistics;
 import io.macula.gossip.GossipEvent;
-import io.macula.gossip.concurrent.DaemonThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.service.TestEvents;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import org.apache.commons.logging.Log;
@@ -192,7 +192,7 @@ class EventDispatcherTests {
 	}
 
 	private EventDispatcher dispatcher(int capacity, List<Consumer<GossipEvent>> listeners) {
-		return new EventDispatcher(new DaemonThreads(Thread::new).pool("test-events", 1, Integer.MAX_VALUE), capacity,
+		return new EventDispatcher(new OwnedThreads(Thread::new).pool("test-events", 1, Integer.MAX_VALUE), capacity,
 				List.of(() -> listeners), List.of(), this.logger, this.warnings);
 	}
 

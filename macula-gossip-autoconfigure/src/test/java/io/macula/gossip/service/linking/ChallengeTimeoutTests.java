@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.announcement.Decoded;
-import io.macula.gossip.concurrent.DaemonThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,7 +92,7 @@ class ChallengeTimeoutTests extends ChallengesFixture {
 	void whenHostExceedsItsQuotaShouldRefuseOnlyThatHost() {
 		ChallengeFormat one = new ChallengeFormat(List.of(ChallengeFormat.key("", "one")));
 		PendingChallenges patient = new PendingChallenges(one, this.asking, this.port,
-				new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS, Duration.ofMinutes(1), System::nanoTime);
+				new OwnedThreads(Thread::new).timer("test-ask"), WARNINGS, Duration.ofMinutes(1), System::nanoTime);
 		for (int i = 0; i < PendingChallenges.MAX_PER_HOST; i++) {
 			assertThat(patient.challenge(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, this.answer)).isTrue();
 		}

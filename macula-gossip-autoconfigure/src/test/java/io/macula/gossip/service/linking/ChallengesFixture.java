@@ -20,7 +20,7 @@ import io.macula.gossip.announcement.AnnouncementFormat;
 import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.Secret;
-import io.macula.gossip.concurrent.DaemonThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.multicast.GroupChannel;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
@@ -57,7 +57,7 @@ abstract class ChallengesFixture {
 	final GroupChannel asked = open();
 
 	final PendingChallenges asks = new PendingChallenges(new ChallengeFormat(KEYS.subList(0, 2)), this.asking,
-			this.port, new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS);
+			this.port, new OwnedThreads(Thread::new).timer("test-ask"), WARNINGS);
 
 	private final List<PendingChallenges> repeating = new CopyOnWriteArrayList<>(List.of(this.asks));
 
@@ -107,7 +107,7 @@ abstract class ChallengesFixture {
 
 	PendingChallenges asksWithAClock(List<Secret> keys, Duration eachTry) {
 		PendingChallenges asks = new PendingChallenges(new ChallengeFormat(keys), this.asking, this.port,
-				new DaemonThreads(Thread::new).timer("test-ask"), WARNINGS, eachTry, this.now::get);
+				new OwnedThreads(Thread::new).timer("test-ask"), WARNINGS, eachTry, this.now::get);
 		this.repeating.add(asks);
 		return asks;
 	}

@@ -12,7 +12,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.announcement.Decoded;
-import io.macula.gossip.concurrent.DaemonThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.NodeLink;
@@ -54,7 +54,7 @@ class DialRuleTests {
 
 	private final LinkLayer links = mock(LinkLayer.class);
 
-	private final ScheduledThreadPoolExecutor timer = new DaemonThreads(Thread::new).timer("test-ask");
+	private final ScheduledThreadPoolExecutor timer = new OwnedThreads(Thread::new).timer("test-ask");
 
 	private final PendingChallenges asks = new PendingChallenges(this.format, this.channel, 9, this.timer,
 			ChallengesFixture.WARNINGS);

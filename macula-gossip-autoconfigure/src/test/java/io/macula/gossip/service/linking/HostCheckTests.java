@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.concurrent.DaemonThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.transport.Transport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,7 +43,7 @@ class HostCheckTests {
 	void create() throws Exception {
 		given(this.transport.tracked(any())).willAnswer((invocation) -> invocation.getArgument(0));
 		given(this.transport.lookUp(any())).willAnswer((invocation) -> lookUp(invocation.getArgument(0)));
-		this.check = new HostCheck(this.transport, new DaemonThreads(Thread::new));
+		this.check = new HostCheck(this.transport, new OwnedThreads(Thread::new));
 	}
 
 	@AfterEach

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.concurrent.DaemonThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.membership.PublishedMetadata;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +32,7 @@ class MetadataExchangeTests {
 	private Supplier<Map<String, String>> metadata = () -> Map.of("load", "1");
 
 	private final MetadataExchange introductions = new MetadataExchange(
-			new DaemonThreads(Thread::new).pool("introductions", 1, Integer.MAX_VALUE), "orders",
+			new OwnedThreads(Thread::new).pool("introductions", 1, Integer.MAX_VALUE), "orders",
 			() -> this.metadata.get(), this::tell, this.failures::add, (executor) -> this.tasks::add);
 
 	@AfterEach

@@ -14,12 +14,12 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @ExtendWith(OutputCaptureExtension.class)
-class LinkThreadsTests {
+class OwnedThreadsTests {
 
 	@Test
 	void whenTimerTaskThrowsShouldReportItAndRunNextTask(CapturedOutput output) throws Exception {
 		long begun = System.nanoTime();
-		ScheduledThreadPoolExecutor timer = new LinkThreads(Thread::new).timer("test-timer");
+		ScheduledThreadPoolExecutor timer = new OwnedThreads(Thread::new).timer("test-timer");
 		try {
 			Runnable failing = () -> {
 				throw new NoClassDefFoundError("gone");
