@@ -75,7 +75,7 @@ public final class DistinctClusters {
 	 */
 	private static void checkReachable(GossipSettings first, GossipSettings second) {
 		String both = "The clusters '%s' and '%s' ".formatted(first.cluster(), second.cluster());
-		boolean peers = !first.peerSources().isEmpty() || !second.peerSources().isEmpty();
+		boolean peers = !first.callbacks().peerSources().isEmpty() || !second.callbacks().peerSources().isEmpty();
 		if (peers && first.group().getPort() == second.group().getPort()) {
 			logger.warn(both
 					+ "share UDP port %d and have peers, so a unicast datagram from another host reaches only one of them. Give one of them a different port, unless every node to be discovered replies to this node's announcements"
@@ -111,8 +111,11 @@ public final class DistinctClusters {
 	 * it has the same key or none.
 	 */
 	private static boolean acceptsAnnouncements(GossipSettings receiver, GossipSettings sender) {
-		byte[] announcement = sender.format().announcement(SAMPLE_NODE);
-		return receiver.format().newDecoder().decode(announcement, announcement.length) instanceof Announcement;
+		byte[] announcement = sender.collaborators().format().announcement(SAMPLE_NODE);
+		return receiver.collaborators()
+			.format()
+			.newDecoder()
+			.decode(announcement, announcement.length) instanceof Announcement;
 	}
 
 	private static boolean canLink(@Nullable CookieChoice first, @Nullable CookieChoice second) {

@@ -26,6 +26,8 @@ import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.service.config.AdvertisedAddress;
+import io.macula.gossip.service.config.Callbacks;
+import io.macula.gossip.service.config.Collaborators;
 import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.SettingChecks;
@@ -144,17 +146,21 @@ final class GossipOptions {
 		return new GossipSettings(this.cluster, this.autoStartup, name, this.applicationName,
 				SettingChecks.environment(this.environment, this.connectionMode),
 				SettingChecks.group(group, this.port, this.ttl), this.ttl,
-				SettingChecks.interfaces(group, this.interfaces),
-				SettingChecks.peerSources(this.peers, this.port, this.peerSources), this.peerExchange,
+				SettingChecks.interfaces(group, this.interfaces), this.peerExchange,
 				SettingChecks.erlangNodes(this.erlangNodes, this.connectionMode),
-				AdvertisedAddress.of(this.advertisedHost, this.advertisedPort, name), this.protocol,
-				SettingChecks.format(this.protocol, secrets, 2 * this.maxNodes), !secrets.isEmpty(),
+				AdvertisedAddress.of(this.advertisedHost, this.advertisedPort, name), this.protocol, !secrets.isEmpty(),
 				SettingChecks.membership(this.connectionMode, this.interval, this.failureDetection, this.protocol,
 						this.maxNodes, !secrets.isEmpty()),
-				links, cookies, SettingChecks.encryption(links, cookies, this.transport.requiresChallenge()),
-				this.transport, new MessageCodec(this.messageConverter), this.messageObserver, this.metadata,
-				this.defaultMetadata, this.metadataFilter, this.ready, this.trustOpenCluster, this.taskScheduler,
-				threads, this.clock, this.listeners, this.readinessListeners);
+				links, cookies, this.ready, this.trustOpenCluster,
+				new Collaborators(this.transport, SettingChecks.format(this.protocol, secrets, 2 * this.maxNodes),
+						SettingChecks.encryption(links, cookies, this.transport.requiresChallenge()),
+						new MessageCodec(this.messageConverter), this.taskScheduler, threads, this.clock),
+				callbacks());
+	}
+
+	private Callbacks callbacks() {
+		return new Callbacks(SettingChecks.peerSources(this.peers, this.port, this.peerSources), this.messageObserver,
+				this.metadata, this.defaultMetadata, this.metadataFilter, this.listeners, this.readinessListeners);
 	}
 
 }

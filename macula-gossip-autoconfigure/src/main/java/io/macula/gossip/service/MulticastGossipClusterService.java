@@ -98,7 +98,8 @@ final class MulticastGossipClusterService implements GossipClusterService, Servi
 		this.settings = settings;
 		this.warnings = new RateLimitedLog(this.logger, System::nanoTime);
 		this.dispatchers = new EventDispatchers(settings, this.logger, this.warnings);
-		this.messenger = new Messenger(settings.cluster(), settings.codec(), settings.observer(),
+		this.messenger = new Messenger(settings.cluster(), settings.collaborators().codec(),
+				settings.callbacks().observer(),
 				settings.membership().limits().suspectAfter().plus(settings.membership().limits().probeTimeout()));
 		this.name = new LocalNodeName(settings);
 		this.local = new LocalState(settings);
@@ -114,17 +115,18 @@ final class MulticastGossipClusterService implements GossipClusterService, Servi
 	 * wait.
 	 */
 	private void checkEncryption() {
-		if (this.settings.encryption().needsCheck()) {
+		if (this.settings.collaborators().encryption().needsCheck()) {
 			this.settings.threads()
 				.daemons("gossip-" + this.settings.cluster() + "-keys-")
-				.newThread(this.settings.encryption()::prepare)
+				.newThread(this.settings.collaborators().encryption()::prepare)
 				.start();
 		}
 	}
 
 	@Override
 	public ServiceInternals internals() {
-		return new MulticastServiceInternals(this.dispatchers, this.settings.encryption(), this::session);
+		return new MulticastServiceInternals(this.dispatchers, this.settings.collaborators().encryption(),
+				this::session);
 	}
 
 	@Override

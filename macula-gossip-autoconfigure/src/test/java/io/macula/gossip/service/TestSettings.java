@@ -22,6 +22,8 @@ import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.service.config.AdvertisedAddress;
+import io.macula.gossip.service.config.Callbacks;
+import io.macula.gossip.service.config.Collaborators;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
@@ -54,12 +56,14 @@ public final class TestSettings {
 	static GossipSettings of(String group, @Nullable NodeName nodeName, List<GossipPeerSource> peers,
 			Transport transport) {
 		return new GossipSettings("test", true, nodeName, "orders", null,
-				new InetSocketAddress(IpLiteral.parse(group), PORT), 1, List.of(), peers, true, List.of(),
-				AdvertisedAddress.NONE, Protocol.MACULA, new MaculaFormat(List.of(), 10), false,
+				new InetSocketAddress(IpLiteral.parse(group), PORT), 1, List.of(), true, List.of(),
+				AdvertisedAddress.NONE, Protocol.MACULA, false,
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 10),
-				new LinkSettings(), null, LinkEncryption.NONE, transport, new MessageCodec(null), MessageObserver.NONE,
-				Map::of, Map::of, UnaryOperator.identity(), true, false, new ThreadPoolTaskScheduler(),
-				new OwnedThreads(Thread::new), Clock.systemUTC(), List.of(), List.of());
+				new LinkSettings(), null, true, false,
+				new Collaborators(transport, new MaculaFormat(List.of(), 10), LinkEncryption.NONE,
+						new MessageCodec(null), new ThreadPoolTaskScheduler(), new OwnedThreads(), Clock.systemUTC()),
+				new Callbacks(peers, MessageObserver.NONE, Map::of, Map::of, UnaryOperator.identity(), List.of(),
+						List.of()));
 	}
 
 	public static GossipClusterService service(GossipSettings settings) {

@@ -24,9 +24,9 @@ public final class LocalState {
 	private volatile Readiness readiness;
 
 	public LocalState(GossipSettings settings) {
-		this.defaults = settings.defaultMetadata();
-		this.filter = settings.metadataFilter();
-		this.layers = new Layers(settings.metadata(), Map.of());
+		this.defaults = settings.callbacks().defaultMetadata();
+		this.filter = settings.callbacks().metadataFilter();
+		this.layers = new Layers(settings.callbacks().metadata(), Map.of());
 		this.readiness = new Readiness(settings.ready(), 0);
 	}
 

@@ -66,7 +66,7 @@ public final class Diagnosis {
 		this.refusals = refusals;
 		this.tolerance = Math.max(TOLERATED_INTERVALS * settings.interval().toNanos(), MIN_TOLERANCE_NANOS);
 		this.registration = new Registration(settings.interval());
-		this.expectsLoopback = settings.peerSources().isEmpty();
+		this.expectsLoopback = settings.callbacks().peerSources().isEmpty();
 		this.lastTickAt = now;
 	}
 
@@ -161,8 +161,8 @@ public final class Diagnosis {
 		if (fault != null) {
 			problems.add(fault + ".");
 		}
-		String unencrypted = this.settings.encryption().problem();
-		if (unencrypted != null && this.settings.encryption().isRequired()) {
+		String unencrypted = this.settings.collaborators().encryption().problem();
+		if (unencrypted != null && this.settings.collaborators().encryption().isRequired()) {
 			problems.add(unencrypted);
 		}
 		return problems;

@@ -49,7 +49,8 @@ public final class EventDispatchers {
 		this.featureThreads = settings.threads().elastic("gossip-" + settings.cluster() + "-features");
 		this.featureExecutor = settings.transport().tracked(this.featureThreads);
 		this.application = new EventDispatcher(settings.transport().tracked(this.applicationThread),
-				MAX_QUEUED_DISCOVERIES, settings.listeners(), settings.readinessListeners(), logger, warnings);
+				MAX_QUEUED_DISCOVERIES, settings.callbacks().listeners(), settings.callbacks().readinessListeners(),
+				logger, warnings);
 		this.watches.add(this.application.watch());
 	}
 

@@ -59,7 +59,7 @@ final class DialRule {
 		this.node = node;
 		this.hosts = new HostCheck(settings.transport(), settings.threads());
 		this.connectTo = settings.links().getConnectTo();
-		this.encryptionRequired = settings.encryption().isRequired();
+		this.encryptionRequired = settings.collaborators().encryption().isRequired();
 		this.authenticated = settings.authenticated();
 		this.challenges = (this.connectTo != ConnectTo.ANNOUNCED) ? challenges : null;
 		this.keys = keys;

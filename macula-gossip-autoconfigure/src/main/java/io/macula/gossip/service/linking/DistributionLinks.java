@@ -95,10 +95,9 @@ public final class DistributionLinks implements Links {
 		// has a thread while it has messages. Pending messages queue in the mailboxes.
 		this.handlers = settings.threads().elastic("gossip-" + settings.cluster() + "-handler");
 		this.node = settings.transport()
-			.createLinks(
-					new DistributionSettings(self, cookies.cookies(), settings.links(), limits(settings), this.handlers,
-							cookies.open(), scope(settings, channel), settings.environment(), settings.encryption()),
-					listener);
+			.createLinks(new DistributionSettings(self, cookies.cookies(), settings.links(), limits(settings),
+					this.handlers, cookies.open(), scope(settings, channel), settings.environment(),
+					settings.collaborators().encryption()), listener);
 		ChallengeFormat format = settings.transport().requiresChallenge() ? new ChallengeFormat(cookies.secrets())
 				: null;
 		this.probes = new DatagramProbes(format, channel, this.groupPort);

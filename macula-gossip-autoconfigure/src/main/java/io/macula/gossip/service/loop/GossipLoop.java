@@ -71,8 +71,8 @@ public final class GossipLoop {
 		this.membershipLog = new MembershipLog(settings.cluster(), now);
 		this.membership = new Membership(settings.membership(), random, this::queueEffect, now);
 		this.schedule = new AnnouncementSchedule(settings.interval(), random, firstAt);
-		this.ticks = new LoopTicks(this.transport.scheduler(settings.taskScheduler()), this.transport::nanoTime,
-				settings.interval(), this::tick, this::schedulerRejected);
+		this.ticks = new LoopTicks(this.transport.scheduler(settings.collaborators().taskScheduler()),
+				this.transport::nanoTime, settings.interval(), this::tick, this::schedulerRejected);
 		this.effectQueue = new EffectQueue(this::failed);
 		this.reporting = reporting;
 		this.owner = owner;

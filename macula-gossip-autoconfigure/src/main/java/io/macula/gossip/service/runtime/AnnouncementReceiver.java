@@ -62,7 +62,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 			Peers peers, @Nullable ChallengeResponder challengeResponder, Diagnosis diagnosis, Reporting reporting) {
 		this.challengeResponder = challengeResponder;
 		this.settings = settings;
-		this.decoder = settings.format().newDecoder();
+		this.decoder = settings.collaborators().format().newDecoder();
 		this.self = self;
 		this.channel = channel;
 		this.loop = loop;
@@ -180,7 +180,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	}
 
 	private AnnouncementResult leave(Decoded.Leave leave, InetSocketAddress source) {
-		long wallMillis = this.settings.clock().millis();
+		long wallMillis = this.settings.collaborators().clock().millis();
 		AtomicReference<AnnouncementOutcome> outcome = new AtomicReference<>(AnnouncementOutcome.KNOWN);
 		this.loop.input((membership, now) -> outcome
 			.set(membership.leaveReceived(leave.node(), source.getAddress(), leave.epochMillis(), wallMillis, now)));

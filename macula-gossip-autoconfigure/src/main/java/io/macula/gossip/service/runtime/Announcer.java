@@ -65,7 +65,7 @@ final class Announcer {
 			Diagnosis diagnosis, Reporting reporting, Runnable pollNetwork) {
 		this.channel = channel;
 		this.peers = peers;
-		this.format = settings.format();
+		this.format = settings.collaborators().format();
 		this.self = self;
 		this.transport = settings.transport();
 		this.isSelf = (peer) -> settings.advertised().isSelf(peer, settings.group().getPort());

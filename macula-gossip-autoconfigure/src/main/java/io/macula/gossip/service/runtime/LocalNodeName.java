@@ -88,7 +88,7 @@ public final class LocalNodeName {
 			return true;
 		}
 		// Of automatically chosen interfaces, the first one reaches the peers
-		boolean firstOnly = this.settings.interfaces().isEmpty() && !this.settings.peerSources().isEmpty();
+		boolean firstOnly = this.settings.interfaces().isEmpty() && !this.settings.callbacks().peerSources().isEmpty();
 		return network.interfaces()
 			.stream()
 			.limit(firstOnly ? 1 : Long.MAX_VALUE)

@@ -102,17 +102,17 @@ public final class RunningService {
 		this.messenger = messenger;
 		this.local = local;
 		this.lookUps = settings.threads()
-			.pool("gossip-" + settings.cluster() + "-peers", LOOK_UP_THREADS + settings.peerSources().size(),
-					Integer.MAX_VALUE);
+			.pool("gossip-" + settings.cluster() + "-peers",
+					LOOK_UP_THREADS + settings.callbacks().peerSources().size(), Integer.MAX_VALUE);
 		this.networkMonitor = new NetworkMonitor(settings.interval(), this::pollNetworkWatched, reporting.logger(),
 				"gossip-" + settings.cluster() + "-network");
-		this.peers = new Peers(settings.peerSources(), settings.group().getPort(),
+		this.peers = new Peers(settings.callbacks().peerSources(), settings.group().getPort(),
 				new PeerLookUps(settings.transport()::lookUp, settings.transport().tracked(this.lookUps),
 						this::peersFound),
 				settings.membership().maxNodes(), settings.membership().limits().downAfter(),
 				new LearnedPeers(settings.membership().maxNodes(), settings.membership().limits().forgetAfter()));
 		this.channel = settings.transport()
-			.openChannel(settings.group(), settings.ttl(), settings.interfaces(), settings.format());
+			.openChannel(settings.group(), settings.ttl(), settings.interfaces(), settings.collaborators().format());
 		try {
 			this.network = this.channel.poll();
 		}
@@ -128,8 +128,8 @@ public final class RunningService {
 	 */
 	public synchronized void open() {
 		checkUnicast();
-		this.peers.setLocalNode(this::isSelf, !this.settings.peerSources().isEmpty()
-				&& this.settings.defaultMetadata().get().containsKey(ServiceMetadata.POD));
+		this.peers.setLocalNode(this::isSelf, !this.settings.callbacks().peerSources().isEmpty()
+				&& this.settings.callbacks().defaultMetadata().get().containsKey(ServiceMetadata.POD));
 		chooseInterfaceByPeers();
 		openSession();
 		logStart();
@@ -156,7 +156,7 @@ public final class RunningService {
 			.filter((address) -> address instanceof Inet4Address == ipv4 && !address.isLoopbackAddress()
 					&& !address.isLinkLocalAddress())
 			.count();
-		if (choices < 2 || this.settings.peerSources().isEmpty()) {
+		if (choices < 2 || this.settings.callbacks().peerSources().isEmpty()) {
 			return;
 		}
 		this.peers.refresh();
@@ -177,7 +177,7 @@ public final class RunningService {
 		if (failure == null) {
 			return;
 		}
-		if (!this.settings.peerSources().isEmpty()) {
+		if (!this.settings.callbacks().peerSources().isEmpty()) {
 			throw new GossipConfigurationException("port",
 					failure + " macula.gossip.peers and peer sources need that port.",
 					"Stop the program that holds the port, or give all nodes of the cluster another port.");
@@ -390,7 +390,7 @@ public final class RunningService {
 						+ "Remove it from macula.gossip.distribution.accepted-cookies once every node has the new key, "
 						+ "or set another macula.gossip.distribution.cookie");
 		}
-		List<String> peers = this.settings.peerSources().stream().map(RunningService::describe).toList();
+		List<String> peers = this.settings.callbacks().peerSources().stream().map(RunningService::describe).toList();
 		this.reporting.logger()
 			.info("Cluster '%s': joined as %s on %s. Announcing to %s port %d%s every %d ms. %s".formatted(
 					this.settings.cluster(), this.name.get(), describeInterfaces(),

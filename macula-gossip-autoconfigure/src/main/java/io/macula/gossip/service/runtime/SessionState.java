@@ -27,7 +27,7 @@ record SessionState(GossipSettings settings, Reporting reporting, WallClock wall
 
 	static SessionState create(GossipSettings settings, NodeName self, Reporting reporting, LocalState local,
 			long now) {
-		WallClock wallClock = new WallClock(settings.clock(), settings.transport()::nanoTime);
+		WallClock wallClock = new WallClock(settings.collaborators().clock(), settings.transport()::nanoTime);
 		Refusals refusals = new Refusals(reporting.warnings(), wallClock);
 		return new SessionState(settings, reporting, wallClock,
 				new TrustedNodes(settings, self, local, reporting.logger()), new Departures(wallClock), refusals,

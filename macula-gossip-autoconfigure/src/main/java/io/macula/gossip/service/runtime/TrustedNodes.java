@@ -66,7 +66,7 @@ final class TrustedNodes {
 		this.self = self;
 		this.local = local;
 		this.logger = logger;
-		this.startedAt = settings.clock().instant();
+		this.startedAt = settings.collaborators().clock().instant();
 	}
 
 	/**

@@ -42,14 +42,14 @@ class GossipLoopTests {
 
 	@BeforeEach
 	void open() {
-		((ThreadPoolTaskScheduler) this.settings.taskScheduler()).initialize();
+		((ThreadPoolTaskScheduler) this.settings.collaborators().taskScheduler()).initialize();
 		this.loop.open();
 	}
 
 	@AfterEach
 	void close() {
 		this.loop.close();
-		((ThreadPoolTaskScheduler) this.settings.taskScheduler()).shutdown();
+		((ThreadPoolTaskScheduler) this.settings.collaborators().taskScheduler()).shutdown();
 	}
 
 	@Test

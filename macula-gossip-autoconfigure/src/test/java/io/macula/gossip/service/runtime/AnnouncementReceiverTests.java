@@ -53,7 +53,7 @@ class AnnouncementReceiverTests {
 
 	private final GossipSettings settings = TestSettings.of("230.1.1.251", null);
 
-	private final AnnouncementFormat format = this.settings.format();
+	private final AnnouncementFormat format = this.settings.collaborators().format();
 
 	private final Reporting reporting = new Reporting(new AnnouncementCounters(), new ConnectTimes(), logger,
 			new RateLimitedLog(logger, System::nanoTime), (event) -> {
@@ -75,14 +75,14 @@ class AnnouncementReceiverTests {
 
 	@BeforeEach
 	void open() {
-		((ThreadPoolTaskScheduler) this.settings.taskScheduler()).initialize();
+		((ThreadPoolTaskScheduler) this.settings.collaborators().taskScheduler()).initialize();
 		this.loop.open();
 	}
 
 	@AfterEach
 	void close() {
 		this.loop.close();
-		((ThreadPoolTaskScheduler) this.settings.taskScheduler()).shutdown();
+		((ThreadPoolTaskScheduler) this.settings.collaborators().taskScheduler()).shutdown();
 	}
 
 	@Test

@@ -4,7 +4,6 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.macula.gossip.GossipClusterService;
@@ -13,6 +12,7 @@ import io.macula.gossip.actuate.GossipHealthIndicator;
 import io.macula.gossip.announcement.AnnouncementDecoder;
 import io.macula.gossip.announcement.AnnouncementFormat;
 import io.macula.gossip.service.TestSettings;
+import io.macula.gossip.service.config.Collaborators;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
@@ -41,12 +41,12 @@ class RunningServiceTests {
 	@AfterEach
 	void close() {
 		this.service.stop();
-		((ThreadPoolTaskScheduler) this.settings.taskScheduler()).shutdown();
+		((ThreadPoolTaskScheduler) this.settings.collaborators().taskScheduler()).shutdown();
 	}
 
 	@Test
 	void whenRenameFailsShouldReportHealthDownAndRetry() {
-		((ThreadPoolTaskScheduler) this.settings.taskScheduler()).initialize();
+		((ThreadPoolTaskScheduler) this.settings.collaborators().taskScheduler()).initialize();
 		this.service.start();
 		this.broken.set(true);
 		RunningService running = (RunningService) ReflectionTestUtils.getField(this.service, "running");
@@ -67,7 +67,7 @@ class RunningServiceTests {
 
 	@Test
 	void whenStopFailsShouldCloseEverythingElseBeforeThrowing() throws Exception {
-		((ThreadPoolTaskScheduler) this.settings.taskScheduler()).initialize();
+		((ThreadPoolTaskScheduler) this.settings.collaborators().taskScheduler()).initialize();
 		this.service.start();
 		this.broken.set(true);
 		assertThatExceptionOfType(NoClassDefFoundError.class).isThrownBy(this.service::stop).withMessage("gone");
@@ -83,13 +83,13 @@ class RunningServiceTests {
 
 	private GossipSettings settings() {
 		GossipSettings loopback = TestSettings.of("230.1.1.251", null);
+		Collaborators usual = loopback.collaborators();
 		return new GossipSettings(loopback.cluster(), true, null, "orders", null,
-				new InetSocketAddress(loopback.group().getAddress(), Loopback.freePort()), 0, Loopback.INTERFACES,
-				List.of(), true, List.of(), loopback.advertised(), loopback.protocol(),
-				new FailingFormat(loopback.format()), false, loopback.membership(), loopback.links(), null,
-				loopback.encryption(), loopback.transport(), loopback.codec(), loopback.observer(), loopback.metadata(),
-				Map::of, loopback.metadataFilter(), true, false, loopback.taskScheduler(), loopback.threads(),
-				loopback.clock(), List.of(), List.of());
+				new InetSocketAddress(loopback.group().getAddress(), Loopback.freePort()), 0, Loopback.INTERFACES, true,
+				List.of(), loopback.advertised(), loopback.protocol(), false, loopback.membership(), loopback.links(),
+				null, true, false, new Collaborators(usual.transport(), new FailingFormat(usual.format()),
+						usual.encryption(), usual.codec(), usual.taskScheduler(), usual.threads(), usual.clock()),
+				loopback.callbacks());
 	}
 
 	/**
