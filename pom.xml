@@ -6,16 +6,12 @@
 
 	<groupId>io.macula</groupId>
 	<artifactId>macula-gossip-parent</artifactId>
-	<version>0.1.0-SNAPSHOT</version>
+	<version>0.1.0</version>
 	<packaging>pom</packaging>
 
 	<name>macula-gossip</name>
 	<description>Spring Boot applications, Erlang and Elixir nodes on one LAN find each other by UDP multicast</description>
-	<url>https://github.com/macula-io/macula-gossip-spring-boot-starter</url>
-	<organization>
-		<name>Macula</name>
-		<url>https://github.com/macula-io</url>
-	</organization>
+	<url>${release.url}</url>
 	<licenses>
 		<license>
 			<name>Apache License, Version 2.0</name>
@@ -25,17 +21,15 @@
 	<developers>
 		<developer>
 			<name>The contributors of macula-gossip</name>
-			<organization>Macula</organization>
-			<organizationUrl>https://github.com/macula-io</organizationUrl>
 		</developer>
 	</developers>
 	<scm
 			child.scm.connection.inherit.append.path="false"
 			child.scm.developerConnection.inherit.append.path="false"
 			child.scm.url.inherit.append.path="false">
-		<connection>scm:git:https://github.com/macula-io/macula-gossip-spring-boot-starter.git</connection>
-		<developerConnection>scm:git:https://github.com/macula-io/macula-gossip-spring-boot-starter.git</developerConnection>
-		<url>https://github.com/macula-io/macula-gossip-spring-boot-starter</url>
+		<connection>scm:git:${release.scm.url}</connection>
+		<developerConnection>scm:git:${release.scm.url}</developerConnection>
+		<url>${release.url}</url>
 	</scm>
 
 	<modules>
@@ -48,6 +42,9 @@
 	</modules>
 
 	<properties>
+		<!-- The publisher sets these; see "Release" in CONTRIBUTING.md -->
+		<release.url/>
+		<release.scm.url/>
 		<maven.compiler.release>17</maven.compiler.release>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
@@ -375,6 +372,57 @@
 			</properties>
 			<build>
 				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-enforcer-plugin</artifactId>
+						<version>3.7.0</version>
+						<executions>
+							<execution>
+								<id>release-urls</id>
+								<goals>
+									<goal>enforce</goal>
+								</goals>
+								<configuration>
+									<rules>
+										<requireProperty>
+											<property>release.url</property>
+											<regex>https://.+</regex>
+											<regexMessage>Set -Drelease.url to the project's https URL.</regexMessage>
+										</requireProperty>
+										<requireProperty>
+											<property>release.scm.url</property>
+											<regex>.+</regex>
+											<regexMessage>Set -Drelease.scm.url to the URL of the Git repository.</regexMessage>
+										</requireProperty>
+									</rules>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+					<!-- Maven would deploy the POM with its placeholders -->
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>flatten-maven-plugin</artifactId>
+						<version>1.8.0</version>
+						<inherited>false</inherited>
+						<executions>
+							<execution>
+								<phase>process-resources</phase>
+								<goals>
+									<goal>flatten</goal>
+								</goals>
+								<configuration>
+									<flattenMode>resolveCiFriendliesOnly</flattenMode>
+									<updatePomFile>true</updatePomFile>
+									<outputDirectory>${project.build.directory}</outputDirectory>
+									<pomElements>
+										<url>expand</url>
+										<scm>expand</scm>
+									</pomElements>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-gpg-plugin</artifactId>

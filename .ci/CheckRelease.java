@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPath;
@@ -60,13 +62,29 @@ class CheckRelease {
 			for (String ending : endings) {
 				signed(Path.of(base + ending));
 			}
+			checkJavadoc(Path.of(base + "-javadoc.jar"));
 		}
 		published();
 	}
 
+	private void checkJavadoc(Path file) throws Exception {
+		if (!Files.exists(file)) {
+			return;
+		}
+		try (ZipFile jar = new ZipFile(file.toFile())) {
+			for (ZipEntry page : jar.stream().toList()) {
+				String html = new String(jar.getInputStream(page).readAllBytes(), "UTF-8");
+				if (html.lines()
+					.anyMatch((line) -> line.matches(".*class=\"(type|package)-signature\".*@Internal.*"))) {
+					this.problems.add(page + " is internal: exclude it from the Javadoc in the module's POM");
+				}
+			}
+		}
+	}
+
 	private void told(Document pom) {
 		for (String path : TOLD) {
-			if (inherited(pom, path).isBlank()) {
+			if (inherited(pom, path).isBlank() || inherited(pom, path).contains("${")) {
 				this.problems.add(text(pom, "artifactId") + " has no " + path);
 			}
 		}

@@ -5,7 +5,7 @@
 	<parent>
 		<groupId>io.macula</groupId>
 		<artifactId>macula-gossip-parent</artifactId>
-		<version>0.1.0-SNAPSHOT</version>
+		<version>0.1.0</version>
 	</parent>
 
 	<artifactId>macula-gossip-autoconfigure</artifactId>
@@ -508,6 +508,39 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-javadoc-plugin</artifactId>
+				<!-- The supported API, without its @Internal types; .ci/CheckRelease.java checks that -->
+				<configuration>
+					<sourceFileIncludes>
+						<include>io/macula/gossip/*.java</include>
+						<include>io/macula/gossip/beam/*.java</include>
+						<include>io/macula/gossip/cache/*.java</include>
+						<include>io/macula/gossip/etf/*.java</include>
+						<include>io/macula/gossip/event/*.java</include>
+						<include>io/macula/gossip/leader/*.java</include>
+						<include>io/macula/gossip/service/*.java</include>
+					</sourceFileIncludes>
+					<sourceFileExcludes>
+						<exclude>**/beam/GossipErlangRpc.java</exclude>
+						<exclude>**/beam/GossipPhoenixPubSub.java</exclude>
+						<exclude>**/cache/BroadcastCaches.java</exclude>
+						<exclude>**/cache/CacheCoverage.java</exclude>
+						<exclude>**/cache/LocalCaches.java</exclude>
+						<exclude>**/cache/NotifyingCacheInterceptor.java</exclude>
+						<exclude>**/event/BroadcastEventPublisher.java</exclude>
+						<exclude>**/event/EventTypes.java</exclude>
+						<exclude>**/event/ReactiveEventPublisher.java</exclude>
+						<exclude>**/leader/AdviceOrderPostProcessor.java</exclude>
+						<exclude>**/leader/ElectionSettings.java</exclude>
+						<exclude>**/leader/GossipLeadership.java</exclude>
+						<exclude>**/leader/IntegrationLeaderEvents.java</exclude>
+						<exclude>**/leader/JobScheduling.java</exclude>
+						<exclude>**/leader/LeaderOnlyPostProcessor.java</exclude>
+						<exclude>**/service/DistinctClusters.java</exclude>
+						<exclude>**/service/FilteredMetadata.java</exclude>
+						<exclude>**/service/LateLeave.java</exclude>
+						<exclude>**/service/ObservedMessages.java</exclude>
+					</sourceFileExcludes>
+				</configuration>
 			</plugin>
 			<plugin>
 				<groupId>org.jacoco</groupId>

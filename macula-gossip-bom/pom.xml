@@ -6,16 +6,12 @@
 	<!-- Without a parent: an application that imports this would import the parent's versions of Spring Boot too -->
 	<groupId>io.macula</groupId>
 	<artifactId>macula-gossip-bom</artifactId>
-	<version>0.1.0-SNAPSHOT</version>
+	<version>0.1.0</version>
 	<packaging>pom</packaging>
 
 	<name>macula-gossip-bom</name>
 	<description>Bill of materials: one version for all artifacts of macula-gossip</description>
-	<url>https://github.com/macula-io/macula-gossip-spring-boot-starter</url>
-	<organization>
-		<name>Macula</name>
-		<url>https://github.com/macula-io</url>
-	</organization>
+	<url>${release.url}</url>
 	<licenses>
 		<license>
 			<name>Apache License, Version 2.0</name>
@@ -25,15 +21,19 @@
 	<developers>
 		<developer>
 			<name>The contributors of macula-gossip</name>
-			<organization>Macula</organization>
-			<organizationUrl>https://github.com/macula-io</organizationUrl>
 		</developer>
 	</developers>
 	<scm>
-		<connection>scm:git:https://github.com/macula-io/macula-gossip-spring-boot-starter.git</connection>
-		<developerConnection>scm:git:https://github.com/macula-io/macula-gossip-spring-boot-starter.git</developerConnection>
-		<url>https://github.com/macula-io/macula-gossip-spring-boot-starter</url>
+		<connection>scm:git:${release.scm.url}</connection>
+		<developerConnection>scm:git:${release.scm.url}</developerConnection>
+		<url>${release.url}</url>
 	</scm>
+
+	<properties>
+		<!-- The publisher sets these; see "Release" in CONTRIBUTING.md -->
+		<release.url/>
+		<release.scm.url/>
+	</properties>
 
 	<dependencyManagement>
 		<dependencies>
@@ -88,6 +88,57 @@
 			<id>release</id>
 			<build>
 				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-enforcer-plugin</artifactId>
+						<version>3.7.0</version>
+						<executions>
+							<execution>
+								<id>release-urls</id>
+								<goals>
+									<goal>enforce</goal>
+								</goals>
+								<configuration>
+									<rules>
+										<requireProperty>
+											<property>release.url</property>
+											<regex>https://.+</regex>
+											<regexMessage>Set -Drelease.url to the project's https URL.</regexMessage>
+										</requireProperty>
+										<requireProperty>
+											<property>release.scm.url</property>
+											<regex>.+</regex>
+											<regexMessage>Set -Drelease.scm.url to the URL of the Git repository.</regexMessage>
+										</requireProperty>
+									</rules>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+					<!-- Maven would deploy the POM with its placeholders -->
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>flatten-maven-plugin</artifactId>
+						<version>1.8.0</version>
+						<inherited>false</inherited>
+						<executions>
+							<execution>
+								<phase>process-resources</phase>
+								<goals>
+									<goal>flatten</goal>
+								</goals>
+								<configuration>
+									<flattenMode>resolveCiFriendliesOnly</flattenMode>
+									<updatePomFile>true</updatePomFile>
+									<outputDirectory>${project.build.directory}</outputDirectory>
+									<pomElements>
+										<url>expand</url>
+										<scm>expand</scm>
+									</pomElements>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-gpg-plugin</artifactId>

@@ -5,7 +5,7 @@
 	<parent>
 		<groupId>io.macula</groupId>
 		<artifactId>macula-gossip-parent</artifactId>
-		<version>0.1.0-SNAPSHOT</version>
+		<version>0.1.0</version>
 	</parent>
 
 	<artifactId>macula-gossip-boot3</artifactId>
@@ -87,6 +87,21 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-jar-plugin</artifactId>
+				<executions>
+					<!-- This module has no API, but Maven Central requires the jar -->
+					<execution>
+						<id>javadoc</id>
+						<goals>
+							<goal>jar</goal>
+						</goals>
+						<configuration>
+							<classifier>javadoc</classifier>
+							<excludes>
+								<exclude>**</exclude>
+							</excludes>
+						</configuration>
+					</execution>
+				</executions>
 				<configuration>
 					<archive>
 						<manifestEntries>
@@ -98,10 +113,6 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-source-plugin</artifactId>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-javadoc-plugin</artifactId>
 			</plugin>
 		</plugins>
 	</build>

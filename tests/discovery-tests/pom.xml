@@ -5,7 +5,7 @@
 	<parent>
 		<groupId>io.macula</groupId>
 		<artifactId>tests</artifactId>
-		<version>0.1.0-SNAPSHOT</version>
+		<version>0.1.0</version>
 	</parent>
 
 	<artifactId>discovery-tests</artifactId>

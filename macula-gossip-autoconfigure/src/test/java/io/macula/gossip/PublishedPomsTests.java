@@ -51,7 +51,7 @@ class PublishedPomsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "groupId", "version", "url", "organization", "licenses", "developers", "scm",
+	@ValueSource(strings = { "groupId", "version", "url", "licenses", "developers", "scm",
 			"profiles/profile[id = 'release']/build" })
 	void bomShouldHaveNoParentAndMatchProjectMetadata(String element) {
 		assertThat(texts(this.bom, "/project/parent")).isEmpty();

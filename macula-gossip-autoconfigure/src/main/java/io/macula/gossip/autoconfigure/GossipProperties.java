@@ -58,10 +58,10 @@ public class GossipProperties {
 	private int ttl = 1;
 
 	/**
-	 * Secret that signs announcements (with libcluster, encrypts them). Use the same
-	 * value on every node. Announcements that are not signed with this or an accepted
-	 * secret are rejected. If not set and there is no cookie, any host on the network can
-	 * join the cluster.
+	 * Secret that signs announcements (with libcluster, encrypts them). Unless a cookie
+	 * is set, it also authenticates and encrypts links. Use the same value on every node.
+	 * Announcements that are not signed with this or an accepted secret are rejected. If
+	 * not set and there is no cookie, any host on the network can join the cluster.
 	 */
 	private @Nullable String secret;
 
@@ -548,14 +548,14 @@ public class GossipProperties {
 			this.minimumNodes = minimumNodes;
 		}
 
-		@Deprecated(since = "0.1.0", forRemoval = true)
+		@Deprecated(since = "0.1.0")
 		@DeprecatedConfigurationProperty(replacement = "macula.gossip.health.minimum-nodes", since = "0.1.0",
 				reason = "Renamed because 'peer' now means only a host that receives announcements by unicast.")
 		public int getMinimumPeers() {
 			return this.minimumNodes;
 		}
 
-		@Deprecated(since = "0.1.0", forRemoval = true)
+		@Deprecated(since = "0.1.0")
 		public void setMinimumPeers(int minimumPeers) {
 			this.minimumNodes = minimumPeers;
 		}

@@ -46,7 +46,9 @@ final class Systems {
 		JavaProgram bare = JavaProgram.of("bare", "bare.BareNode");
 		JavaProgram boot = JavaProgram.of("boot", "boot.BootNode");
 		return List.of(new ComparedSystem("ours", "ours", bare),
-				new ComparedSystem("ours-boot", "ours, in Spring Boot", boot));
+				new ComparedSystem("ours-boot", "ours, in Spring Boot", boot),
+				new ComparedSystem("ours-secret", "ours, in Spring Boot, with a secret",
+						boot.withJvmOptions("-Dmacula.gossip.secret=comparison")));
 	}
 
 	private static ComparedSystem java(String module, String title, String mainClass) {
