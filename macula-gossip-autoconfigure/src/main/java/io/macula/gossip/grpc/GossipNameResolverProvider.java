@@ -2,6 +2,7 @@ package io.macula.gossip.grpc;
 
 import java.net.URI;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.NameResolver;
@@ -33,7 +34,8 @@ public final class GossipNameResolverProvider extends NameResolverProvider {
 	 * Let a channel resolve its target in a cluster.
 	 * @param startNode starts the node for a call during start-up
 	 */
-	public static void bind(ManagedChannelBuilder<?> channel, GossipClusterService cluster, Runnable startNode) {
+	public static void bind(ManagedChannelBuilder<?> channel, Supplier<GossipClusterService> cluster,
+			Supplier<Runnable> startNode) {
 		channel.setNameResolverArg(SOURCE, new Source(cluster, startNode));
 	}
 
@@ -50,7 +52,7 @@ public final class GossipNameResolverProvider extends NameResolverProvider {
 		Assert.state(source != null,
 				() -> "The channel for '%s' has no cluster. Create it with the GrpcChannelFactory bean."
 					.formatted(target));
-		return new GossipNameResolver(path.substring(1), source.cluster(), source.startNode(), args);
+		return new GossipNameResolver(path.substring(1), source.cluster().get(), source.startNode().get(), args);
 	}
 
 	@Override
@@ -71,7 +73,7 @@ public final class GossipNameResolverProvider extends NameResolverProvider {
 		return 1;
 	}
 
-	private record Source(GossipClusterService cluster, Runnable startNode) {
+	private record Source(Supplier<GossipClusterService> cluster, Supplier<Runnable> startNode) {
 	}
 
 }

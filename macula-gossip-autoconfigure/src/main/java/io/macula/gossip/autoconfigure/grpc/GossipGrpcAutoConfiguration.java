@@ -1,5 +1,7 @@
 package io.macula.gossip.autoconfigure.grpc;
 
+import java.util.function.Supplier;
+
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.NameResolver;
 import io.macula.gossip.GossipClusterService;
@@ -9,6 +11,7 @@ import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.grpc.GossipNameResolverProvider;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -19,6 +22,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that publishes a gRPC server's port,
@@ -43,8 +47,11 @@ public final class GossipGrpcAutoConfiguration {
 
 	@Bean
 	<T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> gossipGrpcChannelCustomizer(
-			GossipClusterService cluster, EarlyStart earlyStart) {
-		return (target, builder) -> GossipNameResolverProvider.bind(builder, cluster, earlyStart::startCluster);
+			ObjectProvider<GossipClusterService> cluster, ObjectProvider<EarlyStart> earlyStart) {
+		// Lazily, because a bean that the service needs may have a channel
+		Supplier<GossipClusterService> service = SingletonSupplier.of(cluster::getObject);
+		Supplier<Runnable> startNode = SingletonSupplier.of(() -> earlyStart.getObject()::startCluster);
+		return (target, builder) -> GossipNameResolverProvider.bind(builder, service, startNode);
 	}
 
 }
