@@ -206,25 +206,6 @@ class BusTests {
 
 	}
 
-	public static class PublicGreeting extends RemoteApplicationEvent {
-
-		private String text;
-
-		@SuppressWarnings("unused")
-		private PublicGreeting() {
-		}
-
-		public PublicGreeting(Object source, String origin, Destination destination, String text) {
-			super(source, origin, destination);
-			this.text = text;
-		}
-
-		public String getText() {
-			return this.text;
-		}
-
-	}
-
 	@EnableAutoConfiguration
 	static class Application implements DisposableBean {
 

@@ -289,7 +289,7 @@ class LeaderRuleTests {
 
 		@LeaderOnly
 		@Retryable(delay = 1)
-		public void run() {
+		void run() {
 			runs.add("attempt");
 			throw new IllegalStateException("expected");
 		}
