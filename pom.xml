@@ -207,6 +207,7 @@
 						<includes>
 							<include>**/*IntegrationTests.java</include>
 						</includes>
+						<excludedGroups>${excluded.groups}</excludedGroups>
 						<!-- otherwise Spring Cloud asks DNS for the name of this machine's address -->
 						<environmentVariables>
 							<SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES>.*</SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES>

@@ -10,6 +10,7 @@ import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Need;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Timeout(300)
 @Requires(WindowsIntegrationTests.WindowsJdk.class)
+@Tag("windows")
 class WindowsIntegrationTests {
 
 	private static final Path WINDOWS = Build.CACHE.resolve("windows");

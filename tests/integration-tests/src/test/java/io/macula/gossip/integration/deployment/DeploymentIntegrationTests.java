@@ -16,6 +16,7 @@ import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Seed;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Dgossip.deployment.minutes}.
  */
 @Requires(Lan.Possible.class)
+@Tag("deployment")
 class DeploymentIntegrationTests {
 
 	private static final int INSTANCES = 3;
