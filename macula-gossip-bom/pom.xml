@@ -128,11 +128,15 @@
 									<goal>flatten</goal>
 								</goals>
 								<configuration>
-									<flattenMode>resolveCiFriendliesOnly</flattenMode>
 									<updatePomFile>true</updatePomFile>
 									<outputDirectory>${project.build.directory}</outputDirectory>
 									<pomElements>
 										<url>expand</url>
+										<name>keep</name>
+										<description>keep</description>
+										<developers>keep</developers>
+										<properties>keep</properties>
+										<dependencyManagement>keep</dependencyManagement>
 										<scm>expand</scm>
 									</pomElements>
 								</configuration>
