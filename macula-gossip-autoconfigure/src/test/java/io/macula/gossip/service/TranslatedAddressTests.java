@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the containers.
  */
 @Tag("slow")
+@Tag("long")
 @Tag("once")
 @Timeout(120)
 @Requires(Lan.Possible.class)

@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("once")
 @Timeout(400)
 @Tag("slow")
+@Tag("long")
 class ClusterSimulationTests {
 
 	private static final int NODES = 1000;

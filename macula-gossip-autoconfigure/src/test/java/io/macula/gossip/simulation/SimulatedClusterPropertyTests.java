@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * printed and retried on the next run.
  */
 @Tag("slow")
+@Tag("long")
 class SimulatedClusterPropertyTests {
 
 	private static final int INTERVAL = 1500;

@@ -6,6 +6,7 @@ import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for events and cache eviction between processes.
  */
 @Timeout(240)
+@Tag("deployment")
 class BroadcastIntegrationTests {
 
 	private static final String CACHES = "macula.gossip.cache.names=prices";

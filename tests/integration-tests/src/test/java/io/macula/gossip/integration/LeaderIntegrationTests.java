@@ -13,6 +13,7 @@ import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Timeout(240)
 @Requires(Unix.class)
+@Tag("deployment")
 class LeaderIntegrationTests {
 
 	private static final String LEADER = "macula.gossip.leader.enabled=true";
