@@ -218,7 +218,7 @@ class PropertyBindingTests {
 	}
 
 	private static boolean acceptsTwoSecrets(ApplicationContext context) {
-		Object format = setting("format").apply(context);
+		Object format = setting("collaborators", "format").apply(context);
 		return ((List<?>) Objects.requireNonNull(ReflectionTestUtils.getField(format, "secrets"))).size() == 2;
 	}
 

@@ -32,7 +32,7 @@ class SpringBoot3Tests {
 	/**
 	 * Classes that a condition keeps from loading on Spring Boot 3.
 	 */
-	private static final String ONLY_ON_SPRING_BOOT_4 = ".*[.$](GossipHealthIndicator|GossipHealthContributorAutoConfiguration|SpringBoot4Configuration|bus|GossipBusAutoConfiguration|hazelcast)\\b.*";
+	private static final String ONLY_ON_SPRING_BOOT_4 = ".*GrpcServerMetadata|.*[.$](GossipHealthIndicator|GossipHealthContributorAutoConfiguration|SpringBoot4Configuration|bus|GossipBusAutoConfiguration|hazelcast)\\b.*";
 
 	@Autowired
 	private GossipTestNetwork network;

@@ -147,9 +147,10 @@ class ShopTests {
 		Awaitility.await().until(() -> jobs.getTicks().get() > 2);
 		(suspendEndsLast ? jobs.getMonoMayEnd() : jobs.getSuspendMayEnd()).complete(true);
 		this.here.getBean(Leadership.class).yield();
-		Awaitility.await().during(Duration.ofSeconds(1)).until(() -> !this.there.getBean(Leadership.class).isLeader());
-		assertThat(jobs(this.there).getRuns()).isEmpty();
-		assertThat(jobs(this.there).getTicks()).hasValue(0);
+		Awaitility.await()
+			.during(Duration.ofSeconds(1))
+			.untilAsserted(
+					() -> assertThat(jobs(this.there).getRuns()).containsExactly(suspendEndsLast ? "mono" : "suspend"));
 
 		(suspendEndsLast ? jobs.getSuspendMayEnd() : jobs.getMonoMayEnd()).complete(true);
 		Awaitility.await()
