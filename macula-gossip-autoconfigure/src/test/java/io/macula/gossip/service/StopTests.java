@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.AnnouncementResult;
@@ -107,10 +108,15 @@ class StopTests {
 			return new byte[1 << 20];
 		});
 		AtomicBoolean over = new AtomicBoolean();
+		AtomicBoolean flooding = new AtomicBoolean();
+		AtomicInteger sent = new AtomicInteger();
 		Thread sender = new Thread(() -> {
 			byte[] message = new byte[1 << 16];
 			while (!over.get()) {
-				if (!this.a.getMessenger().send(B, "sink", message)) {
+				if (flooding.get() && this.a.getMessenger().send(B, "sink", message)) {
+					sent.incrementAndGet();
+				}
+				else {
 					LockSupport.parkNanos(1_000_000);
 				}
 			}
@@ -120,12 +126,17 @@ class StopTests {
 			for (int round = 0; round < 5; round++) {
 				CompletableFuture<byte[]> call = call("server", round, byte[].class);
 				Awaitility.await("it is called").until(() -> begun.tryAcquire() || call.isDone());
+				// Not earlier: on busy cores, the call would time out behind a full queue
+				sent.set(0);
+				flooding.set(true);
+				Awaitility.await("traffic flows").until(() -> sent.get() > 10);
 				Thread stop = new Thread(this.b::stop);
 				stop.start();
 				Awaitility.await("it waits for the handler").until(() -> stop.getState() == Thread.State.TIMED_WAITING);
 				go.release();
 				assertThat(call.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
 				stop.join();
+				flooding.set(false);
 				Awaitility.await("it is missed").until(() -> !this.a.getConnected().contains(B));
 				this.b.start();
 				Awaitility.await("it is linked again").until(() -> this.a.getConnected().contains(B));
