@@ -20,7 +20,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for hosts whose default route does not lead to the other nodes.
  */
 @Tag("slow")
-@Tag("long")
 @Tag("once")
 @Timeout(120)
 @Requires(Lan.Possible.class)

@@ -25,7 +25,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("once")
 @Timeout(300)
 @Tag("slow")
-@Tag("long")
 class MeshTests {
 
 	private static final int JVM_NODES = 10;

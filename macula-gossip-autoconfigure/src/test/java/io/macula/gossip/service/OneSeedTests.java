@@ -18,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for hosts without multicast that know one seed.
  */
 @Tag("slow")
-@Tag("long")
 @Tag("once")
 @Timeout(180)
 @Requires(Lan.Possible.class)

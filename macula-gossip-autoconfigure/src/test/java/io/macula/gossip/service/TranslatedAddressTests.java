@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the containers.
  */
 @Tag("slow")
-@Tag("long")
 @Tag("once")
 @Timeout(120)
 @Requires(Lan.Possible.class)

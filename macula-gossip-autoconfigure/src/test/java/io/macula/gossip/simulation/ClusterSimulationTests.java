@@ -19,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("once")
 @Timeout(400)
 @Tag("slow")
-@Tag("long")
 class ClusterSimulationTests {
 
 	private static final int NODES = 1000;

@@ -19,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * printed and retried on the next run.
  */
 @Tag("slow")
-@Tag("long")
 class SimulatedClusterPropertyTests {
 
 	private static final int INTERVAL = 1500;

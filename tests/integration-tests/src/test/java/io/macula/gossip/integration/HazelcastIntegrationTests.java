@@ -3,6 +3,7 @@ package io.macula.gossip.integration;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -12,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for Hazelcast members in real processes.
  */
 @Timeout(240)
+@Tag("slow")
 class HazelcastIntegrationTests {
 
 	@Test

@@ -14,6 +14,7 @@ import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Tests for two instances of {@link Shop} that share a database.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class ShopTests {
 
 	private static final Duration QUIET = Duration.ofMillis(400);
