@@ -22,6 +22,9 @@
 		<old-spring-boot.version>3.4.13</old-spring-boot.version>
 		<spring-framework-6.version>6.2.19</spring-framework-6.version>
 		<micrometer-1.15.version>1.15.12</micrometer-1.15.version>
+		<!-- Spring Boot 4.0 does not manage these -->
+		<grpc.version>1.84.1</grpc.version>
+		<spring-grpc.version>1.1.2</spring-grpc.version>
 	</properties>
 
 	<dependencies>
@@ -116,6 +119,7 @@
 		<dependency>
 			<groupId>io.grpc</groupId>
 			<artifactId>grpc-api</artifactId>
+			<version>${grpc.version}</version>
 			<optional>true</optional>
 			<exclusions>
 				<exclusion>
@@ -127,6 +131,7 @@
 		<dependency>
 			<groupId>org.springframework.grpc</groupId>
 			<artifactId>spring-grpc-core</artifactId>
+			<version>${spring-grpc.version}</version>
 			<optional>true</optional>
 			<exclusions>
 				<exclusion>
