@@ -144,13 +144,15 @@ class NamespaceAddressTests {
 			ClusterView cluster = awaitUpOnce(links, hosts);
 			hosts.forEach(JvmPeer::forget);
 			lan.run("filter-multicast", 1);
-			await().untilAsserted(() -> assertThat(hosts.get(0).status("links")).contains("health DOWN")
+			await().untilAsserted(() -> assertThat(hosts.get(0).status("links")).contains("health UP")
 				.anyMatch(
 						(line) -> line.startsWith("problem This node's own announcements on 'eth0' do not loop back")));
 			ClusterView.assertNothingSeenFor(LONGER_THAN_ANY_LIMIT, cluster);
-			assertThat(hosts.get(1).status("links")).contains("health UP");
+			assertThat(hosts.get(1).status("links")).contains("health UP")
+				.noneMatch((line) -> line.startsWith("problem"));
 			lan.run("heal");
-			await().untilAsserted(() -> assertThat(hosts.get(0).status("links")).contains("health UP"));
+			await().untilAsserted(() -> assertThat(hosts.get(0).status("links")).contains("health UP")
+				.noneMatch((line) -> line.startsWith("problem")));
 			cluster.assertNothingSeen(hosts, cluster.names(hosts));
 		}
 	}
