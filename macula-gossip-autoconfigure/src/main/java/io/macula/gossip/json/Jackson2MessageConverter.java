@@ -47,6 +47,7 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 	 * @param applicationMapper the application's mapper, which is copied; ignored unless
 	 * it writes JSON
 	 */
+	@SuppressWarnings("this-escape") // The suppliers run only after construction
 	public Jackson2MessageConverter(@Nullable ObjectMapper applicationMapper) {
 		// An application that sends no JSON need not build them
 		this.mapper = SingletonSupplier.of(() -> createMapper(applicationMapper));

@@ -46,6 +46,7 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 
 	private final Supplier<TreeReader> treeReader;
 
+	@SuppressWarnings("this-escape") // The suppliers run only after construction
 	public JacksonMessageConverter(JsonMapper mapper) {
 		// An application that sends no JSON need not build them
 		this.mapper = SingletonSupplier.of(() -> mapper.rebuild()
