@@ -43,7 +43,7 @@ final class Report {
 	}
 
 	/**
-	 * Print this library beside JGroups, for each kind of process in which both ran.
+	 * Print this library beside JGroups, for each kind of process in which both finished.
 	 */
 	void printBesideJGroups() {
 		Table table = new Table(this.out, List.of("process", "measure", "ours", "JGroups", "ours / JGroups"));
@@ -52,6 +52,9 @@ final class Report {
 	}
 
 	private void printPair(Table table, String process, String ours, String jgroups) {
+		if (this.samples.failures().containsKey(ours) || this.samples.failures().containsKey(jgroups)) {
+			return;
+		}
 		for (Measure measure : List.of(Measure.JOIN_PROCESS, Measure.KILL, Measure.LEAVE, Measure.FREEZE,
 				Measure.HEAP)) {
 			if (!cell(ours, measure).isEmpty() && !cell(jgroups, measure).isEmpty()) {

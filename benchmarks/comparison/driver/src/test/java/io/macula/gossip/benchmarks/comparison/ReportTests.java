@@ -56,6 +56,18 @@ class ReportTests {
 	}
 
 	@Test
+	void whenSystemFailsShouldNotCompareItsPartialSamples() {
+		for (String system : List.of("ours", "jgroups", "ours-boot", "jgroups-boot")) {
+			this.samples.add(system, Measure.KILL, 1);
+		}
+		this.samples.attempt("jgroups-boot", () -> {
+			throw new IllegalStateException("timed out");
+		});
+		this.report.printBesideJGroups();
+		assertThat(this.output.toString()).contains("plain JVM").doesNotContain("Spring Boot");
+	}
+
+	@Test
 	void timeoutShouldBeShownAsNotSeen() {
 		assertThat(Measure.FREEZE.summary(Double.POSITIVE_INFINITY)).isEqualTo("not seen");
 		assertThat(Measure.FREEZE.summary(1, 2, Double.POSITIVE_INFINITY)).isEqualTo("2000 ms (1000 ms to not seen)");
