@@ -25,7 +25,7 @@ record Build(Path directory) {
 
 	static final Build CURRENT = new Build(Project.ROOT);
 
-	static final Build BASELINE = new Build(CACHE.resolve("release-5623ee3a"));
+	static final Build BASELINE = new Build(CACHE.resolve("release-de5a6ab6"));
 
 	/**
 	 * The last release that links in clear.
@@ -38,8 +38,8 @@ record Build(Path directory) {
 	 */
 	static final Build OLDER = new Build(CACHE.resolve("release-ba10d3b"));
 
-	static final List<Build> RELEASES = List.of(BASELINE, UNENCRYPTED, new Build(CACHE.resolve("release-2a8e999a")),
-			OLDER);
+	static final List<Build> RELEASES = List.of(BASELINE, new Build(CACHE.resolve("release-5623ee3a")), UNENCRYPTED,
+			new Build(CACHE.resolve("release-2a8e999a")), OLDER);
 
 	Path jar(String module) {
 		try (Stream<Path> files = Files.list(this.directory.resolve(module).resolve("target"))) {

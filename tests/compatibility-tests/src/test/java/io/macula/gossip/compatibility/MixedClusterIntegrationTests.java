@@ -47,7 +47,7 @@ class MixedClusterIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0,true,4.2.", "0,false,4.2.", "1,true,4.2.", "2,true,4.2.", "3,true,4.1." })
+	@CsvSource({ "0,true,4.2.", "0,false,4.2.", "1,true,4.2.", "2,true,4.2.", "3,true,4.2.", "4,true,4.1." })
 	@Requires(Build.Baseline.class)
 	void whenOneNodeRunsAnEarlierReleaseShouldLinkAndCall(int release, boolean secured, String boot) throws Exception {
 		Node.Cluster cluster = new Node.Cluster(secured);
@@ -59,7 +59,7 @@ class MixedClusterIntegrationTests {
 			Awaitility.await().until(() -> current.<Boolean>read("/actuator/gossip/default", "$.members[0].ready"));
 			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.authenticated")).isEqualTo(secured);
 			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.members[0].encrypted"))
-				.isEqualTo(secured && release == 0);
+				.isEqualTo(secured && release <= 1);
 		}
 	}
 
