@@ -14,6 +14,8 @@
 
 	<properties>
 		<test.package>registry</test.package>
+		<!-- The tests decide which names resolve, and when -->
+		<argLine>"-Djdk.net.hosts.file=${project.build.testOutputDirectory}/hosts" "-Djava.security.properties=${project.build.testOutputDirectory}/dns.security"</argLine>
 	</properties>
 
 	<dependencies>

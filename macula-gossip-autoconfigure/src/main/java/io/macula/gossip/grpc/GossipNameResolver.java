@@ -6,13 +6,11 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
@@ -41,12 +39,11 @@ final class GossipNameResolver extends NameResolver {
 	private static final long POLL_MILLIS = 50;
 
 	/**
-	 * Unlike round_robin, this policy closes its connections when there is no address.
+	 * Replaces the last addresses, because round_robin keeps its connections after an
+	 * error or an empty result. It is unresolved, so it fails without a packet.
 	 */
-	private static final Map<String, ?> PICK_FIRST = Map.of("loadBalancingConfig",
-			List.of(Map.of("pick_first", Map.of())));
-
-	private static final Attributes.Key<String> SERVICE = Attributes.Key.create("service");
+	private static final List<EquivalentAddressGroup> NOWHERE = List
+		.of(new EquivalentAddressGroup(InetSocketAddress.createUnresolved("no-instance.invalid", 0)));
 
 	private final String service;
 
@@ -61,6 +58,13 @@ final class GossipNameResolver extends NameResolver {
 	private @Nullable List<GossipNode> resolved;
 
 	private boolean resolving;
+
+	private boolean hasAddresses;
+
+	private Runnable repeatError = () -> {
+	};
+
+	private SynchronizationContext.@Nullable ScheduledHandle retry;
 
 	private Set<String> problems = Set.of();
 
@@ -78,6 +82,12 @@ final class GossipNameResolver extends NameResolver {
 
 	@Override
 	public void start(Listener2 listener) {
+		// A failure to connect to NOWHERE hides the error that names the service
+		this.repeatError = () -> {
+			if (!this.hasAddresses && this.resolved != null) {
+				listener.onError(unavailable());
+			}
+		};
 		this.polling = this.args.getSynchronizationContext()
 			.scheduleWithFixedDelay(() -> poll(listener), 0, POLL_MILLIS, TimeUnit.MILLISECONDS,
 					this.args.getScheduledExecutorService());
@@ -85,6 +95,7 @@ final class GossipNameResolver extends NameResolver {
 
 	@Override
 	public void refresh() {
+		this.repeatError.run();
 		this.resolved = null;
 	}
 
@@ -118,22 +129,23 @@ final class GossipNameResolver extends NameResolver {
 	}
 
 	private void report(Found found, Listener2 listener) {
-		ResolutionResult.Builder result = ResolutionResult.newBuilder()
-			.setAddressesOrError(StatusOr.fromValue(found.addresses()))
-			.setAttributes(Attributes.newBuilder().set(SERVICE, this.service).build());
-		if (!found.addresses().isEmpty()) {
-			listener.onResult2(result.build());
-		}
-		else if (ServiceInternals.of(this.cluster).isFindingNodes()) {
+		if (found.addresses().isEmpty() && ServiceInternals.of(this.cluster).isFindingNodes()) {
 			// Calls wait for the next poll
 			return;
 		}
-		else {
-			listener.onResult2(
-					result.setServiceConfig(this.args.getServiceConfigParser().parseServiceConfig(PICK_FIRST)).build());
-			listener.onError(unavailable());
-		}
+		boolean hadAddresses = this.hasAddresses;
+		this.hasAddresses = !found.addresses().isEmpty();
 		this.resolved = found.nodes();
+		if (hadAddresses || this.hasAddresses) {
+			listener.onResult2(ResolutionResult.newBuilder()
+				.setAddressesOrError(StatusOr.fromValue(this.hasAddresses ? found.addresses() : NOWHERE))
+				.build());
+		}
+		this.repeatError.run();
+		if (!this.problems.isEmpty() && (this.retry == null || !this.retry.isPending())) {
+			this.retry = this.args.getSynchronizationContext()
+				.schedule(() -> this.resolved = null, 1, TimeUnit.SECONDS, this.args.getScheduledExecutorService());
+		}
 	}
 
 	private Status unavailable() {

@@ -66,7 +66,8 @@ final class GrpcServerMetadata implements ServerMetadata, ApplicationListener<Gr
 	}
 
 	private @Nullable String servletPort() {
-		if (!this.context.containsBean("grpcServletRegistration")) {
+		// The second name is that of Spring gRPC's starters for Spring Boot 3.5 and 4.0
+		if (!this.context.containsBean("grpcServletRegistration") && !this.context.containsBean("grpcServlet")) {
 			return null;
 		}
 		Integer mapped = this.properties.getDiscovery().getPort();

@@ -1,9 +1,17 @@
 package io.macula.gossip.registry;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -104,6 +112,48 @@ class GrpcTests {
 				}
 				awaitLabels(other, "there");
 			}
+		}
+	}
+
+	@Test
+	void whenTheOnlyServerRestartsShouldKeepTheChannelsServiceConfig() {
+		ConfigurableApplicationContext old = server("old");
+		Channel channel = this.instances.start("caller", Client.class, NO_WEB)
+			.getBean(GrpcChannelFactory.class)
+			.createChannel("orders", ChannelBuilderOptions.defaults()
+				.withCustomizer((target, builder) -> builder.defaultServiceConfig(
+						Map.of("methodConfig", List.of(Map.of("name", List.of(Map.of()), "waitForReady", true))))));
+		Queue<Future<StringValue>> calls = new ConcurrentLinkedQueue<>();
+		ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
+		try {
+			load.scheduleWithFixedDelay(() -> calls
+				.add(ClientCalls.futureUnaryCall(channel.newCall(LABEL, CallOptions.DEFAULT), StringValue.of(""))), 0,
+					1, TimeUnit.MILLISECONDS);
+			Awaitility.await().until(() -> calls.stream().anyMatch(Future::isDone));
+			old.close();
+			server("new");
+		}
+		finally {
+			load.shutdown();
+		}
+		assertThat(List.copyOf(calls)).extracting((call) -> call.get().getValue()).containsOnly("old", "new");
+	}
+
+	@Test
+	void whenAHostResolvesLateShouldRepeatTheLookUp() throws IOException {
+		Path hosts = Path.of(System.getProperty("jdk.net.hosts.file"));
+		String known = Files.readString(hosts);
+		server("early");
+		this.instances.start("orders", Server.class, NO_WEB, "label=late", "macula.gossip.discovery.host=late.test");
+		ConfigurableApplicationContext caller = this.instances.start("caller", Client.class, NO_WEB);
+		Awaitility.await().until(() -> !caller.getBean(GossipClusterService.class).isJoining());
+		awaitLabels(caller.getBean(Client.class), "early");
+		try {
+			Files.writeString(hosts, known + "127.0.0.1 late.test\n");
+			awaitLabels(caller.getBean(Client.class), "early", "late");
+		}
+		finally {
+			Files.writeString(hosts, known);
 		}
 	}
 
