@@ -72,11 +72,10 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 		accepted.addAll(OPT_IN.keySet());
 		accepted.removeIf(AckRemoteApplicationEvent.class::isAssignableFrom);
 		this.broadcast = broadcast;
-		NamingModule naming = new NamingModule();
 		// The application's mapper may know more subtypes, and it shares them with its
 		// copies
 		this.mapper = mapper.rebuild()
-			.addModule(naming)
+			.addModule(new NamingModule())
 			.subtypeResolver(new StdSubtypeResolver())
 			.registerSubtypes(accepted)
 			.deactivateDefaultTyping()
@@ -84,7 +83,7 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
 			.build();
 		this.reader = JsonReader.forSpringEvents(this.mapper);
-		this.check = naming.checkFor(this.mapper, this.reader);
+		this.check = this.reader.newCheck();
 		this.consumer = consumer;
 		this.environment = environment;
 	}
@@ -101,7 +100,7 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 		}
 		String name = event.getClass().getSimpleName();
 		byte[] json = this.mapper.writeValueAsBytes(event);
-		this.check.check(event, json);
+		this.check.check(event.getClass());
 		this.broadcast.send(new Item(name, json), Audience.ALL)
 			.thenAccept((receipt) -> receipt.unreachable()
 				.forEach((node) -> this.broadcast.statistics()

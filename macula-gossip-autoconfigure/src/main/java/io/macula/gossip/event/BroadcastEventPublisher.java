@@ -127,12 +127,15 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 			throw new IllegalArgumentException(
 					"The event '%s' cannot be serialized to JSON: %s".formatted(name, ex.getMessage()), ex);
 		}
+		Type type = event.getClass();
 		if (event instanceof ResolvableTypeProvider) {
-			item.headers().put(TYPE_ARGUMENTS, EventTypes.argumentsOf(ResolvableType.forInstance(event)));
+			ResolvableType generic = ResolvableType.forInstance(event);
+			item.headers().put(TYPE_ARGUMENTS, EventTypes.argumentsOf(generic));
+			type = generic.getType();
 		}
 		this.broadcast.checkSize(item);
 		if (this.converter instanceof CheckingConverter checking) {
-			checking.check(event, item.payload());
+			checking.check(type);
 		}
 		return item;
 	}

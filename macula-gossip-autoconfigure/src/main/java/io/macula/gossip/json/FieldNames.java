@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
@@ -42,12 +43,6 @@ final class FieldNames {
 	private static final Pattern ACCESSOR_PREFIX = Pattern.compile("^(set|get|with)(?=[A-Z])");
 
 	private final Map<Class<?>, Set<String>> accepted = new ConcurrentHashMap<>();
-
-	private final DataFields data = new DataFields();
-
-	DataFields data() {
-		return this.data;
-	}
 
 	/**
 	 * Return the name of a property under each of Jackson's naming strategies.
@@ -92,10 +87,11 @@ final class FieldNames {
 	}
 
 	/**
-	 * Return the names of a value's type, or none if it is not read field by field.
+	 * Return whether a value's type has a field, or is not read field by field.
 	 */
-	Set<String> of(@Nullable Object value) {
-		return (value != null) ? this.accepted.getOrDefault(value.getClass(), Set.of()) : Set.of();
+	boolean accepts(@Nullable Object value, @Nullable Object field) {
+		Set<String> names = (value != null) ? this.accepted.get(value.getClass()) : null;
+		return names == null || (field instanceof String && names.contains(field));
 	}
 
 	/**
@@ -103,17 +99,10 @@ final class FieldNames {
 	 * any.
 	 */
 	@Nullable Object checked(@Nullable Object value, Collection<?> fields) {
-		Set<String> accepted = of(value);
-		if (!accepted.isEmpty() && !fields.isEmpty() && fields.stream().noneMatch(accepted::contains)) {
-			throw noneMatches(value);
-		}
-		return value;
-	}
-
-	static IllegalArgumentException noneMatches(@Nullable Object value) {
-		return new IllegalArgumentException(
-				"None of the JSON's fields belongs to %s. Use the same field names on both nodes."
+		Assert.isTrue(fields.isEmpty() || fields.stream().anyMatch((field) -> accepts(value, field)),
+				() -> "None of the JSON's fields belongs to %s. Use the same field names on both nodes."
 					.formatted(ClassUtils.getDescriptiveType(value)));
+		return value;
 	}
 
 }

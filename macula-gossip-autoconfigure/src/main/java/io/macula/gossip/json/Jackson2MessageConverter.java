@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
@@ -39,8 +40,7 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 
 	private final Supplier<Jackson2TreeReader> treeReader;
 
-	private final Supplier<RoundTripCheck> check = SingletonSupplier
-		.of(() -> new RoundTripCheck(this.naming.get().names().data(), this::write, this::readLeniently));
+	private final TypeCheck check;
 
 	/**
 	 * Create a converter.
@@ -52,6 +52,7 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 		// An application that sends no JSON need not build them
 		this.mapper = SingletonSupplier.of(() -> createMapper(applicationMapper));
 		this.valueMapper = SingletonSupplier.of(this::createValueMapper);
+		this.check = new TypeCheck((type) -> new Jackson2TypeDescriptions(this.mapper.get()).of(type));
 		this.treeWriter = SingletonSupplier.of(() -> new Jackson2TreeWriter(new MapperCopy(this.mapper.get())));
 		this.treeReader = SingletonSupplier.of(() -> new Jackson2TreeReader(new MapperCopy(this.mapper.get())));
 	}
@@ -60,15 +61,18 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 		ObjectMapper source = (applicationMapper != null
 				&& JsonFactory.FORMAT_NAME_JSON.equals(applicationMapper.getFactory().getFormatName()))
 						? applicationMapper : defaultMapper();
-		return new MapperCopy(source).deactivateDefaultTyping()
+		ObjectMapper copy = new MapperCopy(source).deactivateDefaultTyping()
 			.registerModule(this.naming.get())
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+		return new MapperCopy(copy).registerModule(
+				new SimpleModule("macula-gossip-final-fields").setDeserializerModifier(new Jackson2FinalFields(copy)));
 	}
 
 	private ObjectMapper createValueMapper() {
 		ObjectMapper copy = new MapperCopy(this.mapper.get()).enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-			.registerModule(new SimpleModule("macula-gossip").setDeserializerModifier(new Jackson2TextToBytesGuard()));
+			.registerModule(new SimpleModule("macula-gossip")
+				.setDeserializerModifier(new Jackson2Scalars(TreeCoercions.BYTES, TreeCoercions::refuseText)));
 		return copy.setConfig(copy.getDeserializationConfig().without(MapperFeature.ALLOW_COERCION_OF_SCALARS));
 	}
 
@@ -86,18 +90,13 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 	}
 
 	@Override
-	public void check(Object value, byte[] json) {
-		this.check.get().check(value, json);
+	public void check(Type type) {
+		this.check.check(type);
 	}
 
 	@Override
 	public byte[] write(Object value) {
-		try {
-			return this.mapper.get().writeValueAsBytes(value);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex.getMessage(), ex);
-		}
+		return unchecked(this.mapper.get()::writeValueAsBytes, value);
 	}
 
 	@Override
@@ -107,19 +106,10 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 
 	@Override
 	public @Nullable Object readLeniently(byte[] json, Type type) {
-		try {
-			Object value = this.mapper.get()
-				.readerFor(this.mapper.get().constructType(type))
-				.withoutFeatures(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-						DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
-						DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
-						DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-				.readValue(json);
-			return this.naming.get().checked(value, json, this.mapper.get());
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex.getMessage(), ex);
-		}
+		return read(this.mapper.get(), json, type, DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+				DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+				DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+				DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 	}
 
 	@Override
@@ -129,29 +119,23 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 
 	@Override
 	public @Nullable Object toTree(Object value) {
-		try {
-			return this.treeWriter.get().write(value);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex.getMessage(), ex);
-		}
+		return unchecked(this.treeWriter.get()::write, value);
 	}
 
 	@Override
 	public @Nullable Object fromTree(Object tree, Type type) {
-		try {
-			return this.naming.get()
-				.names()
-				.checked(this.treeReader.get().read(tree, type), TreeCoercions.fieldNames(tree));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex.getMessage(), ex);
-		}
+		Object value = unchecked((source) -> this.treeReader.get().read(source, type), tree);
+		return this.naming.get().names().checked(value, TreeCoercions.fieldNames(tree));
 	}
 
-	private @Nullable Object read(ObjectMapper mapper, byte[] json, Type type) {
+	private @Nullable Object read(ObjectMapper mapper, byte[] json, Type type, DeserializationFeature... disabled) {
+		ObjectReader reader = mapper.readerFor(mapper.constructType(type)).withoutFeatures(disabled);
+		return unchecked((source) -> this.naming.get().checked(reader.readValue(source), source, mapper), json);
+	}
+
+	private static <S, T extends @Nullable Object> T unchecked(JacksonFunction<S, T> function, S source) {
 		try {
-			return this.naming.get().checked(mapper.readValue(json, mapper.constructType(type)), json, mapper);
+			return function.apply(source);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex.getMessage(), ex);

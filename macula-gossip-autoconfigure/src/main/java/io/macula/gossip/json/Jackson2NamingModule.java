@@ -2,10 +2,7 @@ package io.macula.gossip.json;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonParser;
@@ -42,7 +39,7 @@ public final class Jackson2NamingModule extends SimpleModule {
 	@Override
 	public void setupModule(SetupContext context) {
 		context.appendAnnotationIntrospector(new Aliases());
-		context.addBeanDeserializerModifier(new Collector(this.names));
+		context.addBeanDeserializerModifier(new Collector());
 	}
 
 	/**
@@ -50,23 +47,16 @@ public final class Jackson2NamingModule extends SimpleModule {
 	 * @throws IllegalArgumentException if it was not
 	 */
 	public @Nullable Object checked(@Nullable Object value, byte[] json, ObjectMapper mapper) throws IOException {
-		Set<String> accepted = this.names.of(value);
-		if (accepted.isEmpty()) {
-			return value;
-		}
+		String last = null;
 		try (JsonParser parser = mapper.createParser(json)) {
-			if (parser.nextToken() != JsonToken.START_OBJECT || parser.nextToken() == JsonToken.END_OBJECT) {
-				return value;
-			}
-			for (; parser.currentToken() != JsonToken.END_OBJECT; parser.nextToken()) {
-				if (accepted.contains(parser.currentName())) {
-					return value;
-				}
+			parser.nextToken();
+			while (!this.names.accepts(value, last) && parser.nextToken() == JsonToken.FIELD_NAME) {
+				last = parser.currentName();
 				parser.nextToken();
 				parser.skipChildren();
 			}
 		}
-		throw FieldNames.noneMatches(value);
+		return this.names.checked(value, (last != null) ? List.of(last) : List.of());
 	}
 
 	FieldNames names() {
@@ -95,13 +85,7 @@ public final class Jackson2NamingModule extends SimpleModule {
 
 	}
 
-	private static final class Collector extends BeanDeserializerModifier {
-
-		private final transient FieldNames names;
-
-		Collector(FieldNames names) {
-			this.names = names;
-		}
+	private final class Collector extends BeanDeserializerModifier {
 
 		@Override
 		public BeanDeserializerBuilder updateBuilder(DeserializationConfig config, BeanDescription description,
@@ -118,15 +102,8 @@ public final class Jackson2NamingModule extends SimpleModule {
 						|| annotations.findUnwrappingNameTransformer(property.getMember()) == null;
 			}
 			if (byField) {
-				this.names.register(description.getBeanClass(), accepted);
+				Jackson2NamingModule.this.names.register(description.getBeanClass(), accepted);
 			}
-			Set<String> ignored = new HashSet<>(description.getIgnoredPropertyNames());
-			Optional
-				.ofNullable(config.getDefaultPropertyIgnorals(description.getBeanClass(), description.getClassInfo()))
-				.ifPresent((ignorals) -> ignored.addAll(ignorals.getIgnored()));
-			this.names.data()
-				.register((builder.getBuildMethod() != null) ? builder.getBuildMethod().getRawType()
-						: description.getBeanClass(), ignored);
 			return builder;
 		}
 

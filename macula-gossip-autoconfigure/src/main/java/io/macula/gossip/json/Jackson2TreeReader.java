@@ -5,19 +5,13 @@ import java.lang.reflect.Type;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
-import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.type.ArrayType;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +28,8 @@ final class Jackson2TreeReader {
 		copy.enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
 			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.UNWRAP_ROOT_VALUE)
 			.addHandler(new RefusedValues())
-			.registerModule(new SimpleModule("macula-gossip-trees").setDeserializerModifier(new Scalars()));
+			.registerModule(new SimpleModule("macula-gossip-trees")
+				.setDeserializerModifier(new Jackson2Scalars(TreeCoercions.SCALARS, TreeCoercions::scalar)));
 		this.mapper = copy.setConfig(copy.getDeserializationConfig()
 			.without(MapperFeature.ALLOW_COERCION_OF_SCALARS)
 			.with(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS));
@@ -66,49 +61,6 @@ final class Jackson2TreeReader {
 			}
 			Object value = TreeCoercions.list(context.readValue(parser, Object.class), type.getRawClass());
 			return context.readValue(tokens(value).asParserOnFirstToken(), type);
-		}
-
-	}
-
-	private static final class Scalars extends BeanDeserializerModifier {
-
-		@Override
-		public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription description,
-				JsonDeserializer<?> deserializer) {
-			return coercing(description.getBeanClass(), deserializer);
-		}
-
-		@Override
-		public JsonDeserializer<?> modifyArrayDeserializer(DeserializationConfig config, ArrayType type,
-				BeanDescription description, JsonDeserializer<?> deserializer) {
-			return coercing(type.getRawClass(), deserializer);
-		}
-
-		private static JsonDeserializer<?> coercing(Class<?> type, JsonDeserializer<?> deserializer) {
-			return TreeCoercions.SCALARS.contains(type) ? new Coercing(type, deserializer) : deserializer;
-		}
-
-	}
-
-	private static final class Coercing extends DelegatingDeserializer {
-
-		private final Class<?> type;
-
-		Coercing(Class<?> type, JsonDeserializer<?> delegate) {
-			super(delegate);
-			this.type = type;
-		}
-
-		@Override
-		protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> delegate) {
-			return new Coercing(this.type, delegate);
-		}
-
-		@Override
-		public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-			Object value = TreeCoercions.scalar(
-					parser.hasToken(JsonToken.VALUE_STRING) ? parser.getText() : parser.getEmbeddedObject(), this.type);
-			return (value != null) ? value : super.deserialize(parser, context);
 		}
 
 	}

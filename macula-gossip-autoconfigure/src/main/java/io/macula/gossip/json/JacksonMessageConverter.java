@@ -37,8 +37,7 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 
 	private final Supplier<JsonReader> reader;
 
-	private final Supplier<RoundTripCheck> check = SingletonSupplier
-		.of(() -> new RoundTripCheck(this.naming.get().names().data(), this::write, this::readLeniently));
+	private final Supplier<CheckingConverter> check;
 
 	private final Map<JsonMapper, Map<Type, ObjectReader>> lenientReaders = new ConcurrentHashMap<>();
 
@@ -60,8 +59,10 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 			.rebuild()
 			.disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
 			.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-			.addModule(new SimpleModule("macula-gossip").setDeserializerModifier(new TextToBytesGuard()))
+			.addModule(new SimpleModule("macula-gossip")
+				.setDeserializerModifier(new Scalars(TreeCoercions.BYTES, TreeCoercions::refuseText)))
 			.build()));
+		this.check = SingletonSupplier.of(() -> this.reader.get().newCheck());
 		this.treeWriter = SingletonSupplier.of(() -> new TreeWriter(this.mapper.get()));
 		this.treeReader = SingletonSupplier.of(() -> new TreeReader(this.mapper.get()));
 	}
@@ -72,8 +73,8 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 	}
 
 	@Override
-	public void check(Object value, byte[] json) {
-		this.check.get().check(value, json);
+	public void check(Type type) {
+		this.check.get().check(type);
 	}
 
 	@Override

@@ -3,10 +3,12 @@ package io.macula.gossip.json;
 import java.util.List;
 import java.util.function.Function;
 
+import io.macula.gossip.support.CheckingConverter;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.ConstructorDetector;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /**
  * Reads with Jackson 3, and also sets final fields that have a getter, as Jackson 2 does.
@@ -38,7 +40,18 @@ public final class JsonReader {
 	}
 
 	private static JsonMapper.Builder withFinalFields(JsonMapper mapper) {
-		return mapper.rebuild().enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS);
+		JsonMapper setting = mapper.rebuild().enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS).build();
+		return setting.rebuild()
+			.addModule(
+					new SimpleModule("macula-gossip-final-fields").setDeserializerModifier(new FinalFields(setting)));
+	}
+
+	/**
+	 * Return a check of the types that are read this way. It uses the last mapper that
+	 * sets final fields.
+	 */
+	public CheckingConverter newCheck() {
+		return new TypeCheck(new TypeDescriptions(this.mappers.get(this.mappers.size() - 2))::of);
 	}
 
 	/**

@@ -1,13 +1,9 @@
 package io.macula.gossip.json;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.macula.gossip.support.CheckingConverter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -25,7 +21,6 @@ import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
 import org.springframework.core.ResolvableType;
@@ -46,7 +41,7 @@ public final class NamingModule extends SimpleModule {
 	@Override
 	public void setupModule(SetupContext context) {
 		context.appendAnnotationIntrospector(new Aliases());
-		context.addDeserializerModifier(new Collector(this.names));
+		context.addDeserializerModifier(new Collector());
 	}
 
 	/**
@@ -54,31 +49,16 @@ public final class NamingModule extends SimpleModule {
 	 * @throws IllegalArgumentException if it was not
 	 */
 	public @Nullable Object checked(@Nullable Object value, byte[] json, ObjectMapper mapper) {
-		Set<String> accepted = this.names.of(value);
-		if (accepted.isEmpty()) {
-			return value;
-		}
+		String last = null;
 		try (JsonParser parser = mapper.createParser(json)) {
-			if (parser.nextToken() != JsonToken.START_OBJECT || parser.nextToken() == JsonToken.END_OBJECT) {
-				return value;
-			}
-			for (; parser.currentToken() != JsonToken.END_OBJECT; parser.nextToken()) {
-				if (accepted.contains(parser.currentName())) {
-					return value;
-				}
+			parser.nextToken();
+			while (!this.names.accepts(value, last) && parser.nextToken() == JsonToken.PROPERTY_NAME) {
+				last = parser.currentName();
 				parser.nextToken();
 				parser.skipChildren();
 			}
 		}
-		throw FieldNames.noneMatches(value);
-	}
-
-	/**
-	 * Return a check for the values of a mapper that has this module.
-	 */
-	public CheckingConverter checkFor(JsonMapper mapper, JsonReader reader) {
-		return new RoundTripCheck(this.names.data(), mapper::writeValueAsBytes,
-				(json, type) -> reader.read((each) -> each.readValue(json, each.constructType(type))));
+		return this.names.checked(value, (last != null) ? List.of(last) : List.of());
 	}
 
 	FieldNames names() {
@@ -107,13 +87,7 @@ public final class NamingModule extends SimpleModule {
 
 	}
 
-	private static final class Collector extends ValueDeserializerModifier {
-
-		private final transient FieldNames names;
-
-		Collector(FieldNames names) {
-			this.names = names;
-		}
+	private final class Collector extends ValueDeserializerModifier {
 
 		@Override
 		public BeanDeserializerBuilder updateBuilder(DeserializationConfig config, BeanDescription.Supplier description,
@@ -130,15 +104,8 @@ public final class NamingModule extends SimpleModule {
 						|| annotations.findUnwrappingNameTransformer(config, property.getMember()) == null;
 			}
 			if (byField) {
-				this.names.register(description.getBeanClass(), accepted);
+				NamingModule.this.names.register(description.getBeanClass(), accepted);
 			}
-			Set<String> ignored = new HashSet<>(description.get().getIgnoredPropertyNames());
-			Optional
-				.ofNullable(config.getDefaultPropertyIgnorals(description.getBeanClass(), description.getClassInfo()))
-				.ifPresent((ignorals) -> ignored.addAll(ignorals.getIgnored()));
-			this.names.data()
-				.register((builder.getBuildMethod() != null) ? builder.getBuildMethod().getRawType()
-						: description.getBeanClass(), ignored);
 			return builder;
 		}
 

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import io.macula.gossip.message.ErlangForms;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 /**
  * Where the declared type decides what a value of a tree means, for both versions of
  * Jackson.
@@ -26,6 +28,8 @@ final class TreeCoercions {
 	 * The types that {@link #scalar} applies to.
 	 */
 	static final Set<Class<?>> SCALARS = Set.of(String.class, byte[].class, ByteBuffer.class, BigDecimal.class);
+
+	static final Set<Class<?>> BYTES = Set.of(byte[].class, Byte[].class, ByteBuffer.class);
 
 	private static final int MAX_DIGITS = 1000;
 
@@ -53,6 +57,14 @@ final class TreeCoercions {
 		throw new IllegalArgumentException(
 				"Expected a %s but found raw bytes, a pid or another value without a JSON form"
 					.formatted(type.getSimpleName()));
+	}
+
+	/**
+	 * Keep Jackson from decoding text as Base64 where {@link #BYTES} are expected.
+	 */
+	static @Nullable Object refuseText(@Nullable Object value, Class<?> type) {
+		Assert.isTrue(!(value instanceof String), "Expected bytes but found text");
+		return null;
 	}
 
 	/**

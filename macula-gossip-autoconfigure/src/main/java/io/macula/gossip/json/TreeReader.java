@@ -5,20 +5,14 @@ import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.databind.BeanDescription;
-import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
-import tools.jackson.databind.deser.ValueDeserializerModifier;
-import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
-import tools.jackson.databind.type.ArrayType;
 import tools.jackson.databind.util.TokenBuffer;
 
 /**
@@ -37,7 +31,8 @@ final class TreeReader {
 			.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
 			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.UNWRAP_ROOT_VALUE)
 			.addHandler(new RefusedValues())
-			.addModule(new SimpleModule("macula-gossip-trees").setDeserializerModifier(new Scalars()))
+			.addModule(new SimpleModule("macula-gossip-trees")
+				.setDeserializerModifier(new Scalars(TreeCoercions.SCALARS, TreeCoercions::scalar)))
 			.build();
 	}
 
@@ -67,50 +62,6 @@ final class TreeReader {
 			}
 			Object value = TreeCoercions.list(context.readValue(parser, Object.class), type.getRawClass());
 			return context.readValue(tokens(value).asParserOnFirstToken(context), type);
-		}
-
-	}
-
-	private static final class Scalars extends ValueDeserializerModifier {
-
-		@Override
-		public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config,
-				BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
-			return coercing(description.getBeanClass(), deserializer);
-		}
-
-		@Override
-		public ValueDeserializer<?> modifyArrayDeserializer(DeserializationConfig config, ArrayType type,
-				BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
-			return coercing(type.getRawClass(), deserializer);
-		}
-
-		private static ValueDeserializer<?> coercing(Class<?> type, ValueDeserializer<?> deserializer) {
-			return TreeCoercions.SCALARS.contains(type) ? new Coercing(type, deserializer) : deserializer;
-		}
-
-	}
-
-	private static final class Coercing extends DelegatingDeserializer {
-
-		private final Class<?> type;
-
-		Coercing(Class<?> type, ValueDeserializer<?> delegate) {
-			super(delegate);
-			this.type = type;
-		}
-
-		@Override
-		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> delegate) {
-			return new Coercing(this.type, delegate);
-		}
-
-		@Override
-		public Object deserialize(JsonParser parser, DeserializationContext context) {
-			Object value = TreeCoercions.scalar(
-					parser.hasToken(JsonToken.VALUE_STRING) ? parser.getString() : parser.getEmbeddedObject(),
-					this.type);
-			return (value != null) ? value : super.deserialize(parser, context);
 		}
 
 	}

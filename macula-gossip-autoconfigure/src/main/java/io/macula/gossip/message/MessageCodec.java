@@ -51,7 +51,15 @@ public final class MessageCodec {
 	 * @throws IllegalArgumentException if the value cannot be encoded
 	 */
 	public Term write(@Nullable Object value, boolean typed) {
-		return (typed) ? new TypedWriter(this.converter).message(value) : plain(value);
+		return (typed) ? new TypedWriter(this.converter, true).message(value) : plain(value);
+	}
+
+	/**
+	 * Encode a response. Its type is not checked, because the caller may read it as
+	 * another.
+	 */
+	public Term writeResponse(@Nullable Object value, boolean typed) {
+		return (typed) ? new TypedWriter(this.converter, false).message(value) : plain(value);
 	}
 
 	private Term plain(@Nullable Object value) {

@@ -43,9 +43,12 @@ final class TypedWriter {
 
 	private final @Nullable GossipMessageConverter converter;
 
+	private final boolean checksTypes;
+
 	private int values;
 
-	TypedWriter(@Nullable GossipMessageConverter converter) {
+	TypedWriter(@Nullable GossipMessageConverter converter, boolean checksTypes) {
+		this.checksTypes = checksTypes;
 		this.converter = converter;
 	}
 
@@ -149,8 +152,8 @@ final class TypedWriter {
 			throw new IllegalArgumentException("%s cannot be sent: its JSON has more than %d values, or is not UTF-8"
 				.formatted(value.getClass().getTypeName(), JsonBudget.MAX_VALUES));
 		}
-		if (this.converter instanceof CheckingConverter checking) {
-			checking.check(value, json);
+		if (this.checksTypes && this.converter instanceof CheckingConverter checking) {
+			checking.check(value.getClass());
 		}
 		return json;
 	}

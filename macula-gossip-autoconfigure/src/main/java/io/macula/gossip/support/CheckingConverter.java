@@ -1,15 +1,16 @@
 package io.macula.gossip.support;
 
+import java.lang.reflect.Type;
+
 /**
  * A converter that warns about types whose values would not arrive whole.
  */
 public interface CheckingConverter {
 
 	/**
-	 * Check a value that is sent to JVM nodes, unless its type has been checked. Never
-	 * throws.
-	 * @param json what the converter wrote for it
+	 * Check the type of a value that is sent to JVM nodes, unless it has been checked.
+	 * Never throws.
 	 */
-	void check(Object value, byte[] json);
+	void check(Type type);
 
 }

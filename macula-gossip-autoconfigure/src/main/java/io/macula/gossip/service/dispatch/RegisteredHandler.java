@@ -132,7 +132,7 @@ public final class RegisteredHandler implements MessageHandler {
 		}
 		Object response = inline
 			.tryHandle(this.codec.received(message.node(), message.kind() == Message.Kind.CALL, message.body()));
-		return (response != null) ? this.codec.write(response, message.typed()) : null;
+		return (response != null) ? this.codec.writeResponse(response, message.typed()) : null;
 	}
 
 	@Override
@@ -143,7 +143,7 @@ public final class RegisteredHandler implements MessageHandler {
 				Object response = AsyncResults.await(this.handler.handle(taken));
 				// Encode the result only for a call: otherwise it is unused and may not
 				// be encodable
-				return this.codec.write((taken.call()) ? response : null, message.typed());
+				return this.codec.writeResponse((taken.call()) ? response : null, message.typed());
 			});
 		}
 		finally {

@@ -1,27 +1,37 @@
 package io.macula.gossip.integration;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.json.Jackson2MessageConverter;
 import io.macula.gossip.json.JacksonMessageConverter;
+import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.TreeConverter;
-import io.macula.gossip.support.CheckingConverter;
+import lombok.AccessLevel;
+import lombok.AllArgsConstructor;
 import lombok.Builder;
 import lombok.Data;
 import lombok.Getter;
+import lombok.NoArgsConstructor;
 import lombok.Value;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -32,6 +42,8 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,14 +71,12 @@ class ApplicationClassTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenOnlyALaterValueShowsTheLossShouldWarnOnce(GossipMessageConverter converter, CapturedOutput output) {
+	void whenAParameterOfANestedTypeIsNotWrittenShouldWarnOnce(GossipMessageConverter converter,
+			CapturedOutput output) {
 		send(converter, new Batch(List.of()));
-		send(converter, new Batch(List.of(new Invoice("confidential", false))));
-		send(converter, new Batch(List.of(new Invoice("confidential", false), new Invoice("confidential", true))));
+		assertThat(output.getOut()).contains("Batch", "[Invoice.isPaid]", "@JsonProperty");
 		send(converter, new Batch(List.of(new Invoice("confidential", true))));
-		assertThat(output.getOut()).containsOnlyOnce("WARN")
-			.contains("Batch", "[Invoice.isPaid]", "@JsonProperty")
-			.doesNotContain("confidential");
+		assertThat(output.getOut()).containsOnlyOnce("WARN").doesNotContain("confidential");
 	}
 
 	@ParameterizedTest
@@ -112,6 +122,56 @@ class ApplicationClassTests {
 			.isEqualTo(Instant.parse("2030-01-02T03:04:05Z"));
 	}
 
+	@ParameterizedTest
+	@MethodSource("converters")
+	void sendingShouldCallEachGetterOnceAndNoConstructor(GossipMessageConverter converter) {
+		Numbered first = new Numbered();
+		new MessageCodec(converter).write(first, true);
+		assertThat(new Numbered().seq).isEqualTo(first.seq + 1);
+		assertThat(first.reads).isOne();
+	}
+
+	@ParameterizedTest
+	@MethodSource("converters")
+	void whenATypeArrivesWholeOrMayDoSoShouldNotWarn(GossipMessageConverter converter, CapturedOutput output) {
+		List.of(ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, "a"), new CachedHash("a", 1),
+				new Holder(new Empty()), new Empty(), new Withheld("a", "b", "c", "d"),
+				new Custom(new Hidden(), new Circle(1)), new Secret())
+			.forEach((value) -> send(converter, value));
+		assertThat(receive(converter, new Mutable("a", true)).isPaid()).isTrue();
+		assertThat(output.getOut()).doesNotContain("WARN");
+	}
+
+	@ParameterizedTest
+	@MethodSource("converters")
+	void whenAConstructorDerivesAFinalFieldShouldLeaveItAlone(GossipMessageConverter converter) {
+		Derived sent = new Derived(UUID.randomUUID(), 1_700_000_000_123L);
+		assertThat(receive(converter, sent)).usingRecursiveComparison().withStrictTypeChecking().isEqualTo(sent);
+	}
+
+	@ParameterizedTest
+	@MethodSource("converters")
+	void whenAGetterHasAnotherTypeShouldNotChangeTheMeaningOfItsField(GossipMessageConverter converter) {
+		Views sent = new Views();
+		sent.count.set(7);
+		sent.tags.addAll(List.of("b", "a"));
+		Views copy = receive(converter, sent);
+		assertThat(copy.at).isEqualTo(sent.at.plusSeconds(1));
+		assertThat(copy).usingRecursiveComparison().ignoringFields("at").isEqualTo(sent);
+	}
+
+	@Test
+	void whenAResponseHasNoUsableConstructorShouldNotWarn(CapturedOutput output) {
+		try (Cluster cluster = new Cluster()) {
+			ApplicationContext context = cluster.start("orders", ApplicationListenerTests.Plain.class);
+			GossipMessenger messenger = context.getBean(GossipClusterService.class).getMessenger();
+			messenger.register("built", (message) -> Built.builder().text("a").count(1).build());
+			assertThat(messenger.call(Cluster.name(context), "built", "", Object.class).join())
+				.isEqualTo(Map.of("text", "a", "count", 1));
+			assertThat(output.getOut()).doesNotContain("cannot be read");
+		}
+	}
+
 	@Test
 	void whenAFinalFieldCannotBeReadShouldStillReadTheRest() {
 		assertThat(converters().get(0)
@@ -132,9 +192,14 @@ class ApplicationClassTests {
 	}
 
 	private static byte[] send(GossipMessageConverter converter, Object value) {
-		byte[] json = converter.write(value);
-		((CheckingConverter) converter).check(value, json);
-		return json;
+		new MessageCodec(converter).write(value, true);
+		return converter.write(value);
+	}
+
+	private static <T> T receive(GossipMessageConverter converter, T value) {
+		@SuppressWarnings("unchecked")
+		T copy = (T) converter.readLeniently(send(converter, value), value.getClass());
+		return copy;
 	}
 
 	@Getter
@@ -217,6 +282,155 @@ class ApplicationClassTests {
 
 		public long getComputed() {
 			return System.nanoTime();
+		}
+
+	}
+
+	static class Numbered {
+
+		private static final AtomicInteger COUNTER = new AtomicInteger();
+
+		private final int seq = COUNTER.incrementAndGet();
+
+		private transient int reads;
+
+		@JsonProperty
+		int getSeq() {
+			this.reads++;
+			return this.seq;
+		}
+
+	}
+
+	@Getter
+	static class CachedHash {
+
+		private final String text;
+
+		private final int count;
+
+		@Getter(AccessLevel.NONE)
+		private final int hash = System.identityHashCode(this);
+
+		@JsonCreator
+		CachedHash(String text, int count) {
+			this.text = text;
+			this.count = count;
+		}
+
+	}
+
+	record Holder(Object value) {
+	}
+
+	record Empty() {
+	}
+
+	@JsonIgnoreProperties("internal")
+	record Withheld(String text, @JsonIgnore String token, String internal,
+			@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String password) {
+	}
+
+	static class Secret {
+
+		@JsonIgnore
+		private String token;
+
+	}
+
+	record Custom(@JsonIgnore Hidden hidden, Shape shape) {
+	}
+
+	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+	@JsonSubTypes(@JsonSubTypes.Type(Circle.class))
+	static class Shape {
+
+		private int cachedArea;
+
+	}
+
+	@Getter
+	@NoArgsConstructor
+	@AllArgsConstructor
+	static class Circle extends Shape {
+
+		private int radius;
+
+	}
+
+	@Data
+	@NoArgsConstructor
+	@AllArgsConstructor
+	static class Mutable {
+
+		private String customer;
+
+		private boolean isPaid;
+
+	}
+
+	@Getter
+	public static class Derived {
+
+		private final UUID id = UUID.randomUUID();
+
+		private final UUID orderId;
+
+		private final long millis;
+
+		private final Object key;
+
+		private final Map<String, Object> details;
+
+		private final Instant at;
+
+		@JsonCreator
+		Derived(UUID orderId, long millis) {
+			this.orderId = orderId;
+			this.millis = millis;
+			this.key = orderId;
+			this.details = Map.of("id", orderId, "count", 1L, "price", new BigDecimal("1.50"));
+			this.at = Instant.ofEpochMilli(millis);
+		}
+
+		public long getAt() {
+			return this.at.toEpochMilli();
+		}
+
+	}
+
+	public static class Views {
+
+		private static final AtomicInteger CLOCK = new AtomicInteger(1_700_000_000);
+
+		private final Instant at = Instant.ofEpochSecond(CLOCK.incrementAndGet());
+
+		private final UUID id = UUID.randomUUID();
+
+		private final AtomicInteger count = new AtomicInteger();
+
+		private final Set<String> tags = new HashSet<>();
+
+		private final List<String> lines = List.of("a");
+
+		public long getAt() {
+			return this.at.toEpochMilli();
+		}
+
+		public String getId() {
+			return this.id.toString();
+		}
+
+		public int getCount() {
+			return this.count.get();
+		}
+
+		public List<String> getTags() {
+			return List.copyOf(this.tags);
+		}
+
+		public int getLines() {
+			return this.lines.size();
 		}
 
 	}

@@ -1,8 +1,8 @@
 package io.macula.gossip.json;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -13,42 +13,57 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.type.ArrayType;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps Jackson 2 from decoding text as Base64 where bytes are expected.
+ * The Jackson 2 counterpart of {@code Scalars}.
  */
-class Jackson2TextToBytesGuard extends BeanDeserializerModifier {
+final class Jackson2Scalars extends BeanDeserializerModifier {
 
-	private static final Set<Class<?>> BYTES = Set.of(byte[].class, Byte[].class, ByteBuffer.class);
+	private final Set<Class<?>> types;
+
+	private final BiFunction<@Nullable Object, Class<?>, @Nullable Object> rule;
+
+	Jackson2Scalars(Set<Class<?>> types, BiFunction<@Nullable Object, Class<?>, @Nullable Object> rule) {
+		this.types = types;
+		this.rule = rule;
+	}
 
 	@Override
 	public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription description,
 			JsonDeserializer<?> deserializer) {
-		return BYTES.contains(description.getBeanClass()) ? new TextRejectingDeserializer(deserializer) : deserializer;
+		return coercing(description.getBeanClass(), deserializer);
 	}
 
 	@Override
 	public JsonDeserializer<?> modifyArrayDeserializer(DeserializationConfig config, ArrayType type,
 			BeanDescription description, JsonDeserializer<?> deserializer) {
-		return BYTES.contains(type.getRawClass()) ? new TextRejectingDeserializer(deserializer) : deserializer;
+		return coercing(type.getRawClass(), deserializer);
 	}
 
-	private static final class TextRejectingDeserializer extends DelegatingDeserializer {
+	private JsonDeserializer<?> coercing(Class<?> type, JsonDeserializer<?> deserializer) {
+		return this.types.contains(type) ? new Coercing(type, deserializer) : deserializer;
+	}
 
-		private TextRejectingDeserializer(JsonDeserializer<?> delegate) {
+	private final class Coercing extends DelegatingDeserializer {
+
+		private final Class<?> type;
+
+		Coercing(Class<?> type, JsonDeserializer<?> delegate) {
 			super(delegate);
+			this.type = type;
 		}
 
 		@Override
 		protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> delegate) {
-			return new TextRejectingDeserializer(delegate);
+			return new Coercing(this.type, delegate);
 		}
 
 		@Override
 		public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-			return parser.hasToken(JsonToken.VALUE_STRING)
-					? context.reportInputMismatch(handledType(), "Expected bytes but found text")
-					: super.deserialize(parser, context);
+			Object value = Jackson2Scalars.this.rule.apply(
+					parser.hasToken(JsonToken.VALUE_STRING) ? parser.getText() : parser.getEmbeddedObject(), this.type);
+			return (value != null) ? value : super.deserialize(parser, context);
 		}
 
 	}

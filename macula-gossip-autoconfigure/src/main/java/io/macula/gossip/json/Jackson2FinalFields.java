@@ -1,0 +1,84 @@
+package io.macula.gossip.json;
+
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
+import com.fasterxml.jackson.databind.deser.std.TokenBufferDeserializer;
+import com.fasterxml.jackson.databind.introspect.AnnotatedField;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Jackson 2 counterpart of {@code FinalFields}.
+ */
+final class Jackson2FinalFields extends BeanDeserializerModifier {
+
+	private final ObjectWriter writer;
+
+	private final ObjectReader reader;
+
+	Jackson2FinalFields(ObjectMapper mapper) {
+		this.writer = mapper.writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).withoutRootName();
+		this.reader = mapper.reader().withoutRootName();
+	}
+
+	@Override
+	public BeanDeserializerBuilder updateBuilder(DeserializationConfig config, BeanDescription description,
+			BeanDeserializerBuilder builder) {
+		for (BeanPropertyDefinition definition : description.findProperties()) {
+			SettableBeanProperty property = builder.findProperty(definition.getFullName());
+			if (property != null && definition.hasGetter() && builder.getBuildMethod() == null
+					&& property.getMember() instanceof AnnotatedField field && Modifier.isFinal(field.getModifiers())
+					&& !Jackson2TypeDescriptions.isCustom(property)) {
+				Method getter = FinalField.getterOfAnotherType(field.getAnnotated(),
+						definition.getGetter().getAnnotated());
+				builder.addOrReplaceProperty(new Property(
+						(getter != null) ? property.withValueDeserializer(new TokenBufferDeserializer()) : property,
+						new FinalField(field.getAnnotated(), getter, this.writer::writeValueAsString,
+								this.reader.forType(property.getType())::readValue)),
+						true);
+			}
+		}
+		return builder;
+	}
+
+	private static final class Property extends SettableBeanProperty.Delegating {
+
+		private final FinalField field;
+
+		Property(SettableBeanProperty delegate, FinalField field) {
+			super(delegate);
+			this.field = field;
+		}
+
+		@Override
+		protected SettableBeanProperty withDelegate(SettableBeanProperty delegate) {
+			return new Property(delegate, this.field);
+		}
+
+		@Override
+		public void deserializeAndSet(JsonParser parser, DeserializationContext context, Object bean)
+				throws IOException {
+			set(bean, deserialize(parser, context));
+		}
+
+		@Override
+		public void set(Object bean, @Nullable Object value) throws IOException {
+			super.set(bean, this.field.choose(bean, value));
+		}
+
+	}
+
+}
