@@ -1,14 +1,20 @@
 package io.macula.gossip.beam;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.beam.PhoenixPubSubTests.Listeners;
+import io.macula.gossip.net.IpLiteral;
+import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.macula.gossip.testing.RequiresBeam;
+import io.macula.gossip.transport.Transport;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -16,14 +22,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.AdditionalAnswers;
 
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@code macula.gossip.erlang-nodes}, with Elixir nodes that do not announce
@@ -80,6 +91,18 @@ class ErlangNodesTests {
 	}
 
 	@Test
+	void whenAHostHasBothAddressFamiliesShouldWarnOnlyAboutANodeThatLinksInNeither(CapturedOutput output)
+			throws Exception {
+		ApplicationContext jvm = this.cluster.start("a", DualStack.class,
+				"macula.gossip.erlang-nodes=shop@localhost,absent@localhost");
+		this.cluster.startElixir();
+		awaitLinks(jvm, ElixirCluster.ELIXIR);
+		jvm.getBean(DualStack.class).skipped.set(Duration.ofMinutes(2).toNanos());
+		Awaitility.await().until(() -> output.getOut().contains("Cannot link with absent@::1"));
+		assertThat(output).doesNotContain("Cannot link with shop");
+	}
+
+	@Test
 	void whenElixirNodesAreNotLinkedShouldWarn(CapturedOutput output) throws Exception {
 		ApplicationContext jvm = start();
 		assertThat(PhoenixPubSubTests.warnings(jvm)).singleElement().asString().contains("no Elixir node is linked");
@@ -105,6 +128,22 @@ class ErlangNodesTests {
 	private static void awaitLinks(ApplicationContext jvm, NodeName... nodes) {
 		GossipClusterService service = jvm.getBean(GossipClusterService.class);
 		Awaitility.await().untilAsserted(() -> assertThat(service.getConnected()).containsExactlyInAnyOrder(nodes));
+	}
+
+	@EnableAutoConfiguration
+	static class DualStack {
+
+		private final AtomicLong skipped = new AtomicLong();
+
+		@Bean
+		GossipClusterBuilderCustomizer dualStack() throws UnknownHostException {
+			Transport transport = mock(Transport.class, AdditionalAnswers.delegatesTo(Transport.sockets()));
+			given(transport.lookUp("localhost"))
+				.willReturn(new InetAddress[] { IpLiteral.parse("127.0.0.1"), IpLiteral.parse("::1") });
+			given(transport.nanoTime()).will((call) -> System.nanoTime() + this.skipped.get());
+			return (builder) -> builder.transport(transport);
+		}
+
 	}
 
 }

@@ -16,6 +16,9 @@ public final class HandshakeException extends IOException {
 	 */
 	public static final String COOKIES_DIFFER = "the cookies differ";
 
+	/** Part of the description of a failure with an SSL bundle. */
+	public static final String TLS_FAILED = "TLS handshake failed";
+
 	/** Precedes the other node's name in the message for {@link Reason#NAME_MISMATCH}. */
 	public static final String OTHER_NODE = "a different node responded at that address: ";
 

@@ -125,8 +125,8 @@ final class Connector {
 				if (encrypted) {
 					throw new IOException(messagePrefix + "TLS handshake failed: " + ex.getMessage(), ex);
 				}
-				throw new IOException(messagePrefix
-						+ "TLS handshake failed; check that both nodes set macula.gossip.distribution.ssl.bundle and trust each other: "
+				throw new IOException(messagePrefix + HandshakeException.TLS_FAILED
+						+ "; check that both nodes set macula.gossip.distribution.ssl.bundle and trust each other: "
 						+ ex.getMessage(), ex);
 			}
 		}

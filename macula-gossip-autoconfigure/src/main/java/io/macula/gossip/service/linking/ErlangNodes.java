@@ -1,5 +1,6 @@
 package io.macula.gossip.service.linking;
 
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -116,12 +117,16 @@ final class ErlangNodes {
 			if (!attempts.name.equals(name)) {
 				return;
 			}
-			if (reported == null || target.address() == null) {
+			NodeName next = (target.address() != null) ? reported : null;
+			if (next == null) {
 				attempts.failure = cause;
-				return;
+				// The certificate is verified first, and may be for the host or its
+				// address
+				NodeName other = name.equals(target.name()) ? target.nameAtHost() : target.name();
+				next = cause.contains(HandshakeException.TLS_FAILED) ? other : name;
 			}
-			attempts.name = reported;
-			if (name.equals(target.name())) {
+			attempts.name = next;
+			if (name.equals(target.name()) && !next.equals(name)) {
 				review();
 			}
 		});
@@ -144,11 +149,12 @@ final class ErlangNodes {
 			.distinct()
 			.filter((name) -> !listed.contains(name))
 			.limit(this.settings.membership().maxNodes())
-			.forEach((name) -> targets.add(new Target(name, null)));
+			.forEach((name) -> targets.add(new Target(name, name, null)));
 		this.attempts.keySet().retainAll(targets);
 		this.listings.retain((host) -> targets.stream().anyMatch((target) -> host.equals(target.address())));
 		List<NodeLink> links = this.node.links();
-		targets.forEach((target) -> dialUnlessLinked(target, attemptsOf(target), links));
+		List<Target> linked = targets.stream().filter((target) -> isLinked(target, links)).toList();
+		targets.forEach((target) -> dialUnlessLinked(target, attemptsOf(target), linked));
 	}
 
 	private Attempts attemptsOf(Target target) {
@@ -172,7 +178,7 @@ final class ErlangNodes {
 		}
 		catch (UnknownHostException ex) {
 			// The attempt reports that
-			targets.add(new Target(name, null));
+			targets.add(new Target(name, name, null));
 		}
 		return targets;
 	}
@@ -180,12 +186,12 @@ final class ErlangNodes {
 	private List<Target> targetsAt(NodeName name, String host, InetAddress address) {
 		List<Target> targets = (isPattern(name) ? this.listings.of(address) : Set.of(name.localPart())).stream()
 			.filter((local) -> PatternMatchUtils.simpleMatch(name.localPart(), local))
-			.map((local) -> local + "@" + host)
-			.filter(NodeName::isValid)
+			.filter((local) -> NodeName.isValid(local + "@" + host) && NodeName.isValid(local + "@" + name.host()))
 			.limit(this.settings.membership().maxNodes())
-			.map((found) -> new Target(NodeName.of(found), address))
+			.map((local) -> new Target(NodeName.of(local + "@" + host), NodeName.of(local + "@" + name.host()),
+					address))
 			.toList();
-		return targets.isEmpty() ? List.of(new Target(name, address)) : targets;
+		return targets.isEmpty() ? List.of(new Target(name, name, address)) : targets;
 	}
 
 	private static boolean isPattern(NodeName name) {
@@ -211,18 +217,38 @@ final class ErlangNodes {
 			.toList();
 	}
 
-	private void dialUnlessLinked(Target target, Attempts attempts, List<NodeLink> links) {
+	private boolean isLinked(Target target, List<NodeLink> links) {
+		NodeName name = attemptsOf(target).name;
+		return links.stream()
+			.anyMatch((link) -> link.node().equals(name)
+					|| (link.node().localPart().equals(name.localPart()) && link.remote().equals(target.address())));
+	}
+
+	/**
+	 * A host has only one node that is named after it, and OTP listens on either IPv4 or
+	 * IPv6.
+	 */
+	private boolean isOtherAddressOfLinkedNode(Target target, List<Target> linked) {
+		return this.node.link(target.nameAtHost()) != null || linked.stream()
+			.filter((other) -> PatternMatchUtils.simpleMatch(target.nameAtHost().value(), other.nameAtHost().value()))
+			.map((other) -> other.address() instanceof Inet4Address != target.address() instanceof Inet4Address)
+			.reduce(Boolean::logicalAnd)
+			.orElse(false);
+	}
+
+	private void dialUnlessLinked(Target target, Attempts attempts, List<Target> linked) {
 		NodeName name = attempts.name;
 		InetAddress address = target.address();
 		if (name.equals(this.self)) {
 			return;
 		}
-		if (links.stream()
-			.anyMatch((link) -> link.node().equals(name)
-					|| (link.node().localPart().equals(name.localPart()) && link.remote().equals(address)))) {
+		if (linked.contains(target)) {
 			this.hasLinked = true;
 			attempts.reset();
 			return;
+		}
+		if (isOtherAddressOfLinkedNode(target, linked)) {
+			attempts.reset();
 		}
 		report(attempts);
 		if (address != null && isPattern(name)) {
@@ -236,29 +262,34 @@ final class ErlangNodes {
 	private void report(Attempts attempts) {
 		String failure = attempts.failure;
 		if (!attempts.reported && failure != null
-				&& System.nanoTime() - attempts.since >= (this.hasLinked ? ROLLOUT : FIRST_LINK).toNanos()) {
+				&& now() - attempts.since >= (this.hasLinked ? ROLLOUT : FIRST_LINK).toNanos()) {
 			attempts.reported = true;
 			this.logger.warn("Cannot link with %s, found through macula.gossip.erlang-nodes; still trying: %s"
 				.formatted(attempts.name, failure));
 		}
 	}
 
+	private long now() {
+		return this.settings.transport().nanoTime();
+	}
+
 	/**
 	 * One node to link with.
 	 *
 	 * @param name its presumed name, or a pattern that nothing matches
+	 * @param nameAtHost its name with the host as it is listed
 	 * @param address its address, or {@code null} to resolve the host in its name
 	 */
-	private record Target(NodeName name, @Nullable InetAddress address) {
+	private record Target(NodeName name, NodeName nameAtHost, @Nullable InetAddress address) {
 	}
 
-	private static final class Attempts {
+	private final class Attempts {
 
 		private volatile NodeName name;
 
 		private volatile @Nullable String failure;
 
-		private long since = System.nanoTime();
+		private long since = now();
 
 		private boolean reported;
 
@@ -268,7 +299,7 @@ final class ErlangNodes {
 
 		void reset() {
 			this.failure = null;
-			this.since = System.nanoTime();
+			this.since = now();
 			this.reported = false;
 		}
 

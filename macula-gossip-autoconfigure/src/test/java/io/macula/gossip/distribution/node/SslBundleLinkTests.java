@@ -9,15 +9,20 @@ import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.LoopbackAliases;
 import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.RequiresBeam;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -28,6 +33,8 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -150,6 +157,31 @@ class SslBundleLinkTests {
 					assertThat(a.getConnected()).extracting(NodeName::value).containsExactly("b@localhost");
 					assertThat(service(third).getConnected()).isEmpty();
 				})));
+	}
+
+	@RequiresBeam
+	@ParameterizedTest
+	@CsvSource({ "dns:localhost,true", "dns:other.test,false" })
+	@ExtendWith(OutputCaptureExtension.class)
+	void whenAnErlangNodeIsListedByHostNameShouldVerifyThatName(String hosts, boolean links, CapturedOutput output)
+			throws Exception {
+		TestCertificates certificates = TestCertificates.create(this.directory);
+		certificates.issue("store", hosts);
+		int epmdPort = Loopback.freePort();
+		secure(certificates)
+			.withPropertyValues("macula.gossip.distribution.ssl.verify-host=true",
+					"macula.gossip.node-name=a@localhost", "macula.gossip.distribution.cookie=epmdtests",
+					"macula.gossip.distribution.epmd-port=" + epmdPort, "macula.gossip.erlang-nodes=store@localhost")
+			.run((context) -> {
+				try (BeamNode beam = BeamNode.start(epmdPort, "-sname", "store@localhost", "-start_epmd", "false",
+						"-proto_dist", "inet_tls", "-ssl_dist_optfile",
+						certificates.erlangOptions("store").toString())) {
+					Awaitility.await()
+						.until(() -> links ? !service(context).getConnected().isEmpty()
+								: output.getOut().contains("Cannot link"));
+					assertThat(beam.eval("nodes(hidden)")).isEqualTo(links ? "[a@localhost]" : "[]");
+				}
+			});
 	}
 
 	private ApplicationContextRunner secure(TestCertificates certificates) {
