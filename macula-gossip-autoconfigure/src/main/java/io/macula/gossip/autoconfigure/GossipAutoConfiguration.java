@@ -79,7 +79,7 @@ public final class GossipAutoConfiguration {
 	@Scope("prototype")
 	@ConditionalOnMissingBean
 	GossipClusterBuilder gossipClusterBuilder(GossipProperties properties, ApplicationContext context,
-			ConfiguredMetadata metadata, ReadinessListener readiness, Rotation rotation,
+			ConfiguredMetadata metadata, WebServerMetadata web, ReadinessListener readiness, Rotation rotation,
 			@Qualifier("gossipTaskScheduler") ObjectProvider<TaskScheduler> taskScheduler,
 			ObjectProvider<LoopScheduler> loopScheduler, ContextTree contextTree, ObjectProvider<SslBundles> sslBundles,
 			ObjectProvider<GossipPeerSource> peerSources, ObjectProvider<GossipMessageConverter> messageConverter,
@@ -111,7 +111,7 @@ public final class GossipAutoConfiguration {
 			.protocol(properties.getProtocol())
 			.links(properties.getDistribution())
 			.metadata(metadata::values)
-			.defaultMetadata(defaultMetadata(context, properties))
+			.defaultMetadata(defaultMetadata(context, web))
 			.ready(readiness.isReady())
 			.trustOpenCluster(properties.isTrustOpenCluster())
 			.messageConverter(messageConverter.getIfUnique())
@@ -133,10 +133,7 @@ public final class GossipAutoConfiguration {
 		return FeatureSwitch.GOSSIP.isOn(environment) ? builder : builder.autoStartup(false);
 	}
 
-	private static Supplier<Map<String, String>> defaultMetadata(ApplicationContext context,
-			GossipProperties properties) {
-		WebServerMetadata web = new WebServerMetadata(context, properties.getDiscovery(),
-				properties.getAdvertisedHost());
+	private static Supplier<Map<String, String>> defaultMetadata(ApplicationContext context, WebServerMetadata web) {
 		List<ServerMetadata> others = context.getBeanProvider(ServerMetadata.class).stream().toList();
 		return PodMetadata.addTo(() -> {
 			Map<String, String> metadata = new HashMap<>(web.get());
@@ -196,8 +193,14 @@ public final class GossipAutoConfiguration {
 	}
 
 	@Bean
-	ReadinessListener gossipReadinessListener(ApplicationContext context, GossipProperties properties) {
-		return new ReadinessListener(context, properties.getDrain());
+	WebServerMetadata gossipWebServerMetadata(ApplicationContext context, GossipProperties properties) {
+		return new WebServerMetadata(context, properties.getDiscovery(), properties.getAdvertisedHost());
+	}
+
+	@Bean
+	ReadinessListener gossipReadinessListener(ApplicationContext context, WebServerMetadata web,
+			GossipProperties properties) {
+		return new ReadinessListener(context, web, properties.getDrain());
 	}
 
 	@Bean

@@ -24,6 +24,8 @@ class ReadinessListener implements SmartApplicationListener {
 
 	private final ApplicationContext context;
 
+	private final WebServerMetadata web;
+
 	private final Duration timeout;
 
 	private final Duration delay;
@@ -34,7 +36,8 @@ class ReadinessListener implements SmartApplicationListener {
 
 	private volatile boolean closing;
 
-	ReadinessListener(ApplicationContext context, GossipProperties.Drain properties) {
+	ReadinessListener(ApplicationContext context, WebServerMetadata web, GossipProperties.Drain properties) {
+		this.web = web;
 		this.context = context;
 		this.timeout = check("timeout", properties.getTimeout());
 		this.delay = check("delay", properties.getDelay());
@@ -72,8 +75,9 @@ class ReadinessListener implements SmartApplicationListener {
 		if (event instanceof AvailabilityChangeEvent<?> change && change.getState() instanceof ReadinessState state) {
 			setReady(state == ReadinessState.ACCEPTING_TRAFFIC);
 		}
-		else if (event instanceof ContextClosedEvent closed && closed.getApplicationContext() == this.context) {
-			this.closing = true;
+		else if (event instanceof ContextClosedEvent closed
+				&& (event.getSource() == this.context || this.web.describes(closed.getApplicationContext()))) {
+			this.closing |= event.getSource() == this.context;
 			setReady(false);
 			drain();
 		}

@@ -3,8 +3,8 @@ package io.macula.gossip.autoconfigure;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Supplier;
 
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.net.IpLiteral;
@@ -14,14 +14,20 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
  * Describes the running web server as {@link ServiceMetadata}. A node that starts before
  * the servers publishes their ports if those are fixed.
  */
-final class WebServerMetadata implements Supplier<Map<String, String>> {
+final class WebServerMetadata implements ApplicationListener<ContextRefreshedEvent> {
 
-	private final ApplicationContext context;
+	private final ApplicationContext owner;
+
+	/** The context with the web server: the owner, or one of its children. */
+	private volatile ApplicationContext context;
 
 	private final @Nullable String host;
 
@@ -29,6 +35,7 @@ final class WebServerMetadata implements Supplier<Map<String, String>> {
 
 	WebServerMetadata(ApplicationContext context, GossipProperties.Discovery properties,
 			@Nullable String advertisedHost) {
+		this.owner = context;
 		this.context = context;
 		this.host = (properties.getHost() != null) ? properties.getHost() : advertisedHost;
 		this.port = properties.getPort();
@@ -43,8 +50,35 @@ final class WebServerMetadata implements Supplier<Map<String, String>> {
 		}
 	}
 
+	/**
+	 * Publish the server that has started. That of a web context's child is the
+	 * management server.
+	 */
 	@Override
-	public Map<String, String> get() {
+	public void onApplicationEvent(ContextRefreshedEvent event) {
+		ApplicationContext started = event.getApplicationContext();
+		ApplicationContext parent = started.getParent();
+		if (isEmbedded(started) && (parent == null || !isEmbedded(parent))) {
+			this.context = started;
+			this.owner.getBeansOfType(GossipClusterService.class, false, false)
+				.values()
+				.forEach(GossipClusterService::refreshMetadata);
+		}
+	}
+
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
+	boolean describes(ApplicationContext context) {
+		return context == this.context;
+	}
+
+	Map<String, String> get() {
+		if (this.context instanceof ConfigurableApplicationContext child && !child.isActive()) {
+			this.context = this.owner;
+		}
 		String serverPort = property("local.server.port",
 				isEmbedded(this.context) ? fixedPort("server.port", "8080") : "");
 		if (serverPort.isEmpty() && this.port == null) {
