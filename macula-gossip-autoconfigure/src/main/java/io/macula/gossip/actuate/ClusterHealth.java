@@ -9,6 +9,7 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipStatus;
+import io.macula.gossip.service.diagnostics.Diagnosis;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
 
@@ -62,8 +63,13 @@ public final class ClusterHealth {
 		if (!problems.isEmpty()) {
 			details.put("problems", problems);
 		}
-		boolean up = problems.isEmpty() || (connected >= Math.max(1, this.minimumNodes) && staysConnected(status));
+		boolean up = problems.stream().allMatch(this::isCoveredByPeers)
+				|| (connected >= Math.max(1, this.minimumNodes) && staysConnected(status));
 		return new Result(up ? "UP" : "DOWN", details);
+	}
+
+	private boolean isCoveredByPeers(String problem) {
+		return problem.startsWith(Diagnosis.MULTICAST_FAILED) && ServiceInternals.of(this.service).hasPeers();
 	}
 
 	/**

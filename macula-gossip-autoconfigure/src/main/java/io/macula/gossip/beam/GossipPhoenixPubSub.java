@@ -29,6 +29,8 @@ import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.ResolvableType;
@@ -38,7 +40,8 @@ import org.springframework.scheduling.support.TaskUtils;
  * Takes part in a Phoenix.PubSub with the default adapter, as one more node. Thread-safe.
  */
 @Internal
-public final class GossipPhoenixPubSub implements PhoenixPubSub, WarningSource, SmartLifecycle, DisposableBean {
+public final class GossipPhoenixPubSub
+		implements PhoenixPubSub, WarningSource, ApplicationContextAware, SmartLifecycle, DisposableBean {
 
 	private static final AtomTerm DISPATCHER = AtomTerm.of("Elixir.Phoenix.PubSub");
 
@@ -84,7 +87,6 @@ public final class GossipPhoenixPubSub implements PhoenixPubSub, WarningSource, 
 		// Every pool has the first group, and using one group keeps the order
 		this.sender = new BroadcastSender(cluster, this.scope, this.name.group(1), this.statistics);
 		this.warnings = new PubSubWarnings(cluster, this.name, this.scope, nodesListed);
-		ServiceInternals.of(cluster).observe(this::membershipChanged);
 	}
 
 	public void subscribe(String topic, String event, ResolvableType parameter, Consumer<@Nullable Object> listener) {
@@ -168,6 +170,11 @@ public final class GossipPhoenixPubSub implements PhoenixPubSub, WarningSource, 
 	public void deliver(PhoenixMessage<?> message, Duration timeout) throws InterruptedException {
 		this.subscriptions.dispatch(message.topic(), message(message.event(), message.payload()));
 		this.subscriptions.awaitIdle(timeout);
+	}
+
+	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		ServiceInternals.of(this.cluster).observe(context, this::membershipChanged);
 	}
 
 	private void membershipChanged(ApplicationEvent event) {

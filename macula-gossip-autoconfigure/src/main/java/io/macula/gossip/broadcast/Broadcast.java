@@ -24,6 +24,8 @@ import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.Assert;
@@ -33,7 +35,7 @@ import org.springframework.util.unit.DataSize;
  * One channel to the trusted nodes. Each channel has its own queues and thread, so a
  * blocked event listener delays no cache eviction. Thread-safe.
  */
-public final class Broadcast implements WarningSource, SmartLifecycle, DisposableBean {
+public final class Broadcast implements WarningSource, ApplicationContextAware, SmartLifecycle, DisposableBean {
 
 	/**
 	 * The largest payload, unless the maximum message size is smaller.
@@ -103,7 +105,6 @@ public final class Broadcast implements WarningSource, SmartLifecycle, Disposabl
 				this.threads.daemons("gossip-broadcast-" + channel.label() + "-"),
 				new ThreadPoolExecutor.DiscardPolicy());
 		this.thread.allowCoreThreadTimeOut(true);
-		ServiceInternals.of(cluster).observe(this::membershipChanged);
 	}
 
 	/**
@@ -241,6 +242,11 @@ public final class Broadcast implements WarningSource, SmartLifecycle, Disposabl
 			receiver.awaitIdle(deadline);
 			this.callbacks.awaitIdle(deadline);
 		}
+	}
+
+	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		ServiceInternals.of(this.cluster).observe(context, this::membershipChanged);
 	}
 
 	/**

@@ -49,12 +49,6 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 	private volatile boolean closed;
 
 	/**
-	 * Whether the service reports membership changes directly, past the application's
-	 * listeners.
-	 */
-	private volatile boolean observing;
-
-	/**
 	 * Create a publisher.
 	 * @param context receives the events
 	 * @param cluster the cluster
@@ -81,7 +75,7 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
-		if (!this.observing || event.getSource() != this.cluster) {
+		if (!this.registered.get() || !(event.getSource() instanceof GossipClusterService)) {
 			update(event);
 		}
 	}
@@ -97,7 +91,8 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 			return;
 		}
 		if (this.cluster.isReady() && this.registered.compareAndSet(false, true)) {
-			this.observing = ServiceInternals.of(this.cluster).observe(this::update);
+			// From now on, membership changes do not wait for the application's listeners
+			ServiceInternals.of(this.cluster).observe(this.context, this::update);
 			if (!hasAnotherRegistry()) {
 				this.context.publishEvent(new NodeRegisteredEvent(this, this.cluster));
 			}

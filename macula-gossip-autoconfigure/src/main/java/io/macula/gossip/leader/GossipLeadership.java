@@ -34,6 +34,8 @@ import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
@@ -44,7 +46,8 @@ import org.springframework.scheduling.support.TaskUtils;
  * Thread-safe.
  */
 @Internal
-public final class GossipLeadership implements Leadership, WarningSource, SmartLifecycle, DisposableBean {
+public final class GossipLeadership
+		implements Leadership, WarningSource, ApplicationContextAware, SmartLifecycle, DisposableBean {
 
 	private static final String PROCESS = "macula_gossip_leader";
 
@@ -75,7 +78,7 @@ public final class GossipLeadership implements Leadership, WarningSource, SmartL
 
 	private final JobWarnings jobWarnings;
 
-	private boolean started;
+	private volatile boolean started;
 
 	private boolean running;
 
@@ -189,7 +192,6 @@ public final class GossipLeadership implements Leadership, WarningSource, SmartL
 		this.running = true;
 		if (!this.started) {
 			this.started = true;
-			ServiceInternals.of(this.cluster).observe(this::membershipChanged);
 			if (this.settings.candidate()) {
 				messenger.register(PROCESS, this::respond);
 			}
@@ -258,8 +260,13 @@ public final class GossipLeadership implements Leadership, WarningSource, SmartL
 		}
 	}
 
+	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		ServiceInternals.of(this.cluster).observe(context, this::membershipChanged);
+	}
+
 	private void membershipChanged(ApplicationEvent event) {
-		if (event instanceof NodeDownEvent || event instanceof NodeUpEvent) {
+		if (this.started && (event instanceof NodeDownEvent || event instanceof NodeUpEvent)) {
 			step();
 		}
 	}

@@ -35,7 +35,6 @@ import io.macula.gossip.service.dispatch.RegisteredHandler;
 import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.LocalNodeName;
 import io.macula.gossip.service.runtime.RunningService;
-import io.macula.gossip.support.ServiceInternals;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +44,7 @@ import org.springframework.beans.factory.DisposableBean;
 /**
  * The {@link GossipClusterService} implementation, based on UDP multicast. Thread-safe.
  */
-final class MulticastGossipClusterService implements GossipClusterService, ServiceInternals.Provider, DisposableBean {
+final class MulticastGossipClusterService implements GossipClusterService, DisposableBean {
 
 	/**
 	 * Between Spring Boot's graceful web shutdown ({@code MAX_VALUE - 1024}) and its
@@ -88,7 +87,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Servi
 	 * The source of events: the instance that was started. That is a copy of this one if
 	 * a test wraps the service in a spy.
 	 */
-	private final AtomicReference<GossipClusterService> source = new AtomicReference<>(this);
+	private final AtomicReference<MulticastGossipClusterService> source = new AtomicReference<>(this);
 
 	private final Reporting reporting;
 
@@ -100,7 +99,8 @@ final class MulticastGossipClusterService implements GossipClusterService, Servi
 		this.dispatchers = new EventDispatchers(settings, this.logger, this.warnings);
 		this.messenger = new Messenger(settings.cluster(), settings.collaborators().codec(),
 				settings.callbacks().observer(),
-				settings.membership().limits().suspectAfter().plus(settings.membership().limits().probeTimeout()));
+				settings.membership().limits().suspectAfter().plus(settings.membership().limits().probeTimeout()),
+				new MulticastServiceInternals(this.dispatchers, settings, () -> this.source.get().session()));
 		this.name = new LocalNodeName(settings);
 		this.local = new LocalState(settings);
 		this.reporting = new Reporting(this.counters, this.connectTimes, this.logger, this.warnings,
@@ -121,12 +121,6 @@ final class MulticastGossipClusterService implements GossipClusterService, Servi
 				.newThread(this.settings.collaborators().encryption()::prepare)
 				.start();
 		}
-	}
-
-	@Override
-	public ServiceInternals internals() {
-		return new MulticastServiceInternals(this.dispatchers, this.settings.collaborators().encryption(),
-				this::session);
 	}
 
 	@Override

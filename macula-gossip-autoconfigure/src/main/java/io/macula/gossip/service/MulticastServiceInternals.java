@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.macula.gossip.distribution.tls.LinkEncryption;
+import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.dispatch.EventDispatchers;
 import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.SessionQueries;
@@ -13,18 +14,26 @@ import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.ServiceInternals;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 
 /**
  * The {@link ServiceInternals} of a {@link MulticastGossipClusterService}.
  */
-record MulticastServiceInternals(EventDispatchers dispatchers, LinkEncryption encryption,
+record MulticastServiceInternals(EventDispatchers dispatchers, GossipSettings settings,
 		Supplier<@Nullable GossipSession> session) implements ServiceInternals {
 
+	/**
+	 * Each feature has its own queue, so no listener or multicaster can delay it.
+	 */
 	@Override
-	public boolean observe(Consumer<ApplicationEvent> feature) {
+	public void observe(ApplicationContext context, Consumer<ApplicationEvent> feature) {
 		this.dispatchers.addFeature(feature);
-		return true;
+	}
+
+	@Override
+	public boolean hasPeers() {
+		return !this.settings.callbacks().peerSources().isEmpty();
 	}
 
 	@Override
@@ -49,8 +58,9 @@ record MulticastServiceInternals(EventDispatchers dispatchers, LinkEncryption en
 
 	@Override
 	public List<String> limitations() {
-		String problem = this.encryption.problem();
-		return (problem != null && !this.encryption.isRequired()) ? List.of(problem) : List.of();
+		LinkEncryption encryption = this.settings.collaborators().encryption();
+		String problem = encryption.problem();
+		return (problem != null && !encryption.isRequired()) ? List.of(problem) : List.of();
 	}
 
 	private boolean query(Predicate<SessionQueries> query) {

@@ -32,4 +32,9 @@ public interface ProcessDirectory {
 	 */
 	Duration failureDetectionTime();
 
+	/**
+	 * Return the internals of the service that this messenger belongs to.
+	 */
+	ServiceInternals internals();
+
 }

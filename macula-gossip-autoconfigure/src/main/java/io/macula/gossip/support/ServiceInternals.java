@@ -1,28 +1,23 @@
 package io.macula.gossip.support;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 import io.macula.gossip.GossipClusterService;
 
-import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * What the starter's features need from its service beyond the API. A mock or an
- * application's own service gets the default methods. Thread-safe.
+ * What the starter's features need from its service beyond the API. Thread-safe.
  */
 public interface ServiceInternals {
 
 	/**
-	 * Pass the up, down, metadata and readiness events to a feature, in order. Each
-	 * feature has its own queue, so no listener or multicaster can delay it.
-	 * @return whether the service supports this
+	 * Pass the cluster's up, down, metadata and readiness events to a feature, in order.
+	 * @param context where a service that no builder has built publishes its events
 	 */
-	default boolean observe(Consumer<ApplicationEvent> feature) {
-		return false;
-	}
+	void observe(ApplicationContext context, Consumer<ApplicationEvent> feature);
 
 	/**
 	 * Return a watch for a thread that calls the application's listeners.
@@ -37,9 +32,12 @@ public interface ServiceInternals {
 	 * {@link GossipClusterService#isJoining()}, this excludes the wait for silent peers,
 	 * so a caller may wait for it to end.
 	 */
-	default boolean isFindingNodes() {
-		return false;
-	}
+	boolean isFindingNodes();
+
+	/**
+	 * Return whether peers or peer sources are configured.
+	 */
+	boolean hasPeers();
 
 	/**
 	 * Return whether the node has peers, is not among them and has never been connected.
@@ -62,19 +60,13 @@ public interface ServiceInternals {
 		return List.of();
 	}
 
-	static ServiceInternals of(GossipClusterService service) {
-		Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(service), service);
-		return (target instanceof Provider provider) ? provider.internals() : new ServiceInternals() {
-		};
-	}
-
 	/**
-	 * A service that has internals.
+	 * Return the internals of a service. They are found through its messenger, which
+	 * proxies and decorators pass on.
 	 */
-	interface Provider {
-
-		ServiceInternals internals();
-
+	static ServiceInternals of(GossipClusterService service) {
+		return (service.getMessenger() instanceof ProcessDirectory built) ? built.internals()
+				: new OwnServiceInternals(service);
 	}
 
 }

@@ -21,6 +21,7 @@ import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.support.ProcessDirectory;
+import io.macula.gossip.support.ServiceInternals;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ParameterizedTypeReference;
@@ -39,6 +40,8 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 
 	private final Duration failureDetectionTime;
 
+	private final ServiceInternals internals;
+
 	private final Map<String, RegisteredHandler> handlers = new HashMap<>();
 
 	private volatile @Nullable LinkLayer links;
@@ -51,7 +54,9 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 
 	private long droppedBefore;
 
-	public Messenger(String cluster, MessageCodec codec, MessageObserver observer, Duration failureDetectionTime) {
+	public Messenger(String cluster, MessageCodec codec, MessageObserver observer, Duration failureDetectionTime,
+			ServiceInternals internals) {
+		this.internals = internals;
 		this.failureDetectionTime = failureDetectionTime;
 		this.cluster = cluster;
 		this.codec = codec;
@@ -94,6 +99,11 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 	@Override
 	public Duration failureDetectionTime() {
 		return this.failureDetectionTime;
+	}
+
+	@Override
+	public ServiceInternals internals() {
+		return this.internals;
 	}
 
 	/**

@@ -43,7 +43,7 @@ class MessengerTests {
 	private final CompletableFuture<Term> answer = new CompletableFuture<>();
 
 	private final Messenger messenger = new Messenger("default", new MessageCodec(null), MessageObserver.NONE,
-			Duration.ZERO);
+			Duration.ZERO, null);
 
 	private final LinkLayer links = mock();
 
@@ -214,8 +214,10 @@ class MessengerTests {
 
 	@Test
 	void droppedMessageCountShouldIncludeEarlierLinks() {
-		assertThat(new Messenger("default", new MessageCodec(null), MessageObserver.NONE, Duration.ZERO).statistics()
-			.dropped()).isZero();
+		assertThat(
+				new Messenger("default", new MessageCodec(null), MessageObserver.NONE, Duration.ZERO, null).statistics()
+					.dropped())
+			.isZero();
 		given(this.links.droppedMessages()).willReturn(3L);
 		this.messenger.detach();
 		given(this.links.droppedMessages()).willReturn(4L);

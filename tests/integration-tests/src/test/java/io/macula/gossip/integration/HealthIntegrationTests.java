@@ -14,9 +14,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HealthIntegrationTests {
 
 	@ParameterizedTest
-	@CsvSource({ "input,'',do not loop back,do not loop back", "output,10.77.0.2,cannot be sent,Announcing on" })
-	void whenAFirewallDropsMulticastShouldStayUpWhileLinked(String hook, String peers, String problem, String warning)
-			throws Exception {
+	@CsvSource({ "input,'',do not loop back,do not loop back,DOWN",
+			"output,10.77.0.2,cannot be sent,Announcing on,UP" })
+	void whenAFirewallDropsMulticastShouldStayUpWhileLinkedOrWithPeers(String hook, String peers, String problem,
+			String warning, String alone) throws Exception {
 		try (Lan lan = new Lan(2); Cluster cluster = new Cluster()) {
 			Instance filtered = cluster.launch(lan, 1, "macula.gossip.peers=" + peers);
 			Instance other = cluster.launch(lan, 2);
@@ -27,7 +28,9 @@ class HealthIntegrationTests {
 			Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> filtered.log().contains(warning));
 			assertThat(filtered.ask("health")).contains("status=UP", problem);
 			other.kill();
-			Awaitility.await().untilAsserted(() -> assertThat(filtered.ask("health")).contains("status=DOWN", problem));
+			Awaitility.await()
+				.untilAsserted(
+						() -> assertThat(filtered.ask("health")).contains("connected=0", "status=" + alone, problem));
 		}
 	}
 
