@@ -174,9 +174,8 @@ final class Election {
 
 	/**
 	 * This node has started a job.
-	 * @return whether that is news to a peer
 	 */
-	boolean jobStarted(String job) {
+	void jobStarted(String job) {
 		boolean news = false;
 		for (Peer peer : this.peers.values()) {
 			news |= peer.startedJobs.add(job);
@@ -184,18 +183,17 @@ final class Election {
 		if (news) {
 			renew();
 		}
-		return news;
+
 	}
 
 	/**
 	 * A job of this node has ended.
-	 * @return whether that is news to the peers
 	 */
-	boolean jobEnded() {
+	void jobEnded() {
 		if (!this.leader) {
 			renew();
 		}
-		return !this.leader;
+
 	}
 
 	/**

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 
 import io.macula.gossip.NodeName;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ElectionWarnings {
 
-	private static final Log logger = LogFactory.getLog(Leadership.class);
-
 	/**
 	 * After a partition, one of two leaders needs a moment to step down.
 	 */
@@ -26,11 +23,17 @@ final class ElectionWarnings {
 
 	private static final Duration NO_LEADER = Duration.ofSeconds(30);
 
+	private final Log logger;
+
 	private @Nullable Set<NodeName> leaders;
 
 	private long since;
 
 	private volatile List<String> current = List.of();
+
+	ElectionWarnings(Log logger) {
+		this.logger = logger;
+	}
 
 	List<String> current() {
 		return this.current;
@@ -60,7 +63,7 @@ final class ElectionWarnings {
 
 	private void report(String warning) {
 		if (this.current.isEmpty()) {
-			logger.warn(warning);
+			this.logger.warn(warning);
 		}
 		this.current = List.of(warning);
 	}

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
@@ -31,6 +30,7 @@ import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.WarningSource;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -72,24 +72,12 @@ public final class GossipLeadership
 
 	private final LeaderObserver observer = new LeaderObserver((node) -> call(node, LeaderObserver.QUERY));
 
-	private final ElectionWarnings warnings = new ElectionWarnings();
-
-	private final JobState jobs;
-
-	private final JobWarnings jobWarnings;
+	/** Guarded by this object. */
+	private final Candidate candidate;
 
 	private volatile boolean started;
 
 	private boolean running;
-
-	private @Nullable Election election;
-
-	/**
-	 * The election whose leadership has been published as granted.
-	 */
-	private @Nullable Election granted;
-
-	private @Nullable Handover handover;
 
 	private volatile @Nullable Boolean override;
 
@@ -102,15 +90,15 @@ public final class GossipLeadership
 	private volatile Outcome outcome = new Outcome(null, false, 0);
 
 	public GossipLeadership(GossipClusterService cluster, ElectionSettings settings, @Nullable String application,
-			String version, ApplicationEventPublisher publisher) {
-		this.jobs = new JobState(version);
-		this.jobWarnings = new JobWarnings(this.jobs);
+			ApplicationEventPublisher publisher) {
 		this.cluster = cluster;
 		this.settings = settings;
 		this.instances = Audience.of(application);
 		this.publisher = publisher;
 		ListenerWatch watch = ServiceInternals.of(cluster).watchListeners("leadership events");
-		this.events = new LeadershipEvents((event) -> watch.run(() -> publisher.publishEvent(event)));
+		this.events = new LeadershipEvents(this, (event) -> watch.run(() -> publish(event)), this::step);
+		this.candidate = new Candidate(settings, this.events, LogFactory.getLog(Leadership.class),
+				System::currentTimeMillis);
 	}
 
 	@Override
@@ -139,8 +127,9 @@ public final class GossipLeadership
 		boolean overridden;
 		synchronized (this) {
 			overridden = this.override != null;
-			if (this.election != null && isLeader()) {
-				this.election.dropTicket();
+			Election election = this.candidate.election();
+			if (election != null && isLeader()) {
+				election.dropTicket();
 			}
 		}
 		if (overridden) {
@@ -164,6 +153,12 @@ public final class GossipLeadership
 		}
 	}
 
+	private void publish(Object event) {
+		// Waits for the step that queued the event, so that listeners see its outcome
+		decide();
+		this.publisher.publishEvent(event);
+	}
+
 	JobGate jobGate(Runnable whileLeading) {
 		this.whileLeading = whileLeading;
 		return new Gate();
@@ -171,16 +166,14 @@ public final class GossipLeadership
 
 	@Override
 	public List<String> warnings(GossipClusterService cluster) {
-		return (cluster == this.cluster)
-				? Stream.concat(this.warnings.current().stream(), this.jobWarnings.current().stream()).toList()
-				: List.of();
+		return (cluster == this.cluster) ? this.candidate.warnings() : List.of();
 	}
 
 	/**
 	 * Return how many cron runs this instance has reported as missed.
 	 */
 	public long missedRuns() {
-		return this.jobWarnings.missedRuns();
+		return this.candidate.jobWarnings().missedRuns();
 	}
 
 	@Override
@@ -212,8 +205,8 @@ public final class GossipLeadership
 		}
 		step();
 		synchronized (this) {
-			if (this.election != null) {
-				this.jobWarnings.stopping();
+			if (this.candidate.election() != null) {
+				this.candidate.jobWarnings().stopping();
 			}
 		}
 		// If a listener is closing the context, the successor starts when the node leaves
@@ -226,7 +219,7 @@ public final class GossipLeadership
 	private synchronized void awaitHandover() {
 		long deadline = System.nanoTime() + Handover.TIMEOUT.plusSeconds(1).toNanos();
 		try {
-			while (this.handover != null && deadline - System.nanoTime() > 0) {
+			while (!this.candidate.mayLeave() && deadline - System.nanoTime() > 0) {
 				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
 			}
 		}
@@ -272,80 +265,51 @@ public final class GossipLeadership
 	}
 
 	private void step() {
-		List<Runnable> calls = new ArrayList<>();
-		synchronized (this) {
-			Election election = decide();
-			if (election != null) {
-				election.takeCalls().forEach((call) -> calls.add(() -> call(election, call)));
-			}
-		}
-		calls.forEach(Runnable::run);
+		decide();
+		sendClaims();
 		if (this.outcome.self()) {
 			this.whileLeading.run();
 		}
 	}
 
-	private synchronized @Nullable Election decide() {
-		NodeName self = this.cluster.getNodeName();
-		long now = System.nanoTime();
-		if (this.override != null || self == null || !this.cluster.isRunning()) {
-			this.election = null;
+	private void sendClaims() {
+		List<Runnable> calls = new ArrayList<>();
+		synchronized (this) {
+			Election election = this.candidate.election();
+			if (election != null) {
+				election.takeCalls().forEach((call) -> calls.add(() -> call(election, call)));
+			}
 		}
-		else if (!this.settings.candidate()) {
-			this.observer.poll(links(self).keySet(), now);
+		calls.forEach(Runnable::run);
+	}
+
+	private synchronized @Nullable Election decide() {
+		NodeName self = (this.override == null && this.cluster.isRunning()) ? this.cluster.getNodeName() : null;
+		long now = System.nanoTime();
+		if (self != null && !this.settings.candidate()) {
+			this.observer.poll(instances().keySet().stream().filter((node) -> !node.equals(self)).toList(), now);
 			this.outcome = new Outcome(this.observer.leader(), false, now);
 			return null;
 		}
-		else if (this.election == null || !this.election.self().equals(self)) {
-			this.election = new Election(self, Objects.toString(this.cluster.getEnvironment(), ""), this.settings,
-					this.jobs, now);
-		}
-		Election election = this.election;
-		if (election != null) {
-			boolean connecting = !election.claim().hasTicket() && this.cluster.isConnecting();
-			election.step(links(election.self()), this.running && this.cluster.isReady(), connecting,
-					this.cluster.isJoining(), now);
-		}
-		if (election != null && this.running) {
-			this.warnings.check(election, now);
-			this.jobWarnings.check(election, now);
-		}
-		else {
-			this.warnings.clear();
-		}
+		this.candidate
+			.step((self != null) ? new Candidate.View(self, Objects.toString(this.cluster.getEnvironment(), ""),
+					instances(), this.cluster.isReady(), this.cluster::isConnecting, this.cluster.isJoining()) : null,
+					this.running, now);
+		Election election = this.candidate.election();
 		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
 				election != null && election.isLeader(now), now);
-		publishChange(this.outcome.self() ? election : null, now);
+		notifyAll();
 		return election;
 	}
 
-	private Map<NodeName, Instant> links(NodeName self) {
+	private Map<NodeName, Instant> instances() {
 		Map<NodeName, Instant> links = new HashMap<>();
 		for (GossipNode node : this.cluster.getTrustedNodes()) {
-			if (!node.name().equals(self) && this.instances.includes(node.application())) {
+			if (this.instances.includes(node.application())) {
 				links.put(node.name(), Objects.requireNonNullElse(node.connectedAt(), Instant.EPOCH));
 			}
 		}
 		return links;
-	}
-
-	private void publishChange(@Nullable Election leading, long now) {
-		Election before = this.granted;
-		this.granted = leading;
-		if (before != null && before != leading) {
-			CompletableFuture<?> revoked = this.events.publish("This instance is no longer the leader",
-					new LeadershipRevokedEvent(this));
-			this.handover = new Handover(before, now, revoked);
-			revoked.thenRunAsync(this::step, this.timer);
-		}
-		if (leading != null && leading != before) {
-			this.jobWarnings.granted(leading, System.currentTimeMillis());
-			this.events.publish("This instance is now the leader", new LeadershipGrantedEvent(this));
-		}
-		if (this.handover != null && this.handover.tryEnd(this.events, this.jobs, now)) {
-			this.handover = null;
-			notifyAll();
-		}
 	}
 
 	private CompletableFuture<@Nullable Term> call(NodeName node, Term request) {
@@ -398,64 +362,43 @@ public final class GossipLeadership
 		@Override
 		public boolean mayBegin(String job) {
 			synchronized (this.leadership) {
-				Election election = this.leadership.election;
-				return isLeader() && (election == null || election.runnerOf(job) == null);
+				return isLeader() && !this.leadership.candidate.runsElsewhere(job);
 			}
 		}
 
 		@Override
-		public boolean begin(String job) {
-			boolean news;
+		public boolean begin(String job, boolean cron) {
 			synchronized (this.leadership) {
-				Election election = this.leadership.election;
-				if (!mayBegin(job)) {
+				if (!this.leadership.candidate.begin(job, isLeader(), cron, System.nanoTime())) {
 					if (!this.leadership.cluster.isAutoStartup() && !this.leadership.cluster.isRunning()) {
-						this.leadership.jobWarnings.notStarted(job);
+						this.leadership.candidate.jobWarnings().notStarted(job);
 					}
-					this.leadership.jobWarnings.skipped(job, election, System.nanoTime(), System.currentTimeMillis());
 					return false;
 				}
-				this.leadership.jobs.begin(job);
-				this.leadership.jobWarnings.started(job);
-				news = election != null && election.jobStarted(job);
-				if (this.leadership.jobs.cronRuns().running(job, System.currentTimeMillis()) && election != null) {
-					// After a crash, the successor knows the last run
-					election.renew();
-					news = true;
-				}
 			}
-			if (news) {
-				step();
-			}
+			sendClaims();
 			return true;
 		}
 
 		@Override
 		public void end(String job) {
-			boolean news;
 			synchronized (this.leadership) {
-				this.leadership.jobs.end(job);
-				this.leadership.jobs.cronRuns().running(job, System.currentTimeMillis());
-				news = this.leadership.election != null && this.leadership.election.jobEnded();
+				this.leadership.candidate.end(job);
 			}
-			if (news) {
-				step();
-			}
+			sendClaims();
 		}
 
 		@Override
 		public void declare(DeclaredJob job) {
 			synchronized (this.leadership) {
-				if (this.leadership.jobs.declare(job, System.currentTimeMillis()) && this.leadership.election != null) {
-					this.leadership.election.renew();
-				}
+				this.leadership.candidate.declare(job);
 			}
 		}
 
 		@Override
 		public boolean wasStartedElsewhere(String job) {
 			synchronized (this.leadership) {
-				return this.leadership.jobs.wasStartedElsewhere(job);
+				return this.leadership.candidate.jobs().wasStartedElsewhere(job);
 			}
 		}
 

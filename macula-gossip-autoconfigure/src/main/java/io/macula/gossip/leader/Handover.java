@@ -5,7 +5,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * The time from the loss of leadership until the listeners and jobs have returned. Used
@@ -22,14 +21,12 @@ record Handover(Election election, long since, CompletableFuture<?> revoked) {
 	 */
 	static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-	private static final Log logger = LogFactory.getLog(Leadership.class);
-
 	/**
 	 * Let the successor start once the listeners have returned, or the time is up. A
 	 * successor that does not read job reports also waits for the jobs.
 	 * @return whether the handover has ended
 	 */
-	boolean tryEnd(LeadershipEvents events, JobState jobs, long now) {
+	boolean tryEnd(Candidate.Listeners events, JobState jobs, Log logger, long now) {
 		if (this.revoked.isDone() && this.election.allReadJobReports()) {
 			this.election.released();
 		}

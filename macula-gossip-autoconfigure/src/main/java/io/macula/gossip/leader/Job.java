@@ -21,12 +21,17 @@ final class Job {
 	private MakingUp makingUp = MakingUp.NO;
 
 	Job(String bean, Method method) {
-		this.name = Stream.of(method.getParameterTypes())
+		this(Stream.of(method.getParameterTypes())
 			.limit(ReactiveMethod.parameterCount(method))
 			.map(Class::getSimpleName)
-			.collect(Collectors.joining(",", bean + "." + method.getName() + "(", ")"));
-		this.firstRun = FirstRun.of(method).orElse(null);
-		this.reactive = ReactiveMethod.of(method).orElse(null);
+			.collect(Collectors.joining(",", bean + "." + method.getName() + "(", ")")),
+				FirstRun.of(method).orElse(null), ReactiveMethod.of(method).orElse(null));
+	}
+
+	Job(String name, @Nullable FirstRun firstRun, @Nullable ReactiveMethod reactive) {
+		this.name = name;
+		this.firstRun = firstRun;
+		this.reactive = reactive;
 	}
 
 	@Nullable ReactiveMethod reactive() {

@@ -14,9 +14,10 @@ interface JobGate {
 
 	/**
 	 * Begin a job, which counts as running until {@link #end}.
+	 * @param cron whether the call comes from a cron trigger
 	 * @return {@code false} if it may not begin
 	 */
-	default boolean begin(String job) {
+	default boolean begin(String job, boolean cron) {
 		return mayBegin(job);
 	}
 

@@ -10,7 +10,6 @@ import java.util.concurrent.atomic.LongAdder;
 
 import io.macula.gossip.NodeName;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * and read on any thread.
  */
 final class JobWarnings {
-
-	private static final Log logger = LogFactory.getLog(Leadership.class);
 
 	/**
 	 * A deployment that adds a job keeps changing the candidates, which restarts this
@@ -33,6 +30,8 @@ final class JobWarnings {
 	private static final Duration FREQUENT = Duration.ofMinutes(1);
 
 	private final JobState jobs;
+
+	private final Log logger;
 
 	private final LongAdder missedRuns = new LongAdder();
 
@@ -54,7 +53,8 @@ final class JobWarnings {
 
 	private volatile List<String> current = List.of();
 
-	JobWarnings(JobState jobs) {
+	JobWarnings(JobState jobs, Log logger) {
+		this.logger = logger;
 		this.jobs = jobs;
 	}
 
@@ -73,7 +73,7 @@ final class JobWarnings {
 	void notStarted(String job) {
 		if (!this.notStartedLogged) {
 			this.notStartedLogged = true;
-			logger.info(
+			this.logger.info(
 					"Skipping %s and other @LeaderOnly methods, because the node is not started. In a test, add @AutoConfigureTestGossip and call GossipTestNetwork.grantLeadership()."
 						.formatted(job));
 		}
@@ -133,7 +133,7 @@ final class JobWarnings {
 			String warning = "The @LeaderOnly methods %s do not run, because the leader %s does not have them. Set macula.gossip.leader.candidate=false on the instances without them, or give those another spring.application.name."
 				.formatted(lacking, leader);
 			if (!this.current.contains(warning)) {
-				logger.warn(warning);
+				this.logger.warn(warning);
 			}
 			this.current = List.of(warning);
 		}
@@ -153,10 +153,10 @@ final class JobWarnings {
 			String message = describe(missed, election.wasHandedOver());
 			// Such a job falls into the first election of most starts
 			if (this.starting && !missed.schedule().next(missed.last()).isAfter(missed.last().plus(FREQUENT))) {
-				logger.info(message);
+				this.logger.info(message);
 			}
 			else {
-				logger.warn(message);
+				this.logger.warn(message);
 			}
 		}
 		this.starting = false;
@@ -178,7 +178,7 @@ final class JobWarnings {
 	void stopping() {
 		this.skippedStartUpTasks.removeAll(this.handled);
 		if (!this.skippedStartUpTasks.isEmpty()) {
-			logger.warn(
+			this.logger.warn(
 					"This instance stops before a leader has run the @LeaderOnly start-up tasks %s. In an application that exits after start-up, remove @LeaderOnly or set spring.main.keep-alive=true."
 						.formatted(this.skippedStartUpTasks));
 			this.skippedStartUpTasks.clear();

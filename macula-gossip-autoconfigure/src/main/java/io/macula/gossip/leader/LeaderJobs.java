@@ -1,50 +1,32 @@
 package io.macula.gossip.leader;
 
-import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.reactive.ReactiveMethod;
-import org.aopalliance.intercept.MethodInvocation;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.ProxyMethodInvocation;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Runs {@link LeaderOnly} methods on the leader and skips them elsewhere. A method that
- * plain Spring would run at every start is made up when this instance leads, unless it is
- * a recurring job that a leader has started since this instance joined. Thread-safe.
+ * Decides which calls of {@link LeaderOnly} methods proceed. It has no thread or clock. A
+ * method that plain Spring would run at every start is made up when this instance leads,
+ * unless it is a recurring job that a leader has started since this instance joined.
+ * Thread-safe.
  */
 final class LeaderJobs {
 
-	private static final Log logger = LogFactory.getLog(Leadership.class);
-
 	private final Supplier<JobGate> gate;
 
-	private final Supplier<JobScheduling> scheduling;
-
-	private final JobScheduling defaultScheduling;
-
-	private final OwnedThreads threads = new OwnedThreads();
-
-	private final ExecutorService startUpTasks = Executors
-		.newSingleThreadExecutor(this.threads.daemons("gossip-leader-start-up-"));
+	/** Runs a task on a job's scheduler, or behind the other start-up tasks. */
+	private final BiConsumer<FirstRun, Runnable> executor;
 
 	/**
 	 * The skipped first runs, in the order in which Spring made the calls.
@@ -55,11 +37,9 @@ final class LeaderJobs {
 
 	private final LongAdder skipped = new LongAdder();
 
-	LeaderJobs(BeanFactory beans) {
-		this.gate = SingletonSupplier.of(() -> JobGate.of(beans.getBean(Leadership.class), this::makeUp));
-		this.defaultScheduling = new JobScheduling(beans);
-		this.scheduling = SingletonSupplier
-			.of(() -> beans.getBeanProvider(JobScheduling.class).getIfUnique(() -> this.defaultScheduling));
+	LeaderJobs(Function<Runnable, JobGate> gate, BiConsumer<FirstRun, Runnable> executor) {
+		this.gate = SingletonSupplier.of(() -> gate.apply(this::makeUp));
+		this.executor = executor;
 	}
 
 	void declare(DeclaredJob job) {
@@ -70,56 +50,45 @@ final class LeaderJobs {
 		return this.skipped.sum();
 	}
 
-	@Nullable Object invoke(Job job, MethodInvocation invocation) throws Throwable {
-		ReactiveMethod reactive = job.reactive();
-		if (reactive != null && invocation instanceof ProxyMethodInvocation proxied) {
-			// Spring calls a scheduled method once, and subscribes for each run
-			return reactive.guard(() -> begin(job, invocation), () -> proxied.invocableClone().proceed(),
-					() -> end(job));
-		}
-		if (!begin(job, invocation)) {
-			return null;
-		}
-		try {
-			return invocation.proceed();
-		}
-		finally {
-			end(job);
-		}
-	}
-
-	private boolean begin(Job job, MethodInvocation invocation) {
-		if (!job.admit()) {
+	/**
+	 * Return whether a call may proceed. If so, {@link #end} must follow.
+	 * @param cron whether it comes from a cron trigger
+	 * @param repeat makes the call again
+	 */
+	boolean begin(Job job, boolean cron, Object bean, Runnable repeat) {
+		JobGate gate = this.gate.get();
+		synchronized (job) {
+			boolean admitted = job.admit();
+			if (admitted && gate.begin(job.name(), cron)) {
+				this.startedHere.add(job.name());
+				take(job);
+				return true;
+			}
 			this.skipped.increment();
-			return false;
-		}
-		if (!this.gate.get().begin(job.name())) {
+			if (!admitted) {
+				return false;
+			}
 			job.endMakingUp();
-			owe(job, invocation);
-			this.skipped.increment();
-			return false;
 		}
-		this.startedHere.add(job.name());
-		take(job);
-		return true;
-	}
-
-	private void end(Job job) {
-		this.gate.get().end(job.name());
-		if (job.isMakingUp()) {
-			// Behind the regular calls that became due meanwhile, which are skipped
-			submit(job, job::endMakingUp, Runnable::run);
-		}
-	}
-
-	private void owe(Job job, MethodInvocation invocation) {
-		if (job.firstRun() != null && !isSettled(job) && invocation instanceof ProxyMethodInvocation proxied) {
+		if (job.firstRun() != null && !isSettled(job)) {
 			synchronized (this.owed) {
-				this.owed.put(job, new SkippedCall(Objects.requireNonNull(invocation.getThis()), proxied.getProxy(),
-						invocation.getMethod(), invocation.getArguments(), new AtomicBoolean()));
+				this.owed.put(job, new SkippedCall(bean, repeat, new AtomicBoolean()));
 			}
 			// Leadership may have come meanwhile
 			makeUp();
+		}
+		return false;
+	}
+
+	void end(Job job) {
+		this.gate.get().end(job.name());
+		FirstRun firstRun = job.isMakingUp() ? job.firstRun() : null;
+		if (firstRun != null && firstRun.scheduled()) {
+			// Behind the regular calls that became due meanwhile, which are skipped
+			this.executor.accept(firstRun, job::endMakingUp);
+		}
+		else if (firstRun != null) {
+			job.endMakingUp();
 		}
 	}
 
@@ -148,7 +117,7 @@ final class LeaderJobs {
 			}
 			else if (!(startUpTaskWaits && job.isStartUpTask())
 					&& call.getValue().submitted().compareAndSet(false, true)) {
-				submit(job, () -> makeUp(job), this.startUpTasks);
+				this.executor.accept(Objects.requireNonNull(job.firstRun()), () -> makeUp(job));
 			}
 		}
 	}
@@ -159,75 +128,28 @@ final class LeaderJobs {
 		}
 	}
 
-	/**
-	 * Repeat a call through the bean's proxy, so that all its advice applies.
-	 */
 	private void makeUp(Job job) {
 		SkippedCall call = take(job);
-		if (call == null || isSettled(job)) {
-			return;
-		}
-		job.beginMakingUp();
-		if (job.reactive() == null && Objects.requireNonNull(job.firstRun()).scheduled()) {
-			this.scheduling.get().observedCall(call.proxy(), call.method()).run();
-			return;
-		}
-		try {
-			ReflectionUtils.makeAccessible(call.method());
-			ReactiveMethod reactive = ReactiveMethod.of(call.method()).orElse(null);
-			if (reactive != null) {
-				reactive.start(call.proxy(), call.arguments()).whenComplete((result, failure) -> failed(job, failure));
+		synchronized (job) {
+			if (call == null || isSettled(job)) {
+				return;
 			}
-			else {
-				call.method().invoke(call.proxy(), call.arguments());
-			}
+			job.beginMakingUp();
 		}
-		catch (ReflectiveOperationException ex) {
-			failed(job, Objects.requireNonNullElse(ex.getCause(), ex));
-		}
-	}
-
-	private static void failed(Job job, @Nullable Throwable failure) {
-		if (failure != null) {
-			logger.error("The @LeaderOnly method %s failed".formatted(job.name()), failure);
-		}
-	}
-
-	/**
-	 * Run a task on a job's scheduler, or on another executor if it is not scheduled.
-	 */
-	private void submit(Job job, Runnable task, Executor otherwise) {
-		FirstRun firstRun = Objects.requireNonNull(job.firstRun());
-		try {
-			if (firstRun.scheduled()) {
-				this.scheduling.get().execute(firstRun.scheduler(), task);
-			}
-			else {
-				otherwise.execute(task);
-			}
-		}
-		catch (RejectedExecutionException ex) {
-			logger.debug("Not making up a run, because the application is stopping", ex);
-		}
+		call.repeat().run();
 	}
 
 	/**
 	 * A bean is being destroyed, so its runs are no longer owed.
 	 */
 	void forget(Object bean) {
-		Object target = ScopedJobBeans.targetOf(bean);
+
 		synchronized (this.owed) {
-			this.owed.values().removeIf((call) -> ScopedJobBeans.targetOf(call.bean()) == target);
+			this.owed.values().removeIf((call) -> call.bean() == bean);
 		}
 	}
 
-	void close() {
-		this.threads.shutDown(this.startUpTasks);
-		this.defaultScheduling.destroy();
-	}
-
-	private record SkippedCall(Object bean, Object proxy, Method method, @Nullable Object[] arguments,
-			AtomicBoolean submitted) {
+	private record SkippedCall(Object bean, Runnable repeat, AtomicBoolean submitted) {
 	}
 
 }

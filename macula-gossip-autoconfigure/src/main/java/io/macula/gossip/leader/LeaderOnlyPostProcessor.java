@@ -63,7 +63,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	private volatile boolean instantiated;
 
 	/** Created only if there is a job. */
-	private volatile @Nullable LeaderJobs jobs;
+	private volatile @Nullable JobCalls calls;
 
 	public LeaderOnlyPostProcessor(BeanFactory beans) {
 		this.beans = beans;
@@ -78,7 +78,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	}
 
 	private Advisor advisorFor(String bean) {
-		return new DefaultPointcutAdvisor(POINTCUT, new LeaderOnlyInterceptor(bean, this::jobs));
+		return new DefaultPointcutAdvisor(POINTCUT, new LeaderOnlyInterceptor(bean, this::calls));
 	}
 
 	@Override
@@ -89,7 +89,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	private void declareJobs() {
 		for (DeclaredJob job = this.found.poll(); job != null; job = this.found.poll()) {
-			jobs().declare(job);
+			calls().jobs().declare(job);
 		}
 	}
 
@@ -98,15 +98,15 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	 * @return a number that never falls
 	 */
 	public long skippedRuns() {
-		LeaderJobs jobs = this.jobs;
-		return (jobs != null) ? jobs.skipped() : 0;
+		JobCalls calls = this.calls;
+		return (calls != null) ? calls.jobs().skipped() : 0;
 	}
 
 	@Override
 	public void onApplicationEvent(LeadershipGrantedEvent event) {
-		LeaderJobs jobs = this.jobs;
-		if (jobs != null) {
-			jobs.makeUp();
+		JobCalls calls = this.calls;
+		if (calls != null) {
+			calls.jobs().makeUp();
 		}
 	}
 
@@ -118,27 +118,27 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	@Override
 	public void postProcessBeforeDestruction(Object bean, String name) {
 		this.scoped.destroyed(name, bean);
-		LeaderJobs jobs = this.jobs;
-		if (jobs != null) {
-			jobs.forget(bean);
+		JobCalls calls = this.calls;
+		if (calls != null) {
+			calls.jobs().forget(ScopedJobBeans.targetOf(bean));
 		}
 	}
 
 	@Override
 	public void destroy() {
-		LeaderJobs jobs = this.jobs;
-		if (jobs != null) {
-			jobs.close();
+		JobCalls calls = this.calls;
+		if (calls != null) {
+			calls.close();
 		}
 	}
 
-	private synchronized LeaderJobs jobs() {
-		LeaderJobs jobs = this.jobs;
-		if (jobs == null) {
-			jobs = new LeaderJobs(this.beans);
-			this.jobs = jobs;
+	private synchronized JobCalls calls() {
+		JobCalls calls = this.calls;
+		if (calls == null) {
+			calls = new JobCalls(this.beans);
+			this.calls = calls;
 		}
-		return jobs;
+		return calls;
 	}
 
 	@Override

@@ -18,13 +18,17 @@ import org.springframework.context.ApplicationEventPublisher;
  * Delivers leadership events one at a time, on a thread other than the election's. A
  * listener that blocks can be left behind. Thread-safe.
  */
-final class LeadershipEvents {
+final class LeadershipEvents implements Candidate.Listeners {
 
 	private static final Log logger = LogFactory.getLog(Leadership.class);
 
 	private static final List<String> LIBRARIES = List.of("org.springframework.", "java.", "jdk.", "kotlin");
 
+	private final Leadership source;
+
 	private final ApplicationEventPublisher publisher;
+
+	private final Runnable afterEach;
 
 	private final OwnedThreads threads = new OwnedThreads();
 
@@ -35,15 +39,17 @@ final class LeadershipEvents {
 
 	private volatile @Nullable Delivery current;
 
-	LeadershipEvents(ApplicationEventPublisher publisher) {
+	LeadershipEvents(Leadership source, ApplicationEventPublisher publisher, Runnable afterEach) {
+		this.source = source;
+		this.afterEach = afterEach;
 		this.publisher = publisher;
 	}
 
-	/**
-	 * Queue an event.
-	 * @return completes when its listeners have returned or were left behind
-	 */
-	synchronized CompletableFuture<?> publish(String message, ApplicationEvent event) {
+	@Override
+	public synchronized CompletableFuture<?> publish(boolean granted) {
+		String message = granted ? "This instance is now the leader" : "This instance is no longer the leader";
+		ApplicationEvent event = granted ? new LeadershipGrantedEvent(this.source)
+				: new LeadershipRevokedEvent(this.source);
 		CompletableFuture<Boolean> done = new CompletableFuture<>();
 		this.last.thenRunAsync(() -> deliver(message, new Delivery(event, Thread.currentThread(), done)),
 				this.executor);
@@ -61,13 +67,11 @@ final class LeadershipEvents {
 			logger.error("A listener of " + delivery.event().getClass().getSimpleName() + " failed", ex);
 		}
 		delivery.done().complete(true);
+		this.afterEach.run();
 	}
 
-	/**
-	 * Stop waiting for the listener that is running, and deliver the next event.
-	 * @return a description of that listener, or {@code null} if none is running
-	 */
-	@Nullable String leaveBehind() {
+	@Override
+	public @Nullable String leaveBehind() {
 		Delivery delivery = this.current;
 		if (delivery == null) {
 			return null;

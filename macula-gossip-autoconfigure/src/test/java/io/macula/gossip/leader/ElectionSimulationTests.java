@@ -186,7 +186,7 @@ class ElectionSimulationTests {
 						.forEach((node) -> node.end(JOB));
 					cluster.leaders()
 						.stream()
-						.filter((node) -> node.jobs.running().isEmpty() && node.begin(JOB))
+						.filter((node) -> node.jobs.running().isEmpty() && node.begin(JOB, false))
 						.forEach(runners::add);
 					assertThat(running(cluster)).hasSizeLessThan(2);
 				});
@@ -202,7 +202,7 @@ class ElectionSimulationTests {
 			List<SimulatedElection.Node> runs = new ArrayList<>();
 			Runnable makeUp = () -> cluster.leaders()
 				.stream()
-				.filter((node) -> !runs.contains(node) && !node.jobs.wasStartedElsewhere(JOB) && node.begin(JOB))
+				.filter((node) -> !runs.contains(node) && !node.jobs.wasStartedElsewhere(JOB) && node.begin(JOB, false))
 				.forEach((node) -> {
 					runs.add(node);
 					node.end(JOB);

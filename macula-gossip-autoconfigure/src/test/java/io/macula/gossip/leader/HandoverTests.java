@@ -1,16 +1,17 @@
 package io.macula.gossip.leader;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.NodeName;
+import org.apache.commons.logging.impl.NoOpLog;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 class HandoverTests {
 
@@ -29,11 +30,11 @@ class HandoverTests {
 		jobs.begin("export");
 		election.dropTicket();
 		Handover handover = new Handover(election, 0, CompletableFuture.completedFuture(true));
-		LeadershipEvents events = new LeadershipEvents(new ArrayList<>()::add);
-		assertThat(handover.tryEnd(events, jobs, 1)).isFalse();
+		Candidate.Listeners events = mock();
+		assertThat(handover.tryEnd(events, jobs, new NoOpLog(), 1)).isFalse();
 		assertThat(election.claim().leading()).isEqualTo(!reportsJobs);
 		jobs.end("export");
-		assertThat(handover.tryEnd(events, jobs, 2)).isTrue();
+		assertThat(handover.tryEnd(events, jobs, new NoOpLog(), 2)).isTrue();
 		assertThat(election.claim().leading()).isFalse();
 	}
 

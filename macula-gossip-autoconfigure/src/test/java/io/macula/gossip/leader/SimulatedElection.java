@@ -6,16 +6,18 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.NodeName;
+import org.apache.commons.logging.impl.NoOpLog;
 
 /**
- * Elections on nodes whose links, messages and pauses are simulated in steps of 50 ms.
+ * Candidates on nodes whose links, messages and pauses are simulated in steps of 50 ms.
  * The two ends of a link notice a change at different times.
  */
 final class SimulatedElection {
@@ -24,9 +26,11 @@ final class SimulatedElection {
 
 	private static final int SILENT_STEPS = 100;
 
+	private static final int TIMER_STEPS = 10;
+
 	private final List<Node> nodes = new ArrayList<>();
 
-	private final List<Runnable> inFlight = new LinkedList<>();
+	private final Map<Long, List<Runnable>> inFlight = new HashMap<>();
 
 	private final Set<Set<Node>> cuts = new HashSet<>();
 
@@ -39,9 +43,14 @@ final class SimulatedElection {
 	private int names;
 
 	/**
-	 * How long jobs take to finish, on average.
+	 * How long revoked listeners take, on average.
 	 */
 	int releaseSteps = 4;
+
+	/**
+	 * How long a message takes at most.
+	 */
+	int delaySteps = 4;
 
 	SimulatedElection(Random random, int minimumNodes) {
 		this.random = random;
@@ -87,18 +96,40 @@ final class SimulatedElection {
 	}
 
 	Node join(int side, String environment) {
-		NodeName name = NodeName.of("%03d-%d@host".formatted(this.random.nextInt(1000), this.names++));
-		JobState jobs = new JobState("");
-		Node node = new Node(new Election(name, environment, this.settings, jobs, this.now), jobs, side, environment);
+		Node node = new Node(side, environment);
 		this.nodes.add(node);
+		step(node);
 		return node;
+	}
+
+	/**
+	 * Return the wall clock of all nodes.
+	 */
+	long millis() {
+		return 1_800_000_000_000L + this.now / 1_000_000;
+	}
+
+	boolean isFullyLinked() {
+		return this.nodes.stream()
+			.allMatch((node) -> node.links.size() == this.nodes.size() - 1
+					&& this.nodes.containsAll(node.links.keySet()));
+	}
+
+	private void after(int maxSteps, Runnable action) {
+		this.inFlight
+			.computeIfAbsent(this.now + (1 + this.random.nextInt(maxSteps)) * STEP.toNanos(),
+					(time) -> new ArrayList<>())
+			.add(action);
+	}
+
+	private NodeName nextName() {
+		return NodeName.of("%03d-%d@host".formatted(this.random.nextInt(1000), this.names++));
 	}
 
 	void run(Duration time, Runnable afterEachStep) {
 		for (long step = time.dividedBy(STEP); step > 0; step--) {
 			this.now += STEP.toNanos();
-			List<Runnable> due = new ArrayList<>();
-			this.inFlight.removeIf((message) -> this.random.nextBoolean() && due.add(message));
+			List<Runnable> due = Objects.requireNonNullElseGet(this.inFlight.remove(this.now), ArrayList::new);
 			Collections.shuffle(due, this.random);
 			due.forEach(Runnable::run);
 			this.nodes.forEach(this::step);
@@ -111,119 +142,234 @@ final class SimulatedElection {
 			node.pausedSteps--;
 			return;
 		}
-		followLinks(node);
-		Map<NodeName, Long> links = new HashMap<>();
-		node.links.forEach((other, link) -> links.put(other.name(), link));
-		node.election.step(links, node.ready, false, false, this.now);
-		if (node.election.claim().leading() && !node.election.isLeader(this.now)
-				&& this.random.nextInt(this.releaseSteps) == 0) {
-			node.election.released();
+		if (node.renamingSteps > 0 && --node.renamingSteps == 0) {
+			node.name = nextName();
+			node.changed = true;
 		}
-		node.election.takeCalls().forEach((call) -> this.inFlight.add(() -> deliver(node, call)));
+		followLinks(node);
+		if (node.changed || this.now / STEP.toNanos() % TIMER_STEPS == 0) {
+			decide(node);
+		}
+	}
+
+	private void decide(Node node) {
+		Map<NodeName, Long> instances = new HashMap<>();
+		node.links.values().forEach((link) -> instances.put(link.getKey(), link.getValue()));
+		if (node.renamingSteps == 0) {
+			instances.put(node.name, 0L);
+		}
+		node.candidate.step(new Candidate.View(node.name, node.environment, instances, node.ready, () -> false, false),
+				node.active, this.now);
+		Election election = node.candidate.election();
+		node.election = election;
+		List<Election.Call> calls = election.takeCalls();
+		node.changed = !calls.isEmpty();
+		calls.forEach((call) -> after(this.delaySteps, () -> deliver(node, election, call)));
+		if (node.isLeader()) {
+			node.whileLeading.run();
+		}
 	}
 
 	private void followLinks(Node node) {
 		for (Node other : this.nodes) {
-			if (other != node && reaches(node, other) && this.random.nextInt(4) == 0) {
-				node.links.putIfAbsent(other, this.now);
+			if (other != node && !node.links.containsKey(other) && reaches(node, other)
+					&& this.random.nextInt(4) == 0) {
+				node.links.put(other, Map.entry(other.name, this.now));
+				node.changed = true;
 			}
 		}
 		for (Node other : List.copyOf(node.links.keySet())) {
 			int silence = reaches(node, other) ? 0 : node.silence.getOrDefault(other, 0) + 1;
 			node.silence.put(other, silence);
-			if (silence > SILENT_STEPS || (!this.nodes.contains(other) && this.random.nextBoolean())) {
+			boolean closed = !this.nodes.contains(other) || !other.name.equals(node.links.get(other).getKey());
+			if (silence > SILENT_STEPS || (closed && this.random.nextBoolean())) {
 				node.links.remove(other);
 				other.links.remove(node);
+				node.changed = true;
+				other.changed = true;
 			}
 		}
 	}
 
 	private boolean reaches(Node from, Node to) {
-		return this.nodes.contains(to) && from.side == to.side && !this.cuts.contains(Set.of(from, to))
-				&& to.pausedSteps == 0
+		return this.nodes.contains(to) && from.side == to.side
+				&& (this.cuts.isEmpty() || !this.cuts.contains(Set.of(from, to)))
+				&& from.renamingSteps + to.renamingSteps == 0 && to.pausedSteps == 0
 				&& (from.environment.isEmpty() || to.environment.isEmpty() || from.environment.equals(to.environment));
 	}
 
-	private void deliver(Node from, Election.Call call) {
+	private void deliver(Node from, Election election, Election.Call call) {
 		Node to = from.links.keySet()
 			.stream()
 			.filter((node) -> node.name().equals(call.node()))
 			.findFirst()
 			.orElse(null);
 		boolean counts = to != null && reaches(from, to)
-				&& to.election.received(from.name(), Claim.read(call.claim().toTerm()));
-		Claim response = counts ? Claim.read(to.election.claimFor(from.name()).toTerm()) : null;
-		this.inFlight.add(() -> {
+				&& to.election.received(election.self(), Claim.read(call.claim().toTerm()));
+		Claim response = counts ? Claim.read(to.election.claimFor(election.self()).toTerm()) : null;
+		if (counts) {
+			to.changed = true;
+		}
+		after(this.delaySteps, () -> {
+			from.changed = true;
 			if (counts) {
-				from.election.confirmed(call, response);
+				election.confirmed(call, response);
 			}
 			else {
-				from.election.failed(call, false);
+				election.failed(call, false);
 			}
 		});
 	}
 
-	static final class Node {
+	/**
+	 * Takes the place of {@link GossipLeadership} around one candidate.
+	 */
+	final class Node implements JobGate, Candidate.Listeners {
 
-		final JobState jobs;
+		final List<String> log = new ArrayList<>();
+
+		final Candidate candidate = new Candidate(SimulatedElection.this.settings, this, new RecordingLog(this.log),
+				SimulatedElection.this::millis);
+
+		final JobState jobs = this.candidate.jobs();
 
 		final String environment;
 
-		private final Election election;
-
-		private final Map<Node, Long> links = new LinkedHashMap<>();
+		private final Map<Node, Map.Entry<NodeName, Long>> links = new LinkedHashMap<>();
 
 		private final Map<Node, Integer> silence = new HashMap<>();
 
-		int side;
+		private NodeName name = nextName();
+
+		private Election election;
+
+		private boolean changed = true;
 
 		private int pausedSteps;
 
+		private int renamingSteps;
+
+		int side;
+
+		int timesGranted;
+
 		boolean ready = true;
 
-		Node(Election election, JobState jobs, int side, String environment) {
-			this.election = election;
-			this.jobs = jobs;
+		boolean active = true;
+
+		Runnable whileLeading = () -> {
+		};
+
+		Node(int side, String environment) {
 			this.environment = environment;
 			this.side = side;
 		}
 
 		NodeName name() {
-			return this.election.self();
+			return this.name;
 		}
 
-		/**
-		 * Begin a job on this leader, unless another node reports that it runs it.
-		 */
-		boolean begin(String job) {
-			if (this.election.runnerOf(job) != null) {
-				return false;
-			}
-			this.jobs.begin(job);
-			this.election.jobStarted(job);
-			return true;
+		boolean isLeader() {
+			return this.election.isLeader(SimulatedElection.this.now);
 		}
 
-		void end(String job) {
-			this.jobs.end(job);
-			this.election.jobEnded();
+		boolean isPaused() {
+			return this.pausedSteps > 0;
+		}
+
+		@Override
+		public boolean mayBegin(String job) {
+			return isLeader() && !this.candidate.runsElsewhere(job);
+		}
+
+		@Override
+		public boolean begin(String job, boolean cron) {
+			this.changed |= isLeader();
+			return this.candidate.begin(job, isLeader(), cron, SimulatedElection.this.now);
+		}
+
+		@Override
+		public void end(String job) {
+			this.changed |= !isLeader();
+			this.candidate.end(job);
+		}
+
+		@Override
+		public void declare(DeclaredJob job) {
+			this.candidate.declare(job);
+		}
+
+		@Override
+		public boolean wasStartedElsewhere(String job) {
+			return this.jobs.wasStartedElsewhere(job);
+		}
+
+		@Override
+		public CompletableFuture<?> publish(boolean granted) {
+			this.timesGranted += granted ? 1 : 0;
+			CompletableFuture<?> returned = new CompletableFuture<>();
+			after(2 * SimulatedElection.this.releaseSteps, () -> this.changed |= returned.complete(null));
+			return returned;
+		}
+
+		@Override
+		public String leaveBehind() {
+			return "a listener";
 		}
 
 		void pause(int steps) {
 			this.pausedSteps = steps;
 		}
 
+		/**
+		 * Close the links, and join again under another name, as after a change of
+		 * address.
+		 */
+		void rename(int steps) {
+			this.links.clear();
+			this.renamingSteps = steps;
+			this.changed = true;
+		}
+
 		void toggleReadiness() {
 			this.ready = !this.ready;
+			this.changed = true;
 		}
 
 		void yield() {
 			this.election.dropTicket();
+			decide(this);
+		}
+
+		void stop() {
+			this.active = false;
+			decide(this);
+			this.candidate.jobWarnings().stopping();
 		}
 
 		@Override
 		public String toString() {
 			return name() + " " + this.election.claim();
+		}
+
+	}
+
+	private static final class RecordingLog extends NoOpLog {
+
+		private final List<String> lines;
+
+		RecordingLog(List<String> lines) {
+			this.lines = lines;
+		}
+
+		@Override
+		public void info(Object message) {
+			this.lines.add("INFO " + message);
+		}
+
+		@Override
+		public void warn(Object message) {
+			this.lines.add("WARN " + message);
 		}
 
 	}

@@ -29,7 +29,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -69,11 +68,6 @@ public final class GossipLeaderAutoConfiguration {
 							properties.getInterval().multipliedBy(2), maxPause(properties)),
 					ApplicationName.expected(context.getEnvironment(),
 							"it shares its leader with every other unnamed application, and may never run its jobs"),
-					properties.getMetadata()
-						.getOrDefault("version",
-								Binder.get(context.getEnvironment())
-									.bind("spring.application.version", String.class)
-									.orElseGet(() -> "")),
 					ContextTree.synchronousPublisherOf(context));
 		}
 

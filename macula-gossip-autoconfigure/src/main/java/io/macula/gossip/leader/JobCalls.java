@@ -1,0 +1,119 @@
+package io.macula.gossip.leader;
+
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.reactive.ReactiveMethod;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Makes, skips and repeats Spring's calls of {@link LeaderOnly} methods, as
+ * {@link LeaderJobs} decides. Thread-safe.
+ */
+final class JobCalls {
+
+	private static final Log logger = LogFactory.getLog(Leadership.class);
+
+	private final Supplier<JobScheduling> scheduling;
+
+	private final JobScheduling defaultScheduling;
+
+	private final OwnedThreads threads = new OwnedThreads();
+
+	private final ExecutorService startUpTasks = Executors
+		.newSingleThreadExecutor(this.threads.daemons("gossip-leader-start-up-"));
+
+	private final LeaderJobs jobs;
+
+	JobCalls(BeanFactory beans) {
+		this.defaultScheduling = new JobScheduling(beans);
+		this.scheduling = SingletonSupplier
+			.of(() -> beans.getBeanProvider(JobScheduling.class).getIfUnique(() -> this.defaultScheduling));
+		this.jobs = new LeaderJobs((makeUp) -> JobGate.of(beans.getBean(Leadership.class), makeUp), this::submit);
+	}
+
+	LeaderJobs jobs() {
+		return this.jobs;
+	}
+
+	@Nullable Object invoke(Job job, ProxyMethodInvocation call) throws Throwable {
+		BooleanSupplier begin = () -> this.jobs.begin(job, false,
+				ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())), () -> repeat(job, call));
+		ReactiveMethod reactive = job.reactive();
+		if (reactive != null) {
+			// Spring calls a scheduled method once, and subscribes for each run
+			return reactive.guard(begin, () -> call.invocableClone().proceed(), () -> this.jobs.end(job));
+		}
+		if (!begin.getAsBoolean()) {
+			return null;
+		}
+		try {
+			return call.proceed();
+		}
+		finally {
+			this.jobs.end(job);
+		}
+	}
+
+	/**
+	 * Repeat a call through the bean's proxy, so that all its advice applies.
+	 */
+	private void repeat(Job job, ProxyMethodInvocation call) {
+		if (job.reactive() == null && Objects.requireNonNull(job.firstRun()).scheduled()) {
+			this.scheduling.get().observedCall(call.getProxy(), call.getMethod()).run();
+			return;
+		}
+		try {
+			ReflectionUtils.makeAccessible(call.getMethod());
+			ReactiveMethod reactive = ReactiveMethod.of(call.getMethod()).orElse(null);
+			if (reactive != null) {
+				reactive.start(call.getProxy(), call.getArguments())
+					.whenComplete((result, failure) -> failed(job, failure));
+			}
+			else {
+				call.getMethod().invoke(call.getProxy(), call.getArguments());
+			}
+		}
+		catch (ReflectiveOperationException ex) {
+			failed(job, Objects.requireNonNullElse(ex.getCause(), ex));
+		}
+	}
+
+	private static void failed(Job job, @Nullable Throwable failure) {
+		if (failure != null) {
+			logger.error("The @LeaderOnly method %s failed".formatted(job.name()), failure);
+		}
+	}
+
+	private void submit(FirstRun firstRun, Runnable task) {
+		try {
+			if (firstRun.scheduled()) {
+				this.scheduling.get().execute(firstRun.scheduler(), task);
+			}
+			else {
+				this.startUpTasks.execute(task);
+			}
+		}
+		catch (RejectedExecutionException ex) {
+			logger.debug("Not making up a run, because the application is stopping", ex);
+		}
+	}
+
+	void close() {
+		this.threads.shutDown(this.startUpTasks);
+		this.defaultScheduling.destroy();
+	}
+
+}
