@@ -273,6 +273,10 @@ final class SimulatedElection {
 			return this.election.isLeader(SimulatedElection.this.now);
 		}
 
+		boolean mayLeave() {
+			return !this.active && this.candidate.mayLeave(SimulatedElection.this.now);
+		}
+
 		boolean isPaused() {
 			return this.pausedSteps > 0;
 		}
