@@ -118,8 +118,9 @@ class GrpcTests {
 	@Test
 	void whenTheOnlyServerRestartsShouldKeepTheChannelsServiceConfig() {
 		ConfigurableApplicationContext old = server("old");
-		Channel channel = this.instances.start("caller", Client.class, NO_WEB)
-			.getBean(GrpcChannelFactory.class)
+		ConfigurableApplicationContext caller = this.instances.start("caller", Client.class, NO_WEB);
+		Awaitility.await().until(() -> !caller.getBean(GossipClusterService.class).isJoining());
+		Channel channel = caller.getBean(GrpcChannelFactory.class)
 			.createChannel("orders", ChannelBuilderOptions.defaults()
 				.withCustomizer((target, builder) -> builder.defaultServiceConfig(
 						Map.of("methodConfig", List.of(Map.of("name", List.of(Map.of()), "waitForReady", true))))));
