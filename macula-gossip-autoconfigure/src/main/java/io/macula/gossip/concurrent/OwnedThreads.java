@@ -14,9 +14,11 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the daemon threads and pools of one component, and remembers them, so that it
@@ -55,6 +57,16 @@ public final class OwnedThreads {
 	 */
 	public static Thread platformDaemon(String name, Runnable task) {
 		return daemon(new Thread(task), name);
+	}
+
+	/**
+	 * Return whether a shutdown must not wait for a thread: it is the current one, or is
+	 * blocked in {@link System#exit}.
+	 */
+	public static boolean isClosing(@Nullable Thread thread) {
+		return thread == Thread.currentThread() || (thread != null && Stream.of(thread.getStackTrace())
+			.anyMatch((frame) -> frame.getClassName().equals("java.lang.Runtime")
+					&& frame.getMethodName().equals("exit")));
 	}
 
 	private static Thread daemon(Thread thread, String name) {
@@ -198,7 +210,7 @@ public final class OwnedThreads {
 		long deadline = System.nanoTime() + END_TIMEOUT.toNanos();
 		try {
 			for (Thread thread : snapshot()) {
-				if (thread != Thread.currentThread()) {
+				if (!isClosing(thread)) {
 					TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
 				}
 			}

@@ -1,9 +1,12 @@
 package io.macula.gossip.leader;
 
 import io.macula.gossip.Internal;
+import org.aopalliance.intercept.MethodInterceptor;
 
 import org.springframework.aop.Advisor;
+import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.Ordered;
 
@@ -11,7 +14,7 @@ import org.springframework.core.Ordered;
  * Moves the {@link LeaderOnly} advice outside Spring's {@code @Retryable} and
  * {@code @ConcurrencyLimit}, so that a job counts as running between its attempts. It
  * stays inside {@code @Async}. No order value lies between those of their
- * post-processors.
+ * post-processors. The origin of a call is noted outside all advice.
  */
 @Internal
 public final class AdviceOrderPostProcessor implements BeanPostProcessor, Ordered {
@@ -34,6 +37,10 @@ public final class AdviceOrderPostProcessor implements BeanPostProcessor, Ordere
 				if (resilience >= 0 && advice instanceof LeaderOnlyInterceptor) {
 					advised.removeAdvisor(i);
 					advised.addAdvisor(resilience, advisors[i]);
+				}
+				if (i > 0 && advice instanceof LeaderOnlyInterceptor && advisors[i] instanceof PointcutAdvisor jobs) {
+					advised.addAdvisor(0,
+							new DefaultPointcutAdvisor(jobs.getPointcut(), (MethodInterceptor) CronTriggers::mark));
 				}
 			}
 		}

@@ -1,8 +1,10 @@
 package io.macula.gossip.leader;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Candidate {
 
+	private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(2);
+
 	private final ElectionSettings settings;
 
 	private final Listeners listeners;
@@ -27,7 +31,7 @@ final class Candidate {
 
 	private final LongSupplier wallClock;
 
-	private final JobState jobs = new JobState("");
+	private final JobState jobs = new JobState();
 
 	private final ElectionWarnings warnings;
 
@@ -35,12 +39,17 @@ final class Candidate {
 
 	private @Nullable Election election;
 
+	/** When this node came up; {@code null} while it is between two names. */
+	private @Nullable Object upSince;
+
 	/**
 	 * The election whose leadership has been published as granted.
 	 */
 	private @Nullable Election granted;
 
 	private @Nullable Handover handover;
+
+	private @Nullable Long handedOverAt;
 
 	Candidate(ElectionSettings settings, Listeners listeners, Log logger, LongSupplier wallClock) {
 		this.settings = settings;
@@ -87,9 +96,10 @@ final class Candidate {
 
 	private Election elect(View view, boolean active, long now) {
 		Map<NodeName, ?> links = new HashMap<>(view.instances());
-		links.remove(view.self());
+		Object upSince = links.remove(view.self());
 		Election election = this.election;
-		if (election == null || !election.self().equals(view.self())) {
+		if (election == null || !election.self().equals(view.self()) || !Objects.equals(upSince, this.upSince)) {
+			this.upSince = upSince;
 			election = new Election(view.self(), view.environment(), this.settings, this.jobs, now);
 		}
 		election.step(links, active && view.ready(), !election.claim().hasTicket() && view.connecting().getAsBoolean(),
@@ -104,19 +114,25 @@ final class Candidate {
 			this.handover = new Handover(before, now, this.listeners.publish(false));
 		}
 		if (leading != null && leading != before) {
-			this.jobWarnings.granted(leading, this.wallClock.getAsLong());
+			this.jobWarnings.granted(leading);
 			this.listeners.publish(true);
+		}
+		if (leading != null) {
+			this.jobWarnings.takeOverJobs(leading, this.wallClock.getAsLong());
 		}
 		if (this.handover != null && this.handover.tryEnd(this.listeners, this.jobs, this.logger, now)) {
 			this.handover = null;
+			this.handedOverAt = now;
 		}
 	}
 
 	/**
-	 * Return whether a stopping instance has finished its handover.
+	 * Return whether a stopping instance has finished its handover, and the others know
+	 * its last runs.
 	 */
-	boolean mayLeave() {
-		return this.handover == null;
+	boolean mayLeave(long now) {
+		return this.handover == null && (this.election == null || this.election.isReported()
+				|| this.handedOverAt == null || now - this.handedOverAt >= CONFIRMATION_TIMEOUT.toNanos());
 	}
 
 	boolean runsElsewhere(String job) {
@@ -130,7 +146,11 @@ final class Candidate {
 	 */
 	boolean begin(String job, boolean leading, boolean cron, long now) {
 		long time = this.wallClock.getAsLong();
-		if (!leading || runsElsewhere(job)) {
+		if (leading && this.granted != null) {
+			this.jobWarnings.takeOverJobs(this.granted, time);
+		}
+		boolean repetition = cron && this.jobs.cronRuns().triggered(job, time);
+		if (!leading || repetition || runsElsewhere(job)) {
 			this.jobWarnings.skipped(job, this.election, now, time);
 			return false;
 		}

@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the cron runs that happened nowhere. Instances share the time up to which each
- * schedule is accounted for, which is usually that of its last run. A run is missed if it
- * was due after that time, and this instance has passed over it. It has no clock. Not
- * thread-safe.
+ * Finds the cron runs that happened nowhere, and the calls that would repeat one.
+ * Instances share the time up to which each schedule is accounted for, which is usually
+ * that of its last run. A run is missed if it was due after that time, and this instance
+ * has passed over it. It has no clock. Not thread-safe.
  */
 final class CronRuns {
 
@@ -41,6 +41,41 @@ final class CronRuns {
 	}
 
 	/**
+	 * A cron trigger has called a job.
+	 * @return whether a busy scheduler has delayed the call, and all runs that are due
+	 * were accounted for when this instance took over
+	 */
+	boolean triggered(String job, long now) {
+		long time = now + EARLY_MILLIS;
+		List<State> due = of(job).stream().filter((state) -> state.isDue(state.triggeredAt, time)).toList();
+		due.forEach((state) -> state.triggeredAt = time);
+		return !due.isEmpty() && due.stream().noneMatch((state) -> state.isDue(state.takenOverAt, time));
+	}
+
+	/**
+	 * This instance is responsible for a job from now on.
+	 * @return the missed runs, which are then accounted for
+	 */
+	List<Missed> takeOver(String job, long now) {
+		List<Missed> missed = new ArrayList<>();
+		for (State state : of(job)) {
+			Instant from = Instant.ofEpochMilli((state.accountedUntil > 0) ? state.accountedUntil : state.declaredAt);
+			Instant until = Instant.ofEpochMilli(state.passedUntil);
+			List<Instant> due = Stream
+				.iterate(state.schedule.next(from), (time) -> !time.isAfter(until), state.schedule::next)
+				.limit(MAX_COUNTED)
+				.toList();
+			if (!due.isEmpty()) {
+				missed.add(new Missed(state.schedule, due.size(), due.get(0), due.get(due.size() - 1)));
+			}
+			state.accountFor(state.passedUntil);
+			// The predecessor's clock may be ahead
+			state.takenOverAt = Math.min(state.accountedUntil, now);
+		}
+		return missed;
+	}
+
+	/**
 	 * This instance has skipped a call.
 	 * @param untracked whether a schedule is up to a leader that does not report it
 	 */
@@ -55,32 +90,17 @@ final class CronRuns {
 
 	Map<String, Long> report() {
 		Map<String, Long> report = new HashMap<>();
-		this.schedules.forEach((key, state) -> report.put(key, state.accountedUntil));
+		this.schedules.forEach(
+				(key, state) -> report.put(key, (state.accountedUntil > 0) ? state.accountedUntil : -state.declaredAt));
 		return report;
 	}
 
 	void merge(Map<String, Long> report) {
-		this.schedules.forEach((key, state) -> state.accountFor(report.getOrDefault(key, 0L)));
-	}
-
-	/**
-	 * Return the missed runs, which are then accounted for.
-	 */
-	List<Missed> takeMissed() {
-		List<Missed> missed = new ArrayList<>();
-		for (State state : this.schedules.values()) {
-			Instant from = Instant.ofEpochMilli((state.accountedUntil > 0) ? state.accountedUntil : state.declaredAt);
-			Instant until = Instant.ofEpochMilli(state.passedUntil);
-			List<Instant> due = Stream
-				.iterate(state.schedule.next(from), (time) -> !time.isAfter(until), state.schedule::next)
-				.limit(MAX_COUNTED)
-				.toList();
-			if (!due.isEmpty()) {
-				missed.add(new Missed(state.schedule, due.size(), due.get(0), due.get(due.size() - 1)));
-			}
-			state.accountFor(state.passedUntil);
-		}
-		return missed;
+		this.schedules.forEach((key, state) -> {
+			long time = report.getOrDefault(key, 0L);
+			state.accountFor(time);
+			state.declaredAt = (time < 0) ? Math.min(state.declaredAt, -time) : state.declaredAt;
+		});
 	}
 
 	private List<State> of(String job) {
@@ -94,7 +114,12 @@ final class CronRuns {
 
 		private final CronSchedule schedule;
 
-		private final long declaredAt;
+		/** When the first known instance had the schedule. */
+		private long declaredAt;
+
+		private long triggeredAt;
+
+		private long takenOverAt;
 
 		private long passedUntil;
 
@@ -103,7 +128,12 @@ final class CronRuns {
 		State(CronSchedule schedule, long now) {
 			this.schedule = schedule;
 			this.declaredAt = now;
+			this.triggeredAt = now;
 			this.passedUntil = now;
+		}
+
+		boolean isDue(long after, long until) {
+			return !this.schedule.next(Instant.ofEpochMilli(after)).isAfter(Instant.ofEpochMilli(until));
 		}
 
 		void accountFor(long time) {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -207,6 +208,30 @@ final class Election {
 	}
 
 	/**
+	 * Return the jobs that previous leaders still run, and that this node does not have.
+	 * It may have them under another name.
+	 */
+	List<String> unknownJobs() {
+		return this.peers.values().stream().flatMap((peer) -> unknownJobs(peer).stream()).sorted().toList();
+	}
+
+	private Set<String> unknownJobs(Peer peer) {
+		JobReport report = (peer.claim != null) ? peer.claim.jobs() : JobReport.NONE;
+		Set<String> unknown = new HashSet<>(report.running());
+		unknown.removeAll(this.jobs.declared().keySet());
+		// No instance declares a method that only the application calls
+		Optional.ofNullable(report.inventory()).ifPresent((inventory) -> unknown.retainAll(inventory.jobs()));
+		return unknown;
+	}
+
+	/**
+	 * Return whether every peer has confirmed the current claim.
+	 */
+	boolean isReported() {
+		return this.peers.values().stream().allMatch((peer) -> peer.absent || peer.confirmed >= this.claim.version());
+	}
+
+	/**
 	 * Return the jobs of another candidate, or {@code null} if they are not known.
 	 */
 	@Nullable JobInventory inventoryOf(NodeName node) {
@@ -266,7 +291,11 @@ final class Election {
 				|| linkedLeaders().anyMatch(this::outranksSelf)) {
 			this.leader = false;
 		}
-		else if (!this.claim.leading() && isConfirmed() && otherLeaders(this.environment).findAny().isEmpty()) {
+		else if (!this.claim.leading() && isConfirmed() && otherLeaders(this.environment).findAny().isEmpty()
+				&& this.peers.values()
+					.stream()
+					.noneMatch((peer) -> now - peer.runningSince < Handover.TIMEOUT.toNanos()
+							&& !unknownJobs(peer).isEmpty())) {
 			this.leader = true;
 			change(this.claim.ticket(), this.claim.isolated(), true);
 			vote();
@@ -422,6 +451,9 @@ final class Election {
 			if (claim.leading() || (peer.claim != null && peer.claim.leading())) {
 				this.handedOver = !claim.leading();
 			}
+			if (peer.claim == null || peer.claim.jobs().running().isEmpty()) {
+				peer.runningSince = this.steppedAt;
+			}
 			peer.claim = claim;
 		}
 		this.jobs.received(claim.jobs());
@@ -530,6 +562,9 @@ final class Election {
 		private long confirmed;
 
 		private long received;
+
+		/** Since when it has reported running jobs. */
+		private long runningSince;
 
 		private boolean calling;
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -74,6 +75,8 @@ public final class GossipLeadership
 
 	/** Guarded by this object. */
 	private final Candidate candidate;
+
+	private final Map<String, Thread> jobThreads = new HashMap<>();
 
 	private volatile boolean started;
 
@@ -217,15 +220,26 @@ public final class GossipLeadership
 	}
 
 	private synchronized void awaitHandover() {
-		long deadline = System.nanoTime() + Handover.TIMEOUT.plusSeconds(1).toNanos();
+		long deadline = System.nanoTime() + Handover.TIMEOUT.plusSeconds(3).toNanos();
 		try {
-			while (!this.candidate.mayLeave() && deadline - System.nanoTime() > 0) {
+			while (!this.candidate.mayLeave(System.nanoTime()) && !waitsOnlyForShutdown()
+					&& deadline - System.nanoTime() > 0) {
 				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
 			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	/**
+	 * Return whether the remaining listener and jobs cannot return, because they have
+	 * started the shutdown.
+	 */
+	private boolean waitsOnlyForShutdown() {
+		Set<String> jobs = this.candidate.jobs().running();
+		return !(jobs.isEmpty() && this.events.isIdle()) && !this.events.mayReturn()
+				&& jobs.stream().map(this.jobThreads::get).allMatch(OwnedThreads::isClosing);
 	}
 
 	@Override
@@ -375,6 +389,7 @@ public final class GossipLeadership
 					}
 					return false;
 				}
+				this.leadership.jobThreads.put(job, Thread.currentThread());
 			}
 			sendClaims();
 			return true;

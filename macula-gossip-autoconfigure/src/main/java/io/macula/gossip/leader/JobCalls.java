@@ -37,7 +37,10 @@ final class JobCalls {
 
 	private final LeaderJobs jobs;
 
-	JobCalls(BeanFactory beans) {
+	private final BooleanSupplier stopping;
+
+	JobCalls(BeanFactory beans, BooleanSupplier stopping) {
+		this.stopping = stopping;
 		this.defaultScheduling = new JobScheduling(beans);
 		this.scheduling = SingletonSupplier
 			.of(() -> beans.getBeanProvider(JobScheduling.class).getIfUnique(() -> this.defaultScheduling));
@@ -49,7 +52,10 @@ final class JobCalls {
 	}
 
 	@Nullable Object invoke(Job job, ProxyMethodInvocation call) throws Throwable {
-		BooleanSupplier begin = () -> this.jobs.begin(job, false,
+		// A method with a period as well has triggers that cannot be told apart
+		FirstRun firstRun = job.firstRun();
+		boolean cron = (firstRun == null || !firstRun.scheduled()) && CronTriggers.made(call);
+		BooleanSupplier begin = () -> this.jobs.begin(job, cron,
 				ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())), () -> repeat(job, call));
 		ReactiveMethod reactive = job.reactive();
 		if (reactive != null) {
@@ -61,6 +67,12 @@ final class JobCalls {
 		}
 		try {
 			return call.proceed();
+		}
+		catch (Exception ex) {
+			if (!job.isMakingUp() || !isCutOff(job, ex)) {
+				throw ex;
+			}
+			return null;
 		}
 		finally {
 			this.jobs.end(job);
@@ -91,10 +103,24 @@ final class JobCalls {
 		}
 	}
 
-	private static void failed(Job job, @Nullable Throwable failure) {
-		if (failure != null) {
+	private void failed(Job job, @Nullable Throwable failure) {
+		if (failure != null && !isCutOff(job, failure)) {
 			logger.error("The @LeaderOnly method %s failed".formatted(job.name()), failure);
 		}
+	}
+
+	/**
+	 * Report a start-up task that has failed in the shutdown, which interrupts it and
+	 * destroys the beans that it uses.
+	 */
+	private boolean isCutOff(Job job, Throwable failure) {
+		boolean cutOff = job.isStartUpTask() && this.stopping.getAsBoolean();
+		if (cutOff) {
+			logger.warn(
+					"This instance stopped before the @LeaderOnly start-up task %s had finished (%s). The next instance that comes to lead runs it from the start."
+						.formatted(job.name(), failure.toString().lines().findFirst().orElse("")));
+		}
+		return cutOff;
 	}
 
 	private void submit(FirstRun firstRun, Runnable task) {

@@ -2,7 +2,6 @@ package io.macula.gossip.leader;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 import io.macula.gossip.etf.BinaryTerm;
@@ -15,12 +14,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The jobs that an instance has.
  *
- * @param version the application's version, or empty
  * @param jobs the names of its {@linkplain DeclaredJob declared jobs}
  * @param cronRuns for each of its {@linkplain CronSchedule#key() schedules}, the time up
- * to which the runs are accounted for, in milliseconds since the epoch; 0 if unknown
+ * to which the runs are accounted for, in milliseconds since the epoch; until then, the
+ * negated time since which the schedule is known
  */
-record JobInventory(String version, Set<String> jobs, Map<String, Long> cronRuns) {
+record JobInventory(Set<String> jobs, Map<String, Long> cronRuns) {
+
+	/** Version 0.1.0 warns early about a leader with its own application version. */
+	private static final Term NO_VERSION = BinaryTerm.ofUtf8("-");
 
 	JobInventory {
 		jobs = Set.copyOf(jobs);
@@ -28,7 +30,7 @@ record JobInventory(String version, Set<String> jobs, Map<String, Long> cronRuns
 	}
 
 	Term toTerm() {
-		return TupleTerm.of(BinaryTerm.ofUtf8(this.version), JobReport.toTerm(this.jobs),
+		return TupleTerm.of(NO_VERSION, JobReport.toTerm(this.jobs),
 				ListTerm.of(this.cronRuns.entrySet()
 					.stream()
 					.<Term>map((run) -> TupleTerm.of(BinaryTerm.ofUtf8(run.getKey()), IntegerTerm.of(run.getValue())))
@@ -36,8 +38,7 @@ record JobInventory(String version, Set<String> jobs, Map<String, Long> cronRuns
 	}
 
 	static @Nullable JobInventory read(Term term) {
-		if (!(term instanceof TupleTerm tuple && tuple.size() >= 3 && tuple.get(0) instanceof BinaryTerm version
-				&& tuple.get(2) instanceof ListTerm runs)) {
+		if (!(term instanceof TupleTerm tuple && tuple.size() >= 3 && tuple.get(2) instanceof ListTerm runs)) {
 			return null;
 		}
 		Map<String, Long> cronRuns = new HashMap<>();
@@ -47,7 +48,7 @@ record JobInventory(String version, Set<String> jobs, Map<String, Long> cronRuns
 				cronRuns.put(String.valueOf(key.utf8()), time.longValue());
 			}
 		});
-		return new JobInventory(Objects.toString(version.utf8(), ""), JobReport.names(tuple.get(1)), cronRuns);
+		return new JobInventory(JobReport.names(tuple.get(1)), cronRuns);
 	}
 
 }

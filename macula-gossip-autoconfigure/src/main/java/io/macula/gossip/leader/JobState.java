@@ -21,12 +21,6 @@ final class JobState {
 
 	private final CronRuns cronRuns = new CronRuns();
 
-	private final String version;
-
-	JobState(String version) {
-		this.version = version;
-	}
-
 	/**
 	 * Add a job, and return whether that changed anything.
 	 */
@@ -44,11 +38,7 @@ final class JobState {
 	}
 
 	JobInventory inventory() {
-		return new JobInventory(this.version, this.declared.keySet(), this.cronRuns.report());
-	}
-
-	String version() {
-		return this.version;
+		return new JobInventory(this.declared.keySet(), this.cronRuns.report());
 	}
 
 	void begin(String job) {

@@ -1,11 +1,9 @@
 package io.macula.gossip.leader;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 
 import io.macula.gossip.NodeName;
@@ -18,13 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class JobWarnings {
 
-	/**
-	 * A deployment that adds a job keeps changing the candidates, which restarts this
-	 * time.
-	 */
 	private static final Duration LEADER_WITHOUT_JOB = Duration.ofSeconds(25);
 
-	/** The same, if the leader's version shows that a deployment is in progress. */
+	/** A deployment keeps changing the candidates, which restarts this time. */
 	private static final Duration DEPLOYMENT = Duration.ofMinutes(10);
 
 	private static final Duration FREQUENT = Duration.ofMinutes(1);
@@ -35,10 +29,15 @@ final class JobWarnings {
 
 	private final LongAdder missedRuns = new LongAdder();
 
-	private final Set<String> skippedStartUpTasks = new TreeSet<>();
+	private final Map<String, Boolean> startUpTasksRun = new TreeMap<>();
 
-	/** The jobs that ran here, or that another leader had. */
-	private final Set<String> handled = new HashSet<>();
+	/**
+	 * The jobs that this leader has yet to take over, each with the node that runs it.
+	 */
+	private final Map<String, NodeName> inherited = new TreeMap<>();
+
+	/** Whether there has been a leader in a cluster of several candidates. */
+	private boolean hadLeader;
 
 	/**
 	 * Whether this instance has neither seen a leader nor waited for one after joining.
@@ -48,6 +47,10 @@ final class JobWarnings {
 	private List<Object> situation = List.of();
 
 	private long since;
+
+	private long lackingSince;
+
+	private boolean warned;
 
 	private boolean notStartedLogged;
 
@@ -67,7 +70,7 @@ final class JobWarnings {
 	}
 
 	void started(String job) {
-		this.handled.add(job);
+		this.startUpTasksRun.put(job, true);
 	}
 
 	void notStarted(String job) {
@@ -82,84 +85,103 @@ final class JobWarnings {
 	void skipped(String job, @Nullable Election election, long now, long wallTime) {
 		DeclaredJob declared = this.jobs.declared().get(job);
 		if (declared != null && declared.startUpTask()) {
-			this.skippedStartUpTasks.add(job);
+			this.startUpTasksRun.putIfAbsent(job, false);
 		}
 		NodeName leader = (election != null) ? election.leader(now) : null;
+		if (election != null && election.isLeader(now)) {
+			// After a partition, a second leader may have started the job
+			this.inherited.putIfAbsent(job, election.self());
+		}
+		boolean linked = election != null && leader != null && election.peers().contains(leader);
 		JobInventory inventory = (election != null && leader != null) ? election.inventoryOf(leader) : null;
 		this.jobs.cronRuns()
-			.skipped(job,
-					(schedule) -> leader != null && (inventory == null || !inventory.cronRuns().containsKey(schedule)),
+			.skipped(job, (schedule) -> linked && (inventory == null || !inventory.cronRuns().containsKey(schedule)),
 					wallTime);
 	}
 
 	/**
-	 * Warn if the leader keeps lacking jobs that this instance has.
+	 * Report it if the leader keeps lacking jobs that this instance has.
 	 */
 	void check(Election election, long now) {
 		NodeName leader = election.leader(now);
-		if (leader == null || leader.equals(election.self())) {
-			this.starting &= !election.lacksCandidates();
-			this.situation = List.of();
-			this.current = List.of();
-			return;
-		}
-		this.starting = false;
-		JobInventory inventory = election.inventoryOf(leader);
-		List<String> lacking = new ArrayList<>();
-		for (String job : this.jobs.declared().keySet()) {
-			if (inventory == null || inventory.jobs().contains(job)) {
-				this.handled.add(job);
-			}
-			else {
-				lacking.add(job);
-			}
-		}
-		if (inventory == null || lacking.isEmpty()) {
-			this.situation = List.of();
-			this.current = List.of();
-			return;
-		}
-		checkLacking(lacking, leader, election.peers(),
-				inventory.version().equals(this.jobs.version()) ? LEADER_WITHOUT_JOB : DEPLOYMENT, now);
-	}
-
-	private void checkLacking(List<String> lacking, NodeName leader, Set<NodeName> peers, Duration timeout, long now) {
-		List<Object> situation = List.of(leader, peers);
+		this.starting &= (leader == null || leader.equals(election.self())) && !election.lacksCandidates();
+		this.hadLeader |= leader != null && !election.peers().isEmpty();
+		JobInventory inventory = (leader != null) ? election.inventoryOf(leader) : null;
+		List<String> lacking = this.jobs.declared()
+			.keySet()
+			.stream()
+			.filter((job) -> inventory != null && !inventory.jobs().contains(job))
+			.toList();
+		List<Object> situation = List.of(lacking, election.peers());
 		if (!situation.equals(this.situation)) {
 			this.situation = situation;
 			this.since = now;
 		}
-		if (now - this.since >= timeout.toNanos()) {
-			String warning = "The @LeaderOnly methods %s do not run, because the leader %s does not have them. Set macula.gossip.leader.candidate=false on the instances without them, or give those another spring.application.name."
-				.formatted(lacking, leader);
-			if (!this.current.contains(warning)) {
-				this.logger.warn(warning);
-			}
-			this.current = List.of(warning);
+		if (lacking.isEmpty()) {
+			this.lackingSince = now;
+			this.warned = false;
+			this.current = List.of();
+		}
+		else if (now - this.lackingSince >= LEADER_WITHOUT_JOB.toNanos()) {
+			reportLacking(
+					"The @LeaderOnly methods %s do not run, because the leader %s does not have them. That is normal during a deployment. Otherwise set macula.gossip.leader.candidate=false on the instances without them, or give those another spring.application.name."
+						.formatted(lacking, leader),
+					now);
+		}
+	}
+
+	private void reportLacking(String message, long now) {
+		if (this.current.isEmpty()) {
+			this.logger.info(message);
+		}
+		this.current = List.of(message);
+		if (!this.warned && now - this.since >= DEPLOYMENT.toNanos()) {
+			this.warned = true;
+			this.logger.warn(message);
 		}
 	}
 
 	/**
 	 * This instance has become the leader, and has started no job yet.
 	 */
-	void granted(Election election, long wallTime) {
-		this.jobs.declared()
-			.keySet()
-			.stream()
-			.filter((job) -> election.runnerOf(job) != null || this.jobs.running().contains(job))
-			.forEach((job) -> this.jobs.cronRuns().running(job, wallTime));
-		for (CronRuns.Missed missed : this.jobs.cronRuns().takeMissed()) {
-			this.missedRuns.add(missed.count());
-			String message = describe(missed, election.wasHandedOver());
-			// Such a job falls into the first election of most starts
-			if (this.starting && !missed.schedule().next(missed.last()).isAfter(missed.last().plus(FREQUENT))) {
-				this.logger.info(message);
+	void granted(Election election) {
+		this.jobs.declared().keySet().forEach((job) -> this.inherited.put(job, election.self()));
+		if (!election.unknownJobs().isEmpty()) {
+			this.logger.warn(
+					"Taking over leadership although a previous leader still runs the @LeaderOnly methods %s. If this instance has them under another name, they may run side by side."
+						.formatted(election.unknownJobs()));
+		}
+	}
+
+	/**
+	 * Report the missed runs of each job, as soon as no previous leader runs it.
+	 */
+	void takeOverJobs(Election election, long wallTime) {
+		for (String job : List.copyOf(this.inherited.keySet())) {
+			NodeName runner = election.runnerOf(job);
+			NodeName previous = (runner != null) ? this.inherited.put(job, runner) : this.inherited.remove(job);
+			// A node that has left cannot report the end of its run
+			if (this.jobs.running().contains(job)
+					|| !(election.self().equals(previous) || election.peers().contains(previous))) {
+				this.jobs.cronRuns().running(job, wallTime);
 			}
-			else {
-				this.logger.warn(message);
+			if (runner == null) {
+				this.jobs.cronRuns().takeOver(job, wallTime).forEach((missed) -> report(missed, election));
 			}
 		}
 		this.starting = false;
+	}
+
+	private void report(CronRuns.Missed missed, Election election) {
+		this.missedRuns.add(missed.count());
+		String message = describe(missed, election.wasHandedOver());
+		// Such a job falls into the first election of most starts
+		if (this.starting && !missed.schedule().next(missed.last()).isAfter(missed.last().plus(FREQUENT))) {
+			this.logger.info(message);
+		}
+		else {
+			this.logger.warn(message);
+		}
 	}
 
 	private static String describe(CronRuns.Missed missed, boolean certain) {
@@ -168,20 +190,19 @@ final class JobWarnings {
 				? "%d runs of %s, due from %s to %s, %s".formatted(missed.count(), job, missed.first(), missed.last(),
 						certain ? "were" : "may have been")
 				: "The run of %s, due at %s, %s".formatted(job, missed.first(), certain ? "was" : "may have been");
-		return runs
-				+ " missed while no instance was leading. A cron run is not made up: start it yourself if it is needed.";
+		return runs + " missed. A cron run is not made up: start it yourself if it is needed.";
 	}
 
 	/**
 	 * This instance is stopping.
 	 */
 	void stopping() {
-		this.skippedStartUpTasks.removeAll(this.handled);
-		if (!this.skippedStartUpTasks.isEmpty()) {
+		this.startUpTasksRun.values().removeIf((ran) -> ran);
+		if (!this.hadLeader && !this.startUpTasksRun.isEmpty()) {
 			this.logger.warn(
 					"This instance stops before a leader has run the @LeaderOnly start-up tasks %s. In an application that exits after start-up, remove @LeaderOnly or set spring.main.keep-alive=true."
-						.formatted(this.skippedStartUpTasks));
-			this.skippedStartUpTasks.clear();
+						.formatted(this.startUpTasksRun.keySet()));
+			this.startUpTasksRun.clear();
 		}
 	}
 

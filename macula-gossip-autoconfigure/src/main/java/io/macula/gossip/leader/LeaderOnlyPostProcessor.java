@@ -32,6 +32,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -55,6 +56,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	private final BeanFactory beans;
 
+	private final ConfigurableApplicationContext context;
+
 	private final ScopedJobBeans scoped;
 
 	/** The jobs that were found before the leadership could be looked up. */
@@ -65,8 +68,9 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	/** Created only if there is a job. */
 	private volatile @Nullable JobCalls calls;
 
-	public LeaderOnlyPostProcessor(BeanFactory beans) {
+	public LeaderOnlyPostProcessor(BeanFactory beans, ConfigurableApplicationContext context) {
 		this.beans = beans;
+		this.context = context;
 		this.scoped = new ScopedJobBeans(beans);
 		// Replaced in each proxy by an advisor that knows the bean's name
 		this.advisor = advisorFor("");
@@ -135,7 +139,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	private synchronized JobCalls calls() {
 		JobCalls calls = this.calls;
 		if (calls == null) {
-			calls = new JobCalls(this.beans);
+			calls = new JobCalls(this.beans, this.context::isClosed);
 			this.calls = calls;
 		}
 		return calls;

@@ -86,6 +86,18 @@ final class LeadershipEvents implements Candidate.Listeners {
 				? "a listener of " + delivery.event().getClass().getSimpleName() + listener : null;
 	}
 
+	/**
+	 * Return whether listeners are due or running that have not started the shutdown.
+	 */
+	synchronized boolean mayReturn() {
+		Delivery delivery = this.current;
+		return !isIdle() && (delivery == null || !OwnedThreads.isClosing(delivery.thread()));
+	}
+
+	synchronized boolean isIdle() {
+		return this.last.isDone();
+	}
+
 	boolean isListenerThread() {
 		return this.threads.includesCurrent();
 	}

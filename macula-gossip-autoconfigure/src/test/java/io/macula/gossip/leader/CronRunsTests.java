@@ -24,7 +24,7 @@ class CronRunsTests {
 		this.leader.running("job", 9_999);
 		this.follower.skipped("job", (schedule) -> false, 13_000);
 		this.follower.merge(this.leader.report());
-		assertThat(this.follower.takeMissed()).isEmpty();
+		assertThat(this.follower.takeOver("job", 31_000)).isEmpty();
 	}
 
 	@Test
@@ -32,9 +32,9 @@ class CronRunsTests {
 		this.leader.running("job", 10_001);
 		this.follower.merge(this.leader.report());
 		this.follower.skipped("job", (schedule) -> false, 30_001);
-		assertThat(this.follower.takeMissed()).containsExactly(
+		assertThat(this.follower.takeOver("job", 31_000)).containsExactly(
 				new CronRuns.Missed(EVERY_TEN_SECONDS, 2, Instant.ofEpochSecond(20), Instant.ofEpochSecond(30)));
-		assertThat(this.follower.takeMissed()).isEmpty();
+		assertThat(this.follower.takeOver("job", 31_000)).isEmpty();
 	}
 
 	@Test
@@ -42,13 +42,23 @@ class CronRunsTests {
 		this.leader.running("job", 10_001);
 		CronRuns newcomer = startedAt(25_000);
 		newcomer.merge(this.leader.report());
-		assertThat(newcomer.takeMissed()).extracting(CronRuns.Missed::first).containsExactly(Instant.ofEpochSecond(20));
+		assertThat(newcomer.takeOver("job", 31_000)).extracting(CronRuns.Missed::first)
+			.containsExactly(Instant.ofEpochSecond(20));
 	}
 
 	@Test
 	void whenTheLeaderDoesNotReportTheScheduleShouldReportNothing() {
 		this.follower.skipped("job", (schedule) -> true, 30_001);
-		assertThat(this.follower.takeMissed()).isEmpty();
+		assertThat(this.follower.takeOver("job", 31_000)).isEmpty();
+	}
+
+	@Test
+	void whenThePredecessorsClockWasAheadShouldNotSkipLaterRuns() {
+		this.leader.running("job", 3_600_000);
+		this.follower.merge(this.leader.report());
+		this.follower.takeOver("job", 11_000);
+		assertThat(this.follower.triggered("job", 12_000)).isTrue();
+		assertThat(this.follower.triggered("job", 20_000)).isFalse();
 	}
 
 	private static CronRuns startedAt(long time) {

@@ -20,7 +20,7 @@ class HandoverTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void whenAJobIsRunningShouldHoldBackOnlyASuccessorThatReportsNoJobs(boolean reportsJobs) {
-		JobState jobs = new JobState("");
+		JobState jobs = new JobState();
 		Election election = new Election(NodeName.of("a@host"), "",
 				new ElectionSettings(true, 1, Duration.ZERO, Duration.ofHours(1)), jobs, 0);
 		election.step(Map.of(), true, false, false, 0);

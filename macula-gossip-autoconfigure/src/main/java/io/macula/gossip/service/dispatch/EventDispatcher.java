@@ -15,6 +15,7 @@ import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeReadinessEvent;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.support.ListenerWatch;
@@ -144,7 +145,7 @@ public final class EventDispatcher {
 	 * @return whether they were delivered in time
 	 */
 	public boolean awaitDelivery(Duration timeout) {
-		if (Thread.currentThread() == this.thread) {
+		if (OwnedThreads.isClosing(this.thread)) {
 			return false;
 		}
 		long deadline = System.nanoTime() + timeout.toNanos();

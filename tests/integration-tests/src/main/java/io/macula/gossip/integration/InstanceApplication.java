@@ -19,6 +19,7 @@ import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.ClusterEventsMissedEvent;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.leader.LeadershipRevokedEvent;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -49,6 +50,8 @@ public class InstanceApplication {
 
 	private volatile boolean blocking;
 
+	private volatile boolean exitWhenRevoked;
+
 	public static void main(String[] arguments) {
 		try (ConfigurableApplicationContext context = SpringApplication.run(InstanceApplication.class, arguments)) {
 			print("started " + context.getBean(GossipClusterService.class).getNodeName());
@@ -65,6 +68,7 @@ public class InstanceApplication {
 				context.getBean(ClusterEventPublisher.class).publish(new Note(words[1])).join().unreachable();
 			case "flood" -> flood(context.getBean(ClusterEventPublisher.class), Integer.parseInt(words[1]));
 			case "health" -> new ClusterHealth(context.getBean(GossipClusterService.class), 0).check();
+			case "yield-and-exit" -> yieldAndExit(context.getBean(Leadership.class));
 			case "block" -> block();
 			case "release" -> release();
 			case "flooded" -> this.received.get();
@@ -85,6 +89,19 @@ public class InstanceApplication {
 	private long flood(ClusterEventPublisher events, int count) {
 		Filler filler = new Filler("x".repeat(10_000));
 		return IntStream.range(0, count).filter((i) -> !events.publish(filler).join().unreachable().isEmpty()).count();
+	}
+
+	private boolean yieldAndExit(Leadership leadership) {
+		this.exitWhenRevoked = true;
+		leadership.yield();
+		return true;
+	}
+
+	@EventListener(LeadershipRevokedEvent.class)
+	void revoked() {
+		if (this.exitWhenRevoked) {
+			System.exit(0);
+		}
 	}
 
 	private boolean block() {

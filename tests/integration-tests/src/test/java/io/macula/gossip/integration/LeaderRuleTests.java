@@ -7,11 +7,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.leader.AdviceOrderPostProcessor;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.LeaderOnlyPostProcessor;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
@@ -31,6 +31,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.Ordered;
@@ -109,21 +110,19 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenTheLeaderLacksAJobShouldWarnUnlessItRunsAnotherVersion(CapturedOutput output) {
-		ConfigurableApplicationContext web = start(Migration.class, "web");
-		start(Migration.class, "deployed", "cron=@daily", "spring.application.version=2");
-		GossipEndpoint worker = start(Migration.class, "worker", "cron=@daily",
-				"spring.main.web-application-type=servlet", "management.endpoints.web.exposure.include=gossip")
-			.getBean(GossipEndpoint.class);
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(40))
-			.during(Duration.ofSeconds(1))
-			.untilAsserted(() -> assertThat(worker.cluster("default").warnings()).singleElement()
-				.asString()
-				.contains(".cron()]", Cluster.name(web).value(), "leader.candidate=false"));
-		assertThat(output.getOut()).containsOnlyOnce("does not have them");
-		web.close();
-		Awaitility.await().until(() -> worker.cluster("default").warnings().isEmpty());
+	void whenAStartUpTaskIsInterruptedByTheShutdownShouldLogOneLine(CapturedOutput output) {
+		// The shutdown does not wait for the jobs of an application's own leadership
+		Leadership leadership = mock(Leadership.class);
+		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
+			context.registerBean(Leadership.class, () -> leadership);
+			context.register(LeaderOnlyPostProcessor.class, Endless.class);
+			context.refresh();
+			given(leadership.isLeader()).willReturn(true);
+			context.publishEvent(new LeadershipGrantedEvent(leadership));
+			Awaitility.await().until(() -> runs.contains("endless"));
+		}
+		Awaitility.await().until(() -> output.getOut().contains("InterruptedException"));
+		assertThat(output.getOut()).containsOnlyOnce("stopped before").doesNotContain("ERROR", "\tat ");
 	}
 
 	@Test
@@ -292,6 +291,17 @@ class LeaderRuleTests {
 		void run() {
 			runs.add("attempt");
 			throw new IllegalStateException("expected");
+		}
+
+	}
+
+	static class Endless {
+
+		@LeaderOnly
+		@EventListener(ContextRefreshedEvent.class)
+		void run() throws Exception {
+			runs.add("endless");
+			release.get();
 		}
 
 	}

@@ -17,8 +17,9 @@ import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Seed;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,11 +52,15 @@ class DeploymentIntegrationTests {
 
 	private Lan lan;
 
+	private int schedulerThreads;
+
 	private int version = 1;
 
-	@Test
+	@ParameterizedTest
+	@ValueSource(ints = { 6, 1 })
 	@Timeout(value = 2, unit = TimeUnit.HOURS)
-	void whenInstancesRestartAndFailShouldLoseNothingInSilence() throws Exception {
+	void whenInstancesRestartAndFailShouldLoseNothingInSilence(int schedulerThreads) throws Exception {
+		this.schedulerThreads = schedulerThreads;
 		long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("gossip.deployment.minutes", 0));
 		try (Lan hosts = new Lan(DATABASE_HOST); ChildProcess database = startDatabase(hosts)) {
 			this.lan = hosts;
@@ -192,7 +197,7 @@ class DeploymentIntegrationTests {
 	}
 
 	private ShopProcess start(int index) {
-		this.shops[index] = new ShopProcess(this.lan, index + 1, DATABASE, this.version);
+		this.shops[index] = new ShopProcess(this.lan, index + 1, DATABASE, this.version, this.schedulerThreads);
 		this.history.started(this.shops[index]);
 		return this.shops[index];
 	}

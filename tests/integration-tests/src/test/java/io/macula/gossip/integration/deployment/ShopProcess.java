@@ -21,18 +21,17 @@ final class ShopProcess extends ApplicationProcess {
 
 	private final long startedAt = System.nanoTime();
 
-	ShopProcess(Lan lan, int host, String database, int version) {
+	ShopProcess(Lan lan, int host, String database, int version, int schedulerThreads) {
 		super(Stream
-			.concat(lan.command(host).stream(),
-					ChildProcess
-						.java("-XX:+UseSerialGC", "-Xmx192m", Shop.class.getName(), "--spring.application.name=shop",
-								"--spring.application.version=" + version, "--spring.main.web-application-type=servlet",
-								"--server.address=0.0.0.0", "--spring.autoconfigure.exclude=" + UNUSED,
-								"--spring.datasource.url=" + database, "--spring.task.scheduling.pool.size=6",
-								"--spring.cloud.loadbalancer.retry.enabled=false", "--macula.gossip.secret=hush",
-								"--macula.gossip.drain.delay=500ms", "--macula.gossip.cache.names=prices",
-								"--macula.gossip.leader.enabled=true", "--macula.gossip.leader.minimum-nodes=2")
-						.stream())
+			.concat(lan.command(host).stream(), ChildProcess
+				.java("-XX:+UseSerialGC", "-Xmx192m", Shop.class.getName(), "--spring.application.name=shop",
+						"--spring.application.version=" + version, "--spring.main.web-application-type=servlet",
+						"--server.address=0.0.0.0", "--spring.autoconfigure.exclude=" + UNUSED,
+						"--spring.datasource.url=" + database, "--spring.task.scheduling.pool.size=" + schedulerThreads,
+						"--spring.cloud.loadbalancer.retry.enabled=false", "--macula.gossip.secret=hush",
+						"--macula.gossip.drain.delay=500ms", "--macula.gossip.cache.names=prices",
+						"--macula.gossip.leader.enabled=true", "--macula.gossip.leader.minimum-nodes=2")
+				.stream())
 			.toList());
 	}
 

@@ -1,0 +1,46 @@
+package io.macula.gossip.integration;
+
+import io.macula.gossip.testing.Lan;
+import io.macula.gossip.testing.Requires;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Leadership when a process exits by itself, or gets a new address.
+ */
+class LeaderProcessIntegrationTests {
+
+	private static final String LEADER = "macula.gossip.leader.enabled=true";
+
+	@Test
+	void whenARevokedListenerExitsShouldNotWaitForIt() throws Exception {
+		try (Cluster cluster = new Cluster()) {
+			Instance first = cluster.launch(LEADER);
+			first.awaitAnswer("leader", first.name());
+			Instance second = cluster.launch(LEADER);
+			second.awaitAnswer("leader", first.name());
+			first.writeLine("yield-and-exit");
+			first.awaitExit();
+			second.awaitAnswer("leader", second.name());
+			assertThat(first.log()).contains("has left").doesNotContain("has not returned");
+		}
+	}
+
+	@Test
+	@Requires(Lan.Possible.class)
+	void whenAFollowersAddressChangesShouldNotLead() throws Exception {
+		try (Lan lan = new Lan(2); Cluster cluster = new Cluster()) {
+			Instance first = cluster.launch(lan, 1, LEADER);
+			first.awaitAnswer("leader", first.name());
+			Instance second = cluster.launch(lan, 2, LEADER);
+			second.awaitAnswer("leader", first.name());
+			lan.run("address", 2, "10.77.0.22");
+			Awaitility.await().until(() -> second.log().contains("its address has changed"));
+			second.awaitAnswer("leader", first.name());
+			assertThat(second.log()).doesNotContain("is now the leader");
+		}
+	}
+
+}
