@@ -103,6 +103,10 @@ final class JobHistory {
 			long due = time;
 			// Plain Spring skips the times from a late call to the end of its run
 			boolean covered = runs.stream().anyMatch((run) -> run.due <= due && due <= run.end);
+			// A previous leader that is lost counts as running until it is detected as
+			// down
+			covered |= !isOrderly(due, due)
+					&& runs.stream().anyMatch((run) -> run.outlastedTerm && run.due <= due && due - 7_000 <= run.end);
 			long next = runs.stream()
 				.mapToLong((run) -> run.begin)
 				.filter((begin) -> begin >= due)

@@ -47,6 +47,9 @@ final class SimulatedInstance {
 	}
 
 	void step() {
+		if (!this.node.jobs.running().isEmpty() && !this.node.isLeader()) {
+			this.runs.forEach((run) -> run.outlastedTerm |= run.end > now());
+		}
 		if (!this.node.isPaused()) {
 			this.scheduler.step(now(), this.node.active);
 			this.startUpThread.step(now(), true);
@@ -126,6 +129,8 @@ final class SimulatedInstance {
 		final long begin = now();
 
 		long end = Long.MAX_VALUE;
+
+		boolean outlastedTerm;
 
 		Run(SimulatedJob job, long due) {
 			this.job = job;
