@@ -51,14 +51,14 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 	}
 
 	/**
-	 * Publish the server that has started. That of a web context's child is the
+	 * Publish the first server that has started. That of a web context's child is the
 	 * management server.
 	 */
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
 		ApplicationContext started = event.getApplicationContext();
 		ApplicationContext parent = started.getParent();
-		if (isEmbedded(started) && (parent == null || !isEmbedded(parent))) {
+		if (isEmbedded(started) && (parent == null || !isEmbedded(parent)) && (describes(started) || !hasServer())) {
 			this.context = started;
 			this.owner.getBeansOfType(GossipClusterService.class, false, false)
 				.values()
@@ -71,12 +71,16 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 		return false;
 	}
 
+	private boolean hasServer() {
+		return this.context instanceof ConfigurableApplicationContext web && web.isActive() && isEmbedded(web);
+	}
+
 	boolean describes(ApplicationContext context) {
 		return context == this.context;
 	}
 
 	Map<String, String> get() {
-		if (this.context instanceof ConfigurableApplicationContext child && !child.isActive()) {
+		if (!describes(this.owner) && !hasServer()) {
 			this.context = this.owner;
 		}
 		String serverPort = property("local.server.port",

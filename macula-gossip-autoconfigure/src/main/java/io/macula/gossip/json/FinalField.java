@@ -3,6 +3,9 @@ package io.macula.gossip.json;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +31,8 @@ record FinalField(Field field, @Nullable Method getter, JacksonFunction<@Nullabl
 	static @Nullable Method getterOfAnotherType(Field field, Method getter) {
 		ResolvableType returned = ResolvableType.forMethodReturnType(getter);
 		ResolvableType held = ResolvableType.forField(field);
-		boolean same = returned.isAssignableFrom(held) || returned.asCollection().isAssignableFrom(held.asCollection());
+		boolean same = getter.getReturnType() == Optional.class || returned.isAssignableFrom(held)
+				|| returned.asCollection().isAssignableFrom(held.asCollection());
 		return (!same && getter.trySetAccessible()) ? getter : null;
 	}
 
@@ -38,26 +42,32 @@ record FinalField(Field field, @Nullable Method getter, JacksonFunction<@Nullabl
 	@Nullable Object choose(Object bean, @Nullable Object received) {
 		Object current = ReflectionUtils.getField(this.field, bean);
 		try {
-			Object value = (this.getter != null) ? resend(received) : received;
-			if (current != null && wouldSend(bean, value)) {
+			Object value = (this.getter != null) ? this.read.apply(this.write.apply(received)) : received;
+			boolean reordered = current instanceof LinkedHashMap<?, ?> own && value instanceof Map<?, ?> sent
+					&& !own.keySet().toString().equals(sent.keySet().toString());
+			if (current != null && !reordered && wouldSend(bean, value, false)) {
 				return current;
 			}
 			this.field.set(bean, value);
-			// Epoch milliseconds fail this test, because an Instant reads them as seconds
-			return (this.getter == null || wouldSend(bean, value)) ? value : current;
+			boolean number = this.getter != null && this.write.apply(received).matches("\\[?[-\\d].*");
+			// A number may have another unit: an Instant reads epoch milliseconds as
+			// seconds
+			return (number && !wouldSend(bean, value, value instanceof Number)) ? current : value;
+		}
+		catch (IOException | IllegalAccessException | RuntimeException ex) {
+			return current;
+		}
+	}
+
+	private boolean wouldSend(Object bean, @Nullable Object value, boolean ifUnknown) {
+		try {
+			Object sent = (this.getter != null) ? this.getter.invoke(bean) : this.field.get(bean);
+			return this.write.apply(this.read.apply(this.write.apply(sent))).equals(this.write.apply(value));
 		}
 		catch (IOException | ReflectiveOperationException | RuntimeException ex) {
-			return (this.getter != null) ? current : received;
+			// The getter may need a field that is read later
+			return ifUnknown;
 		}
-	}
-
-	private boolean wouldSend(Object bean, @Nullable Object value) throws ReflectiveOperationException, IOException {
-		Object sent = (this.getter != null) ? this.getter.invoke(bean) : this.field.get(bean);
-		return this.write.apply(resend(sent)).equals(this.write.apply(value));
-	}
-
-	private @Nullable Object resend(@Nullable Object value) throws IOException {
-		return this.read.apply(this.write.apply(value));
 	}
 
 }

@@ -9,12 +9,11 @@ import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.impl.NullsConstantProvider;
 import tools.jackson.databind.deser.jackson.TokenBufferDeserializer;
 import tools.jackson.databind.introspect.AnnotatedField;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
@@ -24,13 +23,10 @@ import tools.jackson.databind.introspect.BeanPropertyDefinition;
  */
 final class FinalFields extends ValueDeserializerModifier {
 
-	private final ObjectWriter writer;
-
-	private final ObjectReader reader;
+	private final ObjectMapper mapper;
 
 	FinalFields(ObjectMapper mapper) {
-		this.writer = mapper.writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).withoutRootName();
-		this.reader = mapper.reader().withoutRootName();
+		this.mapper = mapper;
 	}
 
 	@Override
@@ -43,11 +39,12 @@ final class FinalFields extends ValueDeserializerModifier {
 					&& !TypeCheck.isCustom(field.annotations())) {
 				Method getter = FinalField.getterOfAnotherType(field.getAnnotated(),
 						definition.getGetter().getAnnotated());
-				builder.addOrReplaceProperty(new Property(
-						(getter != null) ? property.withValueDeserializer(new TokenBufferDeserializer()) : property,
-						new FinalField(field.getAnnotated(), getter, this.writer::writeValueAsString,
-								this.reader.forType(property.getType())::readValue)),
-						true);
+				FinalField rule = new FinalField(field.getAnnotated(), getter,
+						this.mapper.writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+							.withoutRootName()::writeValueAsString,
+						this.mapper.readerFor(property.getType()).withoutRootName()::readValue);
+				property = (getter != null) ? property.withValueDeserializer(new TokenBufferDeserializer()) : property;
+				builder.addOrReplaceProperty(new Property(property, rule), true);
 			}
 		}
 		return builder;
@@ -74,7 +71,9 @@ final class FinalFields extends ValueDeserializerModifier {
 
 		@Override
 		public void set(DeserializationContext context, Object bean, @Nullable Object value) {
-			super.set(context, bean, this.field.choose(bean, value));
+			if (value != null || !NullsConstantProvider.isSkipper(getNullValueProvider())) {
+				super.set(context, bean, this.field.choose(bean, value));
+			}
 		}
 
 	}

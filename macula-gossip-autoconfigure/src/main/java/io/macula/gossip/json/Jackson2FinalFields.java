@@ -9,12 +9,11 @@ import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
+import com.fasterxml.jackson.databind.deser.impl.NullsConstantProvider;
 import com.fasterxml.jackson.databind.deser.std.TokenBufferDeserializer;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
@@ -25,13 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Jackson2FinalFields extends BeanDeserializerModifier {
 
-	private final ObjectWriter writer;
-
-	private final ObjectReader reader;
+	private final ObjectMapper mapper;
 
 	Jackson2FinalFields(ObjectMapper mapper) {
-		this.writer = mapper.writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).withoutRootName();
-		this.reader = mapper.reader().withoutRootName();
+		this.mapper = mapper;
 	}
 
 	@Override
@@ -44,11 +40,12 @@ final class Jackson2FinalFields extends BeanDeserializerModifier {
 					&& !Jackson2TypeDescriptions.isCustom(property)) {
 				Method getter = FinalField.getterOfAnotherType(field.getAnnotated(),
 						definition.getGetter().getAnnotated());
-				builder.addOrReplaceProperty(new Property(
-						(getter != null) ? property.withValueDeserializer(new TokenBufferDeserializer()) : property,
-						new FinalField(field.getAnnotated(), getter, this.writer::writeValueAsString,
-								this.reader.forType(property.getType())::readValue)),
-						true);
+				FinalField rule = new FinalField(field.getAnnotated(), getter,
+						this.mapper.writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+							.withoutRootName()::writeValueAsString,
+						this.mapper.readerFor(property.getType()).withoutRootName()::readValue);
+				property = (getter != null) ? property.withValueDeserializer(new TokenBufferDeserializer()) : property;
+				builder.addOrReplaceProperty(new Property(property, rule), true);
 			}
 		}
 		return builder;
@@ -76,7 +73,9 @@ final class Jackson2FinalFields extends BeanDeserializerModifier {
 
 		@Override
 		public void set(Object bean, @Nullable Object value) throws IOException {
-			super.set(bean, this.field.choose(bean, value));
+			if (value != null || !NullsConstantProvider.isSkipper(getNullValueProvider())) {
+				super.set(bean, this.field.choose(bean, value));
+			}
 		}
 
 	}

@@ -1,8 +1,6 @@
 package io.macula.gossip.json;
 
 import java.lang.reflect.Type;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipMessageConverter;
@@ -11,12 +9,10 @@ import io.macula.gossip.support.CheckingConverter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -38,8 +34,6 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 	private final Supplier<JsonReader> reader;
 
 	private final Supplier<CheckingConverter> check;
-
-	private final Map<JsonMapper, Map<Type, ObjectReader>> lenientReaders = new ConcurrentHashMap<>();
 
 	private final Supplier<TreeWriter> treeWriter;
 
@@ -84,19 +78,10 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 
 	@Override
 	public @Nullable Object readLeniently(byte[] json, Type type) {
-		Object value = this.reader.get()
-			.read((each) -> this.lenientReaders.computeIfAbsent(each, (key) -> new ConcurrentReferenceHashMap<>())
-				.computeIfAbsent(type, (key) -> lenientReader(each, type))
-				.readValue(json));
-		return this.naming.get().checked(value, json, this.mapper.get());
-	}
-
-	private static ObjectReader lenientReader(JsonMapper mapper, Type type) {
-		return mapper.readerFor(mapper.constructType(type))
-			.withoutFeatures(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
-					DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
-					DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+		return read(this.reader.get(), json, type, DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+				DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+				DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+				DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 	}
 
 	@Override
@@ -116,8 +101,9 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 			.checked(this.treeReader.get().read(tree, type), TreeCoercions.fieldNames(tree));
 	}
 
-	private @Nullable Object read(JsonReader reader, byte[] json, Type type) {
-		Object value = reader.read((mapper) -> mapper.readValue(json, mapper.constructType(type)));
+	private @Nullable Object read(JsonReader reader, byte[] json, Type type, DeserializationFeature... disabled) {
+		Object value = reader
+			.read((mapper) -> mapper.readerFor(mapper.constructType(type)).withoutFeatures(disabled).readValue(json));
 		return this.naming.get().checked(value, json, this.mapper.get());
 	}
 

@@ -73,7 +73,7 @@ final class TypeCheck implements CheckingConverter {
 		if (!description.constructible()) {
 			logger.warn(
 					"%s cannot be read from its own JSON, so nodes that declare this type drop it. For the fields %s, add a no-argument constructor or a @JsonCreator, use a record, or add Lombok's @Jacksonized."
-						.formatted(sent.getTypeName(), description.qualified(description.fields(true))));
+						.formatted(sent.getTypeName(), description.qualified(description.fields())));
 		}
 		else if (!lost.isEmpty()) {
 			logger.warn(
@@ -105,11 +105,11 @@ final class TypeCheck implements CheckingConverter {
 
 		private List<String> lost() {
 			if (this.written.isEmpty() && !this.type.isAnnotationPresent(JsonIgnoreProperties.class)) {
-				return fields(true).stream().filter((field) -> !this.ignored.contains(field)).toList();
+				return fields().stream().filter((field) -> !this.ignored.contains(field)).toList();
 			}
 			return this.read.stream()
 				.filter((property) -> property.parameter() && !property.custom() && !property.isAmong(this.written)
-						&& !property.isAmong(this.ignored) && !mayBeSetLater(property))
+						&& !property.isAmong(this.ignored) && isLost(property))
 				.map((property) -> property.names().get(0))
 				.toList();
 		}
@@ -118,21 +118,25 @@ final class TypeCheck implements CheckingConverter {
 		 * A setter or field may make up for a parameter, as {@code setPaid} does for
 		 * {@code isPaid}.
 		 */
-		private boolean mayBeSetLater(Property parameter) {
-			return parameter.isAmong(fields(false)) || this.read.stream()
-				.filter((other) -> !other.parameter() && other.isAmong(this.written))
-				.anyMatch((other) -> !parameter.isAmong(fields(true))
-						|| StringUtils.endsWithIgnoreCase(parameter.names().get(0), other.names().get(0)));
+		private boolean isLost(Property parameter) {
+			if (!parameter.isAmong(fields())) {
+				// It matters only if it stands for a field of another name
+				return fields().stream()
+					.filter(this.written::contains)
+					.anyMatch((field) -> this.read.stream().noneMatch((other) -> other.isAmong(Set.of(field))));
+			}
+			return this.read.stream()
+				.noneMatch((other) -> !other.parameter() && other.isAmong(this.written)
+						&& StringUtils.endsWithIgnoreCase(parameter.names().get(0), other.names().get(0)));
 		}
 
-		/**
-		 * Return the fields that should travel, or the others.
-		 */
-		private List<String> fields(boolean data) {
+		private List<String> fields() {
 			List<String> names = new ArrayList<>();
 			ReflectionUtils.doWithFields(this.type, (field) -> names.add(field.getName()),
-					(field) -> !Modifier.isStatic(field.getModifiers()) && !field.getName().contains("$")
-							&& data != (Modifier.isTransient(field.getModifiers())
+					(field) -> !Modifier.isStatic(field.getModifiers()) && !field
+						.getName()
+						.contains("$")
+							&& !(Modifier.isTransient(field.getModifiers())
 									|| field.isAnnotationPresent(JsonIgnore.class)));
 			return names;
 		}

@@ -1,5 +1,7 @@
 package io.macula.gossip.json;
 
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -7,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreType;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationContext;
@@ -18,9 +21,12 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.deser.CreatorProperty;
 import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializer;
+import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
+
+import org.springframework.core.ResolvableType;
 
 /**
  * Describes types for the {@link TypeCheck} with Jackson 3. A container stands for its
@@ -51,8 +57,7 @@ record TypeDescriptions(ObjectMapper mapper) {
 										property.findAliases(reading.getConfig()).stream())
 								.map(PropertyName::getSimpleName)
 								.toList(),
-							property.getType(), property instanceof CreatorProperty,
-							TypeCheck.isCustom(property.getMember().annotations()))));
+							property.getType(), property instanceof CreatorProperty, isCustom(property.getMember()))));
 		BeanDescription description = reading.introspectBeanDescription(type);
 		// This collects the ignored names
 		description.findProperties();
@@ -67,6 +72,15 @@ record TypeDescriptions(ObjectMapper mapper) {
 				creators.canCreateUsingDefault() || creators.canCreateFromObjectWith()
 						|| creators.canCreateUsingDelegate(),
 				reading.findTypeDeserializer(type) != null, written, ignored, read);
+	}
+
+	/**
+	 * {@link JsonReader} does without a final field that cannot be read.
+	 */
+	private static boolean isCustom(AnnotatedMember member) {
+		return TypeCheck.isCustom(member.annotations()) || member.getRawType() == ResolvableType.class
+				|| member.getRawType().isAnnotationPresent(JsonIgnoreType.class)
+				|| (member.getMember() instanceof Field field && Modifier.isFinal(field.getModifiers()));
 	}
 
 }

@@ -27,6 +27,11 @@ class WebChildContextTests {
 			try (ConfigurableApplicationContext child = new SpringApplicationBuilder(Plain.class)
 				.initializers(new ParentContextApplicationContextInitializer(parent))
 				.run("--server.port=0", "--management.server.port=0", "--server.servlet.context-path=/shop")) {
+				ConfigurableApplicationContext admin = new SpringApplicationBuilder(Plain.class)
+					.initializers(new ParentContextApplicationContextInitializer(parent))
+					.run("--server.port=0");
+				assertThat(parent.getBean(GossipClusterService.class).getMetadata())
+					.doesNotContainValue(String.valueOf(Applications.port(admin)));
 				Awaitility.await()
 					.untilAsserted(
 							() -> assertThat(discovery.getInstances("orders")).singleElement().satisfies((instance) -> {

@@ -5,9 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -15,8 +18,10 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipMessenger;
@@ -136,7 +141,7 @@ class ApplicationClassTests {
 	void whenATypeArrivesWholeOrMayDoSoShouldNotWarn(GossipMessageConverter converter, CapturedOutput output) {
 		List.of(ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, "a"), new CachedHash("a", 1),
 				new Holder(new Empty()), new Empty(), new Withheld("a", "b", "c", "d"),
-				new Custom(new Hidden(), new Circle(1)), new Secret())
+				new Custom(new Hidden(), new Circle(1)), new Secret(), new Renamed("a", null))
 			.forEach((value) -> send(converter, value));
 		assertThat(receive(converter, new Mutable("a", true)).isPaid()).isTrue();
 		assertThat(output.getOut()).doesNotContain("WARN");
@@ -160,6 +165,18 @@ class ApplicationClassTests {
 		assertThat(copy).usingRecursiveComparison().ignoringFields("at").isEqualTo(sent);
 	}
 
+	@ParameterizedTest
+	@MethodSource("converters")
+	void whenAFinalFieldNeedsJacksonsContextShouldSetItAsJacksonDoes(GossipMessageConverter converter) {
+		String json = "{'shape':{'@type':'circle','radius':2},'price':1.5,'scale':2,'note':null,'ranks':{'b':1,'a':1}}";
+		Contextual copy = (Contextual) converter.read(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
+				Contextual.class);
+		assertThat(copy.getShape()).containsInstanceOf(Circle.class);
+		assertThat(copy.getPrice()).isEqualTo(1.5);
+		assertThat(copy.getNote()).containsExactly("none");
+		assertThat(copy.getRanks().keySet()).containsExactly("b", "a");
+	}
+
 	@Test
 	void whenAResponseHasNoUsableConstructorShouldNotWarn(CapturedOutput output) {
 		try (Cluster cluster = new Cluster()) {
@@ -173,7 +190,9 @@ class ApplicationClassTests {
 	}
 
 	@Test
-	void whenAFinalFieldCannotBeReadShouldStillReadTheRest() {
+	void whenAFinalFieldCannotBeReadShouldStillReadTheRest(CapturedOutput output) {
+		send(converters().get(0), new WithBuilt());
+		assertThat(output.getOut()).doesNotContain("WARN");
 		assertThat(converters().get(0)
 			.read("{\"task\":{},\"text\":\"a\"}".getBytes(StandardCharsets.UTF_8), WithTask.class)).extracting("text")
 			.isEqualTo("a");
@@ -342,7 +361,7 @@ class ApplicationClassTests {
 	}
 
 	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
-	@JsonSubTypes(@JsonSubTypes.Type(Circle.class))
+	@JsonSubTypes(@JsonSubTypes.Type(value = Circle.class, name = "circle"))
 	static class Shape {
 
 		private int cachedArea;
@@ -431,6 +450,49 @@ class ApplicationClassTests {
 
 		public int getLines() {
 			return this.lines.size();
+		}
+
+	}
+
+	@Getter
+	static class WithBuilt {
+
+		private final Built built = Built.builder().build();
+
+	}
+
+	@Getter
+	static class Renamed {
+
+		private final String text;
+
+		@JsonCreator
+		Renamed(String text, String oldName) {
+			this.text = (text != null) ? text : oldName;
+		}
+
+	}
+
+	@Getter
+	public static class Contextual {
+
+		private final Shape shape = null;
+
+		private final BigDecimal price = BigDecimal.ZERO;
+
+		private final Integer scale = null;
+
+		@JsonSetter(nulls = Nulls.SKIP)
+		private final List<String> note = List.of("none");
+
+		private final Map<String, Integer> ranks = new LinkedHashMap<>(new TreeMap<>(Map.of("a", 1, "b", 1)));
+
+		public Optional<Shape> getShape() {
+			return Optional.ofNullable(this.shape);
+		}
+
+		public double getPrice() {
+			return this.price.setScale(this.scale).doubleValue();
 		}
 
 	}
