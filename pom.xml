@@ -34,6 +34,8 @@
 
 	<modules>
 		<module>macula-gossip-bom</module>
+		<module>tests/fixtures</module>
+		<module>macula-gossip-core</module>
 		<module>macula-gossip-autoconfigure</module>
 		<module>macula-gossip-boot3</module>
 		<module>macula-gossip-spring-boot-starter</module>
@@ -76,7 +78,6 @@
 		<nullaway.version>0.13.8</nullaway.version>
 		<spring-javaformat.version>0.0.47</spring-javaformat.version>
 		<checkstyle.version>10.12.4</checkstyle.version>
-		<build-helper.version>3.6.1</build-helper.version>
 
 		<!-- `spring-boot:run` on the reactor starts the sample alone -->
 		<spring-boot.run.skip>true</spring-boot.run.skip>
@@ -90,6 +91,11 @@
 				<version>${spring-boot.version}</version>
 				<type>pom</type>
 				<scope>import</scope>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-core</artifactId>
+				<version>${project.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>io.macula</groupId>
@@ -173,6 +179,32 @@
 							<arg>-Werror</arg>
 						</compilerArgs>
 					</configuration>
+					<!-- NullAway checks the @NullMarked packages of the main source -->
+					<executions>
+						<execution>
+							<id>default-compile</id>
+							<configuration>
+								<compilerArgs combine.children="append">
+									<arg>-XDcompilePolicy=simple</arg>
+									<arg>--should-stop=ifError=FLOW</arg>
+									<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+									<arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+								</compilerArgs>
+								<annotationProcessorPaths>
+									<path>
+										<groupId>com.google.errorprone</groupId>
+										<artifactId>error_prone_core</artifactId>
+										<version>${error-prone.version}</version>
+									</path>
+									<path>
+										<groupId>com.uber.nullaway</groupId>
+										<artifactId>nullaway</artifactId>
+										<version>${nullaway.version}</version>
+									</path>
+								</annotationProcessorPaths>
+							</configuration>
+						</execution>
+					</executions>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
@@ -206,6 +238,7 @@
 					<configuration>
 						<includes>
 							<include>**/*IntegrationTests.java</include>
+							<include>**/*IT.java</include>
 						</includes>
 						<excludedGroups>${excluded.groups}</excludedGroups>
 						<!-- otherwise Spring Cloud asks DNS for the name of this machine's address -->

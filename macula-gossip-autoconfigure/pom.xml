@@ -10,14 +10,11 @@
 
 	<artifactId>macula-gossip-autoconfigure</artifactId>
 	<name>macula-gossip-autoconfigure</name>
-	<description>Cluster membership by UDP multicast, and its auto-configuration for Spring Boot</description>
+	<description>Auto-configuration, Actuator support and integrations for Spring Boot</description>
 
 	<properties>
-		<fuzz.argLine/>
 		<spring-cloud-commons.version>5.1.0</spring-cloud-commons.version>
 		<test.forks>3</test.forks>
-		<pitest.version>1.20.4</pitest.version>
-		<pitest-junit5.version>1.2.3</pitest-junit5.version>
 		<!-- a Spring Boot that is too old, and its dependencies -->
 		<old-spring-boot.version>3.4.13</old-spring-boot.version>
 		<spring-framework-6.version>6.2.19</spring-framework-6.version>
@@ -29,8 +26,15 @@
 
 	<dependencies>
 		<dependency>
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-context</artifactId>
+			<groupId>io.macula</groupId>
+			<artifactId>macula-gossip-core</artifactId>
+		</dependency>
+		<!-- The Java module io.macula.gossip, which stands for the core and this jar -->
+		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>macula-gossip-core</artifactId>
+			<version>${project.version}</version>
+			<classifier>jpms</classifier>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
@@ -235,18 +239,8 @@
 		</dependency>
 
 		<dependency>
-			<groupId>com.code-intelligence</groupId>
-			<artifactId>jazzer-junit</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
 			<groupId>com.tngtech.archunit</groupId>
 			<artifactId>archunit</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>net.jqwik</groupId>
-			<artifactId>jqwik</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -286,6 +280,12 @@
 			<artifactId>spring-boot-starter-webmvc</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>fixtures</artifactId>
+			<version>${project.version}</version>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 
 	<build>
@@ -297,13 +297,7 @@
 					<execution>
 						<id>default-compile</id>
 						<configuration>
-							<compilerArgs combine.children="append">
-								<arg>-XDcompilePolicy=simple</arg>
-								<arg>--should-stop=ifError=FLOW</arg>
-								<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-								<arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-							</compilerArgs>
-							<annotationProcessorPaths>
+							<annotationProcessorPaths combine.children="append">
 								<path>
 									<groupId>org.springframework.boot</groupId>
 									<artifactId>spring-boot-configuration-processor</artifactId>
@@ -313,16 +307,6 @@
 									<groupId>org.springframework.boot</groupId>
 									<artifactId>spring-boot-autoconfigure-processor</artifactId>
 									<version>${spring-boot.version}</version>
-								</path>
-								<path>
-									<groupId>com.google.errorprone</groupId>
-									<artifactId>error_prone_core</artifactId>
-									<version>${error-prone.version}</version>
-								</path>
-								<path>
-									<groupId>com.uber.nullaway</groupId>
-									<artifactId>nullaway</artifactId>
-									<version>${nullaway.version}</version>
 								</path>
 							</annotationProcessorPaths>
 						</configuration>
@@ -347,67 +331,10 @@
 						<exclude>com.hazelcast:*</exclude>
 						<exclude>org.springframework.boot:spring-boot-hazelcast</exclude>
 					</classpathDependencyExcludes>
+					<argLine>@{argLine} -Xshare:auto -XX:+UseParallelGC ${test.argLine}</argLine>
+					<!-- Most tests wait most of the time -->
+					<forkCount>${test.forks}</forkCount>
 				</configuration>
-				<executions>
-					<execution>
-						<id>default-test</id>
-						<configuration>
-							<excludedGroups>${excluded.groups},alone,timed</excludedGroups>
-							<!-- simulated clusters make garbage at a rate that makes this collector the cheaper one -->
-							<argLine>@{argLine} -Xshare:auto -XX:+UseParallelGC ${test.argLine}</argLine>
-							<!-- most tests wait most of the time -->
-							<forkCount>${test.forks}</forkCount>
-						</configuration>
-					</execution>
-					<!-- what asserts times, and leaves the cores to others for most of its own -->
-					<execution>
-						<id>timed-tests</id>
-						<phase>${slow-tests.phase}</phase>
-						<goals>
-							<goal>test</goal>
-						</goals>
-						<configuration>
-							<groups>timed</groups>
-							<argLine>@{argLine} -Xshare:auto</argLine>
-							<excludedGroups>${excluded.groups}</excludedGroups>
-							<failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-							<forkCount>${test.forks}</forkCount>
-							<!-- a fixed order, so that the same tests share the cores in each run -->
-							<runOrder>reversealphabetical</runOrder>
-						</configuration>
-					</execution>
-					<!-- what takes a core for itself, or asserts times that it would not keep beside others -->
-					<execution>
-						<id>alone-tests</id>
-						<phase>${slow-tests.phase}</phase>
-						<goals>
-							<goal>test</goal>
-						</goals>
-						<configuration>
-							<groups>alone</groups>
-							<argLine>@{argLine} -Xshare:auto</argLine>
-							<excludedGroups>${excluded.groups}</excludedGroups>
-							<failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-						</configuration>
-					</execution>
-					<!-- in a process of their own: Jazzer's agent changes every class that is loaded beside it -->
-					<execution>
-						<id>fuzz-tests</id>
-						<phase>${slow-tests.phase}</phase>
-						<goals>
-							<goal>test</goal>
-						</goals>
-						<configuration>
-							<groups>jazzer</groups>
-							<excludedGroups combine.self="override"/>
-							<includes>
-								<include>**/*FuzzTests.java</include>
-							</includes>
-							<failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-							<argLine>-XX:+EnableDynamicAgentLoading ${fuzz.argLine}</argLine>
-						</configuration>
-					</execution>
-				</executions>
 			</plugin>
 			<!-- class path of an application on an unsupported Spring Boot -->
 			<plugin>
@@ -501,7 +428,7 @@
 				<configuration>
 					<archive>
 						<manifestEntries>
-							<Automatic-Module-Name>io.macula.gossip</Automatic-Module-Name>
+							<Automatic-Module-Name>io.macula.gossip.autoconfigure</Automatic-Module-Name>
 						</manifestEntries>
 					</archive>
 				</configuration>
@@ -516,13 +443,10 @@
 				<!-- The supported API, without its @Internal types; .ci/CheckRelease.java checks that -->
 				<configuration>
 					<sourceFileIncludes>
-						<include>io/macula/gossip/*.java</include>
 						<include>io/macula/gossip/beam/*.java</include>
 						<include>io/macula/gossip/cache/*.java</include>
-						<include>io/macula/gossip/etf/*.java</include>
 						<include>io/macula/gossip/event/*.java</include>
 						<include>io/macula/gossip/leader/*.java</include>
-						<include>io/macula/gossip/service/*.java</include>
 					</sourceFileIncludes>
 					<sourceFileExcludes>
 						<exclude>**/beam/GossipErlangRpc.java</exclude>
@@ -540,10 +464,6 @@
 						<exclude>**/leader/IntegrationLeaderEvents.java</exclude>
 						<exclude>**/leader/JobScheduling.java</exclude>
 						<exclude>**/leader/LeaderOnlyPostProcessor.java</exclude>
-						<exclude>**/service/DistinctClusters.java</exclude>
-						<exclude>**/service/FilteredMetadata.java</exclude>
-						<exclude>**/service/LateLeave.java</exclude>
-						<exclude>**/service/ObservedMessages.java</exclude>
 					</sourceFileExcludes>
 				</configuration>
 			</plugin>
@@ -553,225 +473,4 @@
 			</plugin>
 		</plugins>
 	</build>
-
-	<profiles>
-		<!-- finds new inputs, where the ordinary build only repeats those that are kept -->
-		<profile>
-			<id>fuzz</id>
-			<properties>
-				<excluded.groups>jazzer</excluded.groups>
-				<slow-tests.phase>test</slow-tests.phase>
-				<!-- Jazzer 0.24 breaks the constructors of these two records -->
-				<fuzz.argLine>-Djazzer.instrumentation_excludes=io.macula.gossip.distribution.frame.ControlMessage:io.macula.gossip.distribution.epmd.EpmdResponse -Dgossip.fuzz.figures=${project.build.directory}/fuzz -Djunit.jupiter.execution.timeout.mode=disabled</fuzz.argLine>
-				<fork.timeout>7200</fork.timeout>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>default-test</id>
-								<phase>none</phase>
-							</execution>
-							<execution>
-								<id>timed-tests</id>
-								<phase>none</phase>
-							</execution>
-							<execution>
-								<id>alone-tests</id>
-								<phase>none</phase>
-							</execution>
-							<execution>
-								<id>fuzz-tests</id>
-								<configuration>
-									<reuseForks>false</reuseForks>
-									<environmentVariables>
-										<JAZZER_FUZZ>1</JAZZER_FUZZ>
-									</environmentVariables>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<!-- changes the code of what has no I/O, a bit at a time, and tells which changes no test minds -->
-		<profile>
-			<id>mutation</id>
-			<properties>
-				<!-- read by PIT; a single class on the command line takes a minute -->
-				<targetClasses>io.macula.gossip.membership.*,io.macula.gossip.announcement.*</targetClasses>
-				<targetTests>io.macula.gossip.membership.*Tests,io.macula.gossip.announcement.*Tests</targetTests>
-				<threads>2</threads>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>default-test</id>
-								<phase>none</phase>
-							</execution>
-						</executions>
-					</plugin>
-					<plugin>
-						<groupId>org.pitest</groupId>
-						<artifactId>pitest-maven</artifactId>
-						<version>${pitest.version}</version>
-						<dependencies>
-							<dependency>
-								<groupId>org.pitest</groupId>
-								<artifactId>pitest-junit5-plugin</artifactId>
-								<version>${pitest-junit5.version}</version>
-							</dependency>
-						</dependencies>
-						<executions>
-							<execution>
-								<phase>test</phase>
-								<goals>
-									<goal>mutationCoverage</goal>
-								</goals>
-								<configuration>
-									<excludedTestClasses>
-										<!-- Jazzer's agent and PIT's change the same classes -->
-										<param>io.macula.gossip.*FuzzTests</param>
-										<!-- hundreds of histories for each change would take an hour -->
-										<param>io.macula.gossip.*PropertyTests</param>
-									</excludedTestClasses>
-									<jvmArgs>
-										<jvmArg>-XX:TieredStopAtLevel=1</jvmArg>
-										<jvmArg>-XX:+UseSerialGC</jvmArg>
-									</jvmArgs>
-									<timestampedReports>false</timestampedReports>
-									<outputFormats>
-										<param>HTML</param>
-										<param>CSV</param>
-									</outputFormats>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<!-- what happens to thirty nodes in an hour, where the ordinary build gives it two minutes -->
-		<profile>
-			<id>soak</id>
-			<properties>
-				<excluded.groups>jazzer</excluded.groups>
-				<slow-tests.phase>test</slow-tests.phase>
-				<gossip.soak.seconds>3600</gossip.soak.seconds>
-				<fork.timeout>14400</fork.timeout>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>default-test</id>
-								<phase>none</phase>
-							</execution>
-							<execution>
-								<id>alone-tests</id>
-								<configuration>
-									<includes combine.self="override">
-										<include>**/SoakTests.java</include>
-									</includes>
-									<systemPropertyVariables>
-										<gossip.soak.seconds>${gossip.soak.seconds}</gossip.soak.seconds>
-									</systemPropertyVariables>
-								</configuration>
-							</execution>
-							<execution>
-								<id>timed-tests</id>
-								<phase>none</phase>
-							</execution>
-							<execution>
-								<id>fuzz-tests</id>
-								<phase>none</phase>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<!-- a minute of each flood in place of a second, and millions of inputs for each parser -->
-		<profile>
-			<id>hostile</id>
-			<properties>
-				<excluded.groups>jazzer</excluded.groups>
-				<slow-tests.phase>test</slow-tests.phase>
-				<gossip.flood.seconds>60</gossip.flood.seconds>
-				<gossip.inputs>9000000</gossip.inputs>
-				<fork.timeout>14400</fork.timeout>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>default-test</id>
-								<configuration>
-									<includes combine.self="override">
-										<include>**/HostileInputTests.java</include>
-									</includes>
-									<systemPropertyVariables>
-										<gossip.inputs>${gossip.inputs}</gossip.inputs>
-									</systemPropertyVariables>
-								</configuration>
-							</execution>
-							<execution>
-								<id>timed-tests</id>
-								<phase>none</phase>
-							</execution>
-							<execution>
-								<id>alone-tests</id>
-								<configuration>
-									<includes combine.self="override">
-										<include>**/*FloodTests.java</include>
-									</includes>
-									<systemPropertyVariables>
-										<gossip.flood.seconds>${gossip.flood.seconds}</gossip.flood.seconds>
-									</systemPropertyVariables>
-								</configuration>
-							</execution>
-							<execution>
-								<id>fuzz-tests</id>
-								<phase>none</phase>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<!-- Jazzer 0.24 cannot read the classes of JDK 25, and fills the log with that -->
-		<profile>
-			<id>no-fuzz</id>
-			<activation>
-				<jdk>[25,)</jdk>
-			</activation>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>fuzz-tests</id>
-								<phase>none</phase>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-	</profiles>
 </project>

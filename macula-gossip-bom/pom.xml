@@ -39,6 +39,11 @@
 		<dependencies>
 			<dependency>
 				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-core</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
 				<artifactId>macula-gossip-autoconfigure</artifactId>
 				<version>${project.version}</version>
 			</dependency>

@@ -57,27 +57,11 @@
 					<execution>
 						<id>default-compile</id>
 						<configuration>
-							<compilerArgs combine.children="append">
-								<arg>-XDcompilePolicy=simple</arg>
-								<arg>--should-stop=ifError=FLOW</arg>
-								<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-								<arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-							</compilerArgs>
-							<annotationProcessorPaths>
+							<annotationProcessorPaths combine.children="append">
 								<path>
 									<groupId>org.springframework.boot</groupId>
 									<artifactId>spring-boot-autoconfigure-processor</artifactId>
 									<version>${spring-boot.version}</version>
-								</path>
-								<path>
-									<groupId>com.google.errorprone</groupId>
-									<artifactId>error_prone_core</artifactId>
-									<version>${error-prone.version}</version>
-								</path>
-								<path>
-									<groupId>com.uber.nullaway</groupId>
-									<artifactId>nullaway</artifactId>
-									<version>${nullaway.version}</version>
 								</path>
 							</annotationProcessorPaths>
 						</configuration>

@@ -63,11 +63,6 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>org.seleniumhq.selenium</groupId>
-			<artifactId>selenium-chrome-driver</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
 			<groupId>org.testcontainers</groupId>
 			<artifactId>testcontainers</artifactId>
 			<scope>test</scope>
@@ -90,73 +85,6 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-failsafe-plugin</artifactId>
-			</plugin>
-
-			<!-- The shared fixtures are compiled into this module: a test jar would be published, and `spring-boot:run` of
-				the reactor would have to find it -->
-			<plugin>
-				<groupId>org.codehaus.mojo</groupId>
-				<artifactId>build-helper-maven-plugin</artifactId>
-				<version>${build-helper.version}</version>
-				<executions>
-					<execution>
-						<goals>
-							<goal>add-test-source</goal>
-						</goals>
-						<configuration>
-							<sources>
-								<source>../macula-gossip-autoconfigure/src/test/java</source>
-							</sources>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-compiler-plugin</artifactId>
-				<configuration>
-					<testIncludes>
-						<testInclude>io/macula/gossip/sample/**</testInclude>
-						<testInclude>io/macula/gossip/testing/**</testInclude>
-					</testIncludes>
-					<testExcludes>
-						<testExclude>io/macula/gossip/testing/*Tests.java</testExclude>
-					</testExcludes>
-				</configuration>
-				<executions>
-					<execution>
-						<id>default-compile</id>
-						<configuration>
-							<compilerArgs combine.children="append">
-								<arg>-XDcompilePolicy=simple</arg>
-								<arg>--should-stop=ifError=FLOW</arg>
-								<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-								<arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-							</compilerArgs>
-							<annotationProcessorPaths>
-								<path>
-									<groupId>com.google.errorprone</groupId>
-									<artifactId>error_prone_core</artifactId>
-									<version>${error-prone.version}</version>
-								</path>
-								<path>
-									<groupId>com.uber.nullaway</groupId>
-									<artifactId>nullaway</artifactId>
-									<version>${nullaway.version}</version>
-								</path>
-							</annotationProcessorPaths>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-checkstyle-plugin</artifactId>
-				<configuration>
-					<testSourceDirectories>
-						<testSourceDirectory>${project.build.testSourceDirectory}</testSourceDirectory>
-					</testSourceDirectories>
-				</configuration>
 			</plugin>
 		</plugins>
 	</build>

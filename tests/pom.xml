@@ -27,6 +27,15 @@
 		<maven.install.skip>true</maven.install.skip>
 	</properties>
 
+	<dependencies>
+		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>fixtures</artifactId>
+			<version>${project.version}</version>
+			<scope>test</scope>
+		</dependency>
+	</dependencies>
+
 	<build>
 		<plugins>
 			<plugin>
@@ -50,49 +59,6 @@
 						</configuration>
 					</execution>
 				</executions>
-			</plugin>
-
-			<!-- The shared fixtures are compiled into each module: a test jar would be published, and `spring-boot:run` of
-				the reactor would have to find it -->
-			<plugin>
-				<groupId>org.codehaus.mojo</groupId>
-				<artifactId>build-helper-maven-plugin</artifactId>
-				<version>${build-helper.version}</version>
-				<executions>
-					<execution>
-						<goals>
-							<goal>add-test-source</goal>
-						</goals>
-						<configuration>
-							<sources>
-								<source>../../macula-gossip-autoconfigure/src/test/java</source>
-							</sources>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-compiler-plugin</artifactId>
-				<configuration>
-					<testIncludes>
-						<testInclude>io/macula/gossip/${test.package}/**</testInclude>
-						<testInclude>io/macula/gossip/testing/**</testInclude>
-					</testIncludes>
-					<!-- the fixtures' own tests run where the fixtures are -->
-					<testExcludes>
-						<testExclude>io/macula/gossip/testing/*Tests.java</testExclude>
-					</testExcludes>
-				</configuration>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-checkstyle-plugin</artifactId>
-				<configuration>
-					<testSourceDirectories>
-						<testSourceDirectory>${project.build.testSourceDirectory}</testSourceDirectory>
-					</testSourceDirectories>
-				</configuration>
 			</plugin>
 		</plugins>
 	</build>

@@ -16,6 +16,8 @@
 
 	<!-- One module for each class path, because the systems' dependencies conflict -->
 	<modules>
+		<module>../../tests/fixtures</module>
+		<module>../../macula-gossip-core</module>
 		<module>../../macula-gossip-autoconfigure</module>
 		<module>../../macula-gossip-boot3</module>
 		<module>../../macula-gossip-spring-boot-starter</module>

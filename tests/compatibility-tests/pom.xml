@@ -13,7 +13,6 @@
 	<description>Tests with Spring Boot 3.5, the baseline release and a Windows JDK; never published</description>
 
 	<properties>
-		<test.package>compatibility</test.package>
 		<bouncycastle.version>1.87</bouncycastle.version>
 	</properties>
 

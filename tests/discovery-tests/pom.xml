@@ -12,10 +12,6 @@
 	<name>discovery-tests</name>
 	<description>Tests of service discovery with Spring Cloud; never published</description>
 
-	<properties>
-		<test.package>discovery</test.package>
-	</properties>
-
 	<dependencyManagement>
 		<dependencies>
 			<dependency>

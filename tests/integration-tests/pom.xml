@@ -12,10 +12,6 @@
 	<name>integration-tests</name>
 	<description>Tests of cluster events, caches, the bus, the leader and Hazelcast; never published</description>
 
-	<properties>
-		<test.package>integration</test.package>
-	</properties>
-
 	<dependencyManagement>
 		<dependencies>
 			<dependency>

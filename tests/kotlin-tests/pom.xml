@@ -13,7 +13,6 @@
 	<description>Tests with an application in Kotlin with WebFlux and R2DBC; never published</description>
 
 	<properties>
-		<test.package>kotlin</test.package>
 		<!-- the version that Spring Boot manages -->
 		<kotlin.version>2.4.21</kotlin.version>
 	</properties>

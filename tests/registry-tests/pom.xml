@@ -13,7 +13,6 @@
 	<description>Tests of gRPC and Prometheus, without Spring Cloud; never published</description>
 
 	<properties>
-		<test.package>registry</test.package>
 		<!-- The tests decide which names resolve, and when -->
 		<argLine>"-Djdk.net.hosts.file=${project.build.testOutputDirectory}/hosts" "-Djava.security.properties=${project.build.testOutputDirectory}/dns.security"</argLine>
 	</properties>

@@ -12,11 +12,6 @@
 	<name>sample-tests</name>
 	<description>Tests that use the sample as a fixture: dashboards, documentation, processes and containers; never published</description>
 
-	<properties>
-		<test.package>sampletests</test.package>
-		<sample.directory>${project.basedir}/../../sample-app</sample.directory>
-	</properties>
-
 	<dependencyManagement>
 		<dependencies>
 			<dependency>
@@ -67,45 +62,13 @@
 
 	<build>
 		<testResources>
+			<!-- The sample's executable jar cannot be a dependency -->
 			<testResource>
-				<directory>${sample.directory}/src/main/resources</directory>
+				<directory>../../sample-app/target/classes</directory>
 			</testResource>
 			<testResource>
-				<directory>${sample.directory}/src/test/resources</directory>
+				<directory>src/test/resources</directory>
 			</testResource>
 		</testResources>
-		<plugins>
-			<!-- The sample and its fixtures are compiled into this module: its executable jar cannot be a dependency -->
-			<plugin>
-				<groupId>org.codehaus.mojo</groupId>
-				<artifactId>build-helper-maven-plugin</artifactId>
-				<executions>
-					<execution>
-						<id>sample</id>
-						<goals>
-							<goal>add-test-source</goal>
-						</goals>
-						<configuration>
-							<sources>
-								<source>${sample.directory}/src/main/java</source>
-								<source>${sample.directory}/src/test/java</source>
-							</sources>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-compiler-plugin</artifactId>
-				<configuration>
-					<testIncludes combine.children="append">
-						<testInclude>io/macula/gossip/sample/**</testInclude>
-					</testIncludes>
-					<testExcludes combine.children="append">
-						<testExclude>io/macula/gossip/sample/*Tests.java</testExclude>
-					</testExcludes>
-				</configuration>
-			</plugin>
-		</plugins>
 	</build>
 </project>

@@ -19,7 +19,7 @@
 		</dependency>
 		<dependency>
 			<groupId>io.macula</groupId>
-			<artifactId>macula-gossip-autoconfigure</artifactId>
+			<artifactId>macula-gossip-core</artifactId>
 		</dependency>
 	</dependencies>
 </project>

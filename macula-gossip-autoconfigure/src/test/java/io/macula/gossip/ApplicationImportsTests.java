@@ -44,6 +44,7 @@ class ApplicationImportsTests {
 
 	private static final Map<String, String> PUBLIC_TYPES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
+		.withImportOption((location) -> !location.contains("/gossip/testing/"))
 		.importPackages("io.macula.gossip")
 		.stream()
 		.filter((type) -> type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))

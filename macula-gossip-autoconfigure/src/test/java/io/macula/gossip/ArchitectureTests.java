@@ -20,13 +20,14 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.macula.gossip.distribution.LinkLayer;
+import io.macula.gossip.testing.Project;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The plan of the house.
+ * Checks the dependencies between the packages of the core and the auto-configuration.
  */
 @Tag("once")
 class ArchitectureTests {
@@ -46,6 +47,7 @@ class ArchitectureTests {
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
+		.withImportOption((location) -> !location.contains("/gossip/testing/"))
 		.importPackages(ROOT);
 
 	private static final DescribedPredicate<JavaClass> PLAIN_VALUE = DescribedPredicate
@@ -228,7 +230,12 @@ class ArchitectureTests {
 		Pattern imported = Pattern.compile("import " + Pattern.quote(ROOT) + "\\.([a-z.]+)\\.[A-Z]");
 		for (String name : TOP_TO_BOTTOM) {
 			List<String> allowed = TOP_TO_BOTTOM.subList(TOP_TO_BOTTOM.indexOf(name), TOP_TO_BOTTOM.size());
-			Path directory = Path.of("src/main/java", (ROOT + "." + name).split("\\."));
+			List<Path> directories = Project.SOURCES.stream()
+				.map((sources) -> sources.resolve((ROOT + "." + name).replace('.', '/')))
+				.filter(Files::isDirectory)
+				.toList();
+			assertThat(directories).as("a package must be in one module, for the module path").hasSize(1);
+			Path directory = directories.get(0);
 			try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.java")) {
 				for (Path file : files) {
 					assertThat(imported.matcher(Files.readString(file)).results().map((match) -> match.group(1)))

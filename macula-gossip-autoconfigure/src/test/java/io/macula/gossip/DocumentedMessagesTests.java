@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.macula.gossip.testing.Project;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -25,8 +26,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * an ellipsis where a message has a value.
  */
 class DocumentedMessagesTests {
-
-	private static final Path SOURCES = Path.of("src/main/java");
 
 	private static final Path DOCUMENT = Path.of("..", "docs", "troubleshooting.md");
 
@@ -119,7 +118,8 @@ class DocumentedMessagesTests {
 
 	private static List<String> literals() {
 		List<String> literals = new ArrayList<>();
-		try (Stream<Path> files = Files.walk(SOURCES)) {
+		try (Stream<Path> files = Stream.concat(Files.walk(Project.SOURCES.get(0)),
+				Files.walk(Project.SOURCES.get(1)))) {
 			files.filter((file) -> file.toString().endsWith(".java"))
 				.forEach((file) -> LITERAL.matcher(CONCATENATION.matcher(read(file)).replaceAll(""))
 					.results()

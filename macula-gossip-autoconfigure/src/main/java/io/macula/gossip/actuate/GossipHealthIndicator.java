@@ -1,6 +1,7 @@
 package io.macula.gossip.actuate;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.service.diagnostics.ClusterHealth;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;

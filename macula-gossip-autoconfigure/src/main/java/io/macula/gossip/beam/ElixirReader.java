@@ -107,6 +107,7 @@ final class ElixirReader {
 		return this.conversion.term(term, false, type);
 	}
 
+	@SuppressWarnings("NullAway") // JDK 17 does not read the core's type annotations
 	private @Nullable Object plain(Term term, List<Term> elements, ResolvableType type) {
 		Class<?> raw = type.toClass();
 		if (raw == Object.class || raw.isArray() || Collection.class.isAssignableFrom(raw)) {
@@ -132,6 +133,7 @@ final class ElixirReader {
 		return this.conversion.term(term, false, type);
 	}
 
+	@SuppressWarnings("NullAway") // JDK 17 does not read the core's type annotations
 	private @Nullable Object map(Collection<Map.Entry<Term, Term>> pairs, ResolvableType type) {
 		ResolvableType keyType = Conversion.orObject(type.asMap().getGeneric(0));
 		ResolvableType valueType = Conversion.orObject(type.asMap().getGeneric(1));

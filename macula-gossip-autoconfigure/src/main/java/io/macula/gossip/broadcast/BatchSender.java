@@ -53,6 +53,7 @@ final class BatchSender {
 	 * the receiver
 	 * @return the response
 	 */
+	@SuppressWarnings("NullAway") // JDK 17 does not read the core's type annotations
 	CompletableFuture<@Nullable Term> call(NodeName node, ReceiverKind kind, PackedBatch batch, int unconfirmed) {
 		try {
 			return this.cluster.getMessenger()

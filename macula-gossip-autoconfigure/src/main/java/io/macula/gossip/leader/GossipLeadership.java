@@ -326,6 +326,7 @@ public final class GossipLeadership
 		return links;
 	}
 
+	@SuppressWarnings("NullAway") // JDK 17 does not read the core's type annotations
 	private CompletableFuture<@Nullable Term> call(NodeName node, Term request) {
 		return this.cluster.getMessenger().call(node, PROCESS, request, Term.class, CALL_TIMEOUT);
 	}

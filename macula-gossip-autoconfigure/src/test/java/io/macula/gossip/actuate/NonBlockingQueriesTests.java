@@ -1,4 +1,4 @@
-package io.macula.gossip.service;
+package io.macula.gossip.actuate;
 
 import java.time.Duration;
 import java.util.Set;
@@ -6,9 +6,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.actuate.GossipEndpoint;
-import io.macula.gossip.actuate.GossipHealthIndicator;
-import io.macula.gossip.actuate.GossipMetrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.awaitility.Awaitility;
@@ -27,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NonBlockingQueriesTests {
 
-	private final TestCluster cluster = new TestCluster();
+	private final LoopbackNodes cluster = new LoopbackNodes();
 
 	@AfterEach
 	void close() {
@@ -36,12 +33,11 @@ class NonBlockingQueriesTests {
 
 	@Test
 	void whenStateIsLockedShouldStillAnswerHealthEndpointMetersAndQueries() throws Exception {
-		GossipClusterService node = this.cluster.node("a@127.0.0.1",
+		GossipClusterService node = this.cluster.start("a@127.0.0.1",
 				(builder) -> builder.interval(Duration.ofSeconds(5)));
-		GossipClusterService other = this.cluster.node("b@127.0.0.1",
+		GossipClusterService other = this.cluster.start("b@127.0.0.1",
 				(builder) -> builder.interval(Duration.ofSeconds(5)));
-		node.start();
-		other.start();
+
 		Awaitility.await().until(() -> node.getConnected().equals(Set.of(other.getNodeName())));
 		SimpleMeterRegistry meters = new SimpleMeterRegistry();
 		new GossipMetrics(Set.of(node)).bindTo(meters);

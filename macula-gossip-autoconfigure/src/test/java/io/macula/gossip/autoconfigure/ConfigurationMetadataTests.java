@@ -8,16 +8,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
 import io.macula.gossip.Protocol;
+import io.macula.gossip.testing.Project;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -53,6 +56,22 @@ class ConfigurationMetadataTests {
 		List<String> replacements = this.metadata
 			.read("$.properties[?(@.name == 'macula.gossip.health.minimum-peers')].deprecation.replacement");
 		assertThat(replacements).containsExactly("macula.gossip.health.minimum-nodes");
+	}
+
+	/**
+	 * The processor cannot read another jar's Javadoc, so the additional metadata repeats
+	 * it.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "LinkSettings,distribution", "FailureDetectionSettings,failure-detection" })
+	void descriptionsOfTheCoresSettingsShouldEqualTheirJavadoc(String type, String group) throws IOException {
+		String source = Files.readString(Project.SOURCES.get(0).resolve("io/macula/gossip/" + type + ".java"))
+			.replaceAll("\\s+\\* ", " ");
+		List<String> descriptions = this.metadata
+			.read("$.properties[?(@.name =~ /macula.gossip." + group + ".[a-z-]+/)].description");
+		assertThat(descriptions).isNotEmpty()
+			.allSatisfy((description) -> assertThat(source)
+				.containsPattern(Pattern.quote("/** " + description) + "\\s+\\*/"));
 	}
 
 	@Test

@@ -1,4 +1,4 @@
-package io.macula.gossip.distribution.node;
+package io.macula.gossip.autoconfigure;
 
 import java.nio.file.Path;
 import java.time.Instant;
@@ -8,12 +8,12 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.LoopbackAliases;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.RequiresBeam;
+import io.macula.gossip.testing.TestCertificates;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

@@ -5,6 +5,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.testing.ChildProcess;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,7 @@ class UnsupportedSpringBootTests {
 		Path jars = Path.of("target", "old-boot").toAbsolutePath();
 		assertThat(jars).as("copied in the phase process-test-resources").isNotEmptyDirectory();
 		String classPath = String.join(File.pathSeparator, location(GossipAutoConfiguration.class),
-				location(Application.class), jars + File.separator + "*");
+				location(GossipClusterService.class), location(Application.class), jars + File.separator + "*");
 		ChildProcess.Result result = ChildProcess
 			.run(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp", classPath,
 					Application.class.getName()));

@@ -1,7 +1,7 @@
 package io.macula.gossip.boot3;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.actuate.ClusterHealth;
+import io.macula.gossip.service.diagnostics.ClusterHealth;
 
 import org.springframework.boot.actuate.health.AbstractHealthIndicator;
 import org.springframework.boot.actuate.health.Health;

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.actuate.GossipHealthIndicator;
+import io.macula.gossip.service.diagnostics.ClusterHealth;
 import io.macula.gossip.testing.Stopwatch;
 import io.macula.gossip.testing.WireScript;
 import org.awaitility.Awaitility;
@@ -21,8 +21,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import org.springframework.boot.health.contributor.Status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,8 +58,8 @@ class DuplicateNameTests {
 			.startsWith("Another node on this host has the same name")
 			.contains("name"));
 		started.tell("Health is DOWN for a second node of one name");
-		assertThat(new GossipHealthIndicator(second, 0).health().getStatus()).isEqualTo(Status.DOWN);
-		assertThat(new GossipHealthIndicator(first, 0).health().getStatus()).isEqualTo(Status.UP);
+		assertThat(new ClusterHealth(second, 0).check().status()).isEqualTo("DOWN");
+		assertThat(new ClusterHealth(first, 0).check().status()).isEqualTo("UP");
 		assertThat(first.getAnnouncementCount(AnnouncementResult.CONFLICT)).isPositive();
 		assertThat(second.getConnected()).isEmpty();
 		assertThat(this.witnessed.events).containsExactly("NodeDiscoveredEvent " + NAME, "NodeUpEvent " + NAME);

@@ -14,10 +14,7 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.Encryption;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
-import io.macula.gossip.actuate.GossipEndpoint;
-import io.macula.gossip.actuate.GossipMetrics;
 import io.macula.gossip.testing.Loopback;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -50,11 +47,7 @@ class EncryptionTests {
 	void whenTwoNodesLinkShouldEncryptIfBothCan(Encryption first, Encryption second, boolean encrypted) {
 		GossipClusterService node = node("a", first);
 		assertLinked(node, node("b", second), encrypted);
-		assertThat(new GossipEndpoint(List.of(node)).cluster("default").members().get(0).encrypted())
-			.isEqualTo(encrypted);
-		SimpleMeterRegistry meters = new SimpleMeterRegistry();
-		new GossipMetrics(List.of(node)).bindTo(meters);
-		assertThat(meters.get("macula.gossip.links.unencrypted").gauge().value()).isEqualTo(encrypted ? 0 : 1);
+		assertThat(node.getConnected()).extracting(node::isEncrypted).containsExactly(encrypted);
 	}
 
 	@ParameterizedTest

@@ -11,7 +11,7 @@ import java.util.function.BiFunction;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
-import io.macula.gossip.actuate.GossipHealthIndicator;
+import io.macula.gossip.service.diagnostics.ClusterHealth;
 import io.macula.gossip.testing.Stopwatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import org.springframework.boot.health.contributor.Status;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -133,8 +132,8 @@ class FaultySchedulerTests {
 		Awaitility.await()
 			.atMost(LONG)
 			.until(() -> node.getConnected().size() == 1 && other.getConnected().size() == 1);
-		GossipHealthIndicator health = new GossipHealthIndicator(node, 0);
-		assertThat(health.health().getStatus()).isEqualTo(Status.UP);
+		ClusterHealth health = new ClusterHealth(node, 0);
+		assertThat(health.check().status()).isEqualTo("UP");
 
 		CountDownLatch done = new CountDownLatch(1);
 		try {
@@ -145,16 +144,14 @@ class FaultySchedulerTests {
 				.untilAsserted(() -> assertThat(node.getStatus().problems())
 					.anyMatch((problem) -> problem.startsWith("The gossip loop has not run for")));
 			blocked.tell("Health is DOWN for a blocked scheduler");
-			assertThat(health.health().getStatus()).isEqualTo(Status.DOWN);
+			assertThat(health.check().status()).isEqualTo("DOWN");
 			awaitHeardAgainAndAgain(other, node);
 		}
 		finally {
 			done.countDown();
 		}
 		Stopwatch free = Stopwatch.start();
-		Awaitility.await()
-			.atMost(LONG)
-			.untilAsserted(() -> assertThat(health.health().getStatus()).isEqualTo(Status.UP));
+		Awaitility.await().atMost(LONG).untilAsserted(() -> assertThat(health.check().status()).isEqualTo("UP"));
 		free.tell("Health is UP again with the scheduler free");
 		awaitHeardAgainAndAgain(other, node);
 		assertThat(seen.events).containsExactly("NodeDiscoveredEvent b@127.0.0.1", "NodeUpEvent b@127.0.0.1");

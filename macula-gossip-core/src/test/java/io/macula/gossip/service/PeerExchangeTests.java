@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipPeer;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -34,8 +34,7 @@ class PeerExchangeTests {
 		List<GossipClusterService> nodes = seeded((builder) -> builder);
 		Awaitility.await().until(() -> TestCluster.isFullMesh(nodes, (name) -> false));
 		Awaitility.await()
-			.untilAsserted(() -> assertThat(new GossipEndpoint(List.of(nodes.get(1))).cluster("default").learnedPeers())
-				.extracting(GossipEndpoint.PeerDescriptor::name)
+			.untilAsserted(() -> assertThat(nodes.get(1).getLearnedPeers()).extracting(GossipPeer::name)
 				.containsExactly("c@127.0.0.1"));
 	}
 

@@ -26,10 +26,9 @@ import io.macula.gossip.NodeMetadataEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.Protocol;
-import io.macula.gossip.actuate.GossipHealthIndicator;
+import io.macula.gossip.service.diagnostics.ClusterHealth;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.boot.health.contributor.Health;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
@@ -238,8 +237,7 @@ public final class PeerProgram implements GossipListener {
 	}
 
 	private void printStatus() {
-		Health health = new GossipHealthIndicator(this.service, 0).health();
-		print("health " + ((health != null) ? health.getStatus() : null));
+		print("health " + new ClusterHealth(this.service, 0).check().status());
 		this.service.getStatus().problems().forEach((problem) -> print("problem " + problem));
 		for (AnnouncementResult result : AnnouncementResult.values()) {
 			print("count " + result + " " + this.service.getAnnouncementCount(result));

@@ -9,16 +9,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.actuate.GossipHealthIndicator;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
+import io.macula.gossip.service.diagnostics.ClusterHealth;
 import io.macula.gossip.testing.Stopwatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-
-import org.springframework.boot.health.contributor.Status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -95,7 +93,7 @@ class ReceiveOutageTests {
 	@Test
 	void whenReceivingKeepsFailingShouldReportHealthDownWithTheCauseUntilItRecovers() {
 		GossipClusterService node = node(TestCluster.INTERVAL);
-		GossipHealthIndicator health = new GossipHealthIndicator(node, 0);
+		ClusterHealth health = new ClusterHealth(node, 0);
 		AtomicInteger failures = new AtomicInteger();
 		node.start();
 		this.network.receiveBy((channel, buffer, patience, handler) -> {
@@ -103,12 +101,12 @@ class ReceiveOutageTests {
 			throw new IOException("it broke");
 		});
 		Awaitility.await().until(() -> failures.get() > 2);
-		assertThat(health.health().getStatus()).isEqualTo(Status.DOWN);
+		assertThat(health.check().status()).isEqualTo("DOWN");
 		assertThat(node.getStatus().problems())
 			.contains("Announcements cannot be received: java.io.IOException: it broke.");
 		Stopwatch hearing = Stopwatch.start();
 		this.network.receiveBy(AnnouncementChannel::receive);
-		Awaitility.await().until(() -> health.health().getStatus().equals(Status.UP));
+		Awaitility.await().until(() -> health.check().status().equals("UP"));
 		hearing.tell("Health is UP for a node that hears again");
 	}
 

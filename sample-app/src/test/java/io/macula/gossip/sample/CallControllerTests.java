@@ -9,7 +9,6 @@ import java.util.Set;
 
 import io.macula.gossip.test.AutoConfigureTestGossip;
 import io.macula.gossip.test.GossipTestNetwork;
-import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,14 +48,14 @@ class CallControllerTests {
 
 	@Test
 	void whenOtherInstanceIsNotReadyShouldCallOnlyItself() {
-		this.network.addInstance("sample", local(Loopback.freePort())).setReady(false);
+		this.network.addInstance("sample", local(TestSocketUtils.findAvailableTcpPort())).setReady(false);
 		assertThat(this.controller.calls())
 			.isEqualTo(new CallController.Calls("sample", 4, Map.of("self@127.0.0.1", 4), Set.of()));
 	}
 
 	@Test
 	void whenOtherInstanceIsUnreachableShouldReportItAndContinue() {
-		this.network.addInstance("sample", local(Loopback.freePort()));
+		this.network.addInstance("sample", local(TestSocketUtils.findAvailableTcpPort()));
 		CallController.Calls calls = this.controller.calls();
 		assertThat(calls.responses()).isEqualTo(Map.of("self@127.0.0.1", 2));
 		assertThat(calls.problems()).singleElement().asString().startsWith("A call to http://sample failed");

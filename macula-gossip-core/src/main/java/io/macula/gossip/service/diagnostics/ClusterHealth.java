@@ -1,4 +1,4 @@
-package io.macula.gossip.actuate;
+package io.macula.gossip.service.diagnostics;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,7 +9,6 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipStatus;
-import io.macula.gossip.service.diagnostics.Diagnosis;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
 

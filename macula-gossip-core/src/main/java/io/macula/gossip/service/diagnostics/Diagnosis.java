@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class Diagnosis {
 
 	/** How the description of a failure to send multicast begins. */
-	public static final String MULTICAST_FAILED = "Announcements cannot be sent";
+	static final String MULTICAST_FAILED = "Announcements cannot be sent";
 
 	private static final int TOLERATED_INTERVALS = 3;
 

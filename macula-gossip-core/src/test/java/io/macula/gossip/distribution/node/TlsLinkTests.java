@@ -15,6 +15,7 @@ import io.macula.gossip.etf.Term;
 import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.RequiresBeam;
+import io.macula.gossip.testing.TestCertificates;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

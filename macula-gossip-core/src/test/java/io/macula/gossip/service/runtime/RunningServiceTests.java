@@ -8,19 +8,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.actuate.GossipHealthIndicator;
 import io.macula.gossip.announcement.AnnouncementDecoder;
 import io.macula.gossip.announcement.AnnouncementFormat;
 import io.macula.gossip.service.TestSettings;
 import io.macula.gossip.service.config.Collaborators;
 import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.diagnostics.ClusterHealth;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import org.springframework.boot.health.contributor.Status;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.test.util.ReflectionTestUtils;
 
@@ -57,7 +56,7 @@ class RunningServiceTests {
 		assertThat(this.service.getStatus().problems()).singleElement()
 			.asString()
 			.contains("new address", "NoClassDefFoundError: gone");
-		assertThat(new GossipHealthIndicator(this.service, 0).health().getStatus()).isEqualTo(Status.DOWN);
+		assertThat(new ClusterHealth(this.service, 0).check().status()).isEqualTo("DOWN");
 		this.broken.set(false);
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(20))

@@ -2,6 +2,7 @@ package io.macula.gossip.compatibility;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,8 @@ class BaselineApiIntegrationTests {
 	}
 
 	private static List<JApiCmpArchive> archives(Build build) {
-		return Stream.of(LIBRARY, TEST_STARTER)
+		return Stream.of("macula-gossip-core", LIBRARY, TEST_STARTER)
+			.filter((module) -> Files.isDirectory(build.directory().resolve(module)))
 			.map((module) -> new JApiCmpArchive(build.jar(module).toFile(), "1"))
 			.toList();
 	}

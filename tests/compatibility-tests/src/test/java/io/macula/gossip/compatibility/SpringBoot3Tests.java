@@ -77,6 +77,7 @@ class SpringBoot3Tests {
 	@Test
 	void everySpringMemberThatTheLibraryUsesExists() {
 		List<JavaAccess<?>> accesses = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
+			.withImportOption((location) -> !location.contains("/gossip/testing/"))
 			.importPackages("io.macula.gossip")
 			.stream()
 			.filter((type) -> !type.getName().matches(ONLY_ON_SPRING_BOOT_4))

@@ -13,13 +13,13 @@ import java.util.stream.IntStream;
 import com.hazelcast.core.HazelcastInstance;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.actuate.ClusterHealth;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.ClusterEventsMissedEvent;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
+import io.macula.gossip.service.diagnostics.ClusterHealth;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

@@ -1,4 +1,4 @@
-package io.macula.gossip.sample;
+package io.macula.gossip.sampletests;
 
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.Network.Ipam;

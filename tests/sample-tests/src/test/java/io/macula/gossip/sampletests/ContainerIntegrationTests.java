@@ -1,4 +1,4 @@
-package io.macula.gossip.sample;
+package io.macula.gossip.sampletests;
 
 import java.time.Duration;
 import java.time.Instant;

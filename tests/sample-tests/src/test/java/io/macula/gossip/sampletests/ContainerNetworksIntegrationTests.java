@@ -4,10 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-import io.macula.gossip.sample.BridgeNetwork;
-import io.macula.gossip.sample.Docker;
-import io.macula.gossip.sample.SampleCluster;
-import io.macula.gossip.sample.SampleContainer;
 import io.macula.gossip.testing.Requires;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

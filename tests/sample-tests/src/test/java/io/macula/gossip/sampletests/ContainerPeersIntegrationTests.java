@@ -1,9 +1,5 @@
 package io.macula.gossip.sampletests;
 
-import io.macula.gossip.sample.BridgeNetwork;
-import io.macula.gossip.sample.Docker;
-import io.macula.gossip.sample.SampleCluster;
-import io.macula.gossip.sample.SampleContainer;
 import io.macula.gossip.testing.Requires;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

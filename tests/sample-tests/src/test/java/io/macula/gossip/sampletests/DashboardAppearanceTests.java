@@ -13,8 +13,6 @@ import javax.imageio.ImageWriteParam;
 import javax.imageio.ImageWriter;
 import javax.imageio.stream.ImageOutputStream;
 
-import io.macula.gossip.sample.Browser;
-import io.macula.gossip.sample.LinkedNodes;
 import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.Chromium;
 import io.macula.gossip.testing.Requires;

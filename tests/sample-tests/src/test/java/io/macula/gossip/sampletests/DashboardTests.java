@@ -2,8 +2,6 @@ package io.macula.gossip.sampletests;
 
 import java.util.Map;
 
-import io.macula.gossip.sample.Browser;
-import io.macula.gossip.sample.LinkedNodes;
 import io.macula.gossip.sample.SampleApplication;
 import io.macula.gossip.test.GossipTestNetwork;
 import io.macula.gossip.testing.Chromium;

@@ -1,4 +1,4 @@
-package io.macula.gossip.sample;
+package io.macula.gossip.sampletests;
 
 import java.util.Optional;
 import java.util.concurrent.Future;

@@ -1,9 +1,10 @@
-package io.macula.gossip.sample;
+package io.macula.gossip.sampletests;
 
 import java.util.ArrayList;
 import java.util.List;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.sample.SampleApplication;
 import io.macula.gossip.testing.Loopback;
 
 import org.springframework.boot.SpringApplication;

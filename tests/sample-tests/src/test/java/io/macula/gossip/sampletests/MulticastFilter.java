@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.macula.gossip.sample.BridgeNetwork;
-import io.macula.gossip.sample.SampleContainer;
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Need;
 

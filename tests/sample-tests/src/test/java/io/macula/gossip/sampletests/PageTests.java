@@ -1,4 +1,4 @@
-package io.macula.gossip.sample;
+package io.macula.gossip.sampletests;
 
 import io.macula.gossip.testing.Chromium;
 import io.macula.gossip.testing.Requires;

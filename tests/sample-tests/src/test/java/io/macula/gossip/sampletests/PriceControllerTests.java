@@ -1,4 +1,4 @@
-package io.macula.gossip.sample;
+package io.macula.gossip.sampletests;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;

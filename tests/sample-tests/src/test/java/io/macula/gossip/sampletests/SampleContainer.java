@@ -1,4 +1,4 @@
-package io.macula.gossip.sample;
+package io.macula.gossip.sampletests;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
