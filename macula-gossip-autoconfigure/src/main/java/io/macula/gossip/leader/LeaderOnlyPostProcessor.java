@@ -6,11 +6,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.Internal;
 import io.macula.gossip.reactive.ReactiveMethod;
+import io.macula.gossip.support.MethodAnnotations;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +36,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -147,34 +145,10 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	@Override
 	protected boolean isEligible(Class<?> type) {
-		try {
-			// Looking at every method of Spring Boot's beans would slow down start-up
-			return !type.getName().startsWith("org.springframework.boot.")
-					&& !type.getName().startsWith("org.springframework.web.") && mayHaveJobs(type)
-					&& super.isEligible(type);
-		}
-		catch (IllegalStateException | NoClassDefFoundError ex) {
-			// Its methods refer to an optional dependency that is absent
-			return false;
-		}
-	}
-
-	/**
-	 * Rule out most classes cheaply. The pointcut would search the whole type hierarchy
-	 * for each method.
-	 */
-	private static boolean mayHaveJobs(Class<?> type) {
-		if (!AnnotationUtils.isCandidateClass(type, LeaderOnly.class)) {
-			return false;
-		}
-		for (Method method : type.getDeclaredMethods()) {
-			if (method.getDeclaredAnnotations().length > 0
-					&& MergedAnnotations.from(method).isPresent(LeaderOnly.class)) {
-				return true;
-			}
-		}
-		return Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
-			.anyMatch(LeaderOnlyPostProcessor::mayHaveJobs);
+		// Looking at every method of Spring Boot's beans would slow down start-up
+		return !type.getName().startsWith("org.springframework.boot.")
+				&& !type.getName().startsWith("org.springframework.web.")
+				&& MethodAnnotations.isPresent(type, LeaderOnly.class) && super.isEligible(type);
 	}
 
 	@Override

@@ -4,8 +4,8 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
+import io.macula.gossip.support.MethodAnnotations;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
@@ -14,7 +14,6 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 
 /**
  * Finds the bean methods that have an annotation. Proxies, scopes and lazy beans are
@@ -33,8 +32,12 @@ public final class AnnotatedMethods {
 		for (String bean : this.beans.getBeanNamesForType(Object.class)) {
 			Class<?> type = ScopedProxyUtils.isScopedTarget(bean) ? null : targetClass(bean);
 			if (type != null && !type.getName().startsWith("org.springframework.")
-					&& AnnotationUtils.isCandidateClass(type, annotation)) {
-				select(type, annotation).forEach((method, value) -> found.add(new Found<>(bean, type, method, value)));
+					&& MethodAnnotations.isPresent(type, annotation)) {
+				MethodIntrospector
+					.selectMethods(type,
+							(MethodIntrospector.MetadataLookup<A>) (method) -> AnnotatedElementUtils
+								.findMergedAnnotation(method, annotation))
+					.forEach((method, value) -> found.add(new Found<>(bean, type, method, value)));
 			}
 		}
 		return found;
@@ -53,18 +56,6 @@ public final class AnnotatedMethods {
 		catch (RuntimeException ex) {
 			// The bean's class cannot be resolved, so its methods cannot be inspected
 			return null;
-		}
-	}
-
-	private static <A extends Annotation> Map<Method, A> select(Class<?> type, Class<A> annotation) {
-		try {
-			return MethodIntrospector.selectMethods(type,
-					(MethodIntrospector.MetadataLookup<A>) (method) -> AnnotatedElementUtils
-						.findMergedAnnotation(method, annotation));
-		}
-		catch (NoClassDefFoundError ex) {
-			// For example, a bean whose optional dependency is missing
-			return Map.of();
 		}
 	}
 

@@ -6,9 +6,12 @@ import java.lang.management.MemoryMXBean;
 import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
+
+import com.sun.management.ThreadMXBean;
 
 /**
- * The main loop of every node. It runs the commands {@code start}, {@code stop} and
+ * The main loop of every node. It runs the commands {@code start}, {@code stop}, {@code allocated} and
  * {@code heap} until standard input ends. It prints each event as a line with {@code @},
  * the time and the event. The time is {@link System#nanoTime()}, on Linux the monotonic
  * clock that all processes of a machine share. It loads few classes, so that the measured
@@ -35,7 +38,12 @@ public final class NodeProgram {
 				say("heap " + usedHeap());
 				continue;
 			}
-			say(command);
+			if (command.equals("allocated")) {
+ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+say("allocated " + LongStream.of(threads.getThreadAllocatedBytes(threads.getAllThreadIds())).sum());
+continue;
+}
+say(command);
 			if (command.equals("start")) {
 				node.start();
 				say("started");

@@ -1,5 +1,7 @@
 package io.macula.gossip.benchmarks.comparison.boot;
 
+import java.util.List;
+
 import io.macula.gossip.benchmarks.comparison.NodeProgram;
 import io.macula.gossip.benchmarks.comparison.Place;
 import io.macula.gossip.benchmarks.comparison.TimedNode;
@@ -7,6 +9,7 @@ import io.macula.gossip.benchmarks.comparison.TimedNode;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ClassUtils;
 
 /**
  * An application without cluster code. It runs with or without the starter.
@@ -29,7 +32,11 @@ public final class Application implements TimedNode {
 
 	@Override
 	public void start() {
-		this.application = SpringApplication.run(Beans.class);
+		SpringApplication application = new SpringApplication(Beans.class);
+for (int i = 0; i < Integer.getInteger("beans", 0); i++) {
+application.addPrimarySources(List.of(ClassUtils.resolveClassName("generated.Bean" + i, null)));
+}
+this.application = application.run();
 	}
 
 	@Override
