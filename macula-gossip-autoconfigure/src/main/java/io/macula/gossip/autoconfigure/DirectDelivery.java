@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,23 +24,23 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Calls a context's listeners on the current thread, even if its multicaster has an
- * executor. Spring has no public way to do that, so this uses two protected methods.
+ * executor. Spring has no public way to do that, so this uses two protected methods. If
+ * they are missing or closed, the multicaster publishes in its ordinary way.
  */
 final class DirectDelivery {
 
-	private static final Method LISTENERS = method(AbstractApplicationEventMulticaster.class, "getApplicationListeners",
-			ApplicationEvent.class, ResolvableType.class);
+	private static final @Nullable Method LISTENERS = method(AbstractApplicationEventMulticaster.class,
+			"getApplicationListeners", ApplicationEvent.class, ResolvableType.class);
 
-	private static final Method INVOKE = method(SimpleApplicationEventMulticaster.class, "invokeListener",
+	private static final @Nullable Method INVOKE = method(SimpleApplicationEventMulticaster.class, "invokeListener",
 			ApplicationListener.class, ApplicationEvent.class);
 
 	private DirectDelivery() {
 	}
 
-	private static Method method(Class<?> type, String name, Class<?>... parameters) {
-		Method method = Objects.requireNonNull(ReflectionUtils.findMethod(type, name, parameters));
-		ReflectionUtils.makeAccessible(method);
-		return method;
+	private static @Nullable Method method(Class<?> type, String name, Class<?>... parameters) {
+		Method method = ReflectionUtils.findMethod(type, name, parameters);
+		return (method != null && method.trySetAccessible()) ? method : null;
 	}
 
 	/**
@@ -50,8 +51,9 @@ final class DirectDelivery {
 				? configurable.getBeanFactory()
 					.getSingleton(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME)
 				: null;
-		if (multicaster instanceof SimpleApplicationEventMulticaster && ReflectionUtils.invokeMethod(LISTENERS,
-				multicaster, event, ResolvableType.forInstance(event)) instanceof Collection<?> listeners) {
+		if (LISTENERS != null && INVOKE != null && multicaster instanceof SimpleApplicationEventMulticaster
+				&& ReflectionUtils.invokeMethod(LISTENERS, multicaster, event,
+						ResolvableType.forInstance(event)) instanceof Collection<?> listeners) {
 			return listeners.stream()
 				.<Runnable>map((listener) -> () -> ReflectionUtils.invokeMethod(INVOKE, multicaster, listener, event))
 				.toList();
@@ -64,9 +66,9 @@ final class DirectDelivery {
 
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
-			hints.reflection()
-				.registerMethod(LISTENERS, ExecutableMode.INVOKE)
-				.registerMethod(INVOKE, ExecutableMode.INVOKE);
+			Stream.of(LISTENERS, INVOKE)
+				.filter(Objects::nonNull)
+				.forEach((method) -> hints.reflection().registerMethod(method, ExecutableMode.INVOKE));
 		}
 
 	}
