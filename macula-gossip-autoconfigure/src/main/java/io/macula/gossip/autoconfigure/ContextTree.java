@@ -109,12 +109,10 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	}
 
 	/**
-	 * Wait while events are held back. As a source of listeners it is not reported as a
-	 * listener that blocks.
+	 * Wait while events are held back.
 	 */
-	List<GossipListener> awaitListeners() {
+	void awaitListeners() {
 		this.delivery.join();
-		return List.of();
 	}
 
 	void publish(Object event) {

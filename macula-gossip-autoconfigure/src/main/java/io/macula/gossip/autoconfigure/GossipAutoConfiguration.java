@@ -16,10 +16,9 @@ import io.macula.gossip.autoconfigure.handler.GossipHandlers;
 import io.macula.gossip.cloud.Rotation;
 import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.service.DistinctClusters;
-import io.macula.gossip.service.FilteredMetadata;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
-import io.macula.gossip.service.ObservedMessages;
+import io.macula.gossip.service.ServiceHooks;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.WarningSource;
 
@@ -115,11 +114,11 @@ public final class GossipAutoConfiguration {
 			.ready(readiness.isReady())
 			.trustOpenCluster(properties.isTrustOpenCluster())
 			.messageConverter(messageConverter.getIfUnique())
-			.listeners(contextTree::awaitListeners)
+
 			.publishTo(contextTree::publish)
 			.listeners(contextTree::listeners);
-		FilteredMetadata.by(rotation::filter, builder);
-		messageObserver.ifUnique((observer) -> ObservedMessages.by(observer, builder));
+		ServiceHooks.install(builder, rotation::filter, messageObserver.getIfUnique(() -> MessageObserver.NONE),
+				contextTree::awaitListeners);
 		DistributionProperties.Ssl ssl = properties.getDistribution().getSsl();
 		if (ssl.getBundle() != null) {
 			BundleTls tls = new BundleTls(ssl.getBundle(), sslBundles.getIfAvailable(), ssl.isVerifyHost());

@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.concurrent.Teardown;
-import io.macula.gossip.service.LateLeave;
+import io.macula.gossip.service.ServiceHooks;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
@@ -70,7 +70,7 @@ class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 	}
 
 	private void takeOver(GossipClusterService service) {
-		if (!service.isRunning() || !LateLeave.enable(service)) {
+		if (!service.isRunning() || !ServiceHooks.leaveLate(service)) {
 			return;
 		}
 		for (Broadcast broadcast : singletons(Broadcast.class).values()) {

@@ -21,7 +21,7 @@ record LoopScheduler(TaskScheduler taskScheduler, Runnable shutdown) implements 
 		ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
 		scheduler.setRemoveOnCancelPolicy(true);
 		OwnedThreads threads = new OwnedThreads();
-		scheduler.setThreadFactory(threads.daemons(threadNamePrefix));
+		scheduler.setThreadFactory(threads.threadsOf(threadNamePrefix));
 		scheduler.initialize();
 		return new LoopScheduler(scheduler, () -> threads.shutDown(scheduler.getScheduledExecutor()));
 	}

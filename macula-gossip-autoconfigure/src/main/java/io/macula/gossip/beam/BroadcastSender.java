@@ -1,17 +1,15 @@
 package io.macula.gossip.beam;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.support.ServiceInternals;
+import io.macula.gossip.support.JoinProgress;
 
 /**
  * Sends broadcasts to the members of a PubSub's group. Until this node has had time to
@@ -20,8 +18,6 @@ import io.macula.gossip.support.ServiceInternals;
 final class BroadcastSender {
 
 	private static final int MAX_HELD_BYTES = 8 * 1024 * 1024;
-
-	private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(15);
 
 	private final GossipClusterService cluster;
 
@@ -54,7 +50,7 @@ final class BroadcastSender {
 	 */
 	List<NodeName> send(Term message) {
 		synchronized (this) {
-			if (StartUp.isInProgress(this.cluster)) {
+			if (new JoinProgress(this.cluster).isStarting()) {
 				List<NodeName> queued = sendTo(catchUp(), message);
 				hold(message);
 				return queued;
@@ -92,7 +88,7 @@ final class BroadcastSender {
 	synchronized void update() {
 		if (isHolding()) {
 			catchUp();
-			if (!StartUp.isInProgress(this.cluster)) {
+			if (!new JoinProgress(this.cluster).isStarting()) {
 				release();
 			}
 		}
@@ -125,11 +121,7 @@ final class BroadcastSender {
 	 * leave.
 	 */
 	void flush() {
-		long deadline = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
-		while (isHolding() && ServiceInternals.of(this.cluster).isFindingNodes() && System.nanoTime() - deadline < 0
-				&& !Thread.currentThread().isInterrupted()) {
-			LockSupport.parkNanos(StartUp.POLL_NANOS);
-		}
+		new JoinProgress(this.cluster).awaitBeforeLeaving(() -> !isHolding());
 		update();
 		release();
 	}

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
@@ -21,6 +22,7 @@ import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.support.JoinProgress;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ParameterizedTypeReference;
@@ -96,24 +98,18 @@ public final class GossipErlangRpc implements ErlangRpc {
 	 * caller can try another.
 	 */
 	private CompletableFuture<Term> sendOnceLinked(Call call, Duration timeout) {
-		if (isTrusted(call.node()) || !StartUp.isInProgress(this.cluster)) {
+		JoinProgress progress = new JoinProgress(this.cluster);
+		if (isTrusted(call.node()) || !progress.isStarting()) {
 			return sendWithStructs(call, timeout);
 		}
-		CompletableFuture<Duration> left = new CompletableFuture<>();
-		awaitLink(call.node(), System.nanoTime(), timeout, left);
-		return left.thenComposeAsync((rest) -> sendWithStructs(call, rest));
-	}
-
-	private void awaitLink(NodeName node, long since, Duration timeout, CompletableFuture<Duration> left) {
-		Duration rest = timeout.minusNanos(System.nanoTime() - since);
-		boolean mayLink = StartUp.isInProgress(this.cluster) || (this.nodesListed && this.cluster.isRunning());
-		if (isTrusted(node) || rest.isNegative() || !mayLink) {
-			left.complete(rest);
-		}
-		else {
-			CompletableFuture.delayedExecutor(StartUp.POLL_NANOS, TimeUnit.NANOSECONDS, Runnable::run)
-				.execute(() -> awaitLink(node, since, timeout, left));
-		}
+		long since = System.nanoTime();
+		Supplier<Duration> left = () -> timeout.minusNanos(System.nanoTime() - since);
+		return JoinProgress.when(
+				() -> isTrusted(call.node()) || left.get().isNegative()
+						|| !(progress.isStarting() || (this.nodesListed && this.cluster.isRunning())),
+				(task, nanos) -> CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
+					.execute(task))
+			.thenComposeAsync((linked) -> sendWithStructs(call, left.get()));
 	}
 
 	private boolean isTrusted(NodeName name) {

@@ -2,7 +2,6 @@ package io.macula.gossip.beam;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -34,7 +33,6 @@ import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.ResolvableType;
-import org.springframework.scheduling.support.TaskUtils;
 
 /**
  * Takes part in a Phoenix.PubSub with the default adapter, as one more node. Thread-safe.
@@ -197,10 +195,8 @@ public final class GossipPhoenixPubSub
 		this.name.groups().forEach((group) -> messenger.register(group, this.subscriptions));
 		messenger.register(PgScope.NAME, this.scope);
 		this.scope.otherNodes().forEach(this.scope::discover);
-		ScheduledExecutorService timer = Executors
-			.newSingleThreadScheduledExecutor(this.threads.daemons("gossip-phoenix-"));
-		timer.scheduleWithFixedDelay(TaskUtils.decorateTaskWithErrorHandler(this::round, null, true), 1, 1,
-				TimeUnit.SECONDS);
+		ScheduledExecutorService timer = this.threads.timer("gossip-phoenix-");
+		timer.scheduleWithFixedDelay(this::round, 1, 1, TimeUnit.SECONDS);
 		this.timer = timer;
 	}
 

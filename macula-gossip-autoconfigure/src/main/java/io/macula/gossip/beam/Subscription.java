@@ -3,7 +3,6 @@ package io.macula.gossip.beam;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -46,9 +45,7 @@ final class Subscription {
 
 	private final OwnedThreads threads = new OwnedThreads();
 
-	private final ThreadPoolExecutor thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES,
-			new LinkedBlockingQueue<>(), this.threads.daemons("gossip-phoenix-listener-"),
-			new ThreadPoolExecutor.DiscardPolicy());
+	private final ThreadPoolExecutor thread = this.threads.pool("gossip-phoenix-listener-", 1, Integer.MAX_VALUE);
 
 	private final LogThrottle failures = new LogThrottle(10, Duration.ofSeconds(1), System.nanoTime());
 
@@ -67,7 +64,7 @@ final class Subscription {
 		this.listener = listener;
 		this.values = values;
 		this.statistics = statistics;
-		this.thread.allowCoreThreadTimeOut(true);
+		this.thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 	}
 
 	boolean matches(String topic) {

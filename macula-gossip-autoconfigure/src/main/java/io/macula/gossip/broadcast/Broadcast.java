@@ -4,9 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
@@ -101,10 +99,8 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 					.formatted(policy.items())));
 		this.callbacks = new CallbackQueue(channel, this.timer, this.statistics);
 		this.trust = new SenderTrust(cluster);
-		this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(),
-				this.threads.daemons("gossip-broadcast-" + channel.label() + "-"),
-				new ThreadPoolExecutor.DiscardPolicy());
-		this.thread.allowCoreThreadTimeOut(true);
+		this.thread = this.threads.pool("gossip-broadcast-" + channel.label() + "-", 1, Integer.MAX_VALUE);
+		this.thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 	}
 
 	/**

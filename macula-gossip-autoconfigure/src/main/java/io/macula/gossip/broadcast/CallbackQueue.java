@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
@@ -37,8 +36,7 @@ final class CallbackQueue implements Executor {
 	private boolean watched;
 
 	CallbackQueue(Channel channel, ChannelTimer timer, Statistics statistics) {
-		this.pool = Executors
-			.newCachedThreadPool(this.threads.daemons("gossip-broadcast-" + channel.label() + "-callback-"));
+		this.pool = this.threads.elastic("gossip-broadcast-" + channel.label() + "-callback-");
 		this.timer = timer;
 		this.statistics = statistics;
 	}

@@ -17,10 +17,7 @@ class ChannelTimer {
 	private final ScheduledThreadPoolExecutor timer;
 
 	ChannelTimer(Channel channel) {
-		String prefix = "gossip-broadcast-" + channel.label();
-		this.timer = new ScheduledThreadPoolExecutor(1, this.timerThread.daemons(prefix + "-timer-"));
-		this.timer.setKeepAliveTime(1, TimeUnit.MINUTES);
-		this.timer.allowCoreThreadTimeOut(true);
+		this.timer = this.timerThread.timer("gossip-broadcast-" + channel.label() + "-timer-");
 	}
 
 	/**

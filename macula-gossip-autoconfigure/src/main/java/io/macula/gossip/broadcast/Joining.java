@@ -1,12 +1,9 @@
 package io.macula.gossip.broadcast;
 
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.GossipStatus;
+import io.macula.gossip.support.JoinProgress;
 import io.macula.gossip.support.ServiceInternals;
 
 /**
@@ -14,13 +11,6 @@ import io.macula.gossip.support.ServiceInternals;
  * and releases them. Thread-safe.
  */
 final class Joining {
-
-	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
-	/**
-	 * Below the 30 s that Kubernetes allows for a shutdown.
-	 */
-	private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(15);
 
 	private final GossipClusterService cluster;
 
@@ -30,7 +20,7 @@ final class Joining {
 
 	private final AtomicBoolean polling = new AtomicBoolean();
 
-	private final ServiceInternals internals;
+	private final JoinProgress progress;
 
 	private final Runnable noPeerResponded;
 
@@ -39,7 +29,7 @@ final class Joining {
 	private volatile boolean stopped;
 
 	Joining(GossipClusterService cluster, Destinations destinations, ChannelTimer timer, Runnable noPeerResponded) {
-		this.internals = ServiceInternals.of(cluster);
+		this.progress = new JoinProgress(cluster);
 		this.noPeerResponded = noPeerResponded;
 		this.cluster = cluster;
 		this.destinations = destinations;
@@ -53,16 +43,13 @@ final class Joining {
 		if (this.ended) {
 			return Hold.NO;
 		}
-		// In this order, because the node may start in between
-		boolean beforeStart = this.cluster.isAutoStartup() && !this.cluster.isRunning()
-				&& this.cluster.getStatus().lifecycle() == GossipStatus.Lifecycle.NOT_STARTED;
-		if (beforeStart) {
+		if (this.progress.isBeforeStart()) {
 			return Hold.ITEM;
 		}
 		if (!this.cluster.isJoining()) {
 			return Hold.NO;
 		}
-		return this.internals.isFindingNodes() ? Hold.ITEM_AND_RECEIPT : Hold.ITEM;
+		return this.progress.isFindingNodes() ? Hold.ITEM_AND_RECEIPT : Hold.ITEM;
 	}
 
 	/**
@@ -70,18 +57,21 @@ final class Joining {
 	 */
 	void held() {
 		if (this.polling.compareAndSet(false, true)) {
-			poll();
+			JoinProgress.when(this::catchUp, this.timer::schedule).whenComplete((joined, failure) -> {
+				this.polling.set(false);
+				release();
+			});
 		}
 	}
 
-	private void poll() {
+	/**
+	 * Serve the nodes that have connected, and return whether joining is over.
+	 */
+	private boolean catchUp() {
 		this.destinations.connected().forEach(Outbox::send);
-		if (hold() != Hold.NO && this.timer.schedule(this::poll, POLL_NANOS)) {
-			this.destinations.takeReceipts(hold() == Hold.ITEM_AND_RECEIPT).forEach(Receipt::seal);
-			return;
-		}
-		this.polling.set(false);
-		release();
+		Hold hold = hold();
+		this.destinations.takeReceipts(hold != Hold.ITEM).forEach(Receipt::seal);
+		return hold == Hold.NO;
 	}
 
 	/**
@@ -89,14 +79,7 @@ final class Joining {
 	 * @return {@code false} if the time was up first
 	 */
 	boolean await() {
-		long deadline = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
-		while (this.destinations.isHolding() && this.internals.isFindingNodes()) {
-			if (System.nanoTime() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
-				return false;
-			}
-			LockSupport.parkNanos(POLL_NANOS);
-		}
-		return true;
+		return this.progress.awaitBeforeLeaving(() -> !this.destinations.isHolding());
 	}
 
 	/**
@@ -123,7 +106,7 @@ final class Joining {
 	 * An item is dropped, or was not held.
 	 */
 	void warnIfNoPeerResponded() {
-		if (!this.stopped && !this.ended && this.internals.isAwaitingPeers()) {
+		if (!this.stopped && !this.ended && ServiceInternals.of(this.cluster).isAwaitingPeers()) {
 			this.noPeerResponded.run();
 		}
 	}

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -40,8 +39,7 @@ final class EvictionQueues {
 
 	private final OwnedThreads threads = new OwnedThreads();
 
-	private final ThreadPoolExecutor executor = new ThreadPoolExecutor(0, MAX_THREADS, 1, TimeUnit.MINUTES,
-			new SynchronousQueue<>(), this.threads.daemons("gossip-cache-eviction-"), (task, pool) -> task.run());
+	private final ThreadPoolExecutor executor = this.threads.elastic("gossip-cache-eviction-", MAX_THREADS);
 
 	/**
 	 * The queues of the caches on which a thread is working.
@@ -53,6 +51,7 @@ final class EvictionQueues {
 	private final LoadingKeys loading;
 
 	EvictionQueues(Statistics statistics, LoadingKeys loading) {
+		this.executor.setRejectedExecutionHandler((task, pool) -> task.run());
 		this.loading = loading;
 		this.statistics = statistics;
 	}

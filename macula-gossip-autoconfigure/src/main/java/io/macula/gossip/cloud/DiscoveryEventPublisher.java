@@ -85,7 +85,7 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 			this.closed = true;
 		}
 		if (this.closed || this.cluster.isReady()) {
-			this.catalog.startUp().finished();
+			this.catalog.started();
 		}
 		if (this.closed) {
 			return;

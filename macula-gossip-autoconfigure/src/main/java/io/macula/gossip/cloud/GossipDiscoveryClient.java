@@ -31,13 +31,12 @@ public class GossipDiscoveryClient implements DiscoveryClient {
 
 	@Override
 	public List<ServiceInstance> getInstances(String serviceId) {
-		List<ServiceInstance> instances = this.catalog.instances(serviceId);
-		return instances.isEmpty() ? this.catalog.startUp().await(() -> this.catalog.instances(serviceId)) : instances;
+		return this.catalog.await(() -> this.catalog.instances(serviceId));
 	}
 
 	@Override
 	public List<String> getServices() {
-		return this.catalog.startUp().await(this.catalog::services);
+		return this.catalog.await(this.catalog::services);
 	}
 
 	@Override

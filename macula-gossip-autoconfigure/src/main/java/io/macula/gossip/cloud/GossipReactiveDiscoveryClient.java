@@ -1,10 +1,13 @@
 package io.macula.gossip.cloud;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import io.macula.gossip.support.JoinProgress;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
@@ -49,17 +52,16 @@ public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
 
 	@Override
 	public Flux<ServiceInstance> getInstances(String serviceId) {
-		return Flux.defer(() -> (this.catalog.instances(serviceId).isEmpty() && this.catalog.startUp().isFinished())
+		return Flux.defer(() -> (this.catalog.instances(serviceId).isEmpty() && !this.catalog.isStarting())
 				? Flux.empty() : isKnownEarlier(serviceId)
 					.flatMapMany((known) -> known ? Flux.empty() : await(() -> this.catalog.instances(serviceId))));
 	}
 
 	private <T> Flux<T> await(Supplier<List<T>> lookUp) {
-		return Flux.defer(() -> {
-			List<T> found = lookUp.get();
-			return (found.isEmpty() && this.catalog.startUp().mayFindMore())
-					? Mono.delay(StartUpLookUps.POLL).thenMany(await(lookUp)) : Flux.fromIterable(found);
-		});
+		return Mono
+			.fromFuture(() -> JoinProgress.when(() -> this.catalog.isAnswered(lookUp),
+					(task, nanos) -> Schedulers.parallel().schedule(task, nanos, TimeUnit.NANOSECONDS)))
+			.flatMapIterable((answered) -> lookUp.get());
 	}
 
 	private Mono<Boolean> isKnownEarlier(String serviceId) {

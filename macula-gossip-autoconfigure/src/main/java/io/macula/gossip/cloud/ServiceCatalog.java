@@ -1,16 +1,17 @@
 package io.macula.gossip.cloud;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.ServiceMetadata;
+import io.macula.gossip.support.JoinProgress;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -26,31 +27,48 @@ public final class ServiceCatalog {
 
 	private final GossipClusterService cluster;
 
-	private final StartUpLookUps startUp;
+	private final Runnable startCluster;
+
+	private volatile boolean starting = true;
 
 	private volatile Snapshot snapshot = new Snapshot(List.of(), Map.of(), List.of(), Set.of());
 
 	/**
-	 * Create a catalog.
+	 * Create a catalog that can be used while the application is starting.
 	 * @param cluster the cluster whose nodes are listed
+	 * @param startCluster starts it, unless the application does so itself
 	 */
-	public ServiceCatalog(GossipClusterService cluster) {
-		this(cluster, new StartUpLookUps(cluster, () -> {
-		}, Duration.ZERO));
+	public ServiceCatalog(GossipClusterService cluster, Runnable startCluster) {
+		this.cluster = cluster;
+		this.startCluster = startCluster;
 	}
 
 	/**
-	 * Create a catalog that can be used while the application is starting.
-	 * @param cluster the cluster whose nodes are listed
-	 * @param startUp starts the node, and waits for others
+	 * The application is ready or has closed, so look-ups return at once from now on.
 	 */
-	public ServiceCatalog(GossipClusterService cluster, StartUpLookUps startUp) {
-		this.cluster = cluster;
-		this.startUp = startUp;
+	void started() {
+		this.starting = false;
 	}
 
-	StartUpLookUps startUp() {
-		return this.startUp;
+	boolean isStarting() {
+		return this.starting;
+	}
+
+	/**
+	 * Return whether a look-up has its result. One that finds nothing during start-up, as
+	 * in a {@code @PostConstruct} method, starts the node and waits for the others.
+	 */
+	boolean isAnswered(Supplier<? extends List<?>> lookUp) {
+		if (!this.starting || !lookUp.get().isEmpty()) {
+			return true;
+		}
+		this.startCluster.run();
+		return !new JoinProgress(this.cluster).isFindingNodes();
+	}
+
+	<T> List<T> await(Supplier<List<T>> lookUp) {
+		new JoinProgress(this.cluster).await(() -> isAnswered(lookUp));
+		return lookUp.get();
 	}
 
 	List<ServiceInstance> instances(String serviceId) {

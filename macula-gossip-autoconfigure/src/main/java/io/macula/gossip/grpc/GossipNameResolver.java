@@ -21,22 +21,22 @@ import io.macula.gossip.GossipNode;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.cloud.NodeAddresses;
 import io.macula.gossip.cloud.ServiceNames;
+import io.macula.gossip.support.JoinProgress;
 import io.macula.gossip.support.ServiceInternals;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves an application's name to its ready, trusted instances in rotation. It polls
- * the service's snapshot, because the local node's changes are no events. Owned by the
- * channel's synchronization context; look-ups may block, and run on the offload executor,
- * one at a time.
+ * Resolves an application's name to its ready, trusted instances in rotation. Owned by
+ * the channel's synchronization context; look-ups may block, and run on the offload
+ * executor, one at a time.
  */
 final class GossipNameResolver extends NameResolver {
 
 	private static final Log logger = LogFactory.getLog(GossipNameResolver.class);
 
-	private static final long POLL_MILLIS = 50;
+	private static final long RETRY_MILLIS = 250;
 
 	/**
 	 * Replaces the last addresses, because round_robin keeps its connections after an
@@ -53,7 +53,9 @@ final class GossipNameResolver extends NameResolver {
 
 	private final Args args;
 
-	private SynchronizationContext.@Nullable ScheduledHandle polling;
+	private @Nullable Listener2 listener;
+
+	private @Nullable Runnable stopWatching;
 
 	private @Nullable List<GossipNode> resolved;
 
@@ -61,8 +63,7 @@ final class GossipNameResolver extends NameResolver {
 
 	private boolean hasAddresses;
 
-	private Runnable repeatError = () -> {
-	};
+	private boolean failed;
 
 	private SynchronizationContext.@Nullable ScheduledHandle retry;
 
@@ -82,69 +83,78 @@ final class GossipNameResolver extends NameResolver {
 
 	@Override
 	public void start(Listener2 listener) {
-		// A failure to connect to NOWHERE hides the error that names the service
-		this.repeatError = () -> {
-			if (!this.hasAddresses && this.resolved != null) {
-				listener.onError(unavailable());
-			}
-		};
-		this.polling = this.args.getSynchronizationContext()
-			.scheduleWithFixedDelay(() -> poll(listener), 0, POLL_MILLIS, TimeUnit.MILLISECONDS,
+		this.listener = listener;
+		this.stopWatching = ServiceInternals.of(this.cluster)
+			.watchTrustedNodes(() -> this.args.getSynchronizationContext().execute(this::update),
 					this.args.getScheduledExecutorService());
+		update();
 	}
 
 	@Override
 	public void refresh() {
-		this.repeatError.run();
-		this.resolved = null;
+		// A failure to connect to NOWHERE hides the error that names the service
+		if (this.listener != null && this.failed) {
+			this.listener.onError(unavailable());
+		}
+		retryLater();
 	}
 
 	@Override
 	public void shutdown() {
-		if (this.polling != null) {
-			this.polling.cancel();
-			this.polling = null;
+		this.listener = null;
+		if (this.stopWatching != null) {
+			this.stopWatching.run();
 		}
 	}
 
-	private void poll(Listener2 listener) {
-		if (this.resolving || this.resolved == this.cluster.getTrustedNodes()) {
+	private void update() {
+		if (this.listener == null || this.resolving || this.resolved == this.cluster.getTrustedNodes()) {
 			return;
 		}
 		this.resolving = true;
+		this.resolved = this.cluster.getTrustedNodes();
 		CompletableFuture.supplyAsync(this::lookUp, Objects.requireNonNull(this.args.getOffloadExecutor()))
-			.whenCompleteAsync((found, failure) -> {
+			.whenCompleteAsync((addresses, failure) -> {
 				this.resolving = false;
-				if (this.polling == null) {
-					return;
+				if (this.listener != null && failure != null) {
+					this.listener.onError(unavailable().withCause(failure));
 				}
-				if (failure != null) {
-					this.resolved = this.cluster.getTrustedNodes();
-					listener.onError(unavailable().withCause(failure));
+				else if (this.listener != null) {
+					report(addresses, this.listener);
 				}
-				else {
-					report(found, listener);
-				}
+				update();
 			}, this.args.getSynchronizationContext());
 	}
 
-	private void report(Found found, Listener2 listener) {
-		if (found.addresses().isEmpty() && ServiceInternals.of(this.cluster).isFindingNodes()) {
-			// Calls wait for the next poll
+	private void report(List<EquivalentAddressGroup> addresses, Listener2 listener) {
+		boolean callsWait = addresses.isEmpty() && new JoinProgress(this.cluster).isFindingNodes();
+		if (callsWait || !this.problems.isEmpty()) {
+			retryLater();
+		}
+		if (callsWait) {
 			return;
 		}
-		boolean hadAddresses = this.hasAddresses;
-		this.hasAddresses = !found.addresses().isEmpty();
-		this.resolved = found.nodes();
-		if (hadAddresses || this.hasAddresses) {
+		this.failed = addresses.isEmpty();
+		if (this.hasAddresses || !this.failed) {
 			listener.onResult2(ResolutionResult.newBuilder()
-				.setAddressesOrError(StatusOr.fromValue(this.hasAddresses ? found.addresses() : NOWHERE))
+				.setAddressesOrError(StatusOr.fromValue(this.failed ? NOWHERE : addresses))
 				.build());
 		}
-		this.repeatError.run();
-		if (!this.problems.isEmpty() && (this.retry == null || !this.retry.isPending())) {
-			this.retry = this.args.getSynchronizationContext()
-				.schedule(() -> this.resolved = null, 1, TimeUnit.SECONDS, this.args.getScheduledExecutorService());
+		this.hasAddresses = !this.failed;
+		if (this.failed) {
+			listener.onError(unavailable());
+		}
+	}
+
+	/**
+	 * Repeat the look-up, because DNS and the end of joining change no node.
+	 */
+	private void retryLater() {
+		if (this.retry == null || !this.retry.isPending()) {
+			this.retry = this.args.getSynchronizationContext().schedule(() -> {
+				this.resolved = null;
+				update();
+			}, RETRY_MILLIS, TimeUnit.MILLISECONDS, this.args.getScheduledExecutorService());
 		}
 	}
 
@@ -153,7 +163,7 @@ final class GossipNameResolver extends NameResolver {
 			.withDescription("The cluster has no ready instance of '%s' with a gRPC server".formatted(this.service));
 	}
 
-	private Found lookUp() {
+	private List<EquivalentAddressGroup> lookUp() {
 		this.startNode.run();
 		List<GossipNode> nodes = this.cluster.getTrustedNodes();
 		String key = ServiceNames.resolve(this.service, nodes);
@@ -174,10 +184,7 @@ final class GossipNameResolver extends NameResolver {
 		}
 		problems.stream().filter((problem) -> !this.problems.contains(problem)).forEach(logger::warn);
 		this.problems = problems;
-		return new Found(nodes, addresses);
-	}
-
-	private record Found(List<GossipNode> nodes, List<EquivalentAddressGroup> addresses) {
+		return addresses;
 	}
 
 }

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -40,7 +39,6 @@ import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.scheduling.support.TaskUtils;
 
 /**
  * Runs the {@link Election} over the cluster's trusted nodes, and publishes its outcome.
@@ -66,8 +64,7 @@ public final class GossipLeadership
 
 	private final OwnedThreads timerThread = new OwnedThreads();
 
-	private final ScheduledExecutorService timer = Executors
-		.newSingleThreadScheduledExecutor(this.timerThread.daemons("gossip-leader-"));
+	private final ScheduledExecutorService timer = this.timerThread.timer("gossip-leader-");
 
 	private final LeadershipEvents events;
 
@@ -192,8 +189,7 @@ public final class GossipLeadership
 				messenger.register(PROCESS, this::respond);
 			}
 			long period = Math.min(STEP.toNanos(), this.settings.maxPause().toNanos() / 10);
-			this.timer.scheduleWithFixedDelay(TaskUtils.decorateTaskWithErrorHandler(this::step, null, true), 0, period,
-					TimeUnit.NANOSECONDS);
+			this.timer.scheduleWithFixedDelay(this::step, 0, period, TimeUnit.NANOSECONDS);
 		}
 	}
 

@@ -2,7 +2,6 @@ package io.macula.gossip.leader;
 
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -32,8 +31,7 @@ final class JobCalls {
 
 	private final OwnedThreads threads = new OwnedThreads();
 
-	private final ExecutorService startUpTasks = Executors
-		.newSingleThreadExecutor(this.threads.daemons("gossip-leader-start-up-"));
+	private final ExecutorService startUpTasks = this.threads.pool("gossip-leader-start-up-", 1, Integer.MAX_VALUE);
 
 	private final LeaderJobs jobs;
 

@@ -3,7 +3,6 @@ package io.macula.gossip.leader;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 import io.macula.gossip.concurrent.OwnedThreads;
@@ -32,8 +31,7 @@ final class LeadershipEvents implements Candidate.Listeners {
 
 	private final OwnedThreads threads = new OwnedThreads();
 
-	private final ExecutorService executor = Executors
-		.newCachedThreadPool(this.threads.daemons("gossip-leader-events-"));
+	private final ExecutorService executor = this.threads.elastic("gossip-leader-events-");
 
 	private CompletableFuture<Boolean> last = CompletableFuture.completedFuture(true);
 

@@ -2,7 +2,12 @@ package io.macula.gossip.broadcast;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.macula.gossip.concurrent.ThreadFaults;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -21,6 +26,18 @@ class ChannelTimerTests {
 		this.timer.close();
 		await().until(() -> task.isDone() && !task.join().isAlive());
 		assertThat(this.timer.schedule(task::join, 0)).isFalse();
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void whenATaskFailsShouldLogItAndLeaveHealthAlone(CapturedOutput output) {
+		long since = System.nanoTime();
+		this.timer.schedule(() -> {
+			throw new AssertionError("broken task");
+		}, 0);
+		await().until(() -> output.getAll().contains("broken task"));
+		this.timer.close();
+		assertThat(ThreadFaults.recentFailure(since)).isNull();
 	}
 
 }

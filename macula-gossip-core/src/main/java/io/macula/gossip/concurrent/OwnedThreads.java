@@ -41,15 +41,24 @@ public final class OwnedThreads {
 
 	private final ThreadFactory factory;
 
+	private final boolean countsTowardsHealth;
+
+	/**
+	 * Use platform threads whose errors do not count towards health, because they run the
+	 * application's code.
+	 */
 	public OwnedThreads() {
-		this(Thread::new);
+		this.factory = Thread::new;
+		this.countsTowardsHealth = false;
 	}
 
 	/**
-	 * Use the kind of thread that the application has chosen, such as virtual ones.
+	 * Use the kind of thread that the application has chosen, such as virtual ones. Their
+	 * errors count towards health.
 	 */
 	public OwnedThreads(ThreadFactory factory) {
 		this.factory = factory;
+		this.countsTowardsHealth = true;
 	}
 
 	/**
@@ -79,10 +88,13 @@ public final class OwnedThreads {
 	}
 
 	/**
-	 * Create a thread whose errors count towards health.
+	 * Create a thread without starting it.
 	 */
 	public Thread create(String name, Runnable task) {
-		return add(daemon(this.factory.newThread(ThreadFaults.recordingErrors(task)), name));
+		return add(daemon(
+				this.factory.newThread(
+						this.countsTowardsHealth ? ThreadFaults.recordingErrors(task) : loggingFailure(name, task)),
+				name));
 	}
 
 	public void start(String name, Runnable task) {
@@ -105,11 +117,19 @@ public final class OwnedThreads {
 	}
 
 	/**
+	 * Return the factory for an executor. A name that ends in a hyphen gets a number.
+	 */
+	public ThreadFactory threadsOf(String executor) {
+		AtomicInteger count = new AtomicInteger();
+		return (task) -> create(executor.endsWith("-") ? executor + count.incrementAndGet() : executor, task);
+	}
+
+	/**
 	 * Create a pool with a queue, whose idle threads exit.
 	 */
 	public ThreadPoolExecutor pool(String name, int threads, int capacity) {
 		ThreadPoolExecutor executor = new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS,
-				new LinkedBlockingQueue<>(capacity), (task) -> create(name, task));
+				new LinkedBlockingQueue<>(capacity), threadsOf(name));
 		executor.allowCoreThreadTimeOut(true);
 		return executor;
 	}
@@ -124,7 +144,7 @@ public final class OwnedThreads {
 
 	public ThreadPoolExecutor elastic(String name, int maxThreads) {
 		return new ThreadPoolExecutor(0, maxThreads, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
-				(task) -> create(name, task));
+				threadsOf(name));
 	}
 
 	/**
@@ -132,11 +152,16 @@ public final class OwnedThreads {
 	 * logged, because no caller checks the futures.
 	 */
 	public ScheduledThreadPoolExecutor timer(String name) {
-		ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, (task) -> create(name, task)) {
+		ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, threadsOf(name)) {
 
 			@Override
 			public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-				return super.schedule(() -> runLoggingFailure(name, task), delay, unit);
+				return super.schedule(loggingFailure(name, task), delay, unit);
+			}
+
+			@Override
+			public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long first, long delay, TimeUnit unit) {
+				return super.scheduleWithFixedDelay(loggingFailure(name, task), first, delay, unit);
 			}
 
 		};
@@ -146,14 +171,18 @@ public final class OwnedThreads {
 		return timer;
 	}
 
-	private static void runLoggingFailure(String name, Runnable task) {
-		try {
-			task.run();
-		}
-		catch (RuntimeException | Error ex) {
-			ThreadFaults.recordIfError(ex);
-			log(name, ex);
-		}
+	private Runnable loggingFailure(String name, Runnable task) {
+		return () -> {
+			try {
+				task.run();
+			}
+			catch (RuntimeException | Error ex) {
+				if (this.countsTowardsHealth) {
+					ThreadFaults.recordIfError(ex);
+				}
+				log(name, ex);
+			}
+		};
 	}
 
 	private static void log(String name, Throwable failure) {
@@ -170,15 +199,6 @@ public final class OwnedThreads {
 	 */
 	public ThreadFactory tracking(ThreadFactory factory) {
 		return (task) -> add(factory.newThread(task));
-	}
-
-	/**
-	 * Return a factory of numbered platform threads, whose errors do not count towards
-	 * health.
-	 */
-	public ThreadFactory daemons(String namePrefix) {
-		AtomicInteger count = new AtomicInteger();
-		return (task) -> add(platformDaemon(namePrefix + count.incrementAndGet(), task));
 	}
 
 	public synchronized Thread add(Thread thread) {

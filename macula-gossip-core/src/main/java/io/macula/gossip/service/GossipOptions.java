@@ -106,6 +106,9 @@ final class GossipOptions {
 
 	UnaryOperator<Map<String, String>> metadataFilter = UnaryOperator.identity();
 
+	Runnable awaitListeners = () -> {
+	};
+
 	boolean ready = true;
 
 	boolean trustOpenCluster;
@@ -160,7 +163,8 @@ final class GossipOptions {
 
 	private Callbacks callbacks() {
 		return new Callbacks(SettingChecks.peerSources(this.peers, this.port, this.peerSources), this.messageObserver,
-				this.metadata, this.defaultMetadata, this.metadataFilter, this.listeners, this.readinessListeners);
+				this.metadata, this.defaultMetadata, this.metadataFilter, this.listeners, this.readinessListeners,
+				this.awaitListeners);
 	}
 
 }

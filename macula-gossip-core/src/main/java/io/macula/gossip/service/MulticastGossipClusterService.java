@@ -21,6 +21,7 @@ import io.macula.gossip.GossipStatus.Lifecycle;
 import io.macula.gossip.LinkStatistics;
 import io.macula.gossip.MessageStatistics;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
@@ -49,7 +50,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	/**
 	 * Between Spring Boot's graceful web shutdown ({@code MAX_VALUE - 1024}) and its
 	 * management and web servers ({@code - 1536} and {@code - 2048}). The node joins once
-	 * the ports are known. {@link LateLeave} lets it leave in a later phase.
+	 * the ports are known. {@link ServiceHooks#leaveLate} lets it leave in a later phase.
 	 */
 	private static final int PHASE = Integer.MAX_VALUE - 1280;
 
@@ -97,12 +98,13 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 		this.settings = settings;
 		this.warnings = new RateLimitedLog(this.logger, System::nanoTime);
 		this.dispatchers = new EventDispatchers(settings, this.logger, this.warnings);
+		this.local = new LocalState(settings);
 		this.messenger = new Messenger(settings.cluster(), settings.collaborators().codec(),
 				settings.callbacks().observer(),
 				settings.membership().limits().suspectAfter().plus(settings.membership().limits().probeTimeout()),
-				new MulticastServiceInternals(this.dispatchers, settings, () -> this.source.get().session()));
+				new MulticastServiceInternals(this.dispatchers, settings, this.local,
+						() -> this.source.get().session()));
 		this.name = new LocalNodeName(settings);
-		this.local = new LocalState(settings);
 		this.reporting = new Reporting(this.counters, this.connectTimes, this.logger, this.warnings,
 				(event) -> this.dispatchers.dispatch(event.apply(this.source.get())), this.dispatchers::check);
 		if (settings.autoStartup()) {
@@ -117,8 +119,8 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	private void checkEncryption() {
 		if (this.settings.collaborators().encryption().needsCheck()) {
 			this.settings.threads()
-				.daemons("gossip-" + this.settings.cluster() + "-keys-")
-				.newThread(this.settings.collaborators().encryption()::prepare)
+				.add(OwnedThreads.platformDaemon("gossip-" + this.settings.cluster() + "-keys",
+						this.settings.collaborators().encryption()::prepare))
 				.start();
 		}
 	}

@@ -1,12 +1,15 @@
 package io.macula.gossip.service;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.dispatch.EventDispatchers;
 import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.SessionQueries;
@@ -20,7 +23,7 @@ import org.springframework.context.ApplicationEvent;
 /**
  * The {@link ServiceInternals} of a {@link MulticastGossipClusterService}.
  */
-record MulticastServiceInternals(EventDispatchers dispatchers, GossipSettings settings,
+record MulticastServiceInternals(EventDispatchers dispatchers, GossipSettings settings, LocalState local,
 		Supplier<@Nullable GossipSession> session) implements ServiceInternals {
 
 	/**
@@ -29,6 +32,14 @@ record MulticastServiceInternals(EventDispatchers dispatchers, GossipSettings se
 	@Override
 	public void observe(ApplicationContext context, Consumer<ApplicationEvent> feature) {
 		this.dispatchers.addFeature(feature);
+	}
+
+	@Override
+	public Runnable watchTrustedNodes(Runnable task, ScheduledExecutorService executor) {
+		// A rejection stays in the future, and does not reach the gossip loop
+		Runnable watcher = () -> CompletableFuture.completedFuture(true).thenRunAsync(task, executor);
+		this.local.watchers().add(watcher);
+		return () -> this.local.watchers().remove(watcher);
 	}
 
 	@Override

@@ -1,6 +1,9 @@
 package io.macula.gossip.support;
 
 import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.macula.gossip.GossipClusterService;
@@ -23,6 +26,12 @@ record OwnServiceInternals(GossipClusterService service) implements ServiceInter
 	@Override
 	public void observe(ApplicationContext context, Consumer<ApplicationEvent> feature) {
 		((ConfigurableApplicationContext) context).addApplicationListener(new Listener(this.service, feature));
+	}
+
+	@Override
+	public Runnable watchTrustedNodes(Runnable task, ScheduledExecutorService executor) {
+		Future<?> polling = executor.scheduleWithFixedDelay(task, 0, 50, TimeUnit.MILLISECONDS);
+		return () -> polling.cancel(false);
 	}
 
 	@Override

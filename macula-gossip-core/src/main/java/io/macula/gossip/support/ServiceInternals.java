@@ -1,6 +1,7 @@
 package io.macula.gossip.support;
 
 import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
 import io.macula.gossip.GossipClusterService;
@@ -18,6 +19,13 @@ public interface ServiceInternals {
 	 * @param context where a service that no builder has built publishes its events
 	 */
 	void observe(ApplicationContext context, Consumer<ApplicationEvent> feature);
+
+	/**
+	 * Run a task whenever the trusted nodes may have changed. Unlike the events, that
+	 * includes this node.
+	 * @return ends the calls
+	 */
+	Runnable watchTrustedNodes(Runnable task, ScheduledExecutorService executor);
 
 	/**
 	 * Return a watch for a thread that calls the application's listeners.

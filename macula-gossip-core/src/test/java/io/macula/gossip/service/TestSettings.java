@@ -61,9 +61,11 @@ public final class TestSettings {
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 10),
 				new LinkSettings(), null, true, false,
 				new Collaborators(transport, new MaculaFormat(List.of(), 10), LinkEncryption.NONE,
-						new MessageCodec(null), new ThreadPoolTaskScheduler(), new OwnedThreads(), Clock.systemUTC()),
+						new MessageCodec(null), new ThreadPoolTaskScheduler(), new OwnedThreads(Thread::new),
+						Clock.systemUTC()),
 				new Callbacks(peers, MessageObserver.NONE, Map::of, Map::of, UnaryOperator.identity(), List.of(),
-						List.of()));
+						List.of(), () -> {
+						}));
 	}
 
 	public static GossipClusterService service(GossipSettings settings) {

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +23,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.announcement.AnnouncementFormat;
 import io.macula.gossip.beam.PhoenixMessage;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
 import io.macula.gossip.net.IpLiteral;
@@ -409,13 +409,8 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	 * to be closed.
 	 */
 	private static Executor threads(int maxThreads) {
-		ThreadPoolExecutor executor = new ThreadPoolExecutor(maxThreads, maxThreads, 1, TimeUnit.SECONDS,
-				new LinkedBlockingQueue<>(), (task) -> {
-					Thread thread = new Thread(task, "gossip-test-network");
-					thread.setDaemon(true);
-					return thread;
-				});
-		executor.allowCoreThreadTimeOut(true);
+		ThreadPoolExecutor executor = new OwnedThreads().pool("gossip-test-network", maxThreads, Integer.MAX_VALUE);
+		executor.setKeepAliveTime(1, TimeUnit.SECONDS);
 		return executor;
 	}
 

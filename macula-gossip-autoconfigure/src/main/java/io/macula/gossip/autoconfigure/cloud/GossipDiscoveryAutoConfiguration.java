@@ -13,7 +13,6 @@ import io.macula.gossip.cloud.GossipDiscoveryClient;
 import io.macula.gossip.cloud.GossipLoadBalancerCacheManager;
 import io.macula.gossip.cloud.GossipReactiveDiscoveryClient;
 import io.macula.gossip.cloud.ServiceCatalog;
-import io.macula.gossip.cloud.StartUpLookUps;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -66,14 +65,13 @@ public final class GossipDiscoveryAutoConfiguration {
 	}
 
 	@Bean
-	ServiceCatalog gossipServiceCatalog(GossipClusterService cluster, ApplicationContext context, EarlyStart earlyStart,
-			GossipProperties properties) {
+	ServiceCatalog gossipServiceCatalog(GossipClusterService cluster, ApplicationContext context,
+			EarlyStart earlyStart) {
 		if (context.containsBean("servletContext") || context.containsBean("httpHandler")) {
 			ApplicationName.expected(context.getEnvironment(), "other applications cannot discover it");
 		}
 		RegistryNameCheck.run(context);
-		return new ServiceCatalog(cluster,
-				new StartUpLookUps(cluster, earlyStart::startCluster, properties.getInterval().multipliedBy(2)));
+		return new ServiceCatalog(cluster, earlyStart::startCluster);
 	}
 
 	@Bean

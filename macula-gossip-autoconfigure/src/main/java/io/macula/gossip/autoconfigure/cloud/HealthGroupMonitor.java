@@ -1,7 +1,6 @@
 package io.macula.gossip.autoconfigure.cloud;
 
 import java.time.Duration;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -39,8 +38,7 @@ final class HealthGroupMonitor
 
 	private final OwnedThreads threads = new OwnedThreads();
 
-	private final ScheduledExecutorService timer = Executors
-		.newSingleThreadScheduledExecutor(this.threads.daemons("gossip-health-"));
+	private final ScheduledExecutorService timer = this.threads.timer("gossip-health-");
 
 	private volatile @Nullable ScheduledFuture<?> checks;
 

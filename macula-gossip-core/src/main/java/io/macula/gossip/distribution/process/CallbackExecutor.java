@@ -1,9 +1,7 @@
 package io.macula.gossip.distribution.process;
 
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
@@ -30,8 +28,8 @@ public final class CallbackExecutor {
 	 */
 	public CallbackExecutor(OwnedThreads threads, String name, int maxThreads) {
 		this.pool = threads.elastic(name, maxThreads);
-		this.reserve = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-				(task) -> threads.create(name, task));
+		this.reserve = threads.pool(name, 1, Integer.MAX_VALUE);
+		this.reserve.allowCoreThreadTimeOut(false);
 	}
 
 	/**

@@ -27,7 +27,7 @@ final class SelfHandshake {
 		MemorySocket dialling = new MemorySocket();
 		MemorySocket accepting = dialling.otherEnd();
 		CompletableFuture<@Nullable Throwable> accepted = new CompletableFuture<>();
-		new OwnedThreads().daemons("gossip-tls-check-")
+		new OwnedThreads().threadsOf("gossip-tls-check-")
 			.newThread(() -> accepted
 				.complete(exchange(accepting, () -> tls.accept(accepting, accepting.getInputStream().read()))))
 			.start();

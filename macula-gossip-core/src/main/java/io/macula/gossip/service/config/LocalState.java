@@ -3,6 +3,8 @@ package io.macula.gossip.service.config;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -19,6 +21,8 @@ public final class LocalState {
 
 	private final UnaryOperator<Map<String, String>> filter;
 
+	private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
+
 	private volatile Layers layers;
 
 	private volatile Readiness readiness;
@@ -28,6 +32,13 @@ public final class LocalState {
 		this.filter = settings.callbacks().metadataFilter();
 		this.layers = new Layers(settings.callbacks().metadata(), Map.of());
 		this.readiness = new Readiness(settings.ready(), 0);
+	}
+
+	/**
+	 * Return what runs when the trusted nodes change. It must not block.
+	 */
+	public Set<Runnable> watchers() {
+		return this.watchers;
 	}
 
 	public Readiness readiness() {

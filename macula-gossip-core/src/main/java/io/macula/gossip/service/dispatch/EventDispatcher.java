@@ -50,6 +50,8 @@ public final class EventDispatcher {
 
 	private final Executor executor;
 
+	private final Runnable awaitListeners;
+
 	private final Object monitor = new Object();
 
 	private final ListenerWatch watch = new ListenerWatch("membership events");
@@ -68,10 +70,12 @@ public final class EventDispatcher {
 	 * @param readinessListeners the same, for readiness changes
 	 * @param logger logs every exception that a listener throws
 	 * @param warnings the rate-limited log for warnings about slow listeners
+	 * @param awaitListeners blocks before each event, until the listeners exist
 	 */
 	public EventDispatcher(Executor executor, int maxDiscovered, List<Supplier<List<Consumer<GossipEvent>>>> listeners,
-			List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners, Log logger,
-			RateLimitedLog warnings) {
+			List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners, Log logger, RateLimitedLog warnings,
+			Runnable awaitListeners) {
+		this.awaitListeners = awaitListeners;
 		this.listeners = List.copyOf(listeners);
 		this.readinessListeners = List.copyOf(readinessListeners);
 		this.queue = new PriorityEventQueue(maxDiscovered, LONG_BACKLOG);
@@ -170,6 +174,7 @@ public final class EventDispatcher {
 			while (!ended) {
 				GossipEvent event = this.queue.poll();
 				if (event != null) {
+					this.awaitListeners.run();
 					deliver(event);
 					continue;
 				}

@@ -50,14 +50,15 @@ public final class EventDispatchers {
 		this.featureExecutor = settings.transport().tracked(this.featureThreads);
 		this.application = new EventDispatcher(settings.transport().tracked(this.applicationThread),
 				MAX_QUEUED_DISCOVERIES, settings.callbacks().listeners(), settings.callbacks().readinessListeners(),
-				logger, warnings);
+				logger, warnings, settings.callbacks().awaitListeners());
 		this.watches.add(this.application.watch());
 	}
 
 	public void addFeature(Consumer<ApplicationEvent> feature) {
 		EventDispatcher dispatcher = new EventDispatcher(this.featureExecutor, 0,
 				List.of(() -> List.of(feature::accept)), List.of(() -> List.of(feature::accept)), this.logger,
-				this.warnings);
+				this.warnings, () -> {
+				});
 		this.watches.add(dispatcher.watch());
 		this.features.add(dispatcher);
 	}

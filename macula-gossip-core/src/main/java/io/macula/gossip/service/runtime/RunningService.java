@@ -345,7 +345,7 @@ public final class RunningService {
 			if (closing != null) {
 				closing.close();
 			}
-		}, this.name::release);
+		}, this.name::release, () -> this.local.watchers().forEach(Runnable::run));
 	}
 
 	/**

@@ -108,7 +108,7 @@ final class TrustedNodes {
 		GossipNode before = this.connected.put(node.name(),
 				new GossipNode(node.name(), node.state(), address, node.discoveredAt(), node.connectedAt(),
 						node.lastHeardAt(), node.lastError(), node.metadata(), node.application(), node.isReady()));
-		this.changes.incrementAndGet();
+		changed();
 		return before == null || before.isReady() != node.isReady() || !before.metadata().equals(node.metadata())
 				|| !Objects.equals(before.application(), node.application());
 	}
@@ -116,18 +116,18 @@ final class TrustedNodes {
 	void remove(NodeName node) {
 		this.connected.remove(node);
 		this.warned.remove(node);
-		this.changes.incrementAndGet();
+		changed();
 	}
 
 	void localStateChanged() {
 		this.localChanged.set(true);
-		this.changes.incrementAndGet();
+		changed();
 	}
 
 	void localAddresses(List<InetAddress> addresses) {
 		if (!addresses.equals(this.localAddresses)) {
 			this.localAddresses = addresses;
-			this.changes.incrementAndGet();
+			changed();
 		}
 	}
 
@@ -136,7 +136,12 @@ final class TrustedNodes {
 	 */
 	void interfaces(List<InetAddress> addresses) {
 		this.interfaces = addresses;
+		changed();
+	}
+
+	private void changed() {
 		this.changes.incrementAndGet();
+		this.local.watchers().forEach(Runnable::run);
 	}
 
 	List<GossipNode> list() {

@@ -103,7 +103,8 @@ class EventDispatcherTests {
 			}
 			task.run();
 		}, 100, List.of(() -> List.of(this::record)), List.of(), this.logger,
-				new RateLimitedLog(this.logger, System::nanoTime));
+				new RateLimitedLog(this.logger, System::nanoTime), () -> {
+				});
 		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(() -> dispatcher.dispatch(TestEvents.up("a@h")));
 		dispatcher.resume();
 		assertThat(this.delivered).isEmpty();
@@ -193,7 +194,8 @@ class EventDispatcherTests {
 
 	private EventDispatcher dispatcher(int capacity, List<Consumer<GossipEvent>> listeners) {
 		return new EventDispatcher(new OwnedThreads(Thread::new).pool("test-events", 1, Integer.MAX_VALUE), capacity,
-				List.of(() -> listeners), List.of(), this.logger, this.warnings);
+				List.of(() -> listeners), List.of(), this.logger, this.warnings, () -> {
+				});
 	}
 
 	private void record(GossipEvent event) {

@@ -3,6 +3,7 @@ package io.macula.gossip.registry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.grpc.client.ChannelBuilderOptions;
@@ -82,7 +84,7 @@ class GrpcTests {
 		finally {
 			done.set(true);
 		}
-		System.out.println(load.join().size() + " calls");
+		assertThat(load.join()).as("the load lasts until the last restart").hasSizeBetween(100, 99_999);
 		assertThat(Set.copyOf(load.join())).containsOnly("old-0", "old-1", "new-0", "new-1");
 	}
 
@@ -120,10 +122,7 @@ class GrpcTests {
 		ConfigurableApplicationContext old = server("old");
 		ConfigurableApplicationContext caller = this.instances.start("caller", Client.class, NO_WEB);
 		Awaitility.await().until(() -> !caller.getBean(GossipClusterService.class).isJoining());
-		Channel channel = caller.getBean(GrpcChannelFactory.class)
-			.createChannel("orders", ChannelBuilderOptions.defaults()
-				.withCustomizer((target, builder) -> builder.defaultServiceConfig(
-						Map.of("methodConfig", List.of(Map.of("name", List.of(Map.of()), "waitForReady", true))))));
+		Channel channel = waitingForReady(caller);
 		Queue<Future<StringValue>> calls = new ConcurrentLinkedQueue<>();
 		ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
 		try {
@@ -138,6 +137,20 @@ class GrpcTests {
 			load.shutdown();
 		}
 		assertThat(List.copyOf(calls)).extracting((call) -> call.get().getValue()).containsOnly("old", "new");
+	}
+
+	@Test
+	void whenTheOnlyInstanceIsTheCallerItselfShouldFollowItsRotation() {
+		ConfigurableApplicationContext server = server("self");
+		Client client = new Client(server.getBean(GrpcChannelFactory.class));
+		awaitLabels(client, "self");
+		server.getBean(Rotation.class).set(Rotation.Reason.PAUSED, true);
+		Awaitility.await().until(() -> client.call().contains("no ready instance"));
+		Future<StringValue> waiting = ClientCalls
+			.futureUnaryCall(waitingForReady(server).newCall(LABEL, CallOptions.DEFAULT), StringValue.of(""));
+		Awaitility.await().during(Duration.ofMillis(500)).until(() -> !waiting.isDone());
+		server.getBean(Rotation.class).set(Rotation.Reason.PAUSED, false);
+		assertThat(waiting).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(StringValue.of("self"));
 	}
 
 	@Test
@@ -168,6 +181,13 @@ class GrpcTests {
 
 	private ConfigurableApplicationContext server(String label) {
 		return this.instances.start("orders", Server.class, NO_WEB, "label=" + label);
+	}
+
+	private static Channel waitingForReady(ApplicationContext caller) {
+		return caller.getBean(GrpcChannelFactory.class)
+			.createChannel("orders", ChannelBuilderOptions.defaults()
+				.withCustomizer((target, builder) -> builder.defaultServiceConfig(
+						Map.of("methodConfig", List.of(Map.of("name", List.of(Map.of()), "waitForReady", true))))));
 	}
 
 	private static void awaitLabels(Client client, String... labels) {

@@ -1,0 +1,54 @@
+package io.macula.gossip.service;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.Internal;
+import io.macula.gossip.message.MessageObserver;
+
+import org.springframework.aop.framework.AopProxyUtils;
+
+/**
+ * What the auto-configuration sets on a builder or service beyond the API.
+ */
+@Internal
+public final class ServiceHooks {
+
+	private ServiceHooks() {
+	}
+
+	/**
+	 * Add the auto-configuration's steps to a builder.
+	 * @param metadataFilter changes the metadata after the application's own entries have
+	 * been applied, and adds none
+	 * @param observer records metrics and traces of messages
+	 * @param awaitListeners blocks before each event, until the application's listeners
+	 * exist
+	 */
+	public static void install(GossipClusterBuilder builder, UnaryOperator<Map<String, String>> metadataFilter,
+			MessageObserver observer, Runnable awaitListeners) {
+		builder.options.metadataFilter = metadataFilter;
+		builder.options.messageObserver = observer;
+		builder.options.awaitListeners = awaitListeners;
+	}
+
+	/**
+	 * Make a service ignore the stop that Spring requests in the service's phase, because
+	 * a node has to join late and leave late. The caller must call
+	 * {@link GossipClusterService#stop()} instead.
+	 * @param service the service
+	 * @return {@code false} if it was not built by a {@link GossipClusterBuilder}, in
+	 * which case nothing changes
+	 */
+	public static boolean leaveLate(GossipClusterService service) {
+		Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(service), service);
+		if (target instanceof MulticastGossipClusterService built) {
+			built.leaveLate();
+			return true;
+		}
+		return false;
+	}
+
+}

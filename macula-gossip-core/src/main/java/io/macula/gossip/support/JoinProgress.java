@@ -1,0 +1,88 @@
+package io.macula.gossip.support;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.ObjLongConsumer;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipStatus;
+
+/**
+ * Tells whether a node may not have found the others yet, and waits for that. Joining
+ * ends with time and not with an event, so this class polls while somebody waits.
+ * Thread-safe.
+ */
+public record JoinProgress(GossipClusterService cluster) {
+
+	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+	/**
+	 * Below the 30 s that Kubernetes allows for a shutdown.
+	 */
+	private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(15);
+
+	/**
+	 * Return whether Spring has yet to start the node. Ask this first, because the node
+	 * may start between two questions.
+	 */
+	public boolean isBeforeStart() {
+		return this.cluster.isAutoStartup() && !this.cluster.isRunning()
+				&& this.cluster.getStatus().lifecycle() == GossipStatus.Lifecycle.NOT_STARTED;
+	}
+
+	public boolean isFindingNodes() {
+		return ServiceInternals.of(this.cluster).isFindingNodes();
+	}
+
+	public boolean isStarting() {
+		return isBeforeStart() || isFindingNodes();
+	}
+
+	/**
+	 * Block while the node is finding the others, unless a condition holds first.
+	 */
+	public void await(BooleanSupplier done) {
+		while (!done.getAsBoolean() && isFindingNodes() && !Thread.currentThread().isInterrupted()) {
+			LockSupport.parkNanos(POLL_NANOS);
+		}
+	}
+
+	/**
+	 * The same for a node that is about to leave.
+	 * @return {@code false} if the time was up first
+	 */
+	public boolean awaitBeforeLeaving(BooleanSupplier done) {
+		long deadline = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
+		await(() -> done.getAsBoolean() || System.nanoTime() - deadline >= 0);
+		return done.getAsBoolean() || !isFindingNodes();
+	}
+
+	/**
+	 * Wait without blocking for a condition that the end of joining fulfils.
+	 * @param timer runs a task after some nanoseconds
+	 */
+	public static CompletableFuture<Boolean> when(BooleanSupplier done, ObjLongConsumer<Runnable> timer) {
+		CompletableFuture<Boolean> result = new CompletableFuture<>();
+		poll(done, (task) -> timer.accept(task, POLL_NANOS), result);
+		return result;
+	}
+
+	private static void poll(BooleanSupplier done, Executor later, CompletableFuture<Boolean> result) {
+		try {
+			if (result.isDone() || done.getAsBoolean()) {
+				result.complete(true);
+			}
+			else {
+				later.execute(() -> poll(done, later, result));
+			}
+		}
+		catch (RuntimeException ex) {
+			result.completeExceptionally(ex);
+		}
+	}
+
+}
