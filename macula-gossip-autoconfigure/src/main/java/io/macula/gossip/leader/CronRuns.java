@@ -48,7 +48,10 @@ final class CronRuns {
 	boolean triggered(String job, long now) {
 		long time = now + EARLY_MILLIS;
 		List<State> due = of(job).stream().filter((state) -> state.isDue(state.triggeredAt, time)).toList();
-		due.forEach((state) -> state.triggeredAt = time);
+		due.forEach((state) -> {
+			state.triggeredAt = time;
+			state.wasTriggered = true;
+		});
 		return !due.isEmpty() && due.stream().noneMatch((state) -> state.isDue(state.takenOverAt, time));
 	}
 
@@ -68,9 +71,9 @@ final class CronRuns {
 			if (!due.isEmpty()) {
 				missed.add(new Missed(state.schedule, due.size(), due.get(0), due.get(due.size() - 1)));
 			}
-			state.accountFor(state.passedUntil);
 			// The predecessor's clock may be ahead
 			state.takenOverAt = Math.min(state.accountedUntil, now);
+			state.accountFor(state.passedUntil);
 		}
 		return missed;
 	}
@@ -81,7 +84,8 @@ final class CronRuns {
 	 */
 	void skipped(String job, Predicate<String> untracked, long now) {
 		for (State state : of(job)) {
-			state.passedUntil = now + EARLY_MILLIS;
+			// A direct call passes over no run whose trigger has yet to call
+			state.passedUntil = state.wasTriggered ? state.triggeredAt : now + EARLY_MILLIS;
 			if (untracked.test(state.schedule.key())) {
 				state.accountFor(state.passedUntil);
 			}
@@ -118,6 +122,8 @@ final class CronRuns {
 		private long declaredAt;
 
 		private long triggeredAt;
+
+		private boolean wasTriggered;
 
 		private long takenOverAt;
 

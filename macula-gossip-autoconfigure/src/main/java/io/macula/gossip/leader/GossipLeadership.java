@@ -235,7 +235,7 @@ public final class GossipLeadership
 	private boolean waitsOnlyForShutdown() {
 		Set<String> jobs = this.candidate.jobs().running();
 		return !(jobs.isEmpty() && this.events.isIdle()) && !this.events.mayReturn()
-				&& jobs.stream().map(this.jobThreads::get).allMatch(OwnedThreads::isClosing);
+				&& jobs.stream().map(this.jobThreads::get).allMatch(JobCalls::isClosingInAJob);
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.reactive.ReactiveMethod;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -78,6 +80,15 @@ final class JobCalls {
 	}
 
 	/**
+	 * Return whether a thread has started the shutdown inside a job. One that has only
+	 * subscribed to a job is outside it.
+	 */
+	static boolean isClosingInAJob(@Nullable Thread thread) {
+		return thread != null && OwnedThreads.isClosing(thread) && Stream.of(thread.getStackTrace())
+			.anyMatch((frame) -> frame.getClassName().equals(LeaderOnlyInterceptor.class.getName()));
+	}
+
+	/**
 	 * Repeat a call through the bean's proxy, so that all its advice applies.
 	 */
 	private void repeat(Job job, ProxyMethodInvocation call) {
@@ -116,7 +127,12 @@ final class JobCalls {
 		if (cutOff) {
 			logger.warn(
 					"This instance stopped before the @LeaderOnly start-up task %s had finished (%s). The next instance that comes to lead runs it from the start."
-						.formatted(job.name(), failure.toString().lines().findFirst().orElse("")));
+						.formatted(job.name(),
+								NestedExceptionUtils.getMostSpecificCause(failure)
+									.toString()
+									.lines()
+									.findFirst()
+									.orElse("")));
 		}
 		return cutOff;
 	}

@@ -137,7 +137,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	private synchronized JobCalls calls() {
 		JobCalls calls = this.calls;
 		if (calls == null) {
-			calls = new JobCalls(this.beans, this.context::isClosed);
+			calls = new JobCalls(this.beans, () -> this.context.isClosed() && !this.context.isRunning());
 			this.calls = calls;
 		}
 		return calls;

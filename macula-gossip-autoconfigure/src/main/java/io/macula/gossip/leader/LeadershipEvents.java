@@ -85,11 +85,18 @@ final class LeadershipEvents implements Candidate.Listeners {
 	}
 
 	/**
-	 * Return whether listeners are due or running that have not started the shutdown.
+	 * Return whether listeners are due or running that have not started the shutdown. An
+	 * event does not wait behind one that has.
 	 */
 	synchronized boolean mayReturn() {
 		Delivery delivery = this.current;
-		return !isIdle() && (delivery == null || !OwnedThreads.isClosing(delivery.thread()));
+		if (delivery == null || !OwnedThreads.isClosing(delivery.thread())) {
+			return !isIdle();
+		}
+		if (delivery.done() != this.last) {
+			delivery.done().complete(false);
+		}
+		return delivery.done() != this.last;
 	}
 
 	synchronized boolean isIdle() {

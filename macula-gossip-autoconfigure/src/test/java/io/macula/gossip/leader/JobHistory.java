@@ -25,7 +25,7 @@ final class JobHistory {
 
 	private final List<long[]> faults = new ArrayList<>();
 
-	private long forgottenUntil;
+	private final List<long[]> separations = new ArrayList<>();
 
 	void started(SimulatedInstance instance) {
 		this.instances.add(instance);
@@ -47,10 +47,11 @@ final class JobHistory {
 	}
 
 	/**
-	 * An instance has crashed before it shared its state, and instances store nothing.
+	 * Note a time in which instances could not share their state, so that no report is
+	 * promised.
 	 */
-	void forgotten(long until) {
-		this.forgottenUntil = until;
+	void separated(long from, long to) {
+		this.separations.add(new long[] { from, to });
 	}
 
 	List<SimulatedInstance.Run> runs() {
@@ -112,8 +113,8 @@ final class JobHistory {
 				.filter((begin) -> begin >= due)
 				.findFirst()
 				.orElse(Long.MAX_VALUE);
-			require(covered || reported.containsKey(due) || aLeaderLacked(job, due, next) || due <= this.forgottenUntil,
-					"Neither ran nor reported: %s at %d", job, due);
+			require(covered || reported.containsKey(due) || aLeaderLacked(job, due, next)
+					|| overlaps(this.separations, due, next), "Neither ran nor reported: %s at %d", job, due);
 			require(!reported.getOrDefault(due, false) || job.dueAt(next) != due || !isOrderly(due, next),
 					"Ran, but reported as missed: %s at %d", job, due);
 		}
@@ -154,7 +155,11 @@ final class JobHistory {
 	}
 
 	private boolean isOrderly(long from, long to) {
-		return this.faults.stream().noneMatch((fault) -> from <= fault[1] && to >= fault[0]);
+		return !overlaps(this.faults, from, to);
+	}
+
+	private static boolean overlaps(List<long[]> times, long from, long to) {
+		return times.stream().anyMatch((time) -> from <= time[1] && to >= time[0]);
 	}
 
 	private static void require(boolean condition, String format, Object... arguments) {

@@ -137,10 +137,11 @@ final class JobScenario {
 
 	private void fault(SimulatedInstance instance) {
 		long from = this.cluster.millis();
-		switch (this.random.nextInt(4)) {
+		int kind = this.random.nextInt(4);
+		switch (kind) {
 			case 0 -> {
 				if (active().stream().noneMatch((other) -> other != instance && from - other.startedAt > 3_000)) {
-					this.application.history.forgotten(from);
+					this.application.history.separated(from, from);
 				}
 				this.application.kill(instance);
 				start();
@@ -154,6 +155,9 @@ final class JobScenario {
 		}
 		this.application.run(RECOVERY);
 		assertThat(this.cluster.leaders()).hasSizeLessThan(2);
+		if (kind != 0) {
+			this.application.history.separated(from, this.cluster.millis());
+		}
 		// The report of a run may still have been on its way
 		this.application.history.fault(from - 2_000, this.cluster.millis());
 	}

@@ -69,6 +69,20 @@ class JobSimulationTests {
 	}
 
 	@Test
+	void whenADirectCallWasSkippedShouldStillMakeTheLateCronRun() {
+		SimulatedInstance only = start(CRON);
+		this.application.run(30_000);
+		only.keepBusy(12_000);
+		only.node.toggleReadiness();
+		this.application.run(7_000);
+		assertThat(only.callDirectly(CRON)).isFalse();
+		only.node.toggleReadiness();
+		this.application.run(7_000);
+		assertThat(only.runs).hasSize(2);
+		assertThat(only.node.log).noneMatch((line) -> line.contains("missed"));
+	}
+
+	@Test
 	void whenAFollowerGetsANewNameShouldStayAFollower() {
 		SimulatedInstance leader = start(TASK);
 		SimulatedInstance follower = start(TASK);

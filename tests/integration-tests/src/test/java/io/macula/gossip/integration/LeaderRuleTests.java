@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.CommandLineRunner;
@@ -123,6 +124,14 @@ class LeaderRuleTests {
 		}
 		Awaitility.await().until(() -> output.getOut().contains("InterruptedException"));
 		assertThat(output.getOut()).containsOnlyOnce("stopped before").doesNotContain("ERROR", "\tat ");
+	}
+
+	@Test
+	void whenTheClosingThreadOnlySubscribedToAJobShouldWaitForIt() {
+		ConfigurableApplicationContext context = start(Reactive.class, "only");
+		CompletableFuture<Long> job = context.getBean(Reactive.class).run().toFuture();
+		context.close();
+		assertThat(job).isCompletedWithValue(0L);
 	}
 
 	@Test
@@ -302,6 +311,16 @@ class LeaderRuleTests {
 		void run() throws Exception {
 			runs.add("endless");
 			release.get();
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class Reactive {
+
+		@LeaderOnly
+		Mono<Long> run() {
+			return Mono.delay(Duration.ofSeconds(1));
 		}
 
 	}
