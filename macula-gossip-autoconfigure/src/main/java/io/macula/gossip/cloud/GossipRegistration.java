@@ -36,7 +36,7 @@ public class GossipRegistration implements Registration {
 	public GossipRegistration(GossipClusterService cluster, String serviceId, ServiceCatalog catalog) {
 		this.cluster = cluster;
 		this.serviceId = ServiceNames.toServiceId(serviceId);
-		this.startNode = catalog.startUp()::startNode;
+		this.startNode = catalog::startNode;
 	}
 
 	@Override

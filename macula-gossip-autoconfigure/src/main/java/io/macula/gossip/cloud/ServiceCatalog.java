@@ -50,6 +50,12 @@ public final class ServiceCatalog {
 		this.starting = false;
 	}
 
+	void startNode() {
+		if (this.starting) {
+			this.startCluster.run();
+		}
+	}
+
 	boolean isStarting() {
 		return this.starting;
 	}
@@ -62,7 +68,7 @@ public final class ServiceCatalog {
 		if (!this.starting || !lookUp.get().isEmpty()) {
 			return true;
 		}
-		this.startCluster.run();
+		startNode();
 		return !new JoinProgress(this.cluster).isFindingNodes();
 	}
 
