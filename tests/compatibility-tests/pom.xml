@@ -111,7 +111,7 @@
 				</exclusion>
 			</exclusions>
 		</dependency>
-		<!-- so that the calls for paged cache keys are checked too -->
+		<!-- Lets SpringBoot3Tests check the calls to Spring Data too -->
 		<dependency>
 			<groupId>org.springframework.data</groupId>
 			<artifactId>spring-data-commons</artifactId>

@@ -2,44 +2,47 @@ package io.macula.gossip.compatibility;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.macula.gossip.testing.Need;
 import io.macula.gossip.testing.Project;
 
+import static org.assertj.core.api.Assertions.contentOf;
+
 /**
  * A checkout of this project that has been packaged.
  */
-record Build(Path directory) {
+record Build(Path directory, String springBoot, boolean encrypts) {
 
 	/**
-	 * Where the scripts in {@code .ci} keep what they install.
+	 * Where the scripts in {@code .ci} keep what they install; see {@code .ci/paths}.
 	 */
-	static final Path CACHE = Path.of(
-			System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache"),
-			"macula-gossip");
+	static final Path CACHE = Project.ROOT.resolve(".ci/cache");
 
-	static final Build CURRENT = new Build(Project.ROOT);
-
-	static final Build BASELINE = new Build(CACHE.resolve("release-de5a6ab6"));
+	static final Build CURRENT = new Build(Project.ROOT, "4.2", true);
 
 	/**
-	 * The last release that links in clear.
+	 * The releases in {@code CONTRIBUTING.md}, newest first.
 	 */
-	static final Build UNENCRYPTED = new Build(CACHE.resolve("release-692736a2"));
+	static final List<Build> RELEASES = Pattern.compile("(?m)^\\| `(\\p{XDigit}{7,})` \\|.*\\| (\\S+) \\| (Yes|No) \\|")
+		.matcher(contentOf(Project.ROOT.resolve("CONTRIBUTING.md").toFile(), StandardCharsets.UTF_8))
+		.results()
+		.map((row) -> new Build(CACHE.resolve("release-" + row.group(1)), row.group(2), row.group(3).equals("Yes")))
+		.toList();
+
+	static final Build BASELINE = RELEASES.get(0);
 
 	/**
 	 * The oldest release whose API is compared. It has no readiness, events, eviction or
 	 * leader.
 	 */
-	static final Build OLDER = new Build(CACHE.resolve("release-ba10d3b"));
-
-	static final List<Build> RELEASES = List.of(BASELINE, new Build(CACHE.resolve("release-5623ee3a")), UNENCRYPTED,
-			new Build(CACHE.resolve("release-2a8e999a")), OLDER);
+	static final Build OLDER = RELEASES.get(RELEASES.size() - 1);
 
 	Path jar(String module) {
 		try (Stream<Path> files = Files.list(this.directory.resolve(module).resolve("target"))) {

@@ -10,7 +10,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,19 +49,18 @@ class MixedClusterIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0,true,4.2.", "0,false,4.2.", "1,true,4.2.", "2,true,4.2.", "3,true,4.2.", "4,true,4.1." })
+	@MethodSource("releases")
 	@Requires(Build.Baseline.class)
-	void whenOneNodeRunsAnEarlierReleaseShouldLinkAndCall(int release, boolean secured, String boot) throws Exception {
+	void whenOneNodeRunsAnEarlierReleaseShouldLinkAndCall(Build release, boolean secured) throws Exception {
 		Node.Cluster cluster = new Node.Cluster(secured);
-		try (Node baseline = Node.of(Build.RELEASES.get(release), cluster);
-				Node current = Node.of(Build.CURRENT, cluster)) {
+		try (Node baseline = Node.of(release, cluster); Node current = Node.of(Build.CURRENT, cluster)) {
 			baseline.awaitLinkWith(current);
 			assertThat(baseline.call(current)).startsWith(QUOTE + "4.2.");
-			assertThat(current.call(baseline)).startsWith(QUOTE + boot);
+			assertThat(current.call(baseline)).startsWith(QUOTE + release.springBoot() + ".");
 			Awaitility.await().until(() -> current.<Boolean>read("/actuator/gossip/default", "$.members[0].ready"));
 			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.authenticated")).isEqualTo(secured);
 			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.members[0].encrypted"))
-				.isEqualTo(secured && release <= 1);
+				.isEqualTo(secured && release.encrypts());
 		}
 	}
 
@@ -150,6 +151,11 @@ class MixedClusterIntegrationTests {
 				assertThat(baseline.connected()).containsExactlyInAnyOrderElementsOf(candidates);
 			}
 		}
+	}
+
+	static Stream<Arguments> releases() {
+		return Stream.concat(Stream.of(Arguments.of(Build.BASELINE, false)),
+				Build.RELEASES.stream().map((release) -> Arguments.of(release, true)));
 	}
 
 }
