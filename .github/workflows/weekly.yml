@@ -6,41 +6,27 @@ on:
 permissions:
   contents: read
 jobs:
-  all:
-    timeout-minutes: 120
-    env:
-      # The runner mounts its own daemon's socket at the default path
-      DOCKER_HOST: unix:///run/gossip-docker.sock
-      GOSSIP_KUBE_CONTEXT: kind-gossip
+  debian:
+    strategy:
+      fail-fast: false
+      matrix:
+        # "release" runs offline, with what "verify" has downloaded
+        steps: [verify release, slow, faults, deployment, windows, compare, otp, boot-4.0, jdk-25]
+    uses: ./.github/workflows/steps.yml
+    with:
+      steps: ${{ matrix.steps }}
+  kubernetes:
     runs-on: ubuntu-latest
-    # .ci/run installs Debian's packages, and creates network namespaces and containers
-    container:
-      image: debian:12
-      options: --privileged --init
-      volumes:
-        - /var/lib/docker
+    timeout-minutes: 30
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git maven curl docker.io
       - uses: actions/checkout@v5
-        with:
-          # The compatibility tests build earlier commits
-          fetch-depth: 0
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one is the default
-          java-version: |
-            25
-            17
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          micromamba-binary-path: /usr/local/bin/micromamba
-          init-shell: none
-      - run: |
-          setsid dockerd --host "$DOCKER_HOST" >/tmp/docker.log 2>&1 &
-          timeout 60 sh -c 'until docker info; do sleep 1; done'
+          java-version: '17'
+          cache: maven
       - uses: helm/kind-action@v1
         with:
           cluster_name: gossip
-      - run: JAVA_25_HOME="$JAVA_HOME_25_X64" .ci/run all
+      - run: mvn -B -ntp package -pl sample-app -am -DskipTests
+      - run: GOSSIP_KUBE_CONTEXT=kind-gossip .ci/kubernetes

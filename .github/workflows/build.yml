@@ -1,0 +1,46 @@
+name: Build
+on:
+  push:
+    branches: [main]
+  pull_request:
+permissions:
+  contents: read
+jobs:
+  maven:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - run: git config --global core.longpaths true
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - run: mvn -B -ntp verify
+        env:
+          # As on a contributor's machine, tests that lack Erlang or root are skipped
+          CI: 'false'
+      - if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports-${{ matrix.os }}
+          path: '**/target/*-reports'
+  debian:
+    strategy:
+      fail-fast: false
+      matrix:
+        # "slow" has the tests of TLS, trust and AOT, and "faults" has key rotation
+        steps: [verify, slow, faults, boot-4.0]
+        java: ['17']
+        include:
+          - steps: verify
+            java: '25'
+    uses: ./.github/workflows/steps.yml
+    with:
+      steps: ${{ matrix.steps }}
+      java: ${{ matrix.java }}
