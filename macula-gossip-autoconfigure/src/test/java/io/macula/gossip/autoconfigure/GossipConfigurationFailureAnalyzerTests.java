@@ -11,6 +11,8 @@ import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Loopback;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -128,6 +130,8 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
+	@EnabledOnOs(value = OS.LINUX,
+			disabledReason = "other systems let a wildcard socket share a port with a specific one")
 	void whenDefaultPortIsInUseShouldReportIt(CapturedOutput output) throws Exception {
 		try (DatagramSocket other = new DatagramSocket(null)) {
 			other.setReuseAddress(false);

@@ -22,6 +22,8 @@ import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -79,6 +81,7 @@ class GroupChannelTests {
 	}
 
 	@Test
+	@EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux delivers broadcasts on the loopback interface")
 	void broadcastsAreReceivedByEveryoneOnce() throws Exception {
 		InetSocketAddress everyone = new InetSocketAddress("255.255.255.255", this.group.getPort());
 		try (GroupChannel first = open(everyone, 1, Loopback.INTERFACES);
@@ -204,6 +207,8 @@ class GroupChannelTests {
 	}
 
 	@Test
+	@EnabledOnOs(value = OS.LINUX,
+			disabledReason = "other systems let a wildcard socket share a port with a specific one")
 	void aPortThatAnotherProgramDoesNotShareIsReported() throws Exception {
 		try (DatagramSocket other = new DatagramSocket(null)) {
 			other.setReuseAddress(false);

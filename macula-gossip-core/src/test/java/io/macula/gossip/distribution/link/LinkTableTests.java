@@ -132,7 +132,12 @@ class LinkTableTests {
 		this.table.registerIncoming(acceptance);
 		this.table.beginAuthentication(dial, node(dial.peer()));
 		this.table.unregisterIncoming(acceptance);
-		this.table.claim(link(GREATER), dial);
+		assertThat(dial.isCancelled()).isFalse();
+		Link link = link(GREATER);
+		this.table.claim(link, dial);
+		this.table.reportUp(link);
+		assertThat(this.table.link(GREATER)).isSameAs(link);
+		assertThat(this.events.next()).isEqualTo("up z@host hidden");
 	}
 
 	@Test
