@@ -13,6 +13,9 @@
 	<description>A Spring MVC application that is a member of a cluster</description>
 
 	<properties>
+		<macula-gossip.version>0.2.0</macula-gossip.version>
+		<spring-cloud.version>2026.0.0</spring-cloud.version>
+		<!-- Only for the build in this repository -->
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 	</properties>
@@ -33,6 +36,7 @@
 		<dependency>
 			<groupId>io.macula</groupId>
 			<artifactId>macula-gossip-spring-boot-starter</artifactId>
+			<version>${macula-gossip.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
@@ -55,6 +59,7 @@
 		<dependency>
 			<groupId>io.macula</groupId>
 			<artifactId>macula-gossip-spring-boot-starter-test</artifactId>
+			<version>${macula-gossip.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

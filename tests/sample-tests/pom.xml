@@ -58,6 +58,12 @@
 			<artifactId>testcontainers</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<!-- Only for compiling the manual's snippets -->
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-security</artifactId>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 
 	<build>
@@ -70,5 +76,20 @@
 				<directory>src/test/resources</directory>
 			</testResource>
 		</testResources>
+		<plugins>
+			<!-- On the class path, Spring Boot's security module would lock the sample -->
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<classpathDependencyExcludes>
+						<exclude>org.springframework.boot:spring-boot-security</exclude>
+					</classpathDependencyExcludes>
+					<systemPropertyVariables>
+						<snippet.class.path>${settings.localRepository}/org/springframework/boot/spring-boot-security/${spring-boot.version}/spring-boot-security-${spring-boot.version}.jar</snippet.class.path>
+					</systemPropertyVariables>
+				</configuration>
+			</plugin>
+		</plugins>
 	</build>
 </project>

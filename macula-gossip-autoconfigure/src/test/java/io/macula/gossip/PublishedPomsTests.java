@@ -86,6 +86,8 @@ class PublishedPomsTests {
 		String readme = Files.readString(PROJECT.resolve("README.md"));
 		String version = texts(this.parent, "/project/version").get(0);
 		assertThat(readme).contains("<version>" + version + "</version>", "starter:" + version + "\"");
+		assertThat(texts(read("sample-app/pom.xml"), "/project/properties/macula-gossip.version"))
+			.containsExactly(version);
 		String newest = texts(this.parent, "/project/properties/spring-boot.version").get(0);
 		String ci = Files.readString(PROJECT.resolve(".ci/run"));
 		String oldest = OLDEST_BOOT.matcher(ci).results().findFirst().orElseThrow().group(1);

@@ -1,5 +1,6 @@
 package io.macula.gossip.sampletests;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
@@ -66,6 +67,16 @@ class DocumentedSnippetsTests {
 			import org.springframework.cache.annotation.*;
 			import org.springframework.messaging.simp.SimpMessagingTemplate;
 			import org.springframework.scheduling.annotation.*;
+			import org.springframework.scheduling.concurrent.*;
+			import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
+			import org.springframework.security.config.Customizer;
+			import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+			import org.springframework.security.web.SecurityFilterChain;
+			import org.testcontainers.containers.*;
+			import org.testcontainers.containers.wait.strategy.Wait;
+			import org.testcontainers.images.builder.ImageFromDockerfile;
+			import org.testcontainers.lifecycle.Startables;
+			import static org.awaitility.Awaitility.await;
 			import org.springframework.stereotype.*;
 			import org.springframework.web.bind.annotation.*;
 			import org.springframework.web.client.*;
@@ -129,7 +140,8 @@ class DocumentedSnippetsTests {
 		compiler
 			.getTask(output, null, null,
 					List.of("-proc:none", "-d", this.classes.toString(), "-classpath",
-							System.getProperty("java.class.path")),
+							System.getProperty("java.class.path") + File.pathSeparator
+									+ System.getProperty("snippet.class.path", "")),
 					null, List.of(new Source(IMPORTS + wrapped(snippet))))
 			.call();
 		return output.toString();
