@@ -51,16 +51,16 @@
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 		<argLine/>
-		<!-- for the JVMs that test library and sample, but not what is timed, runs alone or fuzzes -->
+		<!-- Options for the test JVMs, except those of the timed, alone and fuzz tests -->
 		<test.argLine>-XX:TieredStopAtLevel=1</test.argLine>
-		<!-- the profile "full" turns on what these leave out -->
+		<!-- The profile "full" overrides these to run all tests and checks -->
 		<excluded.groups>jazzer,slow</excluded.groups>
 		<slow-tests.phase>none</slow-tests.phase>
 		<skipITs>true</skipITs>
 		<checkstyle.skip>true</checkstyle.skip>
 		<jacoco.skip>true</jacoco.skip>
 		<maven.javadoc.skip>true</maven.javadoc.skip>
-		<!-- what tests log is in target/surefire-reports -->
+		<!-- Test output goes to target/surefire-reports -->
 		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 		<fork.timeout>1200</fork.timeout>
 
@@ -79,7 +79,7 @@
 		<spring-javaformat.version>0.0.47</spring-javaformat.version>
 		<checkstyle.version>10.12.4</checkstyle.version>
 
-		<!-- `spring-boot:run` on the reactor starts the sample alone -->
+		<!-- Makes `spring-boot:run` skip every module except the sample -->
 		<spring-boot.run.skip>true</spring-boot.run.skip>
 	</properties>
 
@@ -227,7 +227,7 @@
 						<statelessTestsetInfoReporter>
 							<disable>true</disable>
 						</statelessTestsetInfoReporter>
-						<!-- each test has a limit of its own; this is for the rest, such as a class that does not load -->
+						<!-- Each test has its own timeout; this one ends a fork that hangs outside a test -->
 						<forkedProcessTimeoutInSeconds>${fork.timeout}</forkedProcessTimeoutInSeconds>
 					</configuration>
 				</plugin>
@@ -398,7 +398,7 @@
 				<maven.javadoc.skip>false</maven.javadoc.skip>
 			</properties>
 		</profile>
-		<!-- signs what is deployed; the key and its passphrase are those of gpg-agent -->
+		<!-- Signs the artifacts with the key in gpg-agent -->
 		<profile>
 			<id>release</id>
 			<properties>

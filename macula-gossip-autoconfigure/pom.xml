@@ -41,7 +41,7 @@
 			<artifactId>spring-boot-autoconfigure</artifactId>
 		</dependency>
 
-		<!-- The classes of Actuator bear its annotations, and the compiler warns where it cannot read them -->
+		<!-- The compiler warns unless it can read the annotations on Actuator's classes -->
 		<dependency>
 			<groupId>com.fasterxml.jackson.core</groupId>
 			<artifactId>jackson-annotations</artifactId>
@@ -231,7 +231,7 @@
 				</exclusion>
 			</exclusions>
 		</dependency>
-		<!-- Tests of applications send nothing unless they ask to -->
+		<!-- For keeping the node stopped in an application's tests -->
 		<dependency>
 			<groupId>org.springframework</groupId>
 			<artifactId>spring-test</artifactId>
@@ -268,7 +268,7 @@
 			<artifactId>spring-boot-starter-webflux</artifactId>
 			<scope>test</scope>
 			<exclusions>
-				<!-- Tomcat serves it as well, and needs no native library for each system -->
+				<!-- Tomcat also runs WebFlux, and needs no native library -->
 				<exclusion>
 					<groupId>org.springframework.boot</groupId>
 					<artifactId>spring-boot-starter-reactor-netty</artifactId>
@@ -317,7 +317,7 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<!-- these tests show that the library works without these -->
+					<!-- The tests run without these optional libraries, to show that none is required -->
 					<classpathDependencyExcludes>
 						<exclude>org.springframework.cloud:*</exclude>
 						<exclude>org.springframework.integration:*</exclude>
@@ -402,7 +402,7 @@
 							</artifactItems>
 						</configuration>
 					</execution>
-					<!-- on the class path of every test it would restart what they start -->
+					<!-- DevTools is copied for one test; as a dependency it would restart the applications of all tests -->
 					<execution>
 						<id>devtools</id>
 						<phase>process-test-resources</phase>

@@ -88,7 +88,7 @@
 	</build>
 
 	<profiles>
-		<!-- signs what is deployed; the key and its passphrase are those of gpg-agent -->
+		<!-- Signs the artifacts with the key in gpg-agent -->
 		<profile>
 			<id>release</id>
 			<build>

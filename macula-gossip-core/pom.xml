@@ -68,13 +68,13 @@
 						<id>default-test</id>
 						<configuration>
 							<excludedGroups>${excluded.groups},alone,timed</excludedGroups>
-							<!-- simulated clusters make garbage at a rate that makes this collector the cheaper one -->
+							<!-- The parallel collector is faster for the simulations, which allocate heavily -->
 							<argLine>@{argLine} -Xshare:auto -XX:+UseParallelGC ${test.argLine}</argLine>
 							<!-- most tests wait most of the time -->
 							<forkCount>${test.forks}</forkCount>
 						</configuration>
 					</execution>
-					<!-- what asserts times, and leaves the cores to others for most of its own -->
+					<!-- Timing-sensitive tests that use little CPU, so they can run side by side -->
 					<execution>
 						<id>timed-tests</id>
 						<phase>${slow-tests.phase}</phase>
@@ -91,7 +91,7 @@
 							<runOrder>reversealphabetical</runOrder>
 						</configuration>
 					</execution>
-					<!-- what takes a core for itself, or asserts times that it would not keep beside others -->
+					<!-- Tests that need a whole core, or would miss their deadlines beside other tests -->
 					<execution>
 						<id>alone-tests</id>
 						<phase>${slow-tests.phase}</phase>
@@ -105,7 +105,7 @@
 							<failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
 						</configuration>
 					</execution>
-					<!-- in a process of their own: Jazzer's agent changes every class that is loaded beside it -->
+					<!-- Fuzz tests get their own JVM, because Jazzer's agent instruments every class in it -->
 					<execution>
 						<id>fuzz-tests</id>
 						<phase>${slow-tests.phase}</phase>
@@ -201,7 +201,7 @@
 	</build>
 
 	<profiles>
-		<!-- finds new inputs, where the ordinary build only repeats those that are kept -->
+		<!-- Searches for new failing inputs; the profile "full" only replays the saved ones -->
 		<profile>
 			<id>fuzz</id>
 			<properties>
@@ -243,11 +243,11 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- changes the code of what has no I/O, a bit at a time, and tells which changes no test minds -->
+		<!-- Mutation testing of the packages without I/O: PIT reports the mutations that no test detects -->
 		<profile>
 			<id>mutation</id>
 			<properties>
-				<!-- read by PIT; a single class on the command line takes a minute -->
+				<!-- PIT's settings; -DtargetClasses with one class takes about a minute -->
 				<targetClasses>io.macula.gossip.membership.*,io.macula.gossip.announcement.*</targetClasses>
 				<targetTests>io.macula.gossip.membership.*Tests,io.macula.gossip.announcement.*Tests</targetTests>
 				<threads>2</threads>
@@ -285,7 +285,7 @@
 									<excludedTestClasses>
 										<!-- Jazzer's agent and PIT's change the same classes -->
 										<param>io.macula.gossip.*FuzzTests</param>
-										<!-- hundreds of histories for each change would take an hour -->
+										<!-- Running the property tests for each mutation would take an hour -->
 										<param>io.macula.gossip.*PropertyTests</param>
 									</excludedTestClasses>
 									<jvmArgs>
@@ -304,7 +304,7 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- what happens to thirty nodes in an hour, where the ordinary build gives it two minutes -->
+		<!-- Runs the soak test with 30 nodes for an hour instead of two minutes -->
 		<profile>
 			<id>soak</id>
 			<properties>
@@ -347,7 +347,7 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- a minute of each flood in place of a second, and millions of inputs for each parser -->
+		<!-- Runs each flood for a minute, and gives each parser millions of inputs -->
 		<profile>
 			<id>hostile</id>
 			<properties>

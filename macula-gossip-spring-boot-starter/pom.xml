@@ -40,7 +40,7 @@
 					</archive>
 				</configuration>
 				<executions>
-					<!-- Maven Central wants one of each jar, also of an empty one -->
+					<!-- Maven Central requires a Javadoc jar, even an empty one -->
 					<execution>
 						<id>javadoc</id>
 						<goals>

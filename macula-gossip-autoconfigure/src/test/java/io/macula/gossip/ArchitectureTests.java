@@ -223,7 +223,8 @@ class ArchitectureTests {
 	}
 
 	/**
-	 * Class files show neither Javadoc links nor inlined constants.
+	 * Reads the sources, because class files show neither Javadoc links nor inlined
+	 * constants.
 	 */
 	@Test
 	void importsPointOnlyDownwards() throws IOException {

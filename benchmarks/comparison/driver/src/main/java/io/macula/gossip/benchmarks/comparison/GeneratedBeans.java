@@ -16,33 +16,41 @@ import javax.tools.ToolProvider;
  */
 final class GeneratedBeans implements AutoCloseable {
 
-private final Path directory = Files.createTempDirectory("beans");
+	private final Path directory = Files.createTempDirectory("beans");
 
-GeneratedBeans(int count) throws IOException {
-StringBuilder source = new StringBuilder("package generated; import java.lang.annotation.*; @Retention(RetentionPolicy.RUNTIME) @interface Audited {}");
-for (int i = 0; i < count; i++) {
-source.append("interface Api%d { %s }".formatted(i, methods((method) -> "int m" + method + "(String text);")));
-source.append("class Bean%1$d implements Api%1$d { %2$s }".formatted(i, methods((method) -> ((method < 3) ? "@Audited " : "") + "public int m" + method + "(String text) { return 0; }")));
-}
-Path file = Files.writeString(this.directory.resolve("Beans.java"), source);
-if (ToolProvider.getSystemJavaCompiler().run(null, null, null, file.toString(), "-d", this.directory.toString()) != 0) {
-throw new IllegalStateException("Failed to compile " + file);
-}
-}
+	GeneratedBeans(int count) throws IOException {
+		StringBuilder source = new StringBuilder(
+				"package generated; import java.lang.annotation.*; @Retention(RetentionPolicy.RUNTIME) @interface Audited {}");
+		for (int i = 0; i < count; i++) {
+			source.append(
+					"interface Api%d { %s }".formatted(i, methods((method) -> "int m" + method + "(String text);")));
+			source.append("class Bean%1$d implements Api%1$d { %2$s }".formatted(i,
+					methods((method) -> ((method < 3) ? "@Audited " : "") + "public int m" + method
+							+ "(String text) { return 0; }")));
+		}
+		Path file = Files.writeString(this.directory.resolve("Beans.java"), source);
+		if (ToolProvider.getSystemJavaCompiler()
+			.run(null, null, null, file.toString(), "-d", this.directory.toString()) != 0) {
+			throw new IllegalStateException("Failed to compile " + file);
+		}
+	}
 
-private static String methods(IntFunction<String> method) {
-return IntStream.range(0, 15).mapToObj(method).collect(Collectors.joining(" "));
-}
+	private static String methods(IntFunction<String> method) {
+		return IntStream.range(0, 15).mapToObj(method).collect(Collectors.joining(" "));
+	}
 
-JavaProgram addTo(JavaProgram program) {
-return new JavaProgram(() -> new ClassPath(Stream.concat(Stream.of(this.directory), program.classPath().get().jars().stream()).toList()), program.mainClass(), program.jvmOptions(), program.options());
-}
+	JavaProgram addTo(JavaProgram program) {
+		return new JavaProgram(
+				() -> new ClassPath(
+						Stream.concat(Stream.of(this.directory), program.classPath().get().jars().stream()).toList()),
+				program.mainClass(), program.jvmOptions(), program.options());
+	}
 
-@Override
-public void close() throws IOException {
-try (Stream<Path> files = Files.walk(this.directory)) {
-files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-}
-}
+	@Override
+	public void close() throws IOException {
+		try (Stream<Path> files = Files.walk(this.directory)) {
+			files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+		}
+	}
 
 }

@@ -11,11 +11,11 @@ import java.util.stream.LongStream;
 import com.sun.management.ThreadMXBean;
 
 /**
- * The main loop of every node. It runs the commands {@code start}, {@code stop}, {@code allocated} and
- * {@code heap} until standard input ends. It prints each event as a line with {@code @},
- * the time and the event. The time is {@link System#nanoTime()}, on Linux the monotonic
- * clock that all processes of a machine share. It loads few classes, so that the measured
- * system starts in a cold JVM.
+ * The main loop of every node. It runs the commands {@code start}, {@code stop},
+ * {@code allocated} and {@code heap} until standard input ends. It prints each event as a
+ * line with {@code @}, the time and the event. The time is {@link System#nanoTime()}, on
+ * Linux the monotonic clock that all processes of a machine share. It loads few classes,
+ * so that the measured system starts in a cold JVM.
  */
 public final class NodeProgram {
 
@@ -39,11 +39,11 @@ public final class NodeProgram {
 				continue;
 			}
 			if (command.equals("allocated")) {
-ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-say("allocated " + LongStream.of(threads.getThreadAllocatedBytes(threads.getAllThreadIds())).sum());
-continue;
-}
-say(command);
+				ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+				say("allocated " + LongStream.of(threads.getThreadAllocatedBytes(threads.getAllThreadIds())).sum());
+				continue;
+			}
+			say(command);
 			if (command.equals("start")) {
 				node.start();
 				say("started");

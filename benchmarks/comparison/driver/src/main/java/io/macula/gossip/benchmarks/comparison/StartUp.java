@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Measures the time and allocation that the starter adds to the start of a Spring MVC application, from
- * process start until {@code SpringApplication.run} returns.
+ * Measures the time and allocation that the starter adds to the start of a Spring MVC
+ * application, from process start until {@code SpringApplication.run} returns.
  */
 final class StartUp {
 
@@ -27,32 +27,33 @@ final class StartUp {
 		Table table = new Table("Spring MVC on Tomcat", "without", "with", "added, median of " + pairs + " pairs");
 		compare(table, "the starter", with.withoutStarter(), with, pairs);
 		compare(table, "encryption", withSecret("off"), withSecret("preferred"), pairs);
-compareAllocation(Math.min(pairs, 3));
+		compareAllocation(Math.min(pairs, 3));
 	}
 
 	private static void compareAllocation(int runs) throws IOException, InterruptedException {
-Table table = new Table("Allocated at start-up", "without", "with", "added, medians of " + runs);
-for (int classes : (runs > 1) ? List.of(300, 3000) : List.of(300)) {
-try (GeneratedBeans beans = new GeneratedBeans(classes)) {
-JavaProgram program = beans.addTo(JavaProgram.of("boot-web", "boot.Application").withJvmOptions("-Dmacula.gossip.interfaces=127.0.0.1", "-Dserver.port=0", "-Dbeans=" + classes));
-long without = megabytes(program.withoutStarter(), runs);
-long with = megabytes(program, runs);
-table.row(classes + " bean classes", without + " MB", with + " MB", (with - without) + " MB");
-}
-}
-}
+		Table table = new Table("Allocated at start-up", "without", "with", "added, medians of " + runs);
+		for (int classes : (runs > 1) ? List.of(300, 3000) : List.of(300)) {
+			try (GeneratedBeans beans = new GeneratedBeans(classes)) {
+				JavaProgram program = beans.addTo(JavaProgram.of("boot-web", "boot.Application")
+					.withJvmOptions("-Dmacula.gossip.interfaces=127.0.0.1", "-Dserver.port=0", "-Dbeans=" + classes));
+				long without = megabytes(program.withoutStarter(), runs);
+				long with = megabytes(program, runs);
+				table.row(classes + " bean classes", without + " MB", with + " MB", (with - without) + " MB");
+			}
+		}
+	}
 
-private static long megabytes(JavaProgram program, int runs) throws IOException, InterruptedException {
-double[] bytes = new double[runs];
-for (int i = 0; i < runs; i++) {
-try (NodeProcess application = new NodeProcess("application", program.command(1, 0))) {
-application.command("start");
-application.require("started");
-bytes[i] = Double.parseDouble(application.ask("allocated"));
-}
-}
-return Math.round(Samples.median(Samples.sorted(bytes)) / 1e6);
-}
+	private static long megabytes(JavaProgram program, int runs) throws IOException, InterruptedException {
+		double[] bytes = new double[runs];
+		for (int i = 0; i < runs; i++) {
+			try (NodeProcess application = new NodeProcess("application", program.command(1, 0))) {
+				application.command("start");
+				application.require("started");
+				bytes[i] = Double.parseDouble(application.ask("allocated"));
+			}
+		}
+		return Math.round(Samples.median(Samples.sorted(bytes)) / 1e6);
+	}
 
 	private static JavaProgram withSecret(String encryption) {
 		return JavaProgram.of("boot-web", "boot.Application")

@@ -33,10 +33,10 @@ public final class Application implements TimedNode {
 	@Override
 	public void start() {
 		SpringApplication application = new SpringApplication(Beans.class);
-for (int i = 0; i < Integer.getInteger("beans", 0); i++) {
-application.addPrimarySources(List.of(ClassUtils.resolveClassName("generated.Bean" + i, null)));
-}
-this.application = application.run();
+		for (int i = 0; i < Integer.getInteger("beans", 0); i++) {
+			application.addPrimarySources(List.of(ClassUtils.resolveClassName("generated.Bean" + i, null)));
+		}
+		this.application = application.run();
 	}
 
 	@Override
