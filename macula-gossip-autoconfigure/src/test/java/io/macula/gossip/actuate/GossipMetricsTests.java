@@ -35,9 +35,7 @@ import static org.mockito.BDDMockito.given;
 
 class GossipMetricsTests {
 
-	/** A name, and the tags in parentheses if it has some. */
-	private static final Pattern METER = Pattern
-		.compile("`(macula\\.gossip\\.[\\w.]+)`(?: \\(((?:`\\w+`(?:, )?)+)\\))?");
+	private static final Pattern METER = Pattern.compile("\\| `(macula\\.gossip\\.[\\w.]+)` \\| ((?:`\\w+`(?:, )?)+)?");
 
 	private final GossipClusterService service = TestGossipClusterService.create("default", true, List.of(),
 			NodeState.CONNECTED, NodeState.SUSPECTED);
@@ -63,13 +61,9 @@ class GossipMetricsTests {
 
 	@Test
 	void theDocumentationNamesEveryMeterWithItsTags() throws IOException {
-		String line = Files.readString(Path.of("..", "docs", "operations.md"))
-			.lines()
-			.filter((candidate) -> candidate.startsWith("- Meters: "))
-			.findFirst()
-			.orElseThrow();
+		String table = Files.readString(Path.of("..", "docs", "operations.md")).split("The integrations add these")[0];
 		Map<String, Set<String>> documented = new TreeMap<>();
-		METER.matcher(line).results().forEach((meter) -> {
+		METER.matcher(table).results().forEach((meter) -> {
 			Set<String> tags = documented.computeIfAbsent(meter.group(1), (name) -> new TreeSet<>(Set.of("cluster")));
 			if (meter.group(2) != null) {
 				tags.addAll(List.of(meter.group(2).replace("`", "").split(", ")));

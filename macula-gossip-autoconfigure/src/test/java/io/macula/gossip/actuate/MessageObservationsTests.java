@@ -125,7 +125,7 @@ class MessageObservationsTests {
 	void documentationShouldListObservationsAndTheirTags() throws Exception {
 		this.observations.call("default", NODE, "prices", () -> CompletableFuture.completedFuture(1));
 		this.observations.handle("default", "prices", GossipMessage.of(NODE, 1), () -> 1);
-		String list = line("docs/operations.md", "- Observations: ");
+		String list = line("docs/operations.md", "| `macula.gossip.call`");
 		String messages = line("docs/messages.md", "Where there is an `ObservationRegistry`");
 		assertThat(this.observed).hasSize(2).allSatisfy((context) -> {
 			assertThat(list).contains("`" + context.getName() + "`");
