@@ -21,9 +21,10 @@ import io.macula.gossip.multicast.Origin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The in-memory announcement channel of one service. Thread-safe.
+ * The in-memory announcement channel of one service, and its only network interface.
+ * Thread-safe.
  */
-final class MemoryChannel implements AnnouncementChannel {
+final class MemoryChannel implements AnnouncementChannel, AnnouncementChannel.Sender {
 
 	private final GossipTestNetwork network;
 
@@ -33,7 +34,7 @@ final class MemoryChannel implements AnnouncementChannel {
 
 	private final InetSocketAddress source;
 
-	private final Interface binding;
+	private final InterfaceBinding binding;
 
 	private final Origin own;
 
@@ -51,8 +52,8 @@ final class MemoryChannel implements AnnouncementChannel {
 		this.group = group;
 		this.format = format;
 		this.source = source;
-		this.binding = new Interface(new InterfaceBinding("memory", 1, source.getAddress(), "in-memory test network"));
-		this.own = new Origin(true, this.binding.binding());
+		this.binding = new InterfaceBinding("memory", 1, source.getAddress(), "in-memory test network");
+		this.own = new Origin(true, this.binding);
 	}
 
 	InetSocketAddress group() {
@@ -65,7 +66,7 @@ final class MemoryChannel implements AnnouncementChannel {
 
 	@Override
 	public NetworkState poll() {
-		return new NetworkState(List.of(this.binding.binding()), List.of(this.source.getAddress()), List.of(), true);
+		return new NetworkState(List.of(this.binding), List.of(this.source.getAddress()), List.of(), true);
 	}
 
 	@Override
@@ -74,8 +75,18 @@ final class MemoryChannel implements AnnouncementChannel {
 	}
 
 	@Override
-	public List<Interface> interfaces() {
-		return List.of(this.binding);
+	public List<MemoryChannel> interfaces() {
+		return List.of(this);
+	}
+
+	@Override
+	public InterfaceBinding binding() {
+		return this.binding;
+	}
+
+	@Override
+	public void send(byte[] datagram) {
+		send(this.group, datagram);
 	}
 
 	@Override
@@ -197,29 +208,6 @@ final class MemoryChannel implements AnnouncementChannel {
 	 * @param origin whether this channel sent it
 	 */
 	private record Datagram(byte[] bytes, InetSocketAddress source, Arrival arrival, Origin origin) {
-
-	}
-
-	/**
-	 * The channel's only network interface.
-	 */
-	final class Interface implements AnnouncementChannel.Sender {
-
-		private final InterfaceBinding binding;
-
-		private Interface(InterfaceBinding binding) {
-			this.binding = binding;
-		}
-
-		@Override
-		public InterfaceBinding binding() {
-			return this.binding;
-		}
-
-		@Override
-		public void send(byte[] datagram) {
-			MemoryChannel.this.network.deliver(MemoryChannel.this, MemoryChannel.this.group, datagram);
-		}
 
 	}
 

@@ -3,7 +3,7 @@ package io.macula.gossip.test;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.PriorityQueue;
 import java.util.concurrent.Delayed;
@@ -68,7 +68,8 @@ final class MemoryTime implements TaskScheduler {
 
 	@Override
 	public Clock getClock() {
-		return new TimeClock();
+		InstantSource simulated = () -> this.begin.plusNanos(this.nanos - this.beginNanos);
+		return simulated.withZone(ZoneOffset.UTC);
 	}
 
 	@Override
@@ -109,28 +110,6 @@ final class MemoryTime implements TaskScheduler {
 	}
 
 	/**
-	 * A wall clock that follows the simulated time.
-	 */
-	private final class TimeClock extends Clock {
-
-		@Override
-		public ZoneId getZone() {
-			return ZoneOffset.UTC;
-		}
-
-		@Override
-		public Clock withZone(ZoneId zone) {
-			return this;
-		}
-
-		@Override
-		public Instant instant() {
-			return MemoryTime.this.begin.plusNanos(MemoryTime.this.nanos - MemoryTime.this.beginNanos);
-		}
-
-	}
-
-	/**
 	 * A task and when it is due.
 	 */
 	private final class Task extends FutureTask<@Nullable Void> implements ScheduledFuture<@Nullable Void> {
@@ -150,16 +129,6 @@ final class MemoryTime implements TaskScheduler {
 		@Override
 		public int compareTo(Delayed other) {
 			return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
-		}
-
-		@Override
-		public boolean equals(@Nullable Object other) {
-			return this == other;
-		}
-
-		@Override
-		public int hashCode() {
-			return System.identityHashCode(this);
 		}
 
 	}
