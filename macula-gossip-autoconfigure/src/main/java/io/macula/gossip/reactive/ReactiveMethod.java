@@ -24,7 +24,7 @@ import org.springframework.util.ClassUtils;
  * a {@code suspend} function. To an AOP interceptor the latter returns a {@code Mono}.
  * Immutable.
  */
-public final class ReactiveMethod {
+public record ReactiveMethod(Method method, boolean suspending) {
 
 	/**
 	 * What to do if a {@code suspend} function is not supported.
@@ -35,15 +35,6 @@ public final class ReactiveMethod {
 
 	private static final boolean COROUTINES = isPresent("kotlinx.coroutines.reactor.MonoKt")
 			&& KotlinDetector.isKotlinReflectPresent();
-
-	private final Method method;
-
-	private final boolean suspending;
-
-	private ReactiveMethod(Method method, boolean suspending) {
-		this.method = method;
-		this.suspending = suspending;
-	}
 
 	/**
 	 * Describe a method.
