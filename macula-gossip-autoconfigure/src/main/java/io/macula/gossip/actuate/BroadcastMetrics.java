@@ -1,33 +1,19 @@
 package io.macula.gossip.actuate;
 
 import java.util.Locale;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.support.Mocks;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
  * Binds the counters of cluster events, cache evictions and the bus.
  */
-public class BroadcastMetrics implements MeterBinder {
+public final class BroadcastMetrics {
 
-	private final Supplier<Stream<Broadcast>> broadcasts;
-
-	public BroadcastMetrics(Supplier<Stream<Broadcast>> broadcasts) {
-		this.broadcasts = broadcasts;
-	}
-
-	@Override
-	public void bindTo(MeterRegistry registry) {
-		this.broadcasts.get()
-			.forEach((broadcast) -> bind(registry, broadcast.cluster(), broadcast.channel().label(),
-					broadcast.statistics()));
+	private BroadcastMetrics() {
 	}
 
 	/**

@@ -11,6 +11,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipPeerSource;
+import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.autoconfigure.binding.PropertyChecks;
 import io.macula.gossip.autoconfigure.handler.GossipHandlers;
 import io.macula.gossip.cloud.Rotation;
@@ -31,6 +32,7 @@ import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
@@ -44,6 +46,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.util.StringUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that makes the application a member
@@ -134,11 +137,16 @@ public final class GossipAutoConfiguration {
 
 	private static Supplier<Map<String, String>> defaultMetadata(ApplicationContext context, WebServerMetadata web) {
 		List<ServerMetadata> others = context.getBeanProvider(ServerMetadata.class).stream().toList();
-		return PodMetadata.addTo(() -> {
+		Environment environment = context.getEnvironment();
+		String pod = CloudPlatform.KUBERNETES.isActive(environment) ? environment.getProperty("HOSTNAME") : null;
+		return () -> {
 			Map<String, String> metadata = new HashMap<>(web.get());
 			others.forEach((server) -> metadata.putAll(server.entries()));
+			if (StringUtils.hasText(pod)) {
+				metadata.put(ServiceMetadata.POD, pod);
+			}
 			return metadata;
-		}, context.getEnvironment());
+		};
 	}
 
 	/**

@@ -42,8 +42,10 @@ public final class GossipMetricsAutoConfiguration {
 	}
 
 	@Bean
-	BroadcastMetrics gossipBroadcastMetrics(ObjectProvider<Broadcast> broadcasts) {
-		return new BroadcastMetrics(broadcasts::stream);
+	MeterBinder gossipBroadcastMetrics(ObjectProvider<Broadcast> broadcasts) {
+		return (registry) -> broadcasts.stream()
+			.forEach((broadcast) -> BroadcastMetrics.bind(registry, broadcast.cluster(), broadcast.channel().label(),
+					broadcast.statistics()));
 	}
 
 	@Bean

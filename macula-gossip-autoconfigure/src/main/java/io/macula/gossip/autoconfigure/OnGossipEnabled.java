@@ -5,7 +5,6 @@ import io.macula.gossip.Internal;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
-import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
@@ -16,16 +15,10 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Internal
 public class OnGossipEnabled extends SpringBootCondition {
 
-	private static final String PROPERTY = "macula.gossip.enabled";
-
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		boolean enabled = isEnabled(context.getEnvironment());
-		return new ConditionOutcome(enabled, PROPERTY + " is " + enabled);
-	}
-
-	public static boolean isEnabled(Environment environment) {
-		return FeatureSwitch.GOSSIP.isOn(environment);
+		boolean enabled = FeatureSwitch.GOSSIP.isOn(context.getEnvironment());
+		return new ConditionOutcome(enabled, FeatureSwitch.GOSSIP.setting() + " is " + enabled);
 	}
 
 }

@@ -31,7 +31,7 @@ import org.springframework.util.Assert;
  * Sends cluster events as JSON, and publishes those of other nodes in this application.
  */
 @Internal
-public final class BroadcastEventPublisher implements ClusterEventPublisher, SmartInitializingSingleton {
+public final class BroadcastEventPublisher implements ClusterEventPublisher, Receiver, SmartInitializingSingleton {
 
 	private static final String TYPE_ARGUMENTS = "macula-type-arguments";
 
@@ -69,7 +69,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.broadcast.open(new RemoteEvents());
+		this.broadcast.open(this);
 	}
 
 	@Override
@@ -205,7 +205,13 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 		}
 	}
 
-	private void receive(NodeName sender, Item item) {
+	@Override
+	public void missed(NodeName sender, long count) {
+		this.local.publishEvent(new ClusterEventsMissedEvent(this, sender, count));
+	}
+
+	@Override
+	public void received(NodeName sender, Item item) {
 		Object event = deserialize(sender, item);
 		if (event != null) {
 			EventObservations.run(this.observations.receiving(item.name(), item.headers(), sender),
@@ -242,21 +248,6 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 							.formatted(item.name(), type.getTypeName(), sender, Statistics.quote(ex.getMessage())));
 			return null;
 		}
-	}
-
-	private final class RemoteEvents implements Receiver {
-
-		@Override
-		public void received(NodeName sender, Item item) {
-			receive(sender, item);
-		}
-
-		@Override
-		public void missed(NodeName sender, long count) {
-			BroadcastEventPublisher.this.local
-				.publishEvent(new ClusterEventsMissedEvent(BroadcastEventPublisher.this, sender, count));
-		}
-
 	}
 
 }

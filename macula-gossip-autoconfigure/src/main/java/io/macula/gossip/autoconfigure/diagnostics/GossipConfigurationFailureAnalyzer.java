@@ -1,7 +1,6 @@
 package io.macula.gossip.autoconfigure.diagnostics;
 
 import io.macula.gossip.GossipConfigurationException;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -36,22 +35,14 @@ class GossipConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<GossipC
 	}
 
 	private String describeOrigin(String property) {
-		ConfigurationProperty configured = find(property);
-		if (configured == null) {
-			return "";
-		}
-		return (configured.getOrigin() != null) ? " (set in %s)".formatted(configured.getOrigin()) : "";
-	}
-
-	private @Nullable ConfigurationProperty find(String property) {
 		ConfigurationPropertyName name = ConfigurationPropertyName.adapt(property, '.');
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
 			ConfigurationProperty configured = source.getConfigurationProperty(name);
 			if (configured != null) {
-				return configured;
+				return (configured.getOrigin() != null) ? " (set in %s)".formatted(configured.getOrigin()) : "";
 			}
 		}
-		return null;
+		return "";
 	}
 
 }

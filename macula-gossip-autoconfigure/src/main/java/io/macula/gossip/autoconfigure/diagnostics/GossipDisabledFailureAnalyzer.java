@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import io.macula.gossip.autoconfigure.OnGossipEnabled;
+import io.macula.gossip.autoconfigure.FeatureSwitch;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
@@ -65,7 +65,7 @@ class GossipDisabledFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoS
 				wanted.getSimpleName());
 		String optional = " To make the bean optional, inject an ObjectProvider<%s>.".formatted(wanted.getSimpleName());
 		boolean off = feature != null && !feature.isOn(Binder.get(this.environment));
-		if ((feature != null || CORE.contains(wanted.getName())) && !OnGossipEnabled.isEnabled(this.environment)) {
+		if ((feature != null || CORE.contains(wanted.getName())) && !FeatureSwitch.GOSSIP.isOn(this.environment)) {
 			return new FailureAnalysis(needs + "macula.gossip.enabled=false removes that bean.",
 					"Set macula.gossip.auto-startup=false instead, which creates all beans but starts nothing."
 							+ ((feature != null && off) ? " " + feature.remedy() : "") + optional,
