@@ -6,6 +6,7 @@ import java.util.Objects;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.ApplicationName;
+import io.macula.gossip.autoconfigure.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
@@ -34,19 +35,15 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
-import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for cache eviction across instances.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
-@Conditional(GossipCacheAutoConfiguration.OnCacheNames.class)
+@ConditionalOnFeature(FeatureSwitch.CACHES)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
 @ImportRuntimeHints(GossipCacheAutoConfiguration.Hints.class)
@@ -95,15 +92,6 @@ public final class GossipCacheAutoConfiguration {
 	@Bean
 	static CacheInterceptorReplacer gossipCacheInterceptorReplacer(BeanFactory beans) {
 		return new CacheInterceptorReplacer(beans);
-	}
-
-	static class OnCacheNames implements Condition {
-
-		@Override
-		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			return FeatureSwitch.CACHES.isOn(context.getEnvironment());
-		}
-
 	}
 
 	static class Hints implements RuntimeHintsRegistrar {

@@ -4,6 +4,7 @@ import java.util.Optional;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.ApplicationName;
+import io.macula.gossip.autoconfigure.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.EarlyStart;
 import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
@@ -37,11 +38,8 @@ import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.StringUtils;
 
 /**
@@ -53,7 +51,7 @@ import org.springframework.util.StringUtils;
 				"org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration" })
 @ConditionalOnClass(DiscoveryClient.class)
 @ConditionalOnDiscoveryEnabled
-@Conditional(GossipDiscoveryAutoConfiguration.OnDiscoveryEnabled.class)
+@ConditionalOnFeature(FeatureSwitch.DISCOVERY)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
 public final class GossipDiscoveryAutoConfiguration {
@@ -154,15 +152,6 @@ public final class GossipDiscoveryAutoConfiguration {
 				}
 
 			};
-		}
-
-	}
-
-	static class OnDiscoveryEnabled implements Condition {
-
-		@Override
-		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			return FeatureSwitch.DISCOVERY.isOn(context.getEnvironment());
 		}
 
 	}

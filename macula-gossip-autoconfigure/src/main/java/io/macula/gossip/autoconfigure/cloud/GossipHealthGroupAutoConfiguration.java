@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.autoconfigure.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
@@ -18,11 +19,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for
@@ -30,7 +27,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnBean(Rotation.class)
-@Conditional(GossipHealthGroupAutoConfiguration.OnHealthGroup.class)
+@ConditionalOnFeature(FeatureSwitch.HEALTH_GROUP)
 public final class GossipHealthGroupAutoConfiguration {
 
 	@Bean
@@ -59,15 +56,6 @@ public final class GossipHealthGroupAutoConfiguration {
 				.map((health) -> health.healthForPath(group))
 				.map((health) -> health.getStatus().getCode())
 				.orElse(null);
-		}
-
-	}
-
-	static class OnHealthGroup implements Condition {
-
-		@Override
-		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			return FeatureSwitch.HEALTH_GROUP.isOn(context.getEnvironment());
 		}
 
 	}

@@ -5,6 +5,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.autoconfigure.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.EarlyStart;
 import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
@@ -25,14 +26,10 @@ import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.io.ResourceLoader;
-import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the discovery of Hazelcast
@@ -43,7 +40,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 		afterName = "org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration",
 		beforeName = { "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration",
 				"org.springframework.boot.hazelcast.autoconfigure.health.HazelcastHealthContributorAutoConfiguration" })
-@Conditional(GossipHazelcastAutoConfiguration.OnHazelcastEnabled.class)
+@ConditionalOnFeature(FeatureSwitch.HAZELCAST)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
 public final class GossipHazelcastAutoConfiguration {
@@ -132,15 +129,6 @@ public final class GossipHazelcastAutoConfiguration {
 							"Define a com.hazelcast.config.Config bean instead, or remove the property.");
 				}
 			};
-		}
-
-	}
-
-	static class OnHazelcastEnabled implements Condition {
-
-		@Override
-		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			return FeatureSwitch.HAZELCAST.isOn(context.getEnvironment());
 		}
 
 	}

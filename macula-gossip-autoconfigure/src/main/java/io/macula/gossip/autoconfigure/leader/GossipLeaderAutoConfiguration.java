@@ -8,6 +8,7 @@ import java.util.Objects;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.autoconfigure.ApplicationName;
+import io.macula.gossip.autoconfigure.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.ContextTree;
 import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
@@ -31,12 +32,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.integration.leader.event.OnGrantedEvent;
 
 /**
@@ -48,7 +45,7 @@ import org.springframework.integration.leader.event.OnGrantedEvent;
 public final class GossipLeaderAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
-	@Conditional(OnLeaderEnabled.class)
+	@ConditionalOnFeature(FeatureSwitch.LEADER)
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@EnableConfigurationProperties(GossipProperties.class)
 	static class ElectionConfiguration {
@@ -94,7 +91,7 @@ public final class GossipLeaderAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@Conditional(OnLeaderEnabled.class)
+	@ConditionalOnFeature(FeatureSwitch.LEADER)
 	@ConditionalOnClass(OnGrantedEvent.class)
 	@ConditionalOnBean(GossipProperties.class)
 	static class IntegrationConfiguration {
@@ -103,15 +100,6 @@ public final class GossipLeaderAutoConfiguration {
 		IntegrationLeaderEvents gossipIntegrationLeaderEvents(ApplicationContext context, GossipProperties properties) {
 			return new IntegrationLeaderEvents(ContextTree.synchronousPublisherOf(context),
 					properties.getLeader().getRole());
-		}
-
-	}
-
-	static class OnLeaderEnabled implements Condition {
-
-		@Override
-		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			return FeatureSwitch.LEADER.isOn(context.getEnvironment());
 		}
 
 	}
