@@ -18,6 +18,10 @@ final class TermOrder implements Comparator<Term> {
 	private TermOrder() {
 	}
 
+	private static final List<Class<?>> TYPES = List.of(IntegerTerm.class, FloatTerm.class, AtomTerm.class,
+			ReferenceTerm.class, FunctionTerm.class, ExportTerm.class, PortTerm.class, PidTerm.class, TupleTerm.class,
+			MapTerm.class, ListTerm.class, BinaryTerm.class, BitStringTerm.class);
+
 	private static final Comparator<AtomTerm> ATOMS = Comparator.comparing(AtomTerm::name);
 
 	private static final Comparator<PidTerm> PIDS = Comparator.comparing(PidTerm::node, ATOMS)
@@ -39,9 +43,8 @@ final class TermOrder implements Comparator<Term> {
 
 	@Override
 	public int compare(Term one, Term other) {
-		int byType = Integer.compare(rank(one), rank(other));
-		if (byType != 0) {
-			return byType;
+		if (one.getClass() != other.getClass()) {
+			return Integer.compare(TYPES.indexOf(one.getClass()), TYPES.indexOf(other.getClass()));
 		}
 		if (one instanceof AtomTerm atom) {
 			return atom.name().compareTo(((AtomTerm) other).name());
@@ -130,43 +133,6 @@ final class TermOrder implements Comparator<Term> {
 	private static int compareIds(List<Long> one, List<Long> other) {
 		return Arrays.compare(one.stream().mapToLong(Long::longValue).toArray(),
 				other.stream().mapToLong(Long::longValue).toArray());
-	}
-
-	private static int rank(Term term) {
-		if (term instanceof IntegerTerm) {
-			return 0;
-		}
-		if (term instanceof FloatTerm) {
-			return 1;
-		}
-		if (term instanceof AtomTerm) {
-			return 2;
-		}
-		if (term instanceof ReferenceTerm) {
-			return 3;
-		}
-		if (term instanceof FunctionTerm) {
-			return 4;
-		}
-		if (term instanceof ExportTerm) {
-			return 5;
-		}
-		if (term instanceof PortTerm) {
-			return 6;
-		}
-		if (term instanceof PidTerm) {
-			return 7;
-		}
-		if (term instanceof TupleTerm) {
-			return 8;
-		}
-		if (term instanceof MapTerm) {
-			return 9;
-		}
-		if (term instanceof ListTerm) {
-			return 10;
-		}
-		return (term instanceof BinaryTerm) ? 11 : 12;
 	}
 
 }
