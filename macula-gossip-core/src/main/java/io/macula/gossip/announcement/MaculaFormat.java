@@ -1,6 +1,6 @@
 package io.macula.gossip.announcement;
 
-import java.nio.ByteBuffer;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -87,15 +87,11 @@ public final class MaculaFormat implements AnnouncementFormat {
 	}
 
 	private static byte[] concatenate(byte[]... parts) {
-		int length = 0;
+		ByteArrayOutputStream whole = new ByteArrayOutputStream();
 		for (byte[] part : parts) {
-			length += part.length;
+			whole.writeBytes(part);
 		}
-		ByteBuffer whole = ByteBuffer.allocate(length);
-		for (byte[] part : parts) {
-			whole.put(part);
-		}
-		return whole.array();
+		return whole.toByteArray();
 	}
 
 }

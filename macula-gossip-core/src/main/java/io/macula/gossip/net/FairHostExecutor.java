@@ -2,9 +2,10 @@ package io.macula.gossip.net;
 
 import java.net.InetAddress;
 import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -329,12 +330,8 @@ public final class FairHostExecutor {
 		}
 
 		private Task takeNewestOfBusiest() {
-			Iterator<Map.Entry<String, Deque<Task>>> all = this.hosts.entrySet().iterator();
-			Map.Entry<String, Deque<Task>> busiest = all.next();
-			while (all.hasNext()) {
-				Map.Entry<String, Deque<Task>> host = all.next();
-				busiest = (host.getValue().size() > busiest.getValue().size()) ? host : busiest;
-			}
+			Map.Entry<String, Deque<Task>> busiest = Collections.max(this.hosts.entrySet(),
+					Comparator.comparingInt((host) -> host.getValue().size()));
 			Task newest = busiest.getValue().removeLast();
 			if (busiest.getValue().isEmpty()) {
 				this.hosts.remove(busiest.getKey());

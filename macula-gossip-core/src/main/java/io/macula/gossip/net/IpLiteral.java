@@ -6,6 +6,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -126,30 +127,14 @@ public final class IpLiteral {
 				length += 4;
 				continue;
 			}
-			int group = group(part);
-			if (group == -1) {
+			if (part.isEmpty() || part.length() > 4 || !part.chars().allMatch(HexFormat::isHexDigit)) {
 				return null;
 			}
+			int group = HexFormat.fromHexDigits(part);
 			bytes[length++] = (byte) (group >>> 8);
 			bytes[length++] = (byte) group;
 		}
 		return Arrays.copyOf(bytes, length);
-	}
-
-	private static int group(String text) {
-		if (text.isEmpty() || text.length() > 4) {
-			return -1;
-		}
-		int value = 0;
-		for (int i = 0; i < text.length(); i++) {
-			char character = text.charAt(i);
-			int digit = (character < 128) ? Character.digit(character, 16) : -1;
-			if (digit == -1) {
-				return -1;
-			}
-			value = value << 4 | digit;
-		}
-		return value;
 	}
 
 	private static @Nullable InetAddress address(byte[] bytes) {

@@ -83,12 +83,12 @@ public final class EpmdClient {
 
 	private static EpmdNode readNode(EpmdExchange exchange, String name, byte[] encodedName) throws EpmdException {
 		ByteBuffer fixed = exchange.read(10);
-		int nodePort = unsigned(fixed.getShort());
+		int nodePort = Short.toUnsignedInt(fixed.getShort());
 		boolean hidden = fixed.get() == EpmdProtocol.HIDDEN_NODE;
 		int protocol = fixed.get() & 0xFF;
-		int highest = unsigned(fixed.getShort());
-		int lowest = unsigned(fixed.getShort());
-		int nameLength = unsigned(fixed.getShort());
+		int highest = Short.toUnsignedInt(fixed.getShort());
+		int lowest = Short.toUnsignedInt(fixed.getShort());
+		int nameLength = Short.toUnsignedInt(fixed.getShort());
 		if (nodePort == 0 || protocol != EpmdProtocol.TCP_IP || lowest > highest) {
 			throw exchange.malformed("node '%s' at port %d, with protocol %d and versions %d to %d".formatted(name,
 					nodePort, protocol, lowest, highest));
@@ -96,7 +96,7 @@ public final class EpmdClient {
 		if (nameLength != encodedName.length || !exchange.read(nameLength).equals(ByteBuffer.wrap(encodedName))) {
 			throw exchange.malformed("the response is for a name other than '%s'".formatted(name));
 		}
-		int extraLength = unsigned(exchange.read(2).getShort());
+		int extraLength = Short.toUnsignedInt(exchange.read(2).getShort());
 		if (extraLength > EpmdProtocol.MAX_EXTRA_BYTES) {
 			throw exchange
 				.malformed("%d extra bytes, more than %d".formatted(extraLength, EpmdProtocol.MAX_EXTRA_BYTES));
@@ -171,7 +171,7 @@ public final class EpmdClient {
 			if (result != EpmdProtocol.OK) {
 				throw refused(node, exchange.peer(), result);
 			}
-			long creation = (tag == EpmdProtocol.ALIVE2_RESP) ? unsigned(exchange.read(2).getShort())
+			long creation = (tag == EpmdProtocol.ALIVE2_RESP) ? Short.toUnsignedInt(exchange.read(2).getShort())
 					: exchange.read(4).getInt() & 0xFFFFFFFFL;
 			registration = new EpmdRegistration(creation, exchange);
 			return registration;
@@ -215,10 +215,6 @@ public final class EpmdClient {
 
 	private EpmdExchange open() throws EpmdException {
 		return EpmdExchange.open(this.host, this.port, this.connectTimeout, this.readTimeout);
-	}
-
-	private static int unsigned(short value) {
-		return Short.toUnsignedInt(value);
 	}
 
 }
