@@ -26,18 +26,6 @@ final class SignatureVerifier {
 	}
 
 	/**
-	 * Return whether the digits are a valid signature of the start of the buffer.
-	 * @param buffer holds the datagram
-	 * @param contentEnd where the signed bytes end
-	 * @param digitsStart where the digits begin
-	 * @param digitsEnd where the digits end
-	 * @return whether an accepted secret made the signature
-	 */
-	boolean verify(byte[] buffer, int contentEnd, int digitsStart, int digitsEnd) {
-		return verifiedBy(buffer, contentEnd, digitsStart, digitsEnd) != -1;
-	}
-
-	/**
 	 * Find the secret with which the digits sign the start of the buffer.
 	 * @param buffer holds the datagram
 	 * @param contentEnd where the signed bytes end

@@ -24,10 +24,6 @@ record Group(InetAddress address, int port, int ttl) {
 
 	private static final boolean WINDOWS = File.separatorChar == '\\';
 
-	Group(InetSocketAddress address, int ttl) {
-		this(address.getAddress(), address.getPort(), ttl);
-	}
-
 	boolean isBroadcast() {
 		return !this.address.isMulticastAddress();
 	}

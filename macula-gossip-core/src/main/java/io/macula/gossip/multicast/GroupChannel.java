@@ -71,7 +71,7 @@ public final class GroupChannel implements AnnouncementChannel {
 	 */
 	public static GroupChannel open(InetSocketAddress group, int ttl, List<String> wanted) {
 		try {
-			return open(new Group(group, ttl), wanted);
+			return open(new Group(group.getAddress(), group.getPort(), ttl), wanted);
 		}
 		catch (IOException | UnsupportedOperationException ex) {
 			throw new GossipConfigurationException("addr",
@@ -171,7 +171,7 @@ public final class GroupChannel implements AnnouncementChannel {
 
 	@Override
 	public void reply(InetSocketAddress source, byte[] datagram) throws IOException {
-		this.receiveSockets.reply(source, datagram);
+		this.receiveSockets.replyPath().send(source, datagram);
 	}
 
 	@Override

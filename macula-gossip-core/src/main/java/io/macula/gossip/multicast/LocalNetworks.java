@@ -40,23 +40,16 @@ record LocalNetworks(Map<Integer, List<IpNetwork>> byIndex) {
 		}
 		boolean elsewhere = false;
 		for (Map.Entry<Integer, List<IpNetwork>> local : this.byIndex.entrySet()) {
-			if (contains(local.getValue(), source)) {
-				if (local.getKey() == index) {
-					return true;
+			for (IpNetwork network : local.getValue()) {
+				if (network.contains(source)) {
+					if (local.getKey() == index) {
+						return true;
+					}
+					elsewhere = true;
 				}
-				elsewhere = true;
 			}
 		}
 		return !elsewhere;
-	}
-
-	private static boolean contains(List<IpNetwork> networks, InetAddress source) {
-		for (IpNetwork network : networks) {
-			if (network.contains(source)) {
-				return true;
-			}
-		}
-		return false;
 	}
 
 }

@@ -106,13 +106,6 @@ final class ReceiveSockets implements Closeable {
 	}
 
 	/**
-	 * Reply to the datagram being handled; see {@link GroupChannel#reply}.
-	 */
-	void reply(InetSocketAddress source, byte[] datagram) throws IOException {
-		replyPath().send(source, datagram);
-	}
-
-	/**
 	 * Return the reply path of the datagram being handled.
 	 */
 	ReplyPath replyPath() {

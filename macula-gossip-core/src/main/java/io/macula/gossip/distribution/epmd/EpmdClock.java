@@ -7,13 +7,15 @@ import java.util.concurrent.TimeUnit;
 /**
  * The registrar's time source, which tests replace to avoid waiting.
  */
-interface EpmdClock {
+class EpmdClock {
 
 	/**
 	 * Return the monotonic time.
 	 * @return nanoseconds since an arbitrary origin
 	 */
-	long nanoTime();
+	long nanoTime() {
+		return System.nanoTime();
+	}
 
 	/**
 	 * Block until the duration has passed or the latch is released.
@@ -21,27 +23,8 @@ interface EpmdClock {
 	 * @param closing ends the wait early when it reaches zero
 	 * @throws InterruptedException if the thread is interrupted
 	 */
-	void pause(Duration duration, CountDownLatch closing) throws InterruptedException;
-
-	static EpmdClock system() {
-		return new SystemClock();
-	}
-
-	/**
-	 * The system clock.
-	 */
-	final class SystemClock implements EpmdClock {
-
-		@Override
-		public long nanoTime() {
-			return System.nanoTime();
-		}
-
-		@Override
-		public void pause(Duration duration, CountDownLatch closing) throws InterruptedException {
-			closing.await(duration.toNanos(), TimeUnit.NANOSECONDS);
-		}
-
+	void pause(Duration duration, CountDownLatch closing) throws InterruptedException {
+		closing.await(duration.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
 }

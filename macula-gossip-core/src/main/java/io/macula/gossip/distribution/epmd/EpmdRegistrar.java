@@ -76,7 +76,7 @@ public final class EpmdRegistrar implements AutoCloseable {
 	 * @param listener notified of registration changes, on that thread
 	 */
 	public EpmdRegistrar(EpmdNode node, EpmdSettings settings, ThreadFactory threads, EpmdListener listener) {
-		this(node, settings, threads, listener, EpmdClock.system(), new SplittableRandom());
+		this(node, settings, threads, listener, new EpmdClock(), new SplittableRandom());
 	}
 
 	EpmdRegistrar(EpmdNode node, EpmdSettings settings, ThreadFactory threads, EpmdListener listener, EpmdClock clock,

@@ -36,7 +36,7 @@ final class EpmdRegistry {
 
 	private final Map<String, Entry> entries = new LinkedHashMap<>();
 
-	private final Map<String, Long> formerCreations = new FormerCreations();
+	private final Map<String, Long> formerCreations = new LinkedHashMap<>();
 
 	private final CachedListing names = new CachedListing(this::writeNames, System::nanoTime);
 
@@ -88,6 +88,9 @@ final class EpmdRegistry {
 		Entry entry = this.entries.remove(name);
 		if (entry != null) {
 			this.formerCreations.put(name, entry.creation());
+			if (this.formerCreations.size() > MAX_FORMER_NAMES) {
+				this.formerCreations.remove(this.formerCreations.keySet().iterator().next());
+			}
 			changed();
 		}
 	}
@@ -147,15 +150,6 @@ final class EpmdRegistry {
 	}
 
 	private record Entry(int port, byte[] description, long creation) {
-
-	}
-
-	private static final class FormerCreations extends LinkedHashMap<String, Long> {
-
-		@Override
-		protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-			return size() > MAX_FORMER_NAMES;
-		}
 
 	}
 

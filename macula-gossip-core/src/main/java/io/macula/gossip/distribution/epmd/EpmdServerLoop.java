@@ -62,9 +62,7 @@ final class EpmdServerLoop implements Runnable {
 
 	private @Nullable IOException acceptFailure;
 
-	private boolean hasWarned;
-
-	private long warnedAt;
+	private long warnedAt = System.nanoTime() - WARNING_INTERVAL;
 
 	private boolean acceptPaused;
 
@@ -246,10 +244,9 @@ final class EpmdServerLoop implements Runnable {
 		IOException failure = this.acceptFailure;
 		this.acceptFailure = null;
 		long now = System.nanoTime();
-		if (failure == null || (this.hasWarned && now - this.warnedAt < WARNING_INTERVAL)) {
+		if (failure == null || now - this.warnedAt < WARNING_INTERVAL) {
 			return;
 		}
-		this.hasWarned = true;
 		this.warnedAt = now;
 		try {
 			logger.warn("The embedded EPMD failed to accept a connection; check the open file limit", failure);

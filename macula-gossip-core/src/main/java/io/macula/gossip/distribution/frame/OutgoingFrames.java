@@ -258,7 +258,12 @@ public final class OutgoingFrames {
 	byte @Nullable [] poll() {
 		this.lock.lock();
 		try {
-			return next();
+			byte[] frame = nextPriority();
+			if (frame == null) {
+				frame = this.data.poll();
+				this.current = frame;
+			}
+			return frame;
 		}
 		finally {
 			this.lock.unlock();
@@ -278,15 +283,6 @@ public final class OutgoingFrames {
 		finally {
 			this.lock.unlock();
 		}
-	}
-
-	private byte @Nullable [] next() {
-		byte[] frame = nextPriority();
-		if (frame == null) {
-			frame = this.data.poll();
-			this.current = frame;
-		}
-		return frame;
 	}
 
 	private byte @Nullable [] nextPriority() {

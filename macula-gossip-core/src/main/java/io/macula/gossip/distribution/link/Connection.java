@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.function.Function;
 
 import javax.net.ssl.SSLSocket;
 
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param hostCheck verifies the host in the peer's node name
  */
 public record Connection(InputStream input, OutputStream output, int headerLength, InetAddress remote,
-		ReadTimeout readTimeout, Closeable closer, HostCheck hostCheck) implements Closeable {
+		ReadTimeout readTimeout, Closeable closer, Function<String, @Nullable String> hostCheck) implements Closeable {
 
 	Connection(InputStream input, OutputStream output, int headerLength, InetAddress remote, ReadTimeout readTimeout,
 			Closeable closer) {
@@ -133,7 +134,7 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	 * verification is off
 	 */
 	public @Nullable String rejectionReason(String host) {
-		return this.hostCheck.rejectionReason(host);
+		return this.hostCheck.apply(host);
 	}
 
 	@Override
@@ -190,15 +191,6 @@ public record Connection(InputStream input, OutputStream output, int headerLengt
 	interface ReadTimeout {
 
 		void set(int millis) throws IOException;
-
-	}
-
-	/**
-	 * Verifies the host in the peer's node name.
-	 */
-	interface HostCheck {
-
-		@Nullable String rejectionReason(String host);
 
 	}
 

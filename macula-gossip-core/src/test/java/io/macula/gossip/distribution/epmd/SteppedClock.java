@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * A clock that stands still until a test advances it, and whose pauses end when the test
  * says so.
  */
-final class SteppedClock implements EpmdClock {
+final class SteppedClock extends EpmdClock {
 
 	private final AtomicLong now = new AtomicLong();
 
