@@ -126,17 +126,6 @@ public final class ChallengeFormat {
 	}
 
 	/**
-	 * Encode the response of a node that does not encrypt links.
-	 * @param challenge the challenge
-	 * @param port the TCP port at which this node accepts links, 1 to 65535
-	 * @param incarnation the incarnation of this node, 0 to 4294967295; 0 for none yet
-	 * @return the bytes to send, of the same length as the challenge
-	 */
-	public byte[] response(Decoded.Challenge challenge, int port, long incarnation) {
-		return response(challenge, port, incarnation, false);
-	}
-
-	/**
 	 * Encode the response to a challenge.
 	 * @param challenge the challenge
 	 * @param port the TCP port at which this node accepts links, 1 to 65535

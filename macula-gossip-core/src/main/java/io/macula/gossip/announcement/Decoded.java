@@ -15,13 +15,6 @@ public sealed interface Decoded {
 	 */
 	record Announcement(NodeName node, int linkPort) implements Decoded {
 
-		/**
-		 * Create an announcement without a link port.
-		 */
-		Announcement(NodeName node) {
-			this(node, 0);
-		}
-
 	}
 
 	/**
@@ -60,13 +53,6 @@ public sealed interface Decoded {
 	 */
 	record Response(NodeName node, String nonce, int port, long incarnation, int key,
 			boolean encrypts) implements Decoded {
-
-		/**
-		 * Create the response of a node that does not encrypt links.
-		 */
-		public Response(NodeName node, String nonce, int port, long incarnation, int key) {
-			this(node, nonce, port, incarnation, key, false);
-		}
 
 	}
 

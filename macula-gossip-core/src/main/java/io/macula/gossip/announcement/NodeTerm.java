@@ -64,8 +64,8 @@ final class NodeTerm {
 			return Decoded.Refusal.MALFORMED;
 		}
 		String name = atom(buffer, keyEnd, length);
-		return (name.indexOf('\uFFFD') == -1 && NodeName.isValid(name)) ? new Decoded.Announcement(new NodeName(name))
-				: Decoded.Refusal.MALFORMED;
+		return (name.indexOf('\uFFFD') == -1 && NodeName.isValid(name))
+				? new Decoded.Announcement(new NodeName(name), 0) : Decoded.Refusal.MALFORMED;
 	}
 
 	private static void writeAtom(ByteArrayOutputStream bytes, String text) {

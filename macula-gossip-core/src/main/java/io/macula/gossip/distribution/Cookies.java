@@ -29,14 +29,6 @@ public record Cookies(List<Cookie> proven, List<Cookie> acceptedOnly) {
 	}
 
 	/**
-	 * Create cookies that are all used for outgoing connections.
-	 * @param cookies the cookies, at least one
-	 */
-	public Cookies(Cookie... cookies) {
-		this(List.of(cookies), List.of());
-	}
-
-	/**
 	 * Return the cookies that another node may authenticate with.
 	 * @return the cookies, at least one
 	 */

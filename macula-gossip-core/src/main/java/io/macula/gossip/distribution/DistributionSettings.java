@@ -54,20 +54,6 @@ public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings 
 	}
 
 	/**
-	 * Create settings for a node that has a private cookie, listens on all addresses and
-	 * derives no keys.
-	 * @param name the name of the node
-	 * @param cookies the cookies that other nodes must share
-	 * @param links the link settings
-	 * @param limits the resource limits
-	 * @param handlers runs the message handlers
-	 */
-	public DistributionSettings(NodeName name, Cookies cookies, LinkSettings links, DistributionLimits limits,
-			Executor handlers) {
-		this(name, cookies, links, limits, handlers, false, ListeningScope.everywhere(), null, LinkEncryption.NONE);
-	}
-
-	/**
 	 * Return the identity that this node presents in a handshake.
 	 * @param creation this node's incarnation
 	 * @return the identity
@@ -77,7 +63,7 @@ public record DistributionSettings(NodeName name, Cookies cookies, LinkSettings 
 	}
 
 	public EpmdSettings epmd() {
-		return EpmdSettings.of(this.links.getEpmdPort(), this.links.isEmbeddedEpmd()).within(this.scope);
+		return EpmdSettings.of(this.links.getEpmdPort(), this.links.isEmbeddedEpmd(), this.scope);
 	}
 
 	public OwnedThreads threads() {

@@ -123,20 +123,6 @@ public interface LinkLayer extends AutoCloseable {
 	boolean send(NodeName node, String name, Payload message, Duration timeout) throws InterruptedException;
 
 	/**
-	 * Send a message whose encoding does not depend on the node, blocking while the send
-	 * queue is full.
-	 * @param node the node
-	 * @param name the name of the process
-	 * @param message the message
-	 * @param timeout the maximum time to wait
-	 * @return whether it was queued
-	 * @throws InterruptedException if the thread is interrupted while it waits
-	 */
-	default boolean send(NodeName node, String name, Term message, Duration timeout) throws InterruptedException {
-		return send(node, name, (typed) -> message, timeout);
-	}
-
-	/**
 	 * Send this node's current state to a registered process without blocking. The state
 	 * overtakes queued messages, and replaces any earlier state that is still queued for
 	 * the same process.

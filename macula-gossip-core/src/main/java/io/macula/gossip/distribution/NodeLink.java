@@ -24,14 +24,6 @@ public record NodeLink(NodeName node, long incarnation, InetAddress remote, bool
 		boolean supportsReadiness, Cookie cookie, @Nullable String environment, boolean encrypted) {
 
 	/**
-	 * Describe a link in clear.
-	 */
-	public NodeLink(NodeName node, long incarnation, InetAddress remote, boolean hidden, boolean sendsMetadata,
-			boolean supportsReadiness, Cookie cookie, @Nullable String environment) {
-		this(node, incarnation, remote, hidden, sendsMetadata, supportsReadiness, cookie, environment, false);
-	}
-
-	/**
 	 * Return whether the node is compatible with an environment. It is, unless both
 	 * environments are named and the names differ.
 	 */

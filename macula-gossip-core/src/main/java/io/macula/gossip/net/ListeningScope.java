@@ -7,14 +7,11 @@ import java.util.function.Predicate;
  * The local addresses on which connections are accepted. Listeners bind the wildcard
  * address, because interfaces and their addresses change. A connection to an address
  * outside the scope is closed before anything is read from it.
+ *
+ * @param addresses tests whether a local address is currently in scope; called for each
+ * connection, and must not block. Connections within this machine are always in scope
  */
-public final class ListeningScope {
-
-	private final Predicate<InetAddress> addresses;
-
-	private ListeningScope(Predicate<InetAddress> addresses) {
-		this.addresses = addresses;
-	}
+public record ListeningScope(Predicate<InetAddress> addresses) {
 
 	/**
 	 * Return the scope that includes all addresses.
@@ -22,17 +19,6 @@ public final class ListeningScope {
 	 */
 	public static ListeningScope everywhere() {
 		return new ListeningScope((address) -> true);
-	}
-
-	/**
-	 * Return a scope that includes the given addresses and connections within this
-	 * machine.
-	 * @param addresses tests whether a local address is currently in scope; called for
-	 * each connection, and must not block
-	 * @return the scope
-	 */
-	public static ListeningScope of(Predicate<InetAddress> addresses) {
-		return new ListeningScope(addresses);
 	}
 
 	/**

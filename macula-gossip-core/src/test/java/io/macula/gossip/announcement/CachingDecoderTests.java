@@ -18,7 +18,7 @@ class CachingDecoderTests {
 	@Test
 	void whenTheSameBytesComeAgainShouldNotVerifyThemAgain() {
 		Decoded first = decode("a@b");
-		assertThat(decode("a@b")).isSameAs(first).isEqualTo(new Decoded.Announcement(NodeName.of("a@b")));
+		assertThat(decode("a@b")).isSameAs(first).isEqualTo(new Decoded.Announcement(NodeName.of("a@b"), 0));
 		assertThat(this.decoded).containsExactly("a@b");
 	}
 
@@ -65,7 +65,7 @@ class CachingDecoderTests {
 			if (announcement[i] >= 'A') {
 				announcement[i] += 'a' - 'A';
 				assertThat(signed.decode(announcement.clone(), announcement.length))
-					.isEqualTo(new Decoded.Announcement(NodeName.of("a@b")));
+					.isEqualTo(new Decoded.Announcement(NodeName.of("a@b"), 0));
 				varied++;
 			}
 		}
@@ -84,7 +84,7 @@ class CachingDecoderTests {
 	private Decoded decodeText(byte[] buffer, int length) {
 		String text = new String(buffer, 0, length, StandardCharsets.UTF_8);
 		this.decoded.add(text);
-		return NodeName.isValid(text) ? new Decoded.Announcement(NodeName.of(text)) : Decoded.Refusal.MALFORMED;
+		return NodeName.isValid(text) ? new Decoded.Announcement(NodeName.of(text), 0) : Decoded.Refusal.MALFORMED;
 	}
 
 }

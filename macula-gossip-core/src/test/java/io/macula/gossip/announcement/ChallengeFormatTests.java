@@ -34,12 +34,13 @@ class ChallengeFormatTests {
 		assertThat(decode(this.format, response))
 			.isEqualTo(new Decoded.Response(NODE, asking.nonce(), 4711, 17, 0, true));
 		String text = new String(response, StandardCharsets.US_ASCII);
-		assertThat(text).doesNotContain("|").hasSize(this.format.response(asking, 4711, 17).length);
+		assertThat(text).doesNotContain("|").hasSize(this.format.response(asking, 4711, 17, false).length);
 		assertThat(decode(this.format, text.replace("544C5321", "544C533F").getBytes(StandardCharsets.US_ASCII)))
 			.isEqualTo(Decoded.Refusal.FORGED);
 
 		Decoded.Challenge earlier = new Decoded.Challenge(NODE, NONCE_DIGITS, 0);
-		assertThat(this.format.response(earlier, 4711, 17, true)).isEqualTo(this.format.response(earlier, 4711, 17));
+		assertThat(this.format.response(earlier, 4711, 17, true))
+			.isEqualTo(this.format.response(earlier, 4711, 17, false));
 	}
 
 	@Test
@@ -52,10 +53,10 @@ class ChallengeFormatTests {
 	void challengeAndResponseShouldRoundTrip() {
 		Decoded.Challenge ask = (Decoded.Challenge) decode(this.format, this.format.challenge(NODE, NONCE, 0));
 		assertThat(ask).isEqualTo(new Decoded.Challenge(NODE, NONCE_DIGITS, 0));
-		assertThat(decode(this.format, this.format.response(ask, 65535, 4294967295L)))
-			.isEqualTo(new Decoded.Response(NODE, NONCE_DIGITS, 65535, 4294967295L, 0));
-		assertThat(decode(this.format, this.format.response(ask, 1, 0)))
-			.isEqualTo(new Decoded.Response(NODE, NONCE_DIGITS, 1, 0, 0));
+		assertThat(decode(this.format, this.format.response(ask, 65535, 4294967295L, false)))
+			.isEqualTo(new Decoded.Response(NODE, NONCE_DIGITS, 65535, 4294967295L, 0, false));
+		assertThat(decode(this.format, this.format.response(ask, 1, 0, false)))
+			.isEqualTo(new Decoded.Response(NODE, NONCE_DIGITS, 1, 0, 0, false));
 	}
 
 	/**
@@ -73,7 +74,7 @@ class ChallengeFormatTests {
 		for (NodeName name : List.of(NODE, NodeName.of("-+@h"), NodeName.of("\u00e9@h"),
 				NodeName.of("\ud83d\ude00".repeat(253) + "@h"))) {
 			byte[] ask = this.format.challenge(name, NONCE, 0);
-			byte[] proof = this.format.response((Decoded.Challenge) decode(this.format, ask), 4711, 17);
+			byte[] proof = this.format.response((Decoded.Challenge) decode(this.format, ask), 4711, 17, false);
 			assertThat(proof).hasSameSizeAs(ask).doesNotContain('|');
 			assertThat(ask.length).isLessThanOrEqualTo(AnnouncementFormat.MAX_BYTES);
 			assertThat(ask).doesNotContain('|');
@@ -87,11 +88,12 @@ class ChallengeFormatTests {
 		for (int length = 1; length <= 20; length++) {
 			NodeName name = NodeName.of("n".repeat(length) + "@h");
 			byte[] ask = this.format.challenge(name, NONCE, 0);
-			byte[] proof = this.format.response((Decoded.Challenge) decode(this.format, ask), 4711, 17);
+			byte[] proof = this.format.response((Decoded.Challenge) decode(this.format, ask), 4711, 17, false);
 			assertThat(proof).hasSameSizeAs(ask);
 			assertThat(proof.length % 16).isZero();
 			assertThat(text(proof).chars().filter((character) -> character == '-')).hasSizeLessThan(16);
-			assertThat(decode(this.format, proof)).isEqualTo(new Decoded.Response(name, NONCE_DIGITS, 4711, 17, 0));
+			assertThat(decode(this.format, proof))
+				.isEqualTo(new Decoded.Response(name, NONCE_DIGITS, 4711, 17, 0, false));
 		}
 	}
 
@@ -103,7 +105,7 @@ class ChallengeFormatTests {
 		Decoded.Challenge ask = (Decoded.Challenge) decode(rotating, before.challenge(NODE, NONCE, 0));
 		assertThat(ask.key()).isEqualTo(1);
 		assertThat(rotating.keys()).isEqualTo(2);
-		assertThat(decode(before, rotating.response(ask, 1, 1))).isInstanceOf(Decoded.Response.class);
+		assertThat(decode(before, rotating.response(ask, 1, 1, false))).isInstanceOf(Decoded.Response.class);
 		assertThat(decode(before, rotating.challenge(NODE, NONCE, 0))).isEqualTo(Decoded.Refusal.FORGED);
 		assertThat(decode(before, rotating.challenge(NODE, NONCE, 1))).isInstanceOf(Decoded.Challenge.class);
 	}
@@ -128,7 +130,7 @@ class ChallengeFormatTests {
 	@Test
 	void whenResponseIsModifiedShouldRejectIt() {
 		Decoded.Challenge ask = new Decoded.Challenge(NODE, NONCE_DIGITS, 0);
-		byte[] proof = this.format.response(ask, 4711, 17);
+		byte[] proof = this.format.response(ask, 4711, 17, false);
 		for (int i = "MACULA_PROOF:".length(); i < proof.length; i++) {
 			byte[] changed = proof.clone();
 			changed[i] = (byte) ((changed[i] == 'A') ? 'B' : 'A');
@@ -143,9 +145,10 @@ class ChallengeFormatTests {
 			.isEqualTo(Decoded.Refusal.MALFORMED);
 		assertThat(decode(this.format, signed("MACULA_PROOF:" + NONCE_DIGITS + "00010000000x+a@h"))).as("no number")
 			.isEqualTo(Decoded.Refusal.MALFORMED);
-		assertThat(decode(this.format, this.format.response(new Decoded.Challenge(NODE, "x".repeat(32), 0), 1, 1)))
+		assertThat(
+				decode(this.format, this.format.response(new Decoded.Challenge(NODE, "x".repeat(32), 0), 1, 1, false)))
 			.isEqualTo(Decoded.Refusal.MALFORMED);
-		assertThat(decode(this.format, this.format.response(new Decoded.Challenge(NODE, NONCE_DIGITS, 0), 0, 1)))
+		assertThat(decode(this.format, this.format.response(new Decoded.Challenge(NODE, NONCE_DIGITS, 0), 0, 1, false)))
 			.as("port 0")
 			.isEqualTo(Decoded.Refusal.MALFORMED);
 	}

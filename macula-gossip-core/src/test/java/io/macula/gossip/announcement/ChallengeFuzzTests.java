@@ -50,7 +50,7 @@ class ChallengeFuzzTests {
 	private static byte @Nullable [] again(@Nullable Decoded decoded) {
 		if (decoded instanceof Decoded.Challenge ask) {
 			byte[] question = FORMAT.challenge(ask.node(), HexFormat.of().parseHex(ask.nonce()), ask.key());
-			assertThat(FORMAT.response(ask, 1, 0)).hasSameSizeAs(question);
+			assertThat(FORMAT.response(ask, 1, 0, false)).hasSameSizeAs(question);
 			return question;
 		}
 		if (decoded instanceof Decoded.Response proof) {

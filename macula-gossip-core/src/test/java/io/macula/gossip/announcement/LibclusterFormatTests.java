@@ -44,7 +44,7 @@ class LibclusterFormatTests {
 	@MethodSource("vectors")
 	void whenDecodingLibclusterVectorsShouldFindTheName(Vector vector) {
 		LibclusterFormat format = (vector.secret() != null) ? format(vector.secret()) : this.open;
-		assertThat(decode(format, vector.datagram())).isEqualTo(new Decoded.Announcement(vector.node()));
+		assertThat(decode(format, vector.datagram())).isEqualTo(new Decoded.Announcement(vector.node(), 0));
 	}
 
 	@ParameterizedTest
@@ -67,7 +67,7 @@ class LibclusterFormatTests {
 	@ValueSource(strings = { "a@b", "zażółć@host", "é@h",
 			"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażaż@h" })
 	void namesShouldRoundTrip(String name) {
-		Decoded expected = new Decoded.Announcement(NodeName.of(name));
+		Decoded expected = new Decoded.Announcement(NodeName.of(name), 0);
 		assertThat(decode(this.open, this.open.announcement(NodeName.of(name)))).isEqualTo(expected);
 		assertThat(decode(this.closed, this.closed.announcement(NodeName.of(name)))).isEqualTo(expected);
 	}
@@ -77,7 +77,8 @@ class LibclusterFormatTests {
 		for (int length = 80; length < 90; length++) {
 			for (String end : List.of("@h", "@hh", "@hhh")) {
 				NodeName name = NodeName.of("\u20ac".repeat(length) + end);
-				assertThat(decode(this.open, this.open.announcement(name))).isEqualTo(new Decoded.Announcement(name));
+				assertThat(decode(this.open, this.open.announcement(name)))
+					.isEqualTo(new Decoded.Announcement(name, 0));
 			}
 		}
 	}
@@ -104,7 +105,7 @@ class LibclusterFormatTests {
 	@Test
 	void theAtomTagsOfLaterReleasesAreRead() {
 		byte[] datagram = bytes("heartbeat::", 131, 116, 0, 0, 0, 1, 119, 4, 'n', 'o', 'd', 'e', 119, 3, 'a', '@', 'b');
-		assertThat(decode(this.open, datagram)).isEqualTo(new Decoded.Announcement(NodeName.of("a@b")));
+		assertThat(decode(this.open, datagram)).isEqualTo(new Decoded.Announcement(NodeName.of("a@b"), 0));
 	}
 
 	@Test
@@ -120,8 +121,8 @@ class LibclusterFormatTests {
 	@Test
 	void secretsCanBeChangedNodeByNode() {
 		LibclusterFormat during = format("new", "my-secret");
-		assertThat(decode(during, this.closed.announcement(NODE))).isEqualTo(new Decoded.Announcement(NODE));
-		assertThat(decode(format("new"), during.announcement(NODE))).isEqualTo(new Decoded.Announcement(NODE));
+		assertThat(decode(during, this.closed.announcement(NODE))).isEqualTo(new Decoded.Announcement(NODE, 0));
+		assertThat(decode(format("new"), during.announcement(NODE))).isEqualTo(new Decoded.Announcement(NODE, 0));
 	}
 
 	@Test

@@ -38,7 +38,7 @@ class MaculaFormatTests {
 	@ParameterizedTest
 	@MethodSource("vectors")
 	void whenDecodingMaculaVectorsShouldFindTheName(Vector vector) {
-		Decoded expected = new Decoded.Announcement(vector.node());
+		Decoded expected = new Decoded.Announcement(vector.node(), 0);
 		assertThat(decode(vector.format(), vector.datagram())).isEqualTo(expected);
 		assertThat(decode(this.open, vector.datagram())).isEqualTo(expected);
 	}
@@ -63,7 +63,8 @@ class MaculaFormatTests {
 			.isEqualTo("MACULA_GOSSIP:orders-1@192.168.1.17|" + "0".repeat(60) + "B344");
 		assertThat(decode(this.open, datagram)).isEqualTo(new Decoded.Announcement(NODE, 45_892));
 		assertThat(decode(this.signed, datagram)).isEqualTo(Decoded.Refusal.UNSIGNED);
-		assertThat(decode(this.open, this.signed.announcement(NODE, 45_892))).isEqualTo(new Decoded.Announcement(NODE));
+		assertThat(decode(this.open, this.signed.announcement(NODE, 45_892)))
+			.isEqualTo(new Decoded.Announcement(NODE, 0));
 	}
 
 	@ParameterizedTest
@@ -71,7 +72,7 @@ class MaculaFormatTests {
 			strings = { "000000000000", "000000010000", "FFFFFFFFFFFF", "00000000x344", "0000B344", "00000000B344 " })
 	void whenSignatureFieldIsNotAPortShouldDecodeWithoutPort(String digits) {
 		byte[] datagram = bytes("MACULA_GOSSIP:orders-1@192.168.1.17|" + "0".repeat(52) + digits);
-		assertThat(decode(this.open, datagram)).isEqualTo(new Decoded.Announcement(NODE));
+		assertThat(decode(this.open, datagram)).isEqualTo(new Decoded.Announcement(NODE, 0));
 		assertThat(decode(this.signed, datagram)).isEqualTo(Decoded.Refusal.FORGED);
 	}
 
@@ -80,13 +81,13 @@ class MaculaFormatTests {
 		String text = new String(this.signed.announcement(NODE), StandardCharsets.US_ASCII);
 		int separator = text.indexOf('|');
 		String lowerCase = text.substring(0, separator) + text.substring(separator).toLowerCase(Locale.ROOT);
-		assertThat(decode(this.signed, bytes(lowerCase))).isEqualTo(new Decoded.Announcement(NODE));
+		assertThat(decode(this.signed, bytes(lowerCase))).isEqualTo(new Decoded.Announcement(NODE, 0));
 	}
 
 	@Test
 	void everyChangedBitOfASignedDatagramIsNoticed() {
 		byte[] datagram = this.signed.announcement(NODE);
-		Decoded accepted = new Decoded.Announcement(NODE);
+		Decoded accepted = new Decoded.Announcement(NODE, 0);
 		for (int bit = 0; bit < datagram.length * 8; bit++) {
 			byte[] changed = datagram.clone();
 			changed[bit / 8] ^= (byte) (1 << (bit % 8));
@@ -190,7 +191,7 @@ class MaculaFormatTests {
 		MaculaFormat before = format("old");
 		MaculaFormat during = format("new", "old");
 		MaculaFormat after = format("new");
-		Decoded accepted = new Decoded.Announcement(NODE);
+		Decoded accepted = new Decoded.Announcement(NODE, 0);
 		assertThat(decode(during, before.announcement(NODE))).isEqualTo(accepted);
 		assertThat(decode(during, after.announcement(NODE))).isEqualTo(accepted);
 		assertThat(decode(after, during.announcement(NODE))).isEqualTo(accepted);

@@ -9,6 +9,8 @@ import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.distribution.node.TestNode;
+import io.macula.gossip.distribution.tls.LinkEncryption;
+import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.testing.Loopback;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +34,8 @@ class DistributionSettingsTests {
 
 	@Test
 	void whenThereIsNoCookieShouldSaySo() {
-		assertThatIllegalArgumentException().isThrownBy(Cookies::new).withMessageContaining("one cookie");
+		assertThatIllegalArgumentException().isThrownBy(() -> new Cookies(List.of(), List.of()))
+			.withMessageContaining("one cookie");
 	}
 
 	@Test
@@ -72,8 +75,9 @@ class DistributionSettingsTests {
 	}
 
 	private static DistributionSettings settings(NodeName name, LinkSettings links) {
-		return new DistributionSettings(name, new Cookies(Cookie.of("one")), links, DistributionLimits.defaults(),
-				Runnable::run);
+		return new DistributionSettings(name, new Cookies(List.of(Cookie.of("one")), List.of()), links,
+				DistributionLimits.defaults(), Runnable::run, false, ListeningScope.everywhere(), null,
+				LinkEncryption.NONE);
 	}
 
 }

@@ -227,7 +227,7 @@ class AdmissionAttackTests {
 				for (; source != null; source = evil.receive(buffer.clear())) {
 					Decoded decoded = format.newDecoder().decode(buffer.array(), buffer.position());
 					if (decoded instanceof Decoded.Challenge ask) {
-						evil.send(ByteBuffer.wrap(format.response(ask, port, 77)), source);
+						evil.send(ByteBuffer.wrap(format.response(ask, port, 77, false)), source);
 					}
 				}
 				LockSupport.parkNanos(Duration.ofMillis(20).toNanos());

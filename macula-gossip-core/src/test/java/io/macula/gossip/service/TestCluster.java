@@ -22,6 +22,8 @@ import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.distribution.node.DistributionNode;
+import io.macula.gossip.distribution.tls.LinkEncryption;
+import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 
@@ -105,8 +107,9 @@ final class TestCluster implements AutoCloseable {
 	DistributionNode distributionNode(NodeName name) {
 		LinkSettings links = new LinkSettings();
 		links.setEpmdPort(this.epmdPort);
-		return new DistributionNode(new DistributionSettings(name, new Cookies(Cookie.of(COOKIE)), links,
-				DistributionLimits.defaults(), Runnable::run), new IndifferentListener());
+		return new DistributionNode(new DistributionSettings(name, new Cookies(List.of(Cookie.of(COOKIE)), List.of()),
+				links, DistributionLimits.defaults(), Runnable::run, false, ListeningScope.everywhere(), null,
+				LinkEncryption.NONE), new IndifferentListener());
 	}
 
 	/**

@@ -54,18 +54,14 @@ public final class EmbeddedEpmd implements AutoCloseable {
 	 * @param port the port to listen on, 1 to 65535, or 0 for any free port
 	 * @param addresses the addresses to listen on; all addresses if it is empty or
 	 * contains the wildcard address. 127.0.0.1 is always included
+	 * @param scope the local addresses on which connections are accepted
 	 * @param limits the limits on clients
 	 * @return the running EPMD
 	 * @throws EpmdException with {@link Reason#PORT_UNAVAILABLE} if the port cannot be
 	 * bound, for example because another EPMD uses it
 	 */
-	public static EmbeddedEpmd start(int port, Collection<InetAddress> addresses, EpmdLimits limits)
-			throws EpmdException {
-		return start(port, addresses, ListeningScope.everywhere(), limits);
-	}
-
-	static EmbeddedEpmd start(int port, Collection<InetAddress> addresses, ListeningScope scope, EpmdLimits limits)
-			throws EpmdException {
+	public static EmbeddedEpmd start(int port, Collection<InetAddress> addresses, ListeningScope scope,
+			EpmdLimits limits) throws EpmdException {
 		List<Closeable> opened = new ArrayList<>();
 		Runnable closing = () -> {
 			ThreadFaults.requireMemory();

@@ -37,31 +37,12 @@ public record EpmdSettings(int port, boolean embedded, List<InetAddress> bindAdd
 	 * other processes on its host, which may all be starting.
 	 * @param port the EPMD port on this host
 	 * @param embedded whether this process may start an embedded EPMD if none responds
-	 * @return the settings
-	 */
-	public static EpmdSettings of(int port, boolean embedded) {
-		return new EpmdSettings(port, embedded, List.of(), ListeningScope.everywhere(), EpmdLimits.defaults(),
-				Duration.ofSeconds(2), Duration.ofSeconds(3));
-	}
-
-	/**
-	 * Return a copy with other bind addresses.
-	 * @param bindAddresses the addresses of the embedded EPMD, or empty for all
-	 * @return the settings
-	 */
-	public EpmdSettings withBindAddresses(List<InetAddress> bindAddresses) {
-		return new EpmdSettings(this.port, this.embedded, bindAddresses, this.scope, this.limits, this.connectTimeout,
-				this.readTimeout);
-	}
-
-	/**
-	 * Return a copy with another scope.
 	 * @param scope decides which connections the embedded EPMD accepts
 	 * @return the settings
 	 */
-	public EpmdSettings within(ListeningScope scope) {
-		return new EpmdSettings(this.port, this.embedded, this.bindAddresses, scope, this.limits, this.connectTimeout,
-				this.readTimeout);
+	public static EpmdSettings of(int port, boolean embedded, ListeningScope scope) {
+		return new EpmdSettings(port, embedded, List.of(), scope, EpmdLimits.defaults(), Duration.ofSeconds(2),
+				Duration.ofSeconds(3));
 	}
 
 	static Duration checkTimeout(String name, Duration timeout) {

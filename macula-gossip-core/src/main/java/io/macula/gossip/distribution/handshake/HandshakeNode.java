@@ -17,10 +17,6 @@ public record HandshakeNode(NodeName name, long flags, long creation, @Nullable 
 
 	private static final Pattern ENVIRONMENT = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
-	public HandshakeNode(NodeName name, long flags, long creation) {
-		this(name, flags, creation, null);
-	}
-
 	public static boolean isValidEnvironment(String environment) {
 		return ENVIRONMENT.matcher(environment).matches();
 	}

@@ -260,7 +260,7 @@ public final class DistributionLinks implements Links {
 
 	private static ListeningScope scope(GossipSettings settings, AnnouncementChannel channel) {
 		return switch (settings.links().getListenOn()) {
-			case CHOSEN -> ListeningScope.of(channel::isSelected);
+			case CHOSEN -> new ListeningScope(channel::isSelected);
 			case ALL -> ListeningScope.everywhere();
 		};
 	}

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import io.macula.gossip.distribution.epmd.EpmdClient;
 import io.macula.gossip.distribution.epmd.EpmdException;
 import io.macula.gossip.distribution.epmd.EpmdSettings;
+import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.service.config.GossipSettings;
 
 /**
@@ -31,7 +32,7 @@ final class EpmdListings {
 	private final Set<InetAddress> fetching = ConcurrentHashMap.newKeySet();
 
 	EpmdListings(GossipSettings settings, Runnable changed) {
-		this.settings = EpmdSettings.of(settings.links().getEpmdPort(), false);
+		this.settings = EpmdSettings.of(settings.links().getEpmdPort(), false, ListeningScope.everywhere());
 		this.threads = settings.threads()
 			.pool("gossip-" + settings.cluster() + "-epmd-names", THREADS, Integer.MAX_VALUE);
 		this.threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 
+import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.testing.Beam;
 import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.ChildProcess;
@@ -33,7 +34,7 @@ class EmbeddedEpmdBeamTests {
 	@BeforeEach
 	void start() throws Exception {
 		this.epmd = EmbeddedEpmd.start(Loopback.freePort(), List.of(InetAddress.getLoopbackAddress()),
-				EpmdLimits.defaults());
+				ListeningScope.everywhere(), EpmdLimits.defaults());
 		this.client = new EpmdClient("127.0.0.1", this.epmd.getPort(), Duration.ofSeconds(5), Duration.ofSeconds(5));
 	}
 

@@ -15,7 +15,7 @@ class EmbeddedEpmdSuiteTests extends EpmdSuite {
 
 	@BeforeEach
 	void start() throws Exception {
-		this.epmd = EmbeddedEpmd.start(0, List.of(), ListeningScope.of((address) -> false), EpmdLimits.defaults());
+		this.epmd = EmbeddedEpmd.start(0, List.of(), new ListeningScope((address) -> false), EpmdLimits.defaults());
 	}
 
 	@AfterEach

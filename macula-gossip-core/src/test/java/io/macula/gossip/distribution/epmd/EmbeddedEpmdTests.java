@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.macula.gossip.distribution.epmd.EpmdException.Reason;
+import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.LoopbackAliases;
 import io.macula.gossip.testing.Requires;
@@ -31,7 +32,8 @@ class EmbeddedEpmdTests {
 
 	@BeforeEach
 	void start() throws Exception {
-		this.epmd = EmbeddedEpmd.start(Loopback.freePort(), LOOPBACK, EpmdLimits.defaults());
+		this.epmd = EmbeddedEpmd.start(Loopback.freePort(), LOOPBACK, ListeningScope.everywhere(),
+				EpmdLimits.defaults());
 		this.client = client(this.epmd);
 	}
 
@@ -142,7 +144,7 @@ class EmbeddedEpmdTests {
 			.satisfies((loss) -> assertThat(loss.getReason()).isEqualTo(Reason.CLOSED));
 		assertThat(this.epmd.isRunning()).isFalse();
 		int port = this.epmd.getPort();
-		this.epmd = EmbeddedEpmd.start(port, LOOPBACK, EpmdLimits.defaults());
+		this.epmd = EmbeddedEpmd.start(port, LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults());
 		assertThat(EpmdNames.at(this.epmd.getPort())).isEmpty();
 	}
 
@@ -150,7 +152,7 @@ class EmbeddedEpmdTests {
 	void whenPortIsTakenShouldSayWhichAndWhatToDo() {
 		int port = this.epmd.getPort();
 		assertThatExceptionOfType(EpmdException.class)
-			.isThrownBy(() -> EmbeddedEpmd.start(port, LOOPBACK, EpmdLimits.defaults()))
+			.isThrownBy(() -> EmbeddedEpmd.start(port, LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()))
 			.withMessageStartingWith("Cannot start the embedded EPMD on port " + port + " of ")
 			.withMessageContainingAll("in use", "another port")
 			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.PORT_UNAVAILABLE));
@@ -159,7 +161,8 @@ class EmbeddedEpmdTests {
 	@Test
 	@Requires(LoopbackAliases.class)
 	void whenNoAddressIsGivenShouldServeAll() throws Exception {
-		try (EmbeddedEpmd everywhere = EmbeddedEpmd.start(Loopback.freePort(), List.of(), EpmdLimits.defaults())) {
+		try (EmbeddedEpmd everywhere = EmbeddedEpmd.start(Loopback.freePort(), List.of(), ListeningScope.everywhere(),
+				EpmdLimits.defaults())) {
 			assertThat(EpmdNames.at(everywhere.getPort())).isEmpty();
 			assertThat(EpmdNames.at("127.1.2.3", everywhere.getPort())).isEmpty();
 		}
@@ -169,7 +172,8 @@ class EmbeddedEpmdTests {
 	@Requires(LoopbackAliases.class)
 	void whenOtherAddressIsGivenShouldServeLoopbackToo() throws Exception {
 		List<InetAddress> other = List.of(InetAddress.getByName("127.1.2.3"));
-		try (EmbeddedEpmd both = EmbeddedEpmd.start(Loopback.freePort(), other, EpmdLimits.defaults())) {
+		try (EmbeddedEpmd both = EmbeddedEpmd.start(Loopback.freePort(), other, ListeningScope.everywhere(),
+				EpmdLimits.defaults())) {
 			try (EpmdRegistration registration = client(both).register(new EpmdNode("a", 1, false))) {
 				assertThat(registration.creation()).isPositive();
 				assertThat(EpmdNames.at("127.1.2.3", both.getPort())).containsEntry("a", 1);

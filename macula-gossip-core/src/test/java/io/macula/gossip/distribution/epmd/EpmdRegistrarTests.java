@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -38,7 +39,7 @@ class EpmdRegistrarTests {
 
 	@BeforeEach
 	void findPort() throws Exception {
-		this.settings = EpmdSettings.of(Loopback.freePort(), true).withBindAddresses(LOOPBACK);
+		this.settings = TestEpmdSettings.embedded(Loopback.freePort(), LOOPBACK);
 		this.client = new EpmdClient("127.0.0.1", this.settings.port(), Duration.ofSeconds(5), Duration.ofSeconds(5));
 	}
 
@@ -51,7 +52,7 @@ class EpmdRegistrarTests {
 
 	@Test
 	void whenEpmdAnswersShouldUseIt() throws Exception {
-		keep(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, EpmdLimits.defaults()));
+		keep(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		EpmdRegistrar registrar = start("a", this.settings);
 		assertThat(this.listener.next()).startsWith("registered ");
 		assertThat(registrar.isEmbedded()).isFalse();
@@ -75,11 +76,11 @@ class EpmdRegistrarTests {
 
 	@Test
 	void whenEmbeddingIsNotAllowedShouldSayWhatIsMissingAndTryAgain() throws Exception {
-		EpmdRegistrar registrar = start("a", EpmdSettings.of(this.settings.port(), false));
+		EpmdRegistrar registrar = start("a", EpmdSettings.of(this.settings.port(), false, ListeningScope.everywhere()));
 		assertThat(this.listener.next())
 			.startsWith("failed: Cannot reach EPMD at 127.0.0.1:" + this.settings.port() + ": Connection refused");
 		this.clock.nextPause();
-		keep(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, EpmdLimits.defaults()));
+		keep(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		this.clock.step();
 		assertThat(this.listener.next()).startsWith("registered ");
 		assertThat(registrar.isEmbedded()).isFalse();
@@ -87,7 +88,7 @@ class EpmdRegistrarTests {
 
 	@Test
 	void whenNameIsTakenShouldSaySoOnceAndBackOff() throws Exception {
-		keep(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, EpmdLimits.defaults()));
+		keep(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		EpmdRegistration holder = this.client.register(new EpmdNode("a", 2, false));
 		start("a", this.settings);
 		assertThat(this.listener.next()).startsWith("refused: ")
@@ -112,7 +113,8 @@ class EpmdRegistrarTests {
 
 	@Test
 	void whenEpmdDiesShouldTakeOverAtOnce() throws Exception {
-		EmbeddedEpmd first = keep(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, EpmdLimits.defaults()));
+		EmbeddedEpmd first = keep(
+				EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		EpmdRegistrar registrar = start("a", this.settings);
 		assertThat(this.listener.next()).startsWith("registered ");
 		this.clock.advance(Duration.ofSeconds(10));
@@ -153,7 +155,8 @@ class EpmdRegistrarTests {
 	@Test
 	@Tag("slow")
 	void whenManyLoseTheirEpmdShouldAllFindTheOneThatTakesOver() throws Exception {
-		EmbeddedEpmd first = keep(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, EpmdLimits.defaults()));
+		EmbeddedEpmd first = keep(
+				EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		List<EpmdRegistrar> registrars = new ArrayList<>();
 		for (int i = 0; i < 20; i++) {
 			registrars.add(startInRealTime("n" + i));
@@ -204,7 +207,7 @@ class EpmdRegistrarTests {
 	@Test
 	void whenPortCannotBeBoundShouldSayWhy() throws Exception {
 		List<InetAddress> foreign = List.of(InetAddress.getByName("192.0.2.1"));
-		start("a", this.settings.withBindAddresses(foreign));
+		start("a", TestEpmdSettings.embedded(this.settings.port(), foreign));
 		assertThat(this.listener.next())
 			.startsWith("failed: Cannot start the embedded EPMD on port " + this.settings.port())
 			.contains("192.0.2.1");
@@ -230,7 +233,7 @@ class EpmdRegistrarTests {
 
 	@Test
 	void whenClosedShouldNotWaitForBackOff() throws Exception {
-		EpmdRegistrar registrar = start("a", EpmdSettings.of(this.settings.port(), false));
+		EpmdRegistrar registrar = start("a", EpmdSettings.of(this.settings.port(), false, ListeningScope.everywhere()));
 		this.clock.nextPause();
 		registrar.close();
 		assertThat(this.clock.hasPaused()).isFalse();

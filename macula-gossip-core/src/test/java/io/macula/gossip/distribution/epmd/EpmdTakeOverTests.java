@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
+import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.testing.Beam;
 import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.ChildProcess;
@@ -34,8 +35,7 @@ class EpmdTakeOverTests {
 
 	@BeforeEach
 	void findPort() throws Exception {
-		this.settings = EpmdSettings.of(Loopback.freePort(), true)
-			.withBindAddresses(List.of(InetAddress.getLoopbackAddress()));
+		this.settings = TestEpmdSettings.embedded(Loopback.freePort(), List.of(InetAddress.getLoopbackAddress()));
 		this.client = new EpmdClient("127.0.0.1", this.settings.port(), Duration.ofSeconds(5), Duration.ofSeconds(5));
 	}
 
@@ -81,7 +81,7 @@ class EpmdTakeOverTests {
 	void whenRealEpmdComesInPlaceOfAnEmbeddedOneShouldUseIt() throws Exception {
 		SteppedClock clock = new SteppedClock();
 		EmbeddedEpmd embedded = EmbeddedEpmd.start(this.settings.port(), this.settings.bindAddresses(),
-				this.settings.limits());
+				ListeningScope.everywhere(), this.settings.limits());
 		EpmdRegistration holder = this.client.register(new EpmdNode("a", 2, false));
 		try (EpmdRegistrar registrar = new EpmdRegistrar(new EpmdNode("a", 1, false), this.settings, Thread::new,
 				this.listener, clock, new Random(42))) {

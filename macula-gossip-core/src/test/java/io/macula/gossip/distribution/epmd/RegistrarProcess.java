@@ -32,8 +32,8 @@ public final class RegistrarProcess extends ChildProcess {
 	 * @param args the port of EPMD and the name
 	 */
 	public static void main(String[] args) throws Exception {
-		EpmdSettings settings = EpmdSettings.of(Integer.parseInt(args[0]), true)
-			.withBindAddresses(List.of(InetAddress.getLoopbackAddress()));
+		EpmdSettings settings = TestEpmdSettings.embedded(Integer.parseInt(args[0]),
+				List.of(InetAddress.getLoopbackAddress()));
 		EpmdListener listener = new EpmdListener() {
 
 			@Override

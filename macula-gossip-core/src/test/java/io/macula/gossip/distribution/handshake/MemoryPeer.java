@@ -52,7 +52,7 @@ public final class MemoryPeer {
 	}
 
 	public static HandshakeNode node(String name, long flags, long creation) {
-		return new HandshakeNode(NodeName.of(name), flags, creation);
+		return new HandshakeNode(NodeName.of(name), flags, creation, null);
 	}
 
 	HandshakeChannel channel() {

@@ -18,11 +18,11 @@ class LinkSlotTests {
 
 	private static final NodeName SELF = NodeName.of("m@host");
 
-	private static final HandshakeNode LESSER = new HandshakeNode(NodeName.of("a@host"), 0, 1);
+	private static final HandshakeNode LESSER = new HandshakeNode(NodeName.of("a@host"), 0, 1, null);
 
-	private static final HandshakeNode GREATER = new HandshakeNode(NodeName.of("z@host"), 0, 1);
+	private static final HandshakeNode GREATER = new HandshakeNode(NodeName.of("z@host"), 0, 1, null);
 
-	private static final HandshakeNode LESSER_OF_OURS = new HandshakeNode(LESSER.name(), -1, 1);
+	private static final HandshakeNode LESSER_OF_OURS = new HandshakeNode(LESSER.name(), -1, 1, null);
 
 	private final LinkSlot slot = new LinkSlot();
 

@@ -225,7 +225,7 @@ class LinkTableTests {
 	}
 
 	private static HandshakeNode node(NodeName name) {
-		return new HandshakeNode(name, -1, 1);
+		return new HandshakeNode(name, -1, 1, null);
 	}
 
 	private Link linked(NodeName peer) throws Exception {

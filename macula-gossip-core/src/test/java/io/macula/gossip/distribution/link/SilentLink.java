@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.BiConsumer;
 
 import io.macula.gossip.LinkSettings;
@@ -15,6 +16,8 @@ import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.frame.ByteBudget;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.distribution.node.TestNode;
+import io.macula.gossip.distribution.tls.LinkEncryption;
+import io.macula.gossip.net.ListeningScope;
 
 /**
  * A link on which nothing comes and nothing goes.
@@ -39,9 +42,10 @@ public final class SilentLink {
 		Connection connection = new Connection(input, OutputStream.nullOutputStream(), 2,
 				InetAddress.getLoopbackAddress(), (millis) -> {
 				}, closer);
-		DistributionSettings settings = new DistributionSettings(NodeName.of("m@host"), new Cookies(TestNode.COOKIE),
-				new LinkSettings(), DistributionLimits.defaults(), Runnable::run);
-		return new Link(new HandshakeNode(peer, 0, 1), TestNode.COOKIE, connection, settings, new LinkReceiver() {
+		DistributionSettings settings = new DistributionSettings(NodeName.of("m@host"),
+				new Cookies(List.of(TestNode.COOKIE), List.of()), new LinkSettings(), DistributionLimits.defaults(),
+				Runnable::run, false, ListeningScope.everywhere(), null, LinkEncryption.NONE);
+		return new Link(new HandshakeNode(peer, 0, 1, null), TestNode.COOKIE, connection, settings, new LinkReceiver() {
 
 			@Override
 			public LinkMemory memory() {

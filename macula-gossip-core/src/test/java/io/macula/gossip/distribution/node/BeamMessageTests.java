@@ -201,7 +201,7 @@ class BeamMessageTests {
 				+ " infinity), counter ! answered end) || _ <- lists:seq(1, 500)])");
 		Term message = BinaryTerm.of(new byte[200]);
 		for (int i = 0; i < count; i++) {
-			assertThat(this.java.node().send(BEAM, "counter", message, TIMEOUT)).isTrue();
+			assertThat(this.java.node().send(BEAM, "counter", (typed) -> message, TIMEOUT)).isTrue();
 		}
 		Awaitility.await("all arrived, and all calls were answered")
 			.until(() -> this.beam.eval("begin counter ! {count, self()}, receive {count, N} -> N end end")

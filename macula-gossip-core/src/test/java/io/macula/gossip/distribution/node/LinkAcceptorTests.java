@@ -14,6 +14,8 @@ import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.distribution.Cookies;
 import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.DistributionSettings;
+import io.macula.gossip.distribution.tls.LinkEncryption;
+import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.net.QuietClose;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.VirtualThreads;
@@ -46,7 +48,8 @@ class LinkAcceptorTests {
 
 	private void listensAfterAnInterrupt(ThreadFactory factory) throws Exception {
 		DistributionSettings settings = new DistributionSettings(NodeName.of("a@127.0.0.1"),
-				new Cookies(TestNode.COOKIE), new LinkSettings(), DistributionLimits.defaults(), Runnable::run);
+				new Cookies(List.of(TestNode.COOKIE), List.of()), new LinkSettings(), DistributionLimits.defaults(),
+				Runnable::run, false, ListeningScope.everywhere(), null, LinkEncryption.NONE);
 		LinkAcceptor acceptor = LinkAcceptor.open(settings, new OwnedThreads((task) -> {
 			Thread thread = factory.newThread(task);
 			this.threads.add(thread);

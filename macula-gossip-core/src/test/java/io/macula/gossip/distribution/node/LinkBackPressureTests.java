@@ -63,7 +63,7 @@ class LinkBackPressureTests {
 			}
 			assertThat(a.events().isEmpty()).as("the link stands").isTrue();
 			link.input().skipNBytes(sent * 50_000L);
-			assertThat(a.node().send(peer, "anyone", message, Duration.ofSeconds(10))).isTrue();
+			assertThat(a.node().send(peer, "anyone", (typed) -> message, Duration.ofSeconds(10))).isTrue();
 		}
 	}
 
@@ -122,7 +122,7 @@ class LinkBackPressureTests {
 				.satisfies((ex) -> assertThat(ex.getSize()).isGreaterThan(ex.getLimit()))
 				.satisfies((ex) -> assertThat(ex.getLimit()).isEqualTo(1024 * 1024));
 			assertThatExceptionOfType(MessageTooLargeException.class)
-				.isThrownBy(() -> a.node().send(peer, "anyone", message, Duration.ofSeconds(10)));
+				.isThrownBy(() -> a.node().send(peer, "anyone", (typed) -> message, Duration.ofSeconds(10)));
 			assertThatExceptionOfType(MessageTooLargeException.class)
 				.isThrownBy(() -> a.node().call(peer, "anyone", message, Duration.ofSeconds(10)));
 			link.awaitRead();
@@ -217,7 +217,7 @@ class LinkBackPressureTests {
 	 */
 	private static int fill(TestNode node, BinaryTerm message) throws Exception {
 		int sent = 0;
-		while (node.node().send(NodeName.of(NAME), "anyone", message, Duration.ofMillis(300))) {
+		while (node.node().send(NodeName.of(NAME), "anyone", (typed) -> message, Duration.ofMillis(300))) {
 			sent++;
 		}
 		return sent;

@@ -1,6 +1,7 @@
 package io.macula.gossip.distribution.node;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
@@ -101,7 +102,7 @@ public final class TestNode implements AutoCloseable {
 
 		private final LinkSettings links = new LinkSettings();
 
-		private Cookies cookies = new Cookies(COOKIE);
+		private Cookies cookies = new Cookies(List.of(COOKIE), List.of());
 
 		private DistributionLimits limits = DistributionLimits.defaults();
 
@@ -119,7 +120,7 @@ public final class TestNode implements AutoCloseable {
 		}
 
 		Options cookies(Cookie... cookies) {
-			this.cookies = new Cookies(cookies);
+			this.cookies = new Cookies(List.of(cookies), List.of());
 			return this;
 		}
 

@@ -92,7 +92,7 @@ class ChallengeResponderTests {
 	@Test
 	void whenResponseIsReceivedShouldMarkTheNodeAlive() {
 		Decoded.Challenge asked = (Decoded.Challenge) this.format.newDecoder().decode(question(), question().length);
-		assertThat(ask(this.format.response(asked, 4711, 1), "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
+		assertThat(ask(this.format.response(asked, 4711, 1, false), "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
 		assertThat(this.alive).containsExactly(SELF);
 	}
 

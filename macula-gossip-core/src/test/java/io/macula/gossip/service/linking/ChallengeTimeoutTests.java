@@ -40,7 +40,7 @@ class ChallengeTimeoutTests extends ChallengesFixture {
 		PendingChallenges asks = asksWithAClock();
 		Decoded.Response proof = silentUntilNow(asks);
 		this.now.addAndGet(ALL_TRIES.plus(PendingChallenges.GRACE_PERIOD).toNanos() - 1);
-		asks.responseReceived(new Decoded.Response(NODE, proof.nonce(), 4711, 1, 0), LOOPBACK);
+		asks.responseReceived(new Decoded.Response(NODE, proof.nonce(), 4711, 1, 0, false), LOOPBACK);
 		asks.responseReceived(proof, LOOPBACK);
 		asks.responseReceived(proof, LOOPBACK);
 		assertThat(this.outcome).containsExactly("slow@127.0.0.1 at 127.0.0.1 port 4711");
@@ -83,8 +83,8 @@ class ChallengeTimeoutTests extends ChallengesFixture {
 		NodeName absent = NodeName.of("absent@127.0.0.1");
 		this.asks.challenge(absent, LOOPBACK, null, this.answer);
 		Decoded.Challenge ask = (Decoded.Challenge) this.questions.take().decoded();
-		this.asks.responseReceived(new Decoded.Response(absent, "0".repeat(32), 1, 1, 0), LOOPBACK);
-		this.asks.responseReceived(new Decoded.Response(NODE, ask.nonce(), 1, 1, 0), LOOPBACK);
+		this.asks.responseReceived(new Decoded.Response(absent, "0".repeat(32), 1, 1, 0, false), LOOPBACK);
+		this.asks.responseReceived(new Decoded.Response(NODE, ask.nonce(), 1, 1, 0, false), LOOPBACK);
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 	}
 
@@ -110,7 +110,7 @@ class ChallengeTimeoutTests extends ChallengesFixture {
 		asks.challenge(slow, LOOPBACK, null, settling(asks));
 		Decoded.Challenge ask = (Decoded.Challenge) this.questions.take().decoded();
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
-		return new Decoded.Response(slow, ask.nonce(), 4711, 1, 0);
+		return new Decoded.Response(slow, ask.nonce(), 4711, 1, 0, false);
 	}
 
 }

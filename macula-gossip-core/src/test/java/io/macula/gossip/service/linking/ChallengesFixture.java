@@ -179,7 +179,7 @@ abstract class ChallengesFixture {
 
 	private void answer(GroupChannel channel, Decoded.Challenge ask, InetSocketAddress source) {
 		try {
-			channel.reply(source, this.format.response(ask, 4711, 17));
+			channel.reply(source, this.format.response(ask, 4711, 17, false));
 		}
 		catch (IOException ex) {
 			throw new IllegalStateException(ex);

@@ -201,7 +201,7 @@ class DialRuleTests {
 
 	private static NodeLink link(String host, boolean introducesItself) throws Exception {
 		return new NodeLink(NODE, 17, InetAddress.getByName(host), true, introducesItself, false, Cookie.of("cookie"),
-				null);
+				null, false);
 	}
 
 	/**
@@ -211,7 +211,7 @@ class DialRuleTests {
 	private Decoded.Response askAndProve() throws Exception {
 		connect();
 		Decoded.Challenge ask = this.questions.take();
-		byte[] proof = this.format.response(ask, 4711, 17);
+		byte[] proof = this.format.response(ask, 4711, 17, false);
 		return (Decoded.Response) this.format.newDecoder().decode(proof, proof.length);
 	}
 

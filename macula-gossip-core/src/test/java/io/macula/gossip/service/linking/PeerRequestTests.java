@@ -40,7 +40,7 @@ class PeerRequestTests {
 
 	private final List<NodeLink> links = IntStream.range(0, 10)
 		.mapToObj((i) -> new NodeLink(NodeName.of("n" + i + "@host"), 1, InetAddress.getLoopbackAddress(), true, true,
-				true, Cookie.of("x"), null))
+				true, Cookie.of("x"), null, false))
 		.toList();
 
 	private final LinkLayer node = mock(LinkLayer.class);

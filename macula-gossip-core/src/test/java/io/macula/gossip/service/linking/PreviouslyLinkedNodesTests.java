@@ -29,7 +29,8 @@ class PreviouslyLinkedNodesTests {
 	}
 
 	private void link(String name) {
-		this.former.linked(new NodeLink(NodeName.of(name), 17, ADDRESS, true, false, false, Cookie.of("cookie"), null));
+		this.former
+			.linked(new NodeLink(NodeName.of(name), 17, ADDRESS, true, false, false, Cookie.of("cookie"), null, false));
 	}
 
 	private boolean wasLinked(String name) {

@@ -186,7 +186,7 @@ class RepeatedChallengesTests {
 	}
 
 	private static Decoded.Response proof(Decoded.Challenge ask) {
-		return new Decoded.Response(ask.node(), ask.nonce(), 4711, 17, 0);
+		return new Decoded.Response(ask.node(), ask.nonce(), 4711, 17, 0, false);
 	}
 
 }
