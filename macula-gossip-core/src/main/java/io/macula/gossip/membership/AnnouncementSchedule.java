@@ -61,7 +61,9 @@ public final class AnnouncementSchedule {
 	 * @param now the current time
 	 */
 	public void replyToNewcomer(int nodes, long now) {
-		scheduleReply(nodes, now);
+		long spread = Math.min(Math.max(MIN_SPREAD_NANOS, nodes * SPREAD_NANOS_PER_NODE), this.interval);
+		long earliest = MonotonicTime.later(now, this.lastAt + GAP_SPREADS * spread);
+		this.nextAt = MonotonicTime.earlier(this.nextAt, earliest + this.random.nextLong(spread));
 	}
 
 	/**
@@ -70,13 +72,7 @@ public final class AnnouncementSchedule {
 	 * @param now the current time
 	 */
 	public void replyToDialledNewcomer(int nodes, long now) {
-		scheduleReply(nodes, now + DIALLED_REPLY_DELAY_NANOS);
-	}
-
-	private void scheduleReply(int nodes, long from) {
-		long spread = Math.min(Math.max(MIN_SPREAD_NANOS, nodes * SPREAD_NANOS_PER_NODE), this.interval);
-		long earliest = MonotonicTime.later(from, this.lastAt + GAP_SPREADS * spread);
-		this.nextAt = MonotonicTime.earlier(this.nextAt, earliest + this.random.nextLong(spread));
+		replyToNewcomer(nodes, now + DIALLED_REPLY_DELAY_NANOS);
 	}
 
 	/**

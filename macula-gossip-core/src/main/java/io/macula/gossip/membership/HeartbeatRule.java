@@ -1,6 +1,5 @@
 package io.macula.gossip.membership;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 
@@ -90,33 +89,6 @@ final class HeartbeatRule implements ConnectionRule {
 	@Override
 	public boolean leaveReceived(MemberEntry entry) {
 		return true;
-	}
-
-	/**
-	 * Links are ignored in heartbeat mode.
-	 */
-	@Override
-	public void linkUp(MemberEntry entry, InetAddress address, boolean sendsMetadata, long now) {
-	}
-
-	@Override
-	public void linkDown(MemberEntry entry, String cause, long now) {
-	}
-
-	@Override
-	public void connectFailed(MemberEntry entry, String cause, long now) {
-	}
-
-	@Override
-	public void connectRefused(MemberEntry entry, String cause, long now) {
-	}
-
-	@Override
-	public void linkRefused(MemberEntry entry, String cause) {
-	}
-
-	@Override
-	public void probeAnswered(MemberEntry entry, long now) {
 	}
 
 	@Override

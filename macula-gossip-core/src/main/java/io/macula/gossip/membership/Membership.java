@@ -3,7 +3,6 @@ package io.macula.gossip.membership;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -162,17 +161,6 @@ public final class Membership {
 	 * @param sendsMetadata whether the node will send its metadata over the link, as JVM
 	 * nodes do. Other nodes are suspected for silence only once they have announced
 	 * themselves
-	 * @param now the current time
-	 */
-	public void linkUp(NodeName node, InetAddress address, boolean sendsMetadata, long now) {
-		linkUp(node, address, sendsMetadata, false, now);
-	}
-
-	/**
-	 * Handle an established link.
-	 * @param node the node
-	 * @param address the remote address of the link
-	 * @param sendsMetadata whether the node will send its metadata
 	 * @param local whether the link is authenticated and its address is this machine's
 	 * @param now the current time
 	 */
@@ -328,10 +316,9 @@ public final class Membership {
 		long detectFrom = this.localHealth.detectFrom();
 		List<MemberEntry> changed = new ArrayList<>(0);
 		long next = now + this.suspectAfter;
-		for (Iterator<MemberEntry> iterator = this.table.iterator(); iterator.hasNext();) {
-			MemberEntry entry = iterator.next();
+		for (MemberEntry entry : this.table) {
 			if (entry.isExpired(now, this.forgetAfter)) {
-				iterator.remove();
+				this.table.remove(entry);
 				continue;
 			}
 			if (entry.isUp()) {

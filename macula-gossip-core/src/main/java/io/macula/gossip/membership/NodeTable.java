@@ -2,6 +2,7 @@ package io.macula.gossip.membership;
 
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -106,7 +107,11 @@ final class NodeTable implements Iterable<MemberEntry> {
 
 	void remove(MemberEntry entry) {
 		if (this.entries.remove(entry.name, entry)) {
-			release(entry);
+			this.order.remove(entry);
+			entry.source.names--;
+			if (entry.source.names == 0) {
+				this.sources.remove(entry.discoveredFrom);
+			}
 		}
 	}
 
@@ -137,32 +142,7 @@ final class NodeTable implements Iterable<MemberEntry> {
 
 	@Override
 	public Iterator<MemberEntry> iterator() {
-		Iterator<MemberEntry> iterator = this.entries.values().iterator();
-		return new Iterator<>() {
-
-			private @Nullable MemberEntry last;
-
-			@Override
-			public boolean hasNext() {
-				return iterator.hasNext();
-			}
-
-			@Override
-			public MemberEntry next() {
-				MemberEntry next = iterator.next();
-				this.last = next;
-				return next;
-			}
-
-			@Override
-			public void remove() {
-				iterator.remove();
-				if (this.last != null) {
-					release(this.last);
-				}
-			}
-
-		};
+		return Collections.unmodifiableCollection(this.entries.values()).iterator();
 	}
 
 	private boolean evict(boolean forLinked) {
@@ -171,14 +151,6 @@ final class NodeTable implements Iterable<MemberEntry> {
 			remove(first);
 		}
 		return first != null;
-	}
-
-	private void release(MemberEntry entry) {
-		this.order.remove(entry);
-		entry.source.names--;
-		if (entry.source.names == 0) {
-			this.sources.remove(entry.discoveredFrom);
-		}
 	}
 
 }

@@ -1,7 +1,7 @@
 package io.macula.gossip.membership;
 
 import java.time.Duration;
-import java.util.Iterator;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -67,9 +67,7 @@ final class RecentLeaves {
 		this.latest.remove(node);
 		this.latest.put(node, new LeaveHistory(last, sentMillis, wallMillis, now));
 		if (this.latest.size() > this.capacity) {
-			Iterator<NodeName> oldest = this.latest.keySet().iterator();
-			oldest.next();
-			oldest.remove();
+			this.latest.remove(this.latest.keySet().iterator().next());
 		}
 		return Admission.NEW;
 	}
@@ -133,12 +131,7 @@ final class RecentLeaves {
 		}
 
 		boolean isDuplicate(long sentMillis) {
-			for (long one : this.sent) {
-				if (one == sentMillis) {
-					return true;
-				}
-			}
-			return false;
+			return Arrays.stream(this.sent).anyMatch((one) -> one == sentMillis);
 		}
 
 	}

@@ -43,7 +43,7 @@ class LinkLivenessTests {
 	@Test
 	void aLinkEndsTheBackOff() {
 		long now = failFiveTimes();
-		this.membership.linkUp(A, ADDRESS, false, nanos(now));
+		this.membership.linkUp(A, ADDRESS, false, false, nanos(now));
 		this.membership.linkDown(A, "it closed", nanos(now));
 		assertThat(dialledWhileHeard(now + 10, now + 20)).as("at once, since it is heard").containsExactly(now + 10);
 		this.membership.connectFailed(A, "refused", nanos(now + 10));
@@ -56,14 +56,14 @@ class LinkLivenessTests {
 	void whenPeerLinksFirstShouldEndDial() {
 		heard(A, 0);
 		assertThat(this.effects).endsWith("connect a@host");
-		this.membership.linkUp(A, ADDRESS, false, nanos(10));
+		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
 		this.membership.linkDown(A, "it closed", nanos(20));
 		assertThat(dialledWhileHeard(30, 50)).containsExactly(30L);
 	}
 
 	@Test
 	void whenSuspectedNodeAnnouncesShouldClearSuspicionAndResetTimer() {
-		this.membership.linkUp(A, ADDRESS, false, 0);
+		this.membership.linkUp(A, ADDRESS, false, false, 0);
 		heard(A, 0);
 		tickThrough(0, 3200);
 		assertThat(state(A)).isEqualTo(NodeState.SUSPECTED);
@@ -79,7 +79,7 @@ class LinkLivenessTests {
 
 	@Test
 	void whenNodeRespondsOnlyByDatagramShouldStayUp() {
-		this.membership.linkUp(A, ADDRESS, false, 0);
+		this.membership.linkUp(A, ADDRESS, false, false, 0);
 		heard(A, 0);
 		for (long now = 0; now < 60_000; now += 100) {
 			tickThrough(now, now + 99);
@@ -94,7 +94,7 @@ class LinkLivenessTests {
 
 	@Test
 	void whenAnnouncementIsMissingShouldProbeBeforeSuspecting() {
-		this.membership.linkUp(A, ADDRESS, false, 0);
+		this.membership.linkUp(A, ADDRESS, false, false, 0);
 		heard(A, 0);
 		tickThrough(0, 1700);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
@@ -119,7 +119,7 @@ class LinkLivenessTests {
 				Duration.ofMinutes(2), Duration.ofSeconds(2));
 		Membership patient = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL, limits, 2),
 				new Random(1), (effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
-		patient.linkUp(A, ADDRESS, true, 0);
+		patient.linkUp(A, ADDRESS, true, false, 0);
 		patient.metadataReceived(A, PublishedMetadata.NONE, 0);
 		patient.tick(nanos(probed - 1));
 		assertThat(this.effects).doesNotContain("probe a@host");
@@ -130,7 +130,7 @@ class LinkLivenessTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void whenNodeNeverAnnouncedShouldSuspectItOnlyIfItIsAJavaNode(boolean introducesItself) {
-		this.membership.linkUp(A, ADDRESS, introducesItself, 0);
+		this.membership.linkUp(A, ADDRESS, introducesItself, false, 0);
 		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		tickThrough(0, 600_000);
 		if (introducesItself) {
@@ -146,7 +146,7 @@ class LinkLivenessTests {
 	@Test
 	void whenNodeAnnouncedFromItsLinkAddressShouldProbeItWhenSilent() {
 		heard(A, 0);
-		this.membership.linkUp(A, ADDRESS, false, nanos(10));
+		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
 		tickThrough(10, 4000);
 		assertThat(withoutQuestions()).endsWith("probe a@host");
 	}
@@ -155,7 +155,7 @@ class LinkLivenessTests {
 	void whenAnnouncementComesFromAnotherAddressShouldNotCauseSuspicion() throws Exception {
 		InetSocketAddress elsewhere = new InetSocketAddress(InetAddress.getByName("10.0.0.66"), 45892);
 		this.membership.announcementReceived(A, elsewhere, 0, 0);
-		this.membership.linkUp(A, ADDRESS, false, nanos(10));
+		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
 		this.membership.announcementReceived(A, elsewhere, 0, nanos(20));
 		tickThrough(20, 60_000);
 		assertThat(this.effects).containsExactly("discovered a@host", "connect a@host", "up a@host");
@@ -169,9 +169,9 @@ class LinkLivenessTests {
 	@Test
 	void whenNodeRelinksFromSameAddressShouldKeepMonitoringIt() {
 		heard(A, 0);
-		this.membership.linkUp(A, ADDRESS, false, nanos(10));
+		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
 		this.membership.linkDown(A, "it closed", nanos(20));
-		this.membership.linkUp(A, ADDRESS, false, nanos(30));
+		this.membership.linkUp(A, ADDRESS, false, false, nanos(30));
 		tickThrough(30, 4000);
 		assertThat(withoutQuestions()).endsWith("probe a@host");
 	}
@@ -191,8 +191,8 @@ class LinkLivenessTests {
 
 	@Test
 	void whenLinkedNodesAreForgottenShouldFreeFullTable() {
-		this.membership.linkUp(A, ADDRESS, false, 0);
-		this.membership.linkUp(B, ADDRESS, false, 0);
+		this.membership.linkUp(A, ADDRESS, false, false, 0);
+		this.membership.linkUp(B, ADDRESS, false, false, 0);
 		assertThat(heard(C, 1)).isEqualTo(AnnouncementOutcome.FULL);
 		this.membership.linkDown(A, "it closed", nanos(2));
 		assertThat(heard(C, 3)).as("who was lost stays, for a name that was merely heard")

@@ -156,8 +156,8 @@ class LinkMembershipTests {
 
 	@Test
 	void whenTableIsFullShouldCloseLinkOfUnknownNode() {
-		this.membership.linkUp(NodeName.of("b@host"), ADDRESS, false, 0);
-		this.membership.linkUp(NodeName.of("c@host"), ADDRESS, false, 0);
+		this.membership.linkUp(NodeName.of("b@host"), ADDRESS, false, false, 0);
+		this.membership.linkUp(NodeName.of("c@host"), ADDRESS, false, false, 0);
 		linkUp(1);
 		assertThat(this.effects).endsWith("close a@host");
 		assertThat(this.membership.view().member(A)).isNull();
@@ -169,8 +169,8 @@ class LinkMembershipTests {
 	void whenNodeAnnouncedBeforeLinkingShouldNotBeEvicted() {
 		heard(0);
 		linkUp(1);
-		this.membership.linkUp(NodeName.of("b@host"), ADDRESS, false, nanos(2));
-		this.membership.linkUp(NodeName.of("c@host"), ADDRESS, false, nanos(3));
+		this.membership.linkUp(NodeName.of("b@host"), ADDRESS, false, false, nanos(2));
+		this.membership.linkUp(NodeName.of("c@host"), ADDRESS, false, false, nanos(3));
 		assertThat(this.effects).endsWith("close c@host");
 		assertThat(state()).isEqualTo(NodeState.CONNECTED);
 	}
@@ -304,8 +304,8 @@ class LinkMembershipTests {
 	void whenLinkedNodesFillTheTableShouldForgetTheOneWhoseLinkWasLost() {
 		linkUp(0);
 		this.membership.linkDown(A, "it closed", nanos(100));
-		this.membership.linkUp(NodeName.of("b@host"), OTHER_ADDRESS, false, nanos(200));
-		this.membership.linkUp(NodeName.of("c@host"), OTHER_ADDRESS, false, nanos(200));
+		this.membership.linkUp(NodeName.of("b@host"), OTHER_ADDRESS, false, false, nanos(200));
+		this.membership.linkUp(NodeName.of("c@host"), OTHER_ADDRESS, false, false, nanos(200));
 		assertThat(this.effects).endsWith("discovered c@host", "up c@host");
 		assertThat(this.membership.view().member(A)).isNull();
 	}
@@ -338,7 +338,7 @@ class LinkMembershipTests {
 	}
 
 	private void linkUp(long millis) {
-		this.membership.linkUp(A, ADDRESS, false, nanos(millis));
+		this.membership.linkUp(A, ADDRESS, false, false, nanos(millis));
 	}
 
 	private NodeState state() {

@@ -247,7 +247,7 @@ class LivenessPropertyTests {
 		private void linkUp(NodeName node) {
 			if (this.links) {
 				this.dials.remove(node);
-				this.membership.linkUp(node, ADDRESS, introducesItself(node), now());
+				this.membership.linkUp(node, ADDRESS, introducesItself(node), false, now());
 				this.membership.metadataReceived(node, PublishedMetadata.NONE, now());
 			}
 		}

@@ -104,7 +104,7 @@ class LocalHealthTests {
 	private void up(Membership membership, ConnectionMode mode) {
 		membership.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, 0);
 		if (mode == ConnectionMode.DISTRIBUTION) {
-			membership.linkUp(A, ADDRESS, false, 0);
+			membership.linkUp(A, ADDRESS, false, false, 0);
 		}
 		assertThat(this.effects).contains("up a@host");
 	}

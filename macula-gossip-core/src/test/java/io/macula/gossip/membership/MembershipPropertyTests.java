@@ -307,7 +307,7 @@ class MembershipPropertyTests {
 					this.membership.receiverPolled(now);
 					this.membership.tick(now);
 				}
-				case LINK_UP -> this.membership.linkUp(step.node(), ADDRESS, introducesItself(step.node()), now);
+				case LINK_UP -> this.membership.linkUp(step.node(), ADDRESS, introducesItself(step.node()), false, now);
 				case LINK_DOWN -> this.membership.linkDown(step.node(), "it closed", now);
 				case CONNECT_FAILED -> this.membership.connectFailed(step.node(), "refused", now);
 				case PROBE_ANSWERED -> this.membership.probeAnswered(step.node(), now);

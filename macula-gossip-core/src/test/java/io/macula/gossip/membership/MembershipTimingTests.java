@@ -40,7 +40,7 @@ class MembershipTimingTests {
 
 	@Test
 	void whenLinkIsLostShouldRedialAtNextDeadline() {
-		this.membership.linkUp(A, SOURCE.getAddress(), false, 0);
+		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 0);
 		this.membership.linkDown(A, "it closed", 5);
 		this.membership.tick(6);
 		long again = this.membership.nextDeadline();
@@ -79,7 +79,7 @@ class MembershipTimingTests {
 
 	@Test
 	void whenForgetAfterHasPassedShouldNotRedialWithoutAnnouncement() {
-		this.membership.linkUp(A, SOURCE.getAddress(), false, 0);
+		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 0);
 		this.membership.linkDown(A, "it closed", 0);
 		heard(1);
 		this.membership.connectFailed(A, "refused", 1);
@@ -103,7 +103,7 @@ class MembershipTimingTests {
 
 	@Test
 	void whenProbeIsUnansweredShouldRedialWithoutAnnouncement() {
-		this.membership.linkUp(A, SOURCE.getAddress(), true, 0);
+		this.membership.linkUp(A, SOURCE.getAddress(), true, false, 0);
 		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		long now = 0;
 		while (this.effects.stream().noneMatch(Effect.Close.class::isInstance)) {
@@ -119,7 +119,7 @@ class MembershipTimingTests {
 
 	@Test
 	void whenMetadataIsPendingShouldProbeTwiceASecond() {
-		this.membership.linkUp(A, SOURCE.getAddress(), true, 0);
+		this.membership.linkUp(A, SOURCE.getAddress(), true, false, 0);
 		long half = Duration.ofMillis(500).toNanos();
 		for (int asked = 1; asked <= 3; asked++) {
 			this.membership.tick(asked * half - 1);
@@ -138,7 +138,7 @@ class MembershipTimingTests {
 		other.announcementReceived(failed, SOURCE, 0, 0);
 		other.connectFailed(failed, "refused", 0);
 		NodeName lost = NodeName.of("lost@host");
-		other.linkUp(lost, SOURCE.getAddress(), false, 0);
+		other.linkUp(lost, SOURCE.getAddress(), false, false, 0);
 		other.linkDown(lost, "it closed", 0);
 		for (long now = 1; now < LIMITS.forgetAfter().toNanos(); now += NANOS / 3) {
 			other.receiverPolled(now);
@@ -168,7 +168,7 @@ class MembershipTimingTests {
 	@Test
 	void announcementsShouldNotChangeConnectedAt() {
 		heard(1);
-		this.membership.linkUp(A, SOURCE.getAddress(), false, 2);
+		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 2);
 		heard(3);
 		this.membership.probeAnswered(A, 4);
 		assertThat(this.membership.view().member(A).connectedAt()).isEqualTo(2);
@@ -177,7 +177,7 @@ class MembershipTimingTests {
 
 	@Test
 	void whenNodeNeverAnnouncedShouldUseLinkTimeAsLastHeardAt() {
-		this.membership.linkUp(A, SOURCE.getAddress(), false, 7);
+		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 7);
 		assertThat(this.membership.view().members()).singleElement()
 			.satisfies((member) -> assertThat(member.lastHeardAt()).isEqualTo(7));
 	}
@@ -237,7 +237,7 @@ class MembershipTimingTests {
 		InetSocketAddress other = new InetSocketAddress(IpLiteral.parse("10.0.0.2"), 4712);
 		this.membership.announcementReceived(A, other, 0, 2);
 		assertThat(source()).isEqualTo(other);
-		this.membership.linkUp(A, SOURCE.getAddress(), false, 3);
+		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 3);
 		assertThat(source()).as("none came from there").isNull();
 		heard(4);
 		assertThat(source()).as("of a linked node").isEqualTo(SOURCE);
@@ -251,7 +251,7 @@ class MembershipTimingTests {
 	}
 
 	private void lose() {
-		this.membership.linkUp(A, SOURCE.getAddress(), false, 0);
+		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 0);
 		this.membership.linkDown(A, "it closed", 0);
 		this.membership.tick(1);
 	}

@@ -81,17 +81,17 @@ class PublishedMetadataTests {
 	@Test
 	void whenOtherNodesKeepLinkingShouldDelayProbeForFiveSeconds() {
 		Membership many = membership(INTERVAL, 100);
-		many.linkUp(A, ADDRESS, true, 0);
+		many.linkUp(A, ADDRESS, true, false, 0);
 		for (int now = 0; now < 10_000; now += 100) {
 			if (now < 7000) {
-				many.linkUp(NodeName.of("n" + now + "@host"), ADDRESS, true, nanos(now));
+				many.linkUp(NodeName.of("n" + now + "@host"), ADDRESS, true, false, nanos(now));
 			}
 			many.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, nanos(now));
 			many.tick(nanos(now));
 			assertThat(this.effects.contains("probe a@host {}")).as("after %d ms", now).isEqualTo(now >= 5000);
 		}
 		this.effects.clear();
-		many.linkUp(NodeName.of("b@host"), ADDRESS, true, nanos(10_000));
+		many.linkUp(NodeName.of("b@host"), ADDRESS, true, false, nanos(10_000));
 		many.tick(nanos(10_500));
 		assertThat(this.effects).contains("probe b@host {}");
 	}
@@ -100,8 +100,8 @@ class PublishedMetadataTests {
 	void whenAnotherNodeSendsMetadataShouldRestartProbeDelay() {
 		Membership three = membership(INTERVAL, 3);
 		NodeName other = NodeName.of("b@host");
-		three.linkUp(A, ADDRESS, true, 0);
-		three.linkUp(other, ADDRESS, true, nanos(5));
+		three.linkUp(A, ADDRESS, true, false, 0);
+		three.linkUp(other, ADDRESS, true, false, nanos(5));
 		three.metadataReceived(other, PublishedMetadata.NONE, nanos(10));
 		three.tick(nanos(505));
 		assertThat(this.effects).doesNotContain("probe a@host {}");
@@ -130,7 +130,7 @@ class PublishedMetadataTests {
 
 	@Test
 	void whenNodeDoesNotSupportMetadataExchangeShouldBeUpAtOnce() {
-		this.membership.linkUp(A, ADDRESS, false, 0);
+		this.membership.linkUp(A, ADDRESS, false, false, 0);
 		assertThat(this.effects).containsExactly("discovered a@host {}", "up a@host {}");
 		this.membership.metadataReceived(A, ORDERS, 0);
 		assertThat(this.effects).endsWith("metadata a@host orders {zone=a}");
@@ -174,7 +174,7 @@ class PublishedMetadataTests {
 	@Test
 	void whenIntervalIsShortShouldProbeBeforeSuspecting() {
 		Membership fast = membership(Duration.ofMillis(100));
-		fast.linkUp(A, ADDRESS, true, 0);
+		fast.linkUp(A, ADDRESS, true, false, 0);
 		assertThat(fast.nextDeadline()).isEqualTo(nanos(120));
 		fast.tick(nanos(120));
 		fast.probeAnswered(A, nanos(121));
@@ -186,7 +186,7 @@ class PublishedMetadataTests {
 		Membership heartbeat = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 2),
 				new Random(1), this::remember, 0);
-		heartbeat.linkUp(A, ADDRESS, true, 0);
+		heartbeat.linkUp(A, ADDRESS, true, false, 0);
 		heartbeat.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, 1);
 		assertThat(this.effects).containsExactly("discovered a@host {}", "up a@host {}");
 	}
@@ -208,7 +208,7 @@ class PublishedMetadataTests {
 	}
 
 	private void linkUp(long millis) {
-		this.membership.linkUp(A, ADDRESS, true, nanos(millis));
+		this.membership.linkUp(A, ADDRESS, true, false, nanos(millis));
 	}
 
 	private void tickThrough(long from, long to) {

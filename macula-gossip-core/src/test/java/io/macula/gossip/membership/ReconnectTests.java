@@ -45,7 +45,7 @@ class ReconnectTests {
 	@BeforeEach
 	void loseALink() {
 		heard(FORMER, LOST - 1000);
-		this.membership.linkUp(A, FORMER.getAddress(), false, nanos(LOST - 990));
+		this.membership.linkUp(A, FORMER.getAddress(), false, false, nanos(LOST - 990));
 		heard(FORMER, LOST - 100);
 		this.membership.linkDown(A, "it closed", nanos(LOST));
 		this.membership.tick(nanos(LOST));
@@ -116,7 +116,7 @@ class ReconnectTests {
 
 	@Test
 	void whenNodeIsLinkedShouldNotReplyToAnnouncement() {
-		this.membership.linkUp(A, FORMER.getAddress(), false, nanos(LOST + 100));
+		this.membership.linkUp(A, FORMER.getAddress(), false, false, nanos(LOST + 100));
 		assertThat(heard(FORMER, LOST + 2000)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(heard(ELSEWHERE, LOST + 4000)).isEqualTo(AnnouncementOutcome.KNOWN);
 	}
@@ -183,7 +183,7 @@ class ReconnectTests {
 		heard(ANEW, LOST + 400);
 		this.membership.connectRefused(A, "no proof in time", nanos(LOST + 1000));
 		heard(ANEW, LOST + 1100);
-		this.membership.linkUp(A, ANEW.getAddress(), false, nanos(LOST + 1200));
+		this.membership.linkUp(A, ANEW.getAddress(), false, false, nanos(LOST + 1200));
 		this.effects.clear();
 		this.membership.tick(nanos(LOST + 2600));
 		assertThat(this.effects).isEmpty();
@@ -192,7 +192,7 @@ class ReconnectTests {
 	@Test
 	void shouldDialLastAnnouncedPort() {
 		this.membership.announcementReceived(A, ANEW, 4711, nanos(LOST + 1));
-		this.membership.linkUp(A, ANEW.getAddress(), false, nanos(LOST + 2));
+		this.membership.linkUp(A, ANEW.getAddress(), false, false, nanos(LOST + 2));
 		this.membership.announcementReceived(A, ANEW, 4712, nanos(LOST + 3));
 		this.membership.announcementReceived(A, ELSEWHERE, 666, nanos(LOST + 4));
 		this.membership.announcementReceived(A, ANEW, 0, nanos(LOST + 5));

@@ -263,7 +263,7 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	void linkUp(SimulatedNode other) {
-		this.membership.linkUp(other.name, other.address.getAddress(), true, now());
+		this.membership.linkUp(other.name, other.address.getAddress(), true, false, now());
 	}
 
 	void introduced(SimulatedNode other) {
