@@ -89,22 +89,13 @@ final class DialRule {
 		}
 		else {
 			boolean known = this.previous.wasLinked(name, member.address());
-			this.hosts.check(name, member.address(), known, new HostCheck.Callback() {
-
-				@Override
-				public void verified(InetAddress address) {
-					hostVerified(member, address, linkPort, refused);
-				}
-
-				@Override
-				public void rejected(ConnectRefusal reason, String problem) {
-					String shortName = (reason != ConnectRefusal.LIMITED)
-							? UnansweredChallenge.shortNameCause(name, DialRule.this.self) : null;
-					refused.accept(reason,
-							(shortName != null) ? problem + ". Another possible cause: " + shortName : problem);
-				}
-
-			});
+			this.hosts.check(name, member.address(), known,
+					(address) -> hostVerified(member, address, linkPort, refused), (reason, problem) -> {
+						String shortName = (reason != ConnectRefusal.LIMITED)
+								? UnansweredChallenge.shortNameCause(name, this.self) : null;
+						refused.accept(reason,
+								(shortName != null) ? problem + ". Another possible cause: " + shortName : problem);
+					});
 		}
 	}
 
@@ -194,19 +185,8 @@ final class DialRule {
 				return;
 			}
 			boolean known = DialRule.this.previous.wasLinked(name, source);
-			DialRule.this.hosts.check(name, source, known, new HostCheck.Callback() {
-
-				@Override
-				public void verified(InetAddress address) {
-					connect(response, address);
-				}
-
-				@Override
-				public void rejected(ConnectRefusal reason, String problem) {
-					ResponseHandler.this.wrongHostProblem = problem;
-				}
-
-			});
+			DialRule.this.hosts.check(name, source, known, (address) -> connect(response, address),
+					(reason, problem) -> this.wrongHostProblem = problem);
 		}
 
 		private void connect(Decoded.Response response, InetAddress address) {

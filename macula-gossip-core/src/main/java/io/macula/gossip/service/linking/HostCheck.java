@@ -3,6 +3,8 @@ package io.macula.gossip.service.linking;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.NodeName;
@@ -55,13 +57,15 @@ final class HostCheck {
 	 * @param source the source address
 	 * @param known whether the node was linked at that address before, which gives the
 	 * check priority
-	 * @param callback receives the address to dial, or the reason for a refusal
+	 * @param verified receives the address to dial
+	 * @param rejected receives the reason for a refusal
 	 */
-	void check(NodeName node, InetAddress source, boolean known, Callback callback) {
+	void check(NodeName node, InetAddress source, boolean known, Consumer<InetAddress> verified,
+			BiConsumer<ConnectRefusal, String> rejected) {
 		// Drop the scope: resolving its interface would query the operating system
 		InetAddress literal = IpLiteral.parse(IpLiteral.withoutScope(node.host()));
 		if (source.equals(literal)) {
-			callback.verified(source);
+			verified.accept(source);
 			return;
 		}
 		FairHostExecutor executor = (literal != null) ? this.comparisons : this.lookUps;
@@ -70,13 +74,13 @@ final class HostCheck {
 			@Override
 			public boolean run() {
 				long begun = System.nanoTime();
-				lookUp(node, source, callback);
+				lookUp(node, source, verified, rejected);
 				return System.nanoTime() - begun < SLOW_NANOS;
 			}
 
 			@Override
 			public void dropped(String reason) {
-				callback.rejected(ConnectRefusal.LIMITED,
+				rejected.accept(ConnectRefusal.LIMITED,
 						"its host '%s' was not looked up: %s".formatted(node.host(), reason));
 			}
 
@@ -90,7 +94,8 @@ final class HostCheck {
 		this.comparers.shutdownNow();
 	}
 
-	private void lookUp(NodeName node, InetAddress source, Callback callback) {
+	private void lookUp(NodeName node, InetAddress source, Consumer<InetAddress> verified,
+			BiConsumer<ConnectRefusal, String> rejected) {
 		InetAddress[] addresses;
 		@Nullable InetAddress address;
 		try {
@@ -98,35 +103,24 @@ final class HostCheck {
 			address = NamedHost.choose(addresses, source);
 		}
 		catch (UnknownHostException ex) {
-			callback.rejected(ConnectRefusal.UNKNOWN_HOST,
+			rejected.accept(ConnectRefusal.UNKNOWN_HOST,
 					"its host '%s' does not resolve: add it to DNS or the hosts file, or name the node by its address"
 						.formatted(node.host()));
 			return;
 		}
 		catch (RuntimeException | Error ex) {
 			ThreadFaults.recordIfError(ex);
-			callback.rejected(ConnectRefusal.UNKNOWN_HOST, "its host '" + node.host() + "' cannot be looked up: " + ex);
+			rejected.accept(ConnectRefusal.UNKNOWN_HOST, "its host '" + node.host() + "' cannot be looked up: " + ex);
 			return;
 		}
 		if (address != null) {
-			callback.verified(address);
+			verified.accept(address);
 		}
 		else {
-			callback.rejected(ConnectRefusal.WRONG_HOST,
+			rejected.accept(ConnectRefusal.WRONG_HOST,
 					"its announcement came from %s, but its host '%s' is %s. Likely causes: 1) it is named by the wrong interface: set macula.gossip.interfaces on that node; 2) it is behind NAT: set macula.gossip.advertised-host on it, and list its published UDP port in macula.gossip.peers"
 						.formatted(source.getHostAddress(), node.host(), addresses[0].getHostAddress()));
 		}
-	}
-
-	/**
-	 * Receives the result of a check.
-	 */
-	interface Callback {
-
-		void verified(InetAddress address);
-
-		void rejected(ConnectRefusal reason, String problem);
-
 	}
 
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.util.Collection;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
@@ -128,7 +129,7 @@ final class Announcer {
 	/**
 	 * Send one datagram, and return a description of the failure, if any.
 	 */
-	private @Nullable String send(Transmission transmission, boolean leaveMessage, Outcome outcome) {
+	private @Nullable String send(Transmission transmission, boolean leaveMessage, Consumer<@Nullable String> outcome) {
 		synchronized (this.monitor) {
 			if (this.left && !leaveMessage) {
 				return null;
@@ -159,12 +160,6 @@ final class Announcer {
 	private interface Transmission {
 
 		void run() throws IOException;
-
-	}
-
-	private interface Outcome {
-
-		void accept(@Nullable String failure);
 
 	}
 

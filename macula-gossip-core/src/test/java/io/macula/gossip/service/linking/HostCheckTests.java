@@ -7,7 +7,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.transport.Transport;
@@ -125,19 +124,9 @@ class HostCheckTests {
 	}
 
 	private void check(String host, String source, boolean known) throws UnknownHostException {
-		this.check.check(NodeName.of("node@" + host), InetAddress.getByName(source), known, new HostCheck.Callback() {
-
-			@Override
-			public void verified(InetAddress address) {
-				HostCheckTests.this.outcome.add(host + " " + address.getHostAddress());
-			}
-
-			@Override
-			public void rejected(ConnectRefusal reason, String problem) {
-				HostCheckTests.this.outcome.add(host + " " + reason + " " + problem);
-			}
-
-		});
+		this.check.check(NodeName.of("node@" + host), InetAddress.getByName(source), known,
+				(address) -> this.outcome.add(host + " " + address.getHostAddress()),
+				(reason, problem) -> this.outcome.add(host + " " + reason + " " + problem));
 	}
 
 	private String outcomeOf(String host) throws InterruptedException {
