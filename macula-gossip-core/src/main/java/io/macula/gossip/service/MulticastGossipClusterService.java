@@ -328,7 +328,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 		setReady(false);
 		GossipSession current = session();
 		try {
-			List<NodeName> missing = (current != null) ? current.awaitAcknowledgements(timeout) : List.of();
+			List<NodeName> missing = (current != null) ? current.links().awaitAcknowledgements(timeout) : List.of();
 			if (!missing.isEmpty()) {
 				this.logger.warn(
 						"Cluster '%s': %s did not acknowledge within %d ms that this node is not ready, and may still send it requests."

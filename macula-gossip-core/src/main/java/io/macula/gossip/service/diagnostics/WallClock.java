@@ -49,20 +49,12 @@ public final class WallClock {
 	/**
 	 * Return the public view of a member, with its monotonic times converted to instants.
 	 */
-	public GossipNode toNode(Member member) {
-		return toNode(member, member.downCause());
-	}
-
 	public GossipNode toNode(Member member, @Nullable String lastError) {
 		Long connectedAt = member.connectedAt();
 		PublishedMetadata published = member.published();
 		return new GossipNode(member.name(), member.state(), member.address(), toInstant(member.discoveredAt()),
 				(connectedAt != null) ? toInstant(connectedAt) : null, toInstant(member.lastHeardAt()), lastError,
 				published.metadata(), published.application(), published.readiness().ready());
-	}
-
-	public long millis() {
-		return this.clock.millis();
 	}
 
 }

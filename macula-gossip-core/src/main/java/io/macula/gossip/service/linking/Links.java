@@ -20,94 +20,126 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Links {
 
-	void open();
+	/**
+	 * Heartbeat mode, in which nodes do not link.
+	 */
+	Links NONE = new Links() {
+	};
+
+	default void open() {
+	}
 
 	/**
 	 * Return the responder for incoming challenges, or {@code null} if the transport does
 	 * not use sockets.
 	 */
-	@Nullable ChallengeResponder responder();
+	default @Nullable ChallengeResponder responder() {
+		return null;
+	}
 
 	/**
 	 * Return the TCP port that other nodes should dial, or 0 if they should not connect.
 	 */
-	int port();
+	default int port() {
+		return 0;
+	}
 
 	/**
 	 * Connect to a node if that is allowed. A refusal means that no attempt was made.
 	 */
-	void connect(Member member, int linkPort, BiConsumer<ConnectRefusal, String> refused);
+	default void connect(Member member, int linkPort, BiConsumer<ConnectRefusal, String> refused) {
+	}
 
-	void connectFailed(NodeName node, String cause);
+	default void connectFailed(NodeName node, String cause) {
+	}
 
 	/**
 	 * Handle a new link, before it is reported elsewhere, and send this node's metadata
 	 * over it.
 	 */
-	void linked(NodeLink link);
+	default void linked(NodeLink link) {
+	}
 
 	/**
 	 * Close a new link to another environment, and stop announcing to its node.
 	 */
-	void exclude(NodeLink link, String reason);
+	default void exclude(NodeLink link, String reason) {
+	}
 
 	/**
 	 * Discard the state of a closed link.
 	 */
-	void unlinked(NodeName node);
+	default void unlinked(NodeName node) {
+	}
 
 	/**
 	 * Handle a node coming up.
 	 */
-	void up(Member member, MembershipView view);
+	default void up(Member member, MembershipView view) {
+	}
 
-	void down(NodeName node, NodeDownReason reason);
+	default void down(NodeName node, NodeDownReason reason) {
+	}
 
 	/**
 	 * Do the periodic work. Called about once per interval.
 	 */
-	void review(Collection<Member> members, long now);
+	default void review(Collection<Member> members, long now) {
+	}
 
 	/**
 	 * Return why a node's link delivers no data, or {@code null} if it does.
 	 */
-	@Nullable String stall(NodeName node);
+	default @Nullable String stall(NodeName node) {
+		return null;
+	}
 
 	/**
 	 * Send this node's metadata to all linked nodes of its environment.
 	 */
-	void publishMetadata();
+	default void publishMetadata() {
+	}
 
 	/**
 	 * Send this node's readiness to the nodes that read it.
 	 */
-	void publishReadiness();
+	default void publishReadiness() {
+	}
 
 	/**
 	 * Notify a node that is not ready that this one no longer routes to it.
 	 */
-	void acknowledge(Member member);
+	default void acknowledge(Member member) {
+	}
 
 	/**
 	 * Wait until all nodes have acknowledged this node's current readiness.
 	 * @return the nodes that did not in time
 	 */
-	List<NodeName> awaitAcknowledgements(Duration timeout) throws InterruptedException;
+	default List<NodeName> awaitAcknowledgements(Duration timeout) throws InterruptedException {
+		return List.of();
+	}
 
 	/**
 	 * Probe a node once, over its link or by UDP.
 	 */
-	void probe(Member member, boolean byDatagram);
+	default void probe(Member member, boolean byDatagram) {
+	}
 
-	void disconnect(NodeName name, String cause);
+	default void disconnect(NodeName name, String cause) {
+	}
 
 	/**
 	 * Pass the link layer, if there is one, to a part that sends messages or observes it.
 	 */
-	void attach(Consumer<LinkLayer> user);
+	default void attach(Consumer<LinkLayer> user) {
+	}
 
-	boolean isEncrypted(NodeName node);
+	default boolean isEncrypted(NodeName node) {
+		return false;
+	}
 
-	void close();
+	default void close() {
+	}
 
 }

@@ -184,7 +184,7 @@ public final class GossipLoop {
 	}
 
 	/**
-	 * Replace the pending tick if the scheduler has lost it.
+	 * Replace the pending tick if the scheduler has lost it, even if no datagrams arrive.
 	 */
 	public void keepTicking() {
 		input((membership, now) -> {

@@ -8,7 +8,6 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.Teardown;
-import io.macula.gossip.membership.Membership;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.multicast.InterfaceBinding;
 import io.macula.gossip.service.config.CookieChoice;
@@ -17,7 +16,6 @@ import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.linking.DistributionLinks;
 import io.macula.gossip.service.linking.Links;
-import io.macula.gossip.service.linking.NoLinks;
 import io.macula.gossip.service.loop.GossipLoop;
 import io.macula.gossip.service.peers.Peers;
 
@@ -66,8 +64,8 @@ public final class GossipSession {
 				new SessionEffects(this, this.state, inputs, now), now);
 		this.links = (cookies != null)
 				? new DistributionLinks(settings, cookies, self, channel, inputs, local,
-						this.state.diagnosis().registration(), reporting, peers.learned(), this::announceSoon)
-				: new NoLinks();
+						this.state.diagnosis().registration(), reporting, peers.learned(), this.loop::announceSoon)
+				: Links.NONE;
 		this.queries = new SessionQueries(this.state, this.loop, this.links, peers);
 		this.announcer = new Announcer(settings, channel, self, this.links::port, peers, this.state.diagnosis(),
 				reporting, pollNetwork);
@@ -102,7 +100,7 @@ public final class GossipSession {
 	 */
 	private void sendLeaveDatagram() {
 		if (this.state.settings().membership().mode() == ConnectionMode.HEARTBEAT) {
-			this.announcer.leave(this.state.wallClock().millis());
+			this.announcer.leave(this.state.settings().collaborators().clock().millis());
 		}
 	}
 
@@ -135,34 +133,6 @@ public final class GossipSession {
 		this.state.diagnosis().networkChanged(interfaces, this.state.settings().transport().nanoTime());
 	}
 
-	/**
-	 * Called when this node starts to receive on an additional interface.
-	 */
-	void interfaceAdded() {
-		this.loop.input(Membership::interfaceJoined);
-	}
-
-	/**
-	 * Reschedule a tick that the scheduler lost, even if no datagrams arrive.
-	 */
-	void keepTicking() {
-		this.loop.keepTicking();
-	}
-
-	/**
-	 * Have the loop announce this node early. Repeated requests are coalesced.
-	 */
-	void announceSoon() {
-		this.loop.announceSoon();
-	}
-
-	/**
-	 * Have the loop announce this node without delay.
-	 */
-	void announceAtOnce() {
-		this.loop.announceAtOnce();
-	}
-
 	void localAddresses(List<InetAddress> addresses) {
 		this.state.trusted().localAddresses(addresses);
 	}
@@ -175,14 +145,6 @@ public final class GossipSession {
 	public void publishReadiness() {
 		this.state.trusted().localStateChanged();
 		this.links.publishReadiness();
-	}
-
-	/**
-	 * Wait until all nodes have acknowledged this node's current readiness.
-	 * @return the nodes that did not in time
-	 */
-	public List<NodeName> awaitAcknowledgements(Duration timeout) throws InterruptedException {
-		return this.links.awaitAcknowledgements(timeout);
 	}
 
 }

@@ -17,6 +17,7 @@ import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.concurrent.Teardown;
+import io.macula.gossip.membership.Membership;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.multicast.InterfaceBinding;
 import io.macula.gossip.multicast.NetworkState;
@@ -248,7 +249,7 @@ public final class RunningService {
 		logOverduePeers(now);
 		GossipSession current = this.session;
 		if (current != null) {
-			current.keepTicking();
+			current.loop().keepTicking();
 			current.localAddresses(found.addresses());
 		}
 		if (isRenameDue(current, now)) {
@@ -259,9 +260,9 @@ public final class RunningService {
 			if (changed && current != null) {
 				current.networkChanged(found.interfaces());
 				if (!before.containsAll(found.interfaces())) {
-					current.interfaceAdded();
+					current.loop().input(Membership::interfaceJoined);
 				}
-				current.announceAtOnce();
+				current.loop().announceAtOnce();
 			}
 		}
 		return found.settled() && this.session != null && this.name.matches(found);
@@ -277,7 +278,7 @@ public final class RunningService {
 		this.networkMonitor.wakeUp();
 		GossipSession current = this.session;
 		if (current != null) {
-			current.announceSoon();
+			current.loop().announceSoon();
 		}
 	}
 

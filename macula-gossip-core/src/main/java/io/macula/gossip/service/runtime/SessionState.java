@@ -35,7 +35,7 @@ record SessionState(GossipSettings settings, Reporting reporting, WallClock wall
 	}
 
 	GossipNode toNode(Member member) {
-		return this.wallClock.toNode(member);
+		return this.wallClock.toNode(member, member.downCause());
 	}
 
 }
