@@ -46,7 +46,10 @@ public final class Metadata {
 
 	private static final AtomTerm TAG = AtomTerm.of("metadata");
 
-	private static final AtomTerm LEAVING = AtomTerm.of("leaving");
+	/**
+	 * The last message of a node that stops normally. Older nodes ignore it.
+	 */
+	public static final AtomTerm LEAVING = AtomTerm.of("leaving");
 
 	private static final AtomTerm READY = AtomTerm.of("ready");
 
@@ -71,13 +74,6 @@ public final class Metadata {
 			map.put(APPLICATION, application.substring(0, Math.min(MAX_CHARACTERS, application.length())));
 		}
 		return Term.of(map);
-	}
-
-	/**
-	 * Return the last message of a node that stops normally. Older nodes ignore it.
-	 */
-	public static Term leaveMessage() {
-		return LEAVING;
 	}
 
 	public static boolean isRequest(Term body) {

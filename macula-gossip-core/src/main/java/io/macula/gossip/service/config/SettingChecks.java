@@ -280,15 +280,12 @@ public final class SettingChecks {
 	}
 
 	public static @Nullable String environment(@Nullable String environment, ConnectionMode mode) {
-		if (environment != null && !HandshakeNode.isValidEnvironment(environment)) {
-			throw new GossipConfigurationException("environment", "'%s' is not a valid name.".formatted(environment),
-					"Use 1 to 64 ASCII letters, digits, dots, hyphens or underscores.");
-		}
-		if (environment != null && mode == ConnectionMode.HEARTBEAT) {
-			throw new GossipConfigurationException("environment",
-					"Nodes compare environments when they link, and heartbeat mode has no links.",
-					"Remove the property, and give each environment its own macula.gossip.secret.");
-		}
+		require(environment == null || HandshakeNode.isValidEnvironment(environment), "environment",
+				"'%s' is not a valid name.".formatted(environment),
+				"Use 1 to 64 ASCII letters, digits, dots, hyphens or underscores.");
+		require(environment == null || mode != ConnectionMode.HEARTBEAT, "environment",
+				"Nodes compare environments when they link, and heartbeat mode has no links.",
+				"Remove the property, and give each environment its own macula.gossip.secret.");
 		return environment;
 	}
 

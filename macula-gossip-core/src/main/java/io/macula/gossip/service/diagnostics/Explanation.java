@@ -1,7 +1,6 @@
 package io.macula.gossip.service.diagnostics;
 
 import java.net.InetAddress;
-import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.time.Duration;
@@ -167,12 +166,10 @@ public final class Explanation {
 			if (networkInterface == null) {
 				return false;
 			}
-			for (InterfaceAddress address : networkInterface.getInterfaceAddresses()) {
-				if (new IpNetwork(address.getAddress(), address.getNetworkPrefixLength()).contains(host)) {
-					return true;
-				}
-			}
-			return false;
+			return networkInterface.getInterfaceAddresses()
+				.stream()
+				.anyMatch((address) -> new IpNetwork(address.getAddress(), address.getNetworkPrefixLength())
+					.contains(host));
 		}
 		catch (SocketException ex) {
 			return true;

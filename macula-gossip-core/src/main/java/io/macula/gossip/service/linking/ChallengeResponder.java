@@ -2,7 +2,6 @@ package io.macula.gossip.service.linking;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -148,9 +147,7 @@ public final class ChallengeResponder {
 
 	private void remember(String nonce) {
 		if (this.answeredNonces.add(nonce) && this.answeredNonces.size() > MAX_NONCES) {
-			Iterator<String> oldest = this.answeredNonces.iterator();
-			oldest.next();
-			oldest.remove();
+			this.answeredNonces.remove(this.answeredNonces.iterator().next());
 		}
 	}
 

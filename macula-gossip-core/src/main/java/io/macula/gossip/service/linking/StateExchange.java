@@ -112,7 +112,7 @@ final class StateExchange {
 
 	private void sendLeaveMessage() {
 		this.acknowledgements.nodes()
-			.forEach((node) -> this.node.sendState(node, ReservedNames.METADATA, Metadata.leaveMessage()));
+			.forEach((node) -> this.node.sendState(node, ReservedNames.METADATA, Metadata.LEAVING));
 	}
 
 }

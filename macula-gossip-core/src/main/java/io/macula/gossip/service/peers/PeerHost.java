@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -132,7 +133,7 @@ final class PeerHost {
 	GossipPeer describe(Map<InetSocketAddress, String> sendFailures, boolean inPod) {
 		String lastError = this.addresses.stream()
 			.map(sendFailures::get)
-			.filter(PeerHost::isPresent)
+			.filter(Objects::nonNull)
 			.findFirst()
 			.orElse(null);
 		if (this.unresolved && this.responded && inPod) {
@@ -147,10 +148,6 @@ final class PeerHost {
 					+ "check that a node with the same port and secret runs there, and that no firewall drops UDP";
 		}
 		return new GossipPeer(this.peer.text(), List.copyOf(this.addresses), lastError);
-	}
-
-	private static boolean isPresent(@Nullable String text) {
-		return text != null;
 	}
 
 }

@@ -161,7 +161,7 @@ public final class Peers {
 
 	private Set<InetSocketAddress> sourcedTargets() {
 		Set<InetSocketAddress> targets = new LinkedHashSet<>();
-		this.sources.forEach((source) -> source.addTo(targets));
+		this.sources.forEach((source) -> source.hosts().forEach((host) -> targets.addAll(host.addresses())));
 		return targets;
 	}
 

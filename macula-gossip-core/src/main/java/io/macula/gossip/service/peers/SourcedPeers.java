@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.macula.gossip.GossipConfigurationException;
@@ -91,10 +90,6 @@ public final class SourcedPeers {
 
 	Collection<PeerHost> hosts() {
 		return this.hosts.values();
-	}
-
-	void addTo(Set<InetSocketAddress> targets) {
-		this.hosts.values().forEach((host) -> targets.addAll(host.addresses()));
 	}
 
 	/**

@@ -66,7 +66,7 @@ final class LinkInputs implements DistributionListener {
 
 	@Override
 	public void metadataReceived(NodeName node, Term message) {
-		if (Metadata.leaveMessage().equals(message)) {
+		if (Metadata.LEAVING.equals(message)) {
 			this.leaving.add(node);
 		}
 		PublishedMetadata published = Metadata.read(node, message);

@@ -176,7 +176,7 @@ final class LightPeer implements DistributionListener, AutoCloseable {
 
 	@Override
 	public void close() throws IOException {
-		this.node.sendState(HUB, ReservedNames.METADATA, Metadata.leaveMessage());
+		this.node.sendState(HUB, ReservedNames.METADATA, Metadata.LEAVING);
 		this.node.close();
 		this.socket.close();
 	}
