@@ -33,7 +33,7 @@ class PublishedPomsTests {
 
 	private static final Path PROJECT = Path.of("..");
 
-	private static final Pattern OLDEST_BOOT = Pattern.compile("-Dspring-boot\\.version=([\\d.]+) ");
+	private static final Pattern OLDEST_BOOT = Pattern.compile("-Dspring-boot\\.version=([\\d.]+)");
 
 	private static final XPath XPATH = XPathFactory.newInstance().newXPath();
 

@@ -12,8 +12,6 @@ import io.macula.gossip.support.ServiceInternals;
  */
 final class Joining {
 
-	private final GossipClusterService cluster;
-
 	private final Destinations destinations;
 
 	private final ChannelTimer timer;
@@ -31,7 +29,7 @@ final class Joining {
 	Joining(GossipClusterService cluster, Destinations destinations, ChannelTimer timer, Runnable noPeerResponded) {
 		this.progress = new JoinProgress(cluster);
 		this.noPeerResponded = noPeerResponded;
-		this.cluster = cluster;
+
 		this.destinations = destinations;
 		this.timer = timer;
 	}
@@ -46,7 +44,7 @@ final class Joining {
 		if (this.progress.isBeforeStart()) {
 			return Hold.ITEM;
 		}
-		if (!this.cluster.isJoining()) {
+		if (!this.progress.cluster().isJoining()) {
 			return Hold.NO;
 		}
 		return this.progress.isFindingNodes() ? Hold.ITEM_AND_RECEIPT : Hold.ITEM;
@@ -106,7 +104,7 @@ final class Joining {
 	 * An item is dropped, or was not held.
 	 */
 	void warnIfNoPeerResponded() {
-		if (!this.stopped && !this.ended && ServiceInternals.of(this.cluster).isAwaitingPeers()) {
+		if (!this.stopped && !this.ended && ServiceInternals.of(this.progress.cluster()).isAwaitingPeers()) {
 			this.noPeerResponded.run();
 		}
 	}

@@ -108,7 +108,7 @@ final class GossipNameResolver extends NameResolver {
 	}
 
 	private void update() {
-		if (this.listener == null || this.resolving || this.resolved == this.cluster.getTrustedNodes()) {
+		if (this.listener == null || this.resolving || this.cluster.getTrustedNodes().equals(this.resolved)) {
 			return;
 		}
 		this.resolving = true;

@@ -124,15 +124,13 @@ public final class GossipLeadership
 
 	@Override
 	public void yield() {
-		boolean overridden;
 		synchronized (this) {
-			overridden = this.override != null;
 			Election election = this.candidate.election();
 			if (election != null && isLeader()) {
 				election.dropTicket();
 			}
 		}
-		if (overridden) {
+		if (this.override != null) {
 			override(false);
 		}
 		step();
@@ -181,7 +179,7 @@ public final class GossipLeadership
 		Mocks.messengerOf(this.cluster).ifPresent(this::start);
 	}
 
-	private synchronized void start(GossipMessenger messenger) {
+	private void start(GossipMessenger messenger) {
 		this.running = true;
 		if (!this.started) {
 			this.started = true;

@@ -24,11 +24,9 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.context.ApplicationListener;
@@ -52,8 +50,6 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	private static final Pointcut POINTCUT = new AnnotationMatchingPointcut(null, LeaderOnly.class, true);
 
-	private final BeanFactory beans;
-
 	private final ConfigurableApplicationContext context;
 
 	private final ScopedJobBeans scoped;
@@ -66,10 +62,9 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	/** Created only if there is a job. */
 	private volatile @Nullable JobCalls calls;
 
-	public LeaderOnlyPostProcessor(BeanFactory beans, ConfigurableApplicationContext context) {
-		this.beans = beans;
+	public LeaderOnlyPostProcessor(ConfigurableApplicationContext context) {
 		this.context = context;
-		this.scoped = new ScopedJobBeans(beans);
+		this.scoped = new ScopedJobBeans(context.getBeanFactory());
 		// Replaced in each proxy by an advisor that knows the bean's name
 		this.advisor = advisorFor("");
 		setProxyTargetClass(true);
@@ -137,7 +132,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	private synchronized JobCalls calls() {
 		JobCalls calls = this.calls;
 		if (calls == null) {
-			calls = new JobCalls(this.beans, () -> this.context.isClosed() && !this.context.isRunning());
+			calls = new JobCalls(this.context.getBeanFactory(),
+					() -> this.context.isClosed() && !this.context.isRunning());
 			this.calls = calls;
 		}
 		return calls;
@@ -159,7 +155,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 			// Kotlin copies the annotation to a synthetic static method
 			ReflectionUtils.doWithMethods(type, (method) -> {
 				check(type, method);
-				DeclaredJob.of(beanName, AopUtils.getMostSpecificMethod(method, type), this.beans)
+				DeclaredJob.of(beanName, AopUtils.getMostSpecificMethod(method, type), this.context.getBeanFactory())
 					.ifPresent(this.found::add);
 			}, (method) -> !method.isSynthetic() && AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));
 			if (this.instantiated) {
@@ -177,8 +173,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	private void check(Class<?> type, Method method) {
 		String name = ClassUtils.getQualifiedMethodName(method, type);
-		if (!(this.beans instanceof ListableBeanFactory listable) || BeanFactoryUtils
-			.beanNamesForTypeIncludingAncestors(listable, Leadership.class, true, false).length == 0) {
+		if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.context, Leadership.class, true,
+				false).length == 0) {
 			throw new GossipConfigurationException("leader.enabled",
 					"The method %s is @LeaderOnly, but leadership is disabled.".formatted(name),
 					"Set macula.gossip.leader.enabled=true and leave macula.gossip.enabled on, or remove the annotation.");
