@@ -189,6 +189,7 @@
 					</sourceFileIncludes>
 					<sourceFileExcludes>
 						<exclude>**/service/DistinctClusters.java</exclude>
+						<exclude>**/service/ObservedMessages.java</exclude>
 						<exclude>**/service/ServiceHooks.java</exclude>
 					</sourceFileExcludes>
 				</configuration>

@@ -19,6 +19,7 @@ import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.service.DistinctClusters;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
+import io.macula.gossip.service.ObservedMessages;
 import io.macula.gossip.service.ServiceHooks;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.WarningSource;
@@ -120,8 +121,8 @@ public final class GossipAutoConfiguration {
 
 			.publishTo(contextTree::publish)
 			.listeners(contextTree::listeners);
-		ServiceHooks.install(builder, rotation::filter, messageObserver.getIfUnique(() -> MessageObserver.NONE),
-				contextTree::awaitListeners);
+		ServiceHooks.install(builder, rotation::filter, contextTree::awaitListeners);
+		messageObserver.ifUnique((observer) -> ObservedMessages.by(observer, builder));
 		DistributionProperties.Ssl ssl = properties.getDistribution().getSsl();
 		if (ssl.getBundle() != null) {
 			BundleTls tls = new BundleTls(ssl.getBundle(), sslBundles.getIfAvailable(), ssl.isVerifyHost());

@@ -46,7 +46,7 @@ import org.springframework.context.SmartLifecycle;
  */
 @Internal
 public final class GossipLeadership
-		implements Leadership, WarningSource, ApplicationContextAware, SmartLifecycle, DisposableBean {
+		implements Leadership, JobGate, WarningSource, ApplicationContextAware, SmartLifecycle, DisposableBean {
 
 	private static final String PROCESS = "macula_gossip_leader";
 
@@ -159,7 +159,7 @@ public final class GossipLeadership
 
 	JobGate jobGate(Runnable whileLeading) {
 		this.whileLeading = whileLeading;
-		return new Gate();
+		return this;
 	}
 
 	@Override
@@ -361,57 +361,45 @@ public final class GossipLeadership
 		return response;
 	}
 
+	@Override
+	public synchronized boolean mayBegin(String job) {
+		return isLeader() && !this.candidate.runsElsewhere(job);
+	}
+
 	/**
-	 * Reports each change of the job state to the other candidates at once.
+	 * The other candidates learn of the start and the end of a job at once.
 	 */
-	private final class Gate implements JobGate {
-
-		private final GossipLeadership leadership = GossipLeadership.this;
-
-		@Override
-		public boolean mayBegin(String job) {
-			synchronized (this.leadership) {
-				return isLeader() && !this.leadership.candidate.runsElsewhere(job);
-			}
-		}
-
-		@Override
-		public boolean begin(String job, boolean cron) {
-			synchronized (this.leadership) {
-				if (!this.leadership.candidate.begin(job, isLeader(), cron, System.nanoTime())) {
-					if (!this.leadership.cluster.isAutoStartup() && !this.leadership.cluster.isRunning()) {
-						this.leadership.candidate.jobWarnings().notStarted(job);
-					}
-					return false;
+	@Override
+	public boolean begin(String job, boolean cron) {
+		synchronized (this) {
+			if (!this.candidate.begin(job, isLeader(), cron, System.nanoTime())) {
+				if (!this.cluster.isAutoStartup() && !this.cluster.isRunning()) {
+					this.candidate.jobWarnings().notStarted(job);
 				}
-				this.leadership.jobThreads.put(job, Thread.currentThread());
+				return false;
 			}
-			sendClaims();
-			return true;
+			this.jobThreads.put(job, Thread.currentThread());
 		}
+		sendClaims();
+		return true;
+	}
 
-		@Override
-		public void end(String job) {
-			synchronized (this.leadership) {
-				this.leadership.candidate.end(job);
-			}
-			sendClaims();
+	@Override
+	public void end(String job) {
+		synchronized (this) {
+			this.candidate.end(job);
 		}
+		sendClaims();
+	}
 
-		@Override
-		public void declare(DeclaredJob job) {
-			synchronized (this.leadership) {
-				this.leadership.candidate.declare(job);
-			}
-		}
+	@Override
+	public synchronized void declare(DeclaredJob job) {
+		this.candidate.declare(job);
+	}
 
-		@Override
-		public boolean wasStartedElsewhere(String job) {
-			synchronized (this.leadership) {
-				return this.leadership.candidate.jobs().wasStartedElsewhere(job);
-			}
-		}
-
+	@Override
+	public synchronized boolean wasStartedElsewhere(String job) {
+		return this.candidate.jobs().wasStartedElsewhere(job);
 	}
 
 	private record Outcome(@Nullable NodeName leader, boolean self, long at) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -37,10 +38,11 @@ final class JobCalls {
 
 	private final LeaderJobs jobs;
 
-	private final BooleanSupplier stopping;
+	private final ConfigurableApplicationContext context;
 
-	JobCalls(BeanFactory beans, BooleanSupplier stopping) {
-		this.stopping = stopping;
+	JobCalls(ConfigurableApplicationContext context) {
+		BeanFactory beans = context.getBeanFactory();
+		this.context = context;
 		this.defaultScheduling = new JobScheduling(beans);
 		this.scheduling = SingletonSupplier
 			.of(() -> beans.getBeanProvider(JobScheduling.class).getIfUnique(() -> this.defaultScheduling));
@@ -123,7 +125,7 @@ final class JobCalls {
 	 * destroys the beans that it uses.
 	 */
 	private boolean isCutOff(Job job, Throwable failure) {
-		boolean cutOff = job.isStartUpTask() && this.stopping.getAsBoolean();
+		boolean cutOff = job.isStartUpTask() && this.context.isClosed() && !this.context.isRunning();
 		if (cutOff) {
 			logger.warn(
 					"This instance stopped before the @LeaderOnly start-up task %s had finished (%s). The next instance that comes to lead runs it from the start."

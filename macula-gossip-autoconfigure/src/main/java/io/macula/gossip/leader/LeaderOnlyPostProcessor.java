@@ -132,8 +132,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	private synchronized JobCalls calls() {
 		JobCalls calls = this.calls;
 		if (calls == null) {
-			calls = new JobCalls(this.context.getBeanFactory(),
-					() -> this.context.isClosed() && !this.context.isRunning());
+			calls = new JobCalls(this.context);
 			this.calls = calls;
 		}
 		return calls;

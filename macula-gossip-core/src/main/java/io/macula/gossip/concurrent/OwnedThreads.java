@@ -194,13 +194,6 @@ public final class OwnedThreads {
 		}
 	}
 
-	/**
-	 * Wrap a factory so that its threads are tracked.
-	 */
-	public ThreadFactory tracking(ThreadFactory factory) {
-		return (task) -> add(factory.newThread(task));
-	}
-
 	public synchronized Thread add(Thread thread) {
 		this.threads.add(thread);
 		return thread;

@@ -143,7 +143,8 @@ final class GossipOptions {
 		}
 		OwnedThreads threads = new OwnedThreads((this.threads != null) ? this.threads : Thread::new);
 		LinkSettings links = new LinkSettings(this.links);
-		links.useThreads(threads.tracking((this.threads != null) ? this.threads : links.threads()));
+		ThreadFactory linkThreads = (this.threads != null) ? this.threads : links.threads();
+		links.useThreads((task) -> threads.add(linkThreads.newThread(task)));
 		String group = (this.addr != null) ? this.addr : this.protocol.defaultAddr();
 		NodeName name = SettingChecks.nodeName(this.nodeName);
 		return new GossipSettings(this.cluster, this.autoStartup, name, this.applicationName,

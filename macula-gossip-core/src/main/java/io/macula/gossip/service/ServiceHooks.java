@@ -6,7 +6,6 @@ import java.util.function.UnaryOperator;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
-import io.macula.gossip.message.MessageObserver;
 
 import org.springframework.aop.framework.AopProxyUtils;
 
@@ -23,14 +22,12 @@ public final class ServiceHooks {
 	 * Add the auto-configuration's steps to a builder.
 	 * @param metadataFilter changes the metadata after the application's own entries have
 	 * been applied, and adds none
-	 * @param observer records metrics and traces of messages
 	 * @param awaitListeners blocks before each event, until the application's listeners
 	 * exist
 	 */
 	public static void install(GossipClusterBuilder builder, UnaryOperator<Map<String, String>> metadataFilter,
-			MessageObserver observer, Runnable awaitListeners) {
+			Runnable awaitListeners) {
 		builder.options.metadataFilter = metadataFilter;
-		builder.options.messageObserver = observer;
 		builder.options.awaitListeners = awaitListeners;
 	}
 
