@@ -10,6 +10,7 @@ import io.macula.gossip.testing.Loopback;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.web.client.RestClient;
 
 /**
  * Runs instances of the sample in this JVM, as one cluster on the loopback interface.
@@ -68,6 +69,10 @@ public final class LinkedNodes implements AutoCloseable {
 
 	public static GossipClusterService service(ConfigurableApplicationContext context) {
 		return context.getBean(GossipClusterService.class);
+	}
+
+	static String price(ConfigurableApplicationContext context) {
+		return RestClient.create(address(context)).get().uri("cluster/price").retrieve().body(String.class);
 	}
 
 	public static String address(ConfigurableApplicationContext context) {

@@ -58,10 +58,9 @@ class PageTests {
 		this.browser.open(LinkedNodes.address(second));
 		awaitText("#notes", "first@127.0.0.1: <b>Hello</b>");
 		awaitText("#job", "has run the job 0 times");
-		PriceController prices = first.getBean(PriceController.class);
-		PriceController.Price cached = prices.price();
+		String cached = LinkedNodes.price(first);
 		this.browser.await("#evict").click();
-		Awaitility.await().untilAsserted(() -> assertThat(prices.price()).isNotSameAs(cached));
+		Awaitility.await().untilAsserted(() -> assertThat(LinkedNodes.price(first)).isNotEqualTo(cached));
 
 		first.close();
 		awaitText("#changes", "first@127.0.0.1 is down");

@@ -11,7 +11,7 @@ import org.springframework.web.client.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link PriceController}, with two instances on loopback.
+ * Tests for the sample's evicted cache, with two instances on loopback.
  */
 class PriceControllerTests {
 
@@ -25,13 +25,13 @@ class PriceControllerTests {
 	@Test
 	void whenOneInstanceEvictsShouldReloadOnTheOther() {
 		ConfigurableApplicationContext first = this.nodes.start("first", 0);
-		PriceController second = this.nodes.start("second", 0).getBean(PriceController.class);
+		ConfigurableApplicationContext second = this.nodes.start("second", 0);
 		Awaitility.await().until(() -> !LinkedNodes.service(first).getConnected().isEmpty());
-		PriceController.Price cached = second.price();
+		String cached = LinkedNodes.price(second);
 		assertThat(evict(first, MediaType.APPLICATION_FORM_URLENCODED)).isEqualTo(415);
-		assertThat(second.price()).isSameAs(cached);
+		assertThat(LinkedNodes.price(second)).isEqualTo(cached);
 		assertThat(evict(first, MediaType.APPLICATION_JSON)).isEqualTo(204);
-		Awaitility.await().untilAsserted(() -> assertThat(second.price()).isNotSameAs(cached));
+		Awaitility.await().untilAsserted(() -> assertThat(LinkedNodes.price(second)).isNotEqualTo(cached));
 	}
 
 	private static int evict(ConfigurableApplicationContext instance, MediaType type) {
