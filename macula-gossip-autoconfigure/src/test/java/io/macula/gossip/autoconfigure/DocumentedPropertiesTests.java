@@ -139,7 +139,7 @@ class DocumentedPropertiesTests {
 	private static List<String> meters() throws IOException {
 		String list = Files.readString(PROJECT.resolve("docs/operations.md"))
 			.lines()
-			.filter((line) -> line.matches("- (Meters|Integrations|Observations): .*"))
+			.filter((line) -> line.startsWith("| `macula.gossip."))
 			.collect(Collectors.joining());
 		return NAME.matcher(list).results().map((name) -> name.group(1).replace(PREFIX, "")).toList();
 	}

@@ -100,7 +100,19 @@ final class JobScenario {
 	private void stop(SimulatedInstance instance) {
 		if (active().size() > this.minimum) {
 			this.application.runUntil(this.cluster::isFullyLinked);
+			leaving(instance);
 			instance.node.stop();
+		}
+	}
+
+	/**
+	 * Instances store nothing, so one that leaves only newcomers behind may take its
+	 * state with it.
+	 */
+	private void leaving(SimulatedInstance instance) {
+		long now = this.cluster.millis();
+		if (active().stream().noneMatch((other) -> other != instance && now - other.startedAt > 3_000)) {
+			this.application.history.separated(now, now);
 		}
 	}
 
@@ -140,9 +152,7 @@ final class JobScenario {
 		int kind = this.random.nextInt(4);
 		switch (kind) {
 			case 0 -> {
-				if (active().stream().noneMatch((other) -> other != instance && from - other.startedAt > 3_000)) {
-					this.application.history.separated(from, from);
-				}
+				leaving(instance);
 				this.application.kill(instance);
 				start();
 			}
