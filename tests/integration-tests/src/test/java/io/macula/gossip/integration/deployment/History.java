@@ -219,10 +219,12 @@ final class History {
 			boolean stretched = runs.stream()
 				.anyMatch((run) -> run.begin() == before.at() && run.end() - run.begin() > SECOND);
 			if (before.process() != next.process() && !stretched) {
+				List<Long> ticks = next.process().printed("tick").stream().map(Long::valueOf).toList();
 				int margin = isOrderly(before.at(), next.at()) ? 0 : 1;
 				assertThat(LongStream.range(before.second() + 1 + margin, next.second() - margin))
 					.as(() -> "missed runs\n" + next.process().log())
-					.allMatch(reported::contains);
+					.allMatch((second) -> reported.contains(second)
+							|| (second > ticks.get(0) && !ticks.contains(second)));
 			}
 		}
 		count("runs reported as missed", reported.size());

@@ -109,6 +109,14 @@ public class Shop {
 		print("job-end " + System.nanoTime());
 	}
 
+	/**
+	 * Shows the seconds that plain Spring skips, because the scheduler is busy.
+	 */
+	@Scheduled(cron = "* * * * * *")
+	void tick() {
+		print("tick " + Instant.now().plusMillis(20).getEpochSecond());
+	}
+
 	@LeaderOnly
 	@Scheduled(fixedRate = 24, timeUnit = TimeUnit.HOURS)
 	void daily() {
