@@ -91,10 +91,10 @@ public final class OwnedThreads {
 	 * Create a thread without starting it.
 	 */
 	public Thread create(String name, Runnable task) {
-		return add(daemon(
-				this.factory.newThread(
-						this.countsTowardsHealth ? ThreadFaults.recordingErrors(task) : loggingFailure(name, task)),
-				name));
+		// An application's own handler may exit on an error, so it must still see them
+		Runnable logged = (Thread.getDefaultUncaughtExceptionHandler() != null) ? task : loggingFailure(name, task);
+		Runnable guarded = this.countsTowardsHealth ? ThreadFaults.recordingErrors(task) : logged;
+		return add(daemon(this.factory.newThread(guarded), name));
 	}
 
 	public void start(String name, Runnable task) {

@@ -21,7 +21,12 @@ public final class MethodAnnotations {
 		protected Set<Class<?>> computeValue(Class<?> type) {
 			Set<Class<?>> found = new HashSet<>();
 			if (!type.getName().startsWith("java.")) {
-				ReflectionUtils.doWithLocalMethods(type, (method) -> collect(method, found));
+				try {
+					ReflectionUtils.doWithLocalMethods(type, (method) -> collect(method, found));
+				}
+				catch (IllegalStateException | LinkageError ex) {
+					// Its methods refer to an optional dependency that is absent
+				}
 				Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
 					.forEach((inherited) -> found.addAll(get(inherited)));
 			}
@@ -38,13 +43,7 @@ public final class MethodAnnotations {
 	 * composed.
 	 */
 	public static boolean isPresent(Class<?> type, Class<? extends Annotation> annotation) {
-		try {
-			return FOUND.get(type).contains(annotation);
-		}
-		catch (IllegalStateException | LinkageError ex) {
-			// Its methods refer to an optional dependency that is absent
-			return false;
-		}
+		return FOUND.get(type).contains(annotation);
 	}
 
 	private static void collect(AnnotatedElement element, Set<Class<?>> found) {
