@@ -27,6 +27,8 @@ final class JobHistory {
 
 	private final List<long[]> separations = new ArrayList<>();
 
+	private final Map<SimulatedJob, List<long[]>> forgotten = new HashMap<>();
+
 	void started(SimulatedInstance instance) {
 		this.instances.add(instance);
 	}
@@ -52,6 +54,10 @@ final class JobHistory {
 	 */
 	void separated(long from, long to) {
 		this.separations.add(new long[] { from, to });
+	}
+
+	void forgotten(SimulatedJob job, long time) {
+		this.forgotten.computeIfAbsent(job, (key) -> new ArrayList<>()).add(new long[] { time, time });
 	}
 
 	List<SimulatedInstance.Run> runs() {
@@ -114,7 +120,9 @@ final class JobHistory {
 				.findFirst()
 				.orElse(Long.MAX_VALUE);
 			require(covered || reported.containsKey(due) || aLeaderLacked(job, due, next)
-					|| overlaps(this.separations, due, next), "Neither ran nor reported: %s at %d", job, due);
+					|| overlaps(this.separations, due, next)
+					|| overlaps(this.forgotten.getOrDefault(job, List.of()), due, next),
+					"Neither ran nor reported: %s at %d", job, due);
 			require(!reported.getOrDefault(due, false) || job.dueAt(next) != due || !isOrderly(due, next),
 					"Ran, but reported as missed: %s at %d", job, due);
 		}

@@ -111,8 +111,12 @@ final class JobScenario {
 	 */
 	private void leaving(SimulatedInstance instance) {
 		long now = this.cluster.millis();
-		if (active().stream().noneMatch((other) -> other != instance && now - other.startedAt > 3_000)) {
-			this.application.history.separated(now, now);
+		for (SimulatedJob job : instance.jobs.keySet()) {
+			if (active().stream()
+				.noneMatch(
+						(other) -> other != instance && other.jobs.containsKey(job) && now - other.startedAt > 3_000)) {
+				this.application.history.forgotten(job, now);
+			}
 		}
 	}
 
