@@ -1,5 +1,6 @@
 package io.macula.gossip.cloud;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,10 +13,12 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.support.JoinProgress;
+import io.macula.gossip.support.JoinWindow;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The ready, trusted nodes of a cluster, grouped by service. A query reads a snapshot,
@@ -29,6 +32,9 @@ public final class ServiceCatalog {
 
 	private final Runnable startCluster;
 
+	/** Opens with the first empty look-up, because the service may be starting too. */
+	private final Supplier<JoinWindow> window;
+
 	private volatile boolean starting = true;
 
 	private volatile Snapshot snapshot = new Snapshot(List.of(), Map.of(), List.of(), Set.of());
@@ -38,7 +44,9 @@ public final class ServiceCatalog {
 	 * @param cluster the cluster whose nodes are listed
 	 * @param startCluster starts it, unless the application does so itself
 	 */
-	public ServiceCatalog(GossipClusterService cluster, Runnable startCluster) {
+	public ServiceCatalog(GossipClusterService cluster, Runnable startCluster, Duration interval) {
+		this.window = SingletonSupplier
+			.of(() -> new JoinWindow(interval, Duration.ZERO, () -> false, cluster::isConnecting, System.nanoTime()));
 		this.cluster = cluster;
 		this.startCluster = startCluster;
 	}
@@ -69,11 +77,11 @@ public final class ServiceCatalog {
 			return true;
 		}
 		startNode();
-		return !new JoinProgress(this.cluster).isFindingNodes();
+		return !this.cluster.isRunning() || !this.window.get().isOpen(System.nanoTime());
 	}
 
 	<T> List<T> await(Supplier<List<T>> lookUp) {
-		new JoinProgress(this.cluster).await(() -> isAnswered(lookUp));
+		JoinProgress.await(() -> isAnswered(lookUp));
 		return lookUp.get();
 	}
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -29,7 +28,7 @@ record DeclaredJob(String name, boolean startUpTask, List<CronSchedule> schedule
 	/**
 	 * Describe a method, unless only the application calls it or its schedule is off.
 	 */
-	static Optional<DeclaredJob> of(String bean, Method method, BeanFactory beans) {
+	static Optional<DeclaredJob> of(String bean, Method method, ConfigurableBeanFactory beans) {
 		Job job = new Job(bean, method);
 		boolean scheduling = beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME);
 		List<CronSchedule> schedules = scheduling ? schedules(job.name(), method, beans) : List.of();
@@ -38,23 +37,19 @@ record DeclaredJob(String name, boolean startUpTask, List<CronSchedule> schedule
 		return called ? Optional.of(new DeclaredJob(job.name(), job.isStartUpTask(), schedules)) : Optional.empty();
 	}
 
-	private static List<CronSchedule> schedules(String job, Method method, BeanFactory beans) {
+	private static List<CronSchedule> schedules(String job, Method method, ConfigurableBeanFactory beans) {
+		EmbeddedValueResolver values = new EmbeddedValueResolver(beans);
 		List<CronSchedule> schedules = new ArrayList<>();
 		for (Scheduled scheduled : AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class)) {
-			String cron = resolve(scheduled.cron(), beans);
+			String cron = Objects.toString(values.resolveStringValue(scheduled.cron()), "");
 			// Spring reports an invalid expression, and "-" turns the job off
 			if (CronExpression.isValidExpression(cron)) {
-				String zone = resolve(scheduled.zone(), beans);
+				String zone = Objects.toString(values.resolveStringValue(scheduled.zone()), "");
 				schedules.add(new CronSchedule(job, CronExpression.parse(cron),
 						zone.isBlank() ? ZoneId.systemDefault() : StringUtils.parseTimeZoneString(zone).toZoneId()));
 			}
 		}
 		return schedules;
-	}
-
-	private static String resolve(String text, BeanFactory beans) {
-		return (beans instanceof ConfigurableBeanFactory factory)
-				? Objects.toString(new EmbeddedValueResolver(factory).resolveStringValue(text), "") : text;
 	}
 
 }

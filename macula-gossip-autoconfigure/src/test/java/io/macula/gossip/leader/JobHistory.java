@@ -30,6 +30,12 @@ final class JobHistory {
 	private final Map<SimulatedJob, List<long[]>> forgotten = new HashMap<>();
 
 	void started(SimulatedInstance instance) {
+		// While no instance has a job, nothing is due
+		for (SimulatedJob job : instance.jobs.keySet()) {
+			if (this.instances.stream().noneMatch((other) -> other.node.active && other.jobs.containsKey(job))) {
+				forgotten(job, instance.startedAt);
+			}
+		}
 		this.instances.add(instance);
 	}
 

@@ -43,21 +43,21 @@ public record JoinProgress(GossipClusterService cluster) {
 	}
 
 	/**
-	 * Block while the node is finding the others, unless a condition holds first.
+	 * Block until a condition holds that the end of joining fulfils.
 	 */
-	public void await(BooleanSupplier done) {
-		while (!done.getAsBoolean() && isFindingNodes() && !Thread.currentThread().isInterrupted()) {
+	public static void await(BooleanSupplier done) {
+		while (!done.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
 			LockSupport.parkNanos(POLL_NANOS);
 		}
 	}
 
 	/**
-	 * The same for a node that is about to leave.
+	 * Block while a leaving node is finding the others, unless a condition holds first.
 	 * @return {@code false} if the time was up first
 	 */
 	public boolean awaitBeforeLeaving(BooleanSupplier done) {
 		long deadline = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
-		await(() -> done.getAsBoolean() || System.nanoTime() - deadline >= 0);
+		await(() -> done.getAsBoolean() || !isFindingNodes() || System.nanoTime() - deadline >= 0);
 		return done.getAsBoolean() || !isFindingNodes();
 	}
 

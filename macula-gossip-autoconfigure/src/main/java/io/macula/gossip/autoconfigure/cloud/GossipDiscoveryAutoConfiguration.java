@@ -63,13 +63,13 @@ public final class GossipDiscoveryAutoConfiguration {
 	}
 
 	@Bean
-	ServiceCatalog gossipServiceCatalog(GossipClusterService cluster, ApplicationContext context,
-			EarlyStart earlyStart) {
+	ServiceCatalog gossipServiceCatalog(GossipClusterService cluster, ApplicationContext context, EarlyStart earlyStart,
+			GossipProperties properties) {
 		if (context.containsBean("servletContext") || context.containsBean("httpHandler")) {
 			ApplicationName.expected(context.getEnvironment(), "other applications cannot discover it");
 		}
 		RegistryNameCheck.run(context);
-		return new ServiceCatalog(cluster, earlyStart::startCluster);
+		return new ServiceCatalog(cluster, earlyStart::startCluster, properties.getInterval());
 	}
 
 	@Bean

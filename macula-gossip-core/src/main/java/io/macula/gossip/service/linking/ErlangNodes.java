@@ -261,16 +261,12 @@ final class ErlangNodes {
 
 	private void report(Attempts attempts) {
 		String failure = attempts.failure;
-		if (!attempts.reported && failure != null
-				&& now() - attempts.since >= (this.hasLinked ? ROLLOUT : FIRST_LINK).toNanos()) {
+		if (!attempts.reported && failure != null && this.settings.transport().nanoTime()
+				- attempts.since >= (this.hasLinked ? ROLLOUT : FIRST_LINK).toNanos()) {
 			attempts.reported = true;
 			this.logger.warn("Cannot link with %s, found through macula.gossip.erlang-nodes; still trying: %s"
 				.formatted(attempts.name, failure));
 		}
-	}
-
-	private long now() {
-		return this.settings.transport().nanoTime();
 	}
 
 	/**
@@ -289,7 +285,7 @@ final class ErlangNodes {
 
 		private volatile @Nullable String failure;
 
-		private long since = now();
+		private long since = ErlangNodes.this.settings.transport().nanoTime();
 
 		private boolean reported;
 
@@ -299,7 +295,7 @@ final class ErlangNodes {
 
 		void reset() {
 			this.failure = null;
-			this.since = now();
+			this.since = ErlangNodes.this.settings.transport().nanoTime();
 			this.reported = false;
 		}
 

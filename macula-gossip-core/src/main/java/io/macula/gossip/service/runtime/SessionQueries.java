@@ -19,6 +19,7 @@ import io.macula.gossip.service.diagnostics.Explanation;
 import io.macula.gossip.service.linking.Links;
 import io.macula.gossip.service.loop.GossipLoop;
 import io.macula.gossip.service.peers.Peers;
+import io.macula.gossip.support.JoinWindow;
 
 /**
  * Answers the service's queries about one session, without the loop's lock. Thread-safe.

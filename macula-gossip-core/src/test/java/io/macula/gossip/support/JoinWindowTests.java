@@ -1,4 +1,4 @@
-package io.macula.gossip.service.runtime;
+package io.macula.gossip.support;
 
 import java.time.Duration;
 import java.util.stream.IntStream;

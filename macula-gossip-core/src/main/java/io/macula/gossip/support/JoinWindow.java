@@ -1,4 +1,4 @@
-package io.macula.gossip.service.runtime;
+package io.macula.gossip.support;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
  * The time after a start in which a node may not have found the others yet. Once closed,
  * it stays closed. Thread-safe.
  */
-final class JoinWindow {
+public final class JoinWindow {
 
 	private static final int MIN_INTERVALS = 2;
 
@@ -33,8 +33,8 @@ final class JoinWindow {
 	 * @param connecting returns whether nodes are discovered but not up yet
 	 * @param now the current time in nanoseconds
 	 */
-	JoinWindow(Duration interval, Duration peerTimeout, BooleanSupplier awaitingPeers, BooleanSupplier connecting,
-			long now) {
+	public JoinWindow(Duration interval, Duration peerTimeout, BooleanSupplier awaitingPeers,
+			BooleanSupplier connecting, long now) {
 		this.interval = interval.toNanos();
 		this.peersDeadline = now + peerTimeout.toNanos();
 		this.awaitingPeers = awaitingPeers;
@@ -46,7 +46,7 @@ final class JoinWindow {
 	 * Return whether the node is still joining. Must also be called on each tick, because
 	 * the node listens anew from the last call that found it awaiting its peers.
 	 */
-	boolean isOpen(long now) {
+	public boolean isOpen(long now) {
 		if (!this.open) {
 			return false;
 		}

@@ -1,0 +1,25 @@
+package io.macula.gossip.cloud;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.macula.gossip.GossipClusterService;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+
+class ServiceCatalogTests {
+
+	@Test
+	void whenTheNodeHasJoinedButTheApplicationIsStillStartingShouldWaitForAnInstance() {
+		GossipClusterService cluster = mock(GossipClusterService.class);
+		given(cluster.isRunning()).willReturn(true);
+		AtomicInteger lookUps = new AtomicInteger();
+		assertThat(new ServiceCatalog(cluster, cluster::start, Duration.ofMinutes(1))
+			.await(() -> (lookUps.incrementAndGet() > 3) ? List.of("orders") : List.of())).containsExactly("orders");
+	}
+
+}
