@@ -48,7 +48,8 @@ class TwoNodesIT {
 		return new GenericContainer<>(image).withNetwork(network)
 			.withEnv("SPRING_APPLICATION_NAME", name)
 			.withEnv("MACULA_GOSSIP_SECRET", "a long random text")
-			.waitingFor(Wait.forLogMessage(".*Started SampleApplication.*", 1));
+			.waitingFor(Wait.forLogMessage(".*Started SampleApplication.*", 1))
+			.withStartupTimeout(Duration.ofMinutes(2));
 	}
 
 }
