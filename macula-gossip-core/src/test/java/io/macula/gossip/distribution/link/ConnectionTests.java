@@ -5,9 +5,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 import io.macula.gossip.distribution.tls.LinkEncryption;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ConnectionTests {
 
 	@Test
-	@EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere only 127.0.0.1 is this machine's")
+	@Requires(LoopbackAliases.class)
 	void whenUsingLoopbackAliasShouldNotReportLocalAddressLost() throws Exception {
 		// Where Debian has the machine's own name lead to
 		InetAddress alias = InetAddress.getByName("127.0.1.1");
