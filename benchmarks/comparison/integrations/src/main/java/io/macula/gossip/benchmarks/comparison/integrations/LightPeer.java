@@ -53,6 +53,7 @@ final class LightPeer implements DistributionListener, AutoCloseable {
 
 	private static final ExecutorService HANDLERS = Executors.newFixedThreadPool(2);
 
+	@SuppressWarnings("NullAway") // JDK 17 does not read the core's type annotations
 	private static final CookieChoice COOKIES = CookieChoice.choose(null, List.of(), Applications.SECRET, List.of(),
 			(variable) -> null, Path.of(""));
 
