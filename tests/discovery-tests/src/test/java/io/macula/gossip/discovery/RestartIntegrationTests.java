@@ -10,6 +10,7 @@ import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Requires(Unix.class)
 @Timeout(300)
+@Tag("slow")
 class RestartIntegrationTests {
 
 	private static final Duration START_UP = Duration.ofMinutes(2);

@@ -5,12 +5,14 @@ import java.time.Duration;
 import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 @Requires(Lan.Possible.class)
+@Tag("slow")
 class HealthIntegrationTests {
 
 	@ParameterizedTest

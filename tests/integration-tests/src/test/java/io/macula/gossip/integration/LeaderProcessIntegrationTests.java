@@ -3,6 +3,7 @@ package io.macula.gossip.integration;
 import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Leadership when a process exits by itself, or gets a new address.
  */
+@Tag("slow")
 class LeaderProcessIntegrationTests {
 
 	private static final String LEADER = "macula.gossip.leader.enabled=true";

@@ -7,6 +7,7 @@ import java.util.List;
 import io.macula.gossip.testing.Requires;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Requires(Docker.Available.class)
 @Timeout(120)
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class ContainerIntegrationTests {
 
 	private static final Duration TWO_INTERVALS = SampleCluster.INTERVAL.multipliedBy(2);

@@ -7,6 +7,7 @@ import java.util.List;
 import io.macula.gossip.testing.Requires;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Requires(Docker.Available.class)
 @Timeout(120)
+@Tag("slow")
 class ContainerNetworksIntegrationTests {
 
 	private static final Duration TWO_INTERVALS = SampleCluster.INTERVAL.multipliedBy(2);

@@ -3,6 +3,7 @@ package io.macula.gossip.sampletests;
 import io.macula.gossip.testing.Requires;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Requires(Docker.Available.class)
 @Requires(MulticastFilter.Possible.class)
 @Timeout(120)
+@Tag("slow")
 class ContainerPeersIntegrationTests {
 
 	private static final String ALIAS = "nodes";
