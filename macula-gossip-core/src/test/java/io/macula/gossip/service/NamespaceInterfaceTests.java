@@ -78,8 +78,9 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 
 	@Test
 	void whenInterfaceIsBrieflyDownOrRecreatedShouldCauseNoDownEvent() {
-		this.lan.run("link-down", 3);
+		// First, because it is slow on a busy machine and would prolong the outage
 		this.lan.run("replug", 4);
+		this.lan.run("link-down", 3);
 		ClusterView.assertNothingSeenFor(Duration.ofSeconds(2), this.links, this.heartbeat);
 		this.lan.run("link-up", 3);
 		// Longer than silence lasts until it is judged
