@@ -18,7 +18,7 @@ public abstract class LinkResources {
 
 	private @Nullable Supplier<LinkTls> tls;
 
-	private ThreadFactory threads = LinkResources::platformThread;
+	private ThreadFactory threads = platformThreads(Thread.currentThread().getContextClassLoader());
 
 	LinkResources() {
 	}
@@ -75,8 +75,13 @@ public abstract class LinkResources {
 		this.threads = threads;
 	}
 
-	private static Thread platformThread(Runnable task) {
-		return new Thread(null, task, "gossip-link", STACK_BYTES);
+	private static ThreadFactory platformThreads(@Nullable ClassLoader loader) {
+		return (task) -> {
+			Thread thread = new Thread(null, task, "gossip-link", STACK_BYTES, false);
+			thread.setContextClassLoader(loader);
+			thread.setPriority(Thread.NORM_PRIORITY);
+			return thread;
+		};
 	}
 
 }

@@ -15,6 +15,7 @@ import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.autoconfigure.binding.PropertyChecks;
 import io.macula.gossip.autoconfigure.handler.GossipHandlers;
 import io.macula.gossip.cloud.Rotation;
+import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.service.DistinctClusters;
 import io.macula.gossip.service.GossipClusterBuilder;
@@ -45,7 +46,6 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Scope;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
-import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.StringUtils;
 
@@ -129,7 +129,7 @@ public final class GossipAutoConfiguration {
 			builder.links((links) -> links.followTls(tls));
 		}
 		if (usesVirtualThreads(environment)) {
-			builder.threads(new VirtualThreadTaskExecutor(THREAD_NAME_PREFIX).getVirtualThreadFactory());
+			builder.threads(IsolatedThreads.virtual(THREAD_NAME_PREFIX));
 		}
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
 		// With AOT, the condition was evaluated at build time

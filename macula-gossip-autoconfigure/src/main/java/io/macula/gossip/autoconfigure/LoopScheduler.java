@@ -1,5 +1,6 @@
 package io.macula.gossip.autoconfigure;
 
+import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.concurrent.OwnedThreads;
 
 import org.springframework.scheduling.TaskScheduler;
@@ -28,8 +29,7 @@ record LoopScheduler(TaskScheduler taskScheduler, Runnable shutdown) implements 
 
 	static LoopScheduler ofVirtualThreads(String threadNamePrefix) {
 		SimpleAsyncTaskScheduler scheduler = new SimpleAsyncTaskScheduler();
-		scheduler.setThreadNamePrefix(threadNamePrefix);
-		scheduler.setVirtualThreads(true);
+		scheduler.setThreadFactory(IsolatedThreads.virtual(threadNamePrefix));
 		return new LoopScheduler(scheduler, scheduler::close);
 	}
 

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -18,6 +19,8 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.beam.ElixirWriter.Use;
 import io.macula.gossip.beam.RpcException.Reason;
 import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.concurrent.IsolatedThreads;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
@@ -53,8 +56,12 @@ public final class GossipErlangRpc implements ErlangRpc {
 	/** Whether {@code erlang-nodes} is set. */
 	private final boolean nodesListed;
 
+	/** Sends the calls that have waited for their node. Its idle threads exit. */
+	private final Executor delayedCalls;
+
 	public GossipErlangRpc(GossipClusterService cluster, boolean nodesListed,
-			@Nullable GossipMessageConverter converter) {
+			@Nullable GossipMessageConverter converter, @Nullable ClassLoader loader) {
+		this.delayedCalls = new OwnedThreads(IsolatedThreads.platform(loader)).elastic("gossip-rpc-");
 		this.nodesListed = nodesListed;
 		this.cluster = cluster;
 		this.writer = new ElixirWriter(converter);
@@ -104,12 +111,12 @@ public final class GossipErlangRpc implements ErlangRpc {
 		}
 		long since = System.nanoTime();
 		Supplier<Duration> left = () -> timeout.minusNanos(System.nanoTime() - since);
-		return JoinProgress.when(
-				() -> isTrusted(call.node()) || left.get().isNegative()
-						|| !(progress.isStarting() || (this.nodesListed && this.cluster.isRunning())),
-				(task, nanos) -> CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
-					.execute(task))
-			.thenComposeAsync((linked) -> sendWithStructs(call, left.get()));
+		return JoinProgress
+			.when(() -> isTrusted(call.node()) || left.get().isNegative()
+					|| !(progress.isStarting() || (this.nodesListed && this.cluster.isRunning())),
+					(task, nanos) -> CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
+						.execute(task))
+			.thenComposeAsync((linked) -> sendWithStructs(call, left.get()), this.delayedCalls);
 	}
 
 	private boolean isTrusted(NodeName name) {

@@ -48,7 +48,7 @@ public final class OwnedThreads {
 	 * application's code.
 	 */
 	public OwnedThreads() {
-		this.factory = Thread::new;
+		this.factory = IsolatedThreads.platform();
 		this.countsTowardsHealth = false;
 	}
 
@@ -65,7 +65,7 @@ public final class OwnedThreads {
 	 * Create a thread that never waits for a carrier thread.
 	 */
 	public static Thread platformDaemon(String name, Runnable task) {
-		return daemon(new Thread(task), name);
+		return daemon(IsolatedThreads.platform().newThread(task), name);
 	}
 
 	/**

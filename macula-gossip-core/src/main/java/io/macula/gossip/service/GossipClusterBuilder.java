@@ -422,7 +422,9 @@ public final class GossipClusterBuilder {
 	/**
 	 * Set the factory for the threads that run links, lookups, event listeners, message
 	 * handlers and call responses. Datagram reception, network monitoring and the
-	 * embedded EPMD always use platform threads.
+	 * embedded EPMD always use platform threads. The factory is called on any thread, so
+	 * its threads should not inherit thread-locals, and it should set their context class
+	 * loader.
 	 * @param threads the thread factory; its threads are named and marked as daemons
 	 * before they start
 	 * @return this builder

@@ -22,6 +22,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.announcement.Secret;
+import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
@@ -141,7 +142,7 @@ final class GossipOptions {
 		if (this.secret == null && !this.acceptedSecrets.isEmpty()) {
 			SettingChecks.acceptedSecretsAlone(this.protocol, cookies);
 		}
-		OwnedThreads threads = new OwnedThreads((this.threads != null) ? this.threads : Thread::new);
+		OwnedThreads threads = new OwnedThreads((this.threads != null) ? this.threads : IsolatedThreads.platform());
 		LinkSettings links = new LinkSettings(this.links);
 		ThreadFactory linkThreads = (this.threads != null) ? this.threads : links.threads();
 		links.useThreads((task) -> threads.add(linkThreads.newThread(task)));

@@ -41,6 +41,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.util.ClassUtils;
 
 /**
  * The {@link GossipClusterService} implementation, based on UDP multicast. Thread-safe.
@@ -73,6 +74,8 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	private final EventDispatchers dispatchers;
 
 	private final Object lifecycle = new Object();
+
+	private final @Nullable ClassLoader applicationLoader = Thread.currentThread().getContextClassLoader();
 
 	private volatile @Nullable RunningService running;
 
@@ -142,6 +145,20 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 
 	@Override
 	public void start() {
+		// Any thread may start the node, whose own threads take their class loader from
+		// it
+		Thread caller = Thread.currentThread();
+		ClassLoader original = caller.getContextClassLoader();
+		ClassUtils.overrideThreadContextClassLoader(this.applicationLoader);
+		try {
+			open();
+		}
+		finally {
+			caller.setContextClassLoader(original);
+		}
+	}
+
+	private void open() {
 		synchronized (this.lifecycle) {
 			if (this.running != null) {
 				return;

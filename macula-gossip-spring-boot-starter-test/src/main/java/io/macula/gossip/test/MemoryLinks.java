@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import io.macula.gossip.CallException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.UnreadableMessageException;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.DistributionSettings;
@@ -43,6 +44,8 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	private final DistributionListener listener;
 
 	private final Executor handlers;
+
+	private final Executor timeouts = new OwnedThreads().elastic("gossip-test-timeout");
 
 	private final Map<String, Mailbox> mailboxes = new ConcurrentHashMap<>();
 
@@ -149,7 +152,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 			endCalls(node, "the link to the node closed");
 		}
 		Duration limit = (timeout.compareTo(LONGEST_TIMEOUT) < 0) ? timeout : LONGEST_TIMEOUT;
-		CompletableFuture.delayedExecutor(limit.toNanos(), TimeUnit.NANOSECONDS)
+		CompletableFuture.delayedExecutor(limit.toNanos(), TimeUnit.NANOSECONDS, this.timeouts)
 			.execute(() -> response.completeExceptionally(new CallException(CallException.Reason.TIMED_OUT,
 					"Call to '%s' on '%s' failed: no response within %s".formatted(name, node, timeout))));
 		CompletableFuture<T> result = new CompletableFuture<>();

@@ -41,8 +41,9 @@ public final class GossipBeamAutoConfiguration {
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@ConditionalOnMissingBean
 	ErlangRpc gossipErlangRpc(GossipClusterService cluster, GossipProperties properties,
-			ObjectProvider<GossipMessageConverter> converter) {
-		return new GossipErlangRpc(cluster, !properties.getErlangNodes().isEmpty(), converter.getIfUnique());
+			ObjectProvider<GossipMessageConverter> converter, ConfigurableListableBeanFactory beans) {
+		return new GossipErlangRpc(cluster, !properties.getErlangNodes().isEmpty(), converter.getIfUnique(),
+				beans.getBeanClassLoader());
 	}
 
 	@Bean
