@@ -193,6 +193,29 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
+			<groupId>org.ehcache</groupId>
+			<artifactId>ehcache</artifactId>
+			<classifier>jakarta</classifier>
+			<optional>true</optional>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>org.cache2k</groupId>
+			<artifactId>cache2k-api</artifactId>
+			<optional>true</optional>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.cloud</groupId>
 			<artifactId>spring-cloud-bus</artifactId>
 			<version>${spring-cloud-bus.version}</version>
@@ -325,6 +348,8 @@
 						<exclude>org.springframework.grpc:*</exclude>
 						<exclude>io.grpc:*</exclude>
 						<exclude>javax.cache:*</exclude>
+						<exclude>org.ehcache:*</exclude>
+						<exclude>org.cache2k:*</exclude>
 						<exclude>org.hibernate.orm:*</exclude>
 						<exclude>jakarta.persistence:*</exclude>
 						<exclude>org.jetbrains.kotlin:*</exclude>

@@ -49,6 +49,12 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 	 */
 	private static final Item STOPPING = new Item("", new byte[0]);
 
+	/**
+	 * Follows the name of a cache that has a writer. Releases before 0.3.0 would delete
+	 * the entry's row, and ignore the eviction under this name.
+	 */
+	private static final String WRITE_THROUGH = " (write-through)";
+
 	private final Broadcast broadcast;
 
 	private final LocalCaches caches;
@@ -82,11 +88,7 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 	public void afterSingletonsInstantiated() {
 		// Logs the caches that are skipped
 		this.caches.find((name) -> true);
-		List<String> regions = this.caches.includedRegions();
-		if (!regions.isEmpty()) {
-			this.broadcast.statistics()
-				.limitation("macula.gossip.cache.names includes %s. %s".formatted(regions, LocalCaches.REGION));
-		}
+		this.caches.limitations().forEach(this.broadcast.statistics()::limitation);
 		this.broadcast.open(this);
 	}
 
@@ -102,20 +104,19 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 	public void evict(String cache, Object key) {
 		List<Cache> here = named(cache);
 		here.forEach((local) -> local.evict(key));
-		send(cache, key, here, null);
+		send(cache, key, here, true, null);
 	}
 
 	@Override
 	public void evictOnOthers(String cache, Object key) {
-		check(cache);
-		send(cache, key, List.of(), null);
+		send(cache, key, named(cache), false, null);
 	}
 
 	@Override
 	public void clear(String cache) {
 		List<Cache> here = named(cache);
 		here.forEach(Cache::clear);
-		send(cache, null, here, null);
+		send(cache, null, here, true, null);
 	}
 
 	/**
@@ -125,8 +126,8 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 	 */
 	Cache resolve(Cache cache, boolean observed, @Nullable ReactiveEvictions reactive) {
 		return (this.caches.resolved(cache) && observed)
-				? new NotifyingCache(cache, (key) -> send(cache.getName(), key, List.of(), reactive),
-						(key) -> send(cache.getName(), key, List.of(cache), reactive), this.loading)
+				? new NotifyingCache(cache, (key) -> send(cache.getName(), key, List.of(cache), false, reactive),
+						(key) -> send(cache.getName(), key, List.of(cache), true, reactive), this.loading)
 				: cache;
 	}
 
@@ -153,30 +154,29 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 	}
 
 	private List<Cache> named(String cache) {
-		check(cache);
-		return this.caches.named(cache);
-	}
 
-	private void check(String cache) {
 		Assert.isTrue(this.caches.includes(cache),
 				() -> "The cache '%s' is not shared with other instances. Add it to macula.gossip.cache.names."
 					.formatted(cache));
+		return this.caches.named(cache);
 	}
 
 	/**
 	 * Send an eviction after the commit.
-	 * @param here the local caches to evict again then, because a reader may have cached
+	 * @param here the local caches that have changed
+	 * @param repeat whether to evict them again then, because a reader may have cached
 	 * the old value meanwhile
 	 */
-	private void send(String cache, @Nullable Object key, List<Cache> here, @Nullable ReactiveEvictions reactive) {
-		Item item = new Item(cache, encode(cache, key));
+	private void send(String cache, @Nullable Object key, List<Cache> here, boolean repeat,
+			@Nullable ReactiveEvictions reactive) {
+		List<CacheMemory> memories = here.stream().filter(this.caches::resolved).map(CacheStore::memoryOf).toList();
+		Item item = new Item(memories.stream().anyMatch(CacheMemory::hasWriter) ? cache + WRITE_THROUGH : cache,
+				encode(cache, key));
 		Runnable send = () -> {
 			this.broadcast.send(item, this.instances)
 				.thenAccept((receipt) -> receipt.unreachable().forEach(this::warnOfUnreachable));
-			if (reactive != null || Transactions.isCompleted()) {
-				here.stream()
-					.filter(this.caches::resolved)
-					.forEach((key != null) ? (local) -> local.evictIfPresent(key) : Cache::invalidate);
+			if (repeat && (reactive != null || Transactions.isCompleted())) {
+				memories.forEach((key != null) ? (memory) -> memory.evict(key) : CacheMemory::clear);
 			}
 		};
 		if (reactive != null) {
@@ -220,7 +220,8 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 			return;
 		}
 		this.stopping.remove(sender);
-		this.caches.find(item.name()::equals).forEach((cache) -> this.evictions.add(cache, item.payload()));
+		this.caches.find((name) -> item.name().equals(name) || item.name().equals(name + WRITE_THROUGH))
+			.forEach((cache) -> this.evictions.add(cache, item.payload()));
 	}
 
 	@Override

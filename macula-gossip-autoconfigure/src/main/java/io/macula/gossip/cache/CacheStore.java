@@ -1,9 +1,7 @@
 package io.macula.gossip.cache;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.StreamSupport;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +32,8 @@ enum CacheStore {
 
 	private static final boolean JCACHE = isPresent("javax.cache.Cache");
 
+	private static final boolean CACHE2K = isPresent("org.cache2k.Cache");
+
 	private static final boolean TERRACOTTA = isPresent("org.ehcache.clustered.client.config.ClusteredResourceType");
 
 	private static final List<String> LOCAL_JCACHES = List.of("com.github.benmanes.caffeine.", "org.cache2k.",
@@ -50,7 +50,15 @@ enum CacheStore {
 		if (isShared(store) || isShared(cache)) {
 			return SHARED;
 		}
-		return (keysOf(store) != null) ? LOCAL : UNKNOWN;
+		return (keysOf(store) != null || isLocalJCache(store)) ? LOCAL : UNKNOWN;
+	}
+
+	static CacheMemory memoryOf(Cache cache) {
+		Object store = cache.getNativeCache();
+		if (isJCache(store)) {
+			return new JCacheMemory(cache);
+		}
+		return (CACHE2K && Cache2kMemory.supports(store)) ? new Cache2kMemory(cache) : new CacheMemory(cache);
 	}
 
 	static boolean isShared(Object store) {
@@ -58,22 +66,22 @@ enum CacheStore {
 	}
 
 	static boolean isJCache(Object store) {
-		return JCACHE && JCacheKeys.of(store) != null;
+		return JCACHE && JCacheMemory.supports(store);
+	}
+
+	private static boolean isLocalJCache(Object store) {
+		return isJCache(store) && isIn(LOCAL_JCACHES, store) && !(TERRACOTTA && isIn(List.of("org.ehcache."), store));
 	}
 
 	/**
-	 * Return a live view of the keys of a local store, or {@code null} for another store.
+	 * Return a live view of the keys of a map or a Caffeine cache, or {@code null} for
+	 * another store.
 	 */
 	static @Nullable Iterable<?> keysOf(Object store) {
 		if (store instanceof ConcurrentHashMap<?, ?> map) {
 			return () -> map.keySet().stream().map(Object.class::cast).iterator();
 		}
-		if (JCACHE && isIn(LOCAL_JCACHES, store) && !(TERRACOTTA && isIn(List.of("org.ehcache."), store))) {
-			Iterable<?> keys = JCacheKeys.of(store);
-			if (keys != null) {
-				return keys;
-			}
-		}
+
 		return CAFFEINE ? CaffeineKeys.of(store) : null;
 	}
 
@@ -90,21 +98,6 @@ enum CacheStore {
 		static @Nullable Iterable<?> of(Object store) {
 			return (store instanceof com.github.benmanes.caffeine.cache.Cache<?, ?> cache) ? cache.asMap().keySet()
 					: null;
-		}
-
-	}
-
-	private static final class JCacheKeys {
-
-		static @Nullable Iterable<?> of(Object store) {
-			if (!(store instanceof javax.cache.Cache<?, ?> cache)) {
-				return null;
-			}
-			// An entry that expires during the iteration is null
-			return () -> StreamSupport.stream(cache.spliterator(), false)
-				.filter(Objects::nonNull)
-				.<Object>map(javax.cache.Cache.Entry::getKey)
-				.iterator();
 		}
 
 	}

@@ -82,9 +82,14 @@ final class EvictionQueues {
 	private void drain(Cache cache, StoreKey store) {
 		for (List<byte[]> keys = next(store); !keys.isEmpty(); keys = next(store)) {
 			try {
-				if (keys.get(0).length == 0 || !evict(cache, store, keys)) {
+				CacheMemory memory = CacheStore.memoryOf(cache);
+				if (memory.hasWriter()) {
+					this.loading.afterEach(store, memory::clear);
+					memory.clear();
+				}
+				else if (keys.get(0).length == 0 || !evict(cache, store, keys)) {
 					List<Object> loading = this.loading.of(store);
-					cache.invalidate();
+					memory.clear();
 					loading.forEach(cache::evictIfPresent);
 				}
 			}
@@ -137,7 +142,7 @@ final class EvictionQueues {
 	}
 
 	private static void scan(Cache cache, List<Object> loading, KeySearch search) {
-		Iterable<?> stored = CacheStore.keysOf(cache.getNativeCache());
+		Iterable<?> stored = CacheStore.memoryOf(cache).keys();
 		Assert.isTrue(stored != null, "the cache cannot be searched for a key");
 		Stream.concat(StreamSupport.stream(stored.spliterator(), false), loading.stream())
 			.filter(search::matches)

@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ final class LoadingKeys {
 			});
 		}
 		finally {
-			this.loads.remove(load);
+			end(load);
 		}
 	}
 
@@ -38,10 +39,10 @@ final class LoadingKeys {
 			return cache.retrieve(key, () -> {
 				this.loads.add(load);
 				return loader.get();
-			}).whenComplete((value, failure) -> this.loads.remove(load));
+			}).whenComplete((value, failure) -> end(load));
 		}
 		catch (RuntimeException | Error ex) {
-			this.loads.remove(load);
+			end(load);
 			throw ex;
 		}
 	}
@@ -51,10 +52,23 @@ final class LoadingKeys {
 	 * can end in between.
 	 */
 	List<Object> of(StoreKey store) {
-		return this.loads.stream()
-			.filter((load) -> store.equals(new StoreKey(load.cache)))
-			.map((load) -> load.key)
-			.toList();
+		return loadsOf(store).map((load) -> load.key).toList();
+	}
+
+	/**
+	 * Run an action after each load that is in progress, on the loading thread.
+	 */
+	void afterEach(StoreKey store, Runnable action) {
+		loadsOf(store).forEach((load) -> load.ended.thenRun(action));
+	}
+
+	private Stream<Load> loadsOf(StoreKey store) {
+		return this.loads.stream().filter((load) -> store.equals(new StoreKey(load.cache)));
+	}
+
+	private void end(Load load) {
+		this.loads.remove(load);
+		load.ended.complete(true);
 	}
 
 	/**
@@ -66,6 +80,8 @@ final class LoadingKeys {
 		private final Cache cache;
 
 		private final Object key;
+
+		private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
 		Load(Cache cache, Object key) {
 			this.cache = cache;

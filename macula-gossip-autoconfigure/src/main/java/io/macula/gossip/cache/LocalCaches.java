@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -32,7 +33,7 @@ public final class LocalCaches {
 
 	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
 
-	static final String REGION = "Hibernate keeps such a second-level cache region itself, so other instances read old entities after a change. Use Hazelcast's Hibernate module (com.hazelcast:hazelcast-hibernate53), or do not cache entities that change.";
+	private static final String REGION = "Hibernate keeps such a second-level cache region itself, so other instances read old entities after a change. Use Hazelcast's Hibernate module (com.hazelcast:hazelcast-hibernate53), or do not cache entities that change.";
 
 	private static final String NOT_NAMED = "macula.gossip.cache.names does not include it.";
 
@@ -41,6 +42,8 @@ public final class LocalCaches {
 	private final ManagedCaches managed;
 
 	private final Supplier<Set<String>> regions;
+
+	private final Supplier<Map<String, String>> bypassed;
 
 	/**
 	 * Whether each cache that has been seen is covered.
@@ -60,9 +63,12 @@ public final class LocalCaches {
 	 * @param names the names of the caches, or {@code *} for all that are in this JVM
 	 * @param managers returns the application's cache managers by their bean names
 	 * @param regions returns the names of Hibernate's regions in this JVM
+	 * @param bypassed returns the caches that annotations change without an eviction,
+	 * each with an explanation
 	 */
 	public LocalCaches(Collection<String> names, Supplier<Map<String, CacheManager>> managers,
-			Supplier<Set<String>> regions) {
+			Supplier<Set<String>> regions, Supplier<Map<String, String>> bypassed) {
+		this.bypassed = SingletonSupplier.of(bypassed);
 		this.regions = SingletonSupplier.of(regions);
 		this.names = Set.copyOf(names);
 		this.managed = new ManagedCaches(managers, this::warnOnce);
@@ -75,17 +81,22 @@ public final class LocalCaches {
 	public List<CacheCoverage> coverage() {
 		List<CacheCoverage> coverage = new ArrayList<>();
 		Set<String> unlisted = new TreeSet<>(this.regions.get());
+		Map<String, String> bypassed = includedBypassed();
 		for (Found found : all((name) -> true)) {
 			Cache cache = found.cache();
 			// Explicit evictions reach a region, but Hibernate's own changes send none
 			boolean region = this.regions.get().contains(cache.getName())
 					&& CacheStore.isJCache(cache.getNativeCache());
-			coverage.add(new CacheCoverage(cache.getName(), found.manager(), region ? REGION : whySkipped(cache)));
+			String skipped = region ? REGION : whySkipped(cache);
+			coverage.add(new CacheCoverage(cache.getName(), found.manager(),
+					(skipped != null) ? skipped : bypassed.get(cache.getName())));
 			if (region) {
 				unlisted.remove(cache.getName());
 			}
 		}
 		unlisted.forEach((name) -> coverage.add(new CacheCoverage(name, null, REGION)));
+		coverage.forEach((cache) -> bypassed.remove(cache.name()));
+		bypassed.forEach((name, reason) -> coverage.add(new CacheCoverage(name, null, reason)));
 		return coverage;
 	}
 
@@ -98,8 +109,34 @@ public final class LocalCaches {
 		return CacheStore.isShared(store);
 	}
 
-	List<String> includedRegions() {
-		return this.regions.get().stream().filter(this::includes).toList();
+	/**
+	 * Describe the included caches whose changes send no evictions.
+	 */
+	List<String> limitations() {
+		List<String> limitations = new ArrayList<>();
+		List<String> regions = this.regions.get().stream().filter(this::includes).toList();
+		if (!regions.isEmpty()) {
+			limitations.add("macula.gossip.cache.names includes %s. %s".formatted(regions, REGION));
+		}
+		includedBypassed()
+			.forEach((name, reason) -> limitations.add("The cache '%s' is not covered. %s".formatted(name, reason)));
+		return limitations;
+	}
+
+	private Map<String, String> includedBypassed() {
+		Map<String, String> included = new TreeMap<>(this.bypassed.get());
+		included.keySet().removeIf((name) -> !includes(name) || !needsEvictions(name));
+		return included;
+	}
+
+	/**
+	 * Most managers create a cache on first use. Until then, only the managers tell
+	 * whether it is shared.
+	 */
+	private boolean needsEvictions(String name) {
+		Collection<Found> existing = all(name::equals);
+		return existing.isEmpty() ? !this.managed.areAllShared()
+				: existing.stream().anyMatch((found) -> whySkipped(found.cache()) == null);
 	}
 
 	boolean includes(String name) {
@@ -188,6 +225,11 @@ public final class LocalCaches {
 		}
 		else if (skipped != null && this.logged.add(cache)) {
 			logger.info("Skipping %s. %s".formatted(cache, skipped));
+		}
+		if (skipped == null && CacheStore.memoryOf(found.cache()).hasWriter() && this.logged.add(cache)) {
+			logger.info(
+					"Each eviction from another instance clears %s, because removing one entry would call its writer. Instances before version 0.3.0 ignore this cache's evictions."
+						.formatted(cache));
 		}
 		this.covered.keySet().removeIf(StoreKey::isCollected);
 		this.covered.put(key, skipped == null);

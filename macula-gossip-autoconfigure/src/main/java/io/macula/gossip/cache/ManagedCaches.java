@@ -78,6 +78,10 @@ final class ManagedCaches {
 		});
 	}
 
+	boolean areAllShared() {
+		return this.managers.get().values().stream().allMatch(CacheStore::isShared);
+	}
+
 	private @Nullable Cache lookUp(String bean, CacheManager manager, String name) {
 		Cache cache = (this.changedNames.contains(name) || this.renamingManagers.contains(bean)) ? null
 				: manager.getCache(name);

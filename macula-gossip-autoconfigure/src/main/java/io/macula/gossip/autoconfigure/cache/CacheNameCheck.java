@@ -45,6 +45,7 @@ final class CacheNameCheck implements SmartInitializingSingleton {
 		unknown.removeIf((name) -> name.equals("*") || name.isBlank() || real.contains(name));
 		if (!unknown.isEmpty()) {
 			this.beans.getBeanProvider(CacheOperationSource.class).forEach((source) -> addAnnotated(source, real));
+			real.addAll(JCacheAnnotations.filled(this.beans));
 			unknown.removeAll(real);
 			unknown.forEach((name) -> warn(name, real));
 		}

@@ -59,10 +59,10 @@ public final class GossipCacheAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(ClusterCaches.class)
 	BroadcastCaches gossipClusterCaches(@Qualifier("gossipCacheBroadcast") Broadcast broadcast,
-			GossipProperties properties, ListableBeanFactory beans, Environment environment) {
+			GossipProperties properties, ConfigurableListableBeanFactory beans, Environment environment) {
 		return new BroadcastCaches(broadcast,
 				new LocalCaches(properties.getCache().getNames(), () -> cacheManagers(beans),
-						() -> HibernateRegions.local(beans)),
+						() -> HibernateRegions.local(beans), () -> JCacheAnnotations.changed(beans)),
 				ApplicationName.expected(environment, "it shares cache evictions with every other unnamed application"),
 				Transactions.areReactive(beans));
 	}

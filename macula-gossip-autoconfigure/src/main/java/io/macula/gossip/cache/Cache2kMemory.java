@@ -1,0 +1,44 @@
+package io.macula.gossip.cache;
+
+import java.lang.reflect.Field;
+
+import org.springframework.cache.Cache;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The memory of a cache2k cache. Removing an entry calls its writer, and clearing does
+ * not.
+ */
+final class Cache2kMemory extends CacheMemory {
+
+	private final org.cache2k.Cache<?, ?> store;
+
+	Cache2kMemory(Cache cache) {
+		super(cache);
+		this.store = (org.cache2k.Cache<?, ?>) cache.getNativeCache();
+	}
+
+	static boolean supports(Object store) {
+		return store instanceof org.cache2k.Cache;
+	}
+
+	/**
+	 * The API of cache2k does not show a writer. Its {@code HeapCache} never has one.
+	 */
+	static boolean hasWriter(Object store) {
+		Field writer = ReflectionUtils.findField(store.getClass(), "writer");
+		return (writer != null && writer.trySetAccessible()) ? ReflectionUtils.getField(writer, store) != null
+				: !store.getClass().getName().endsWith("HeapCache");
+	}
+
+	@Override
+	boolean hasWriter() {
+		return hasWriter(this.store);
+	}
+
+	@Override
+	Iterable<?> keys() {
+		return this.store.keys();
+	}
+
+}

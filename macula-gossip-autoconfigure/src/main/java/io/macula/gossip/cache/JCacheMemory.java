@@ -1,0 +1,83 @@
+package io.macula.gossip.cache;
+
+import javax.cache.configuration.CompleteConfiguration;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+
+/**
+ * The memory of a JCache. Spring's adapter evicts with {@code remove} and
+ * {@code removeAll}, which call the writer. JCache's iterator reads each entry, so the
+ * keys come from the provider's own cache.
+ */
+final class JCacheMemory extends CacheMemory {
+
+	private final javax.cache.Cache<?, ?> store;
+
+	JCacheMemory(Cache cache) {
+		super(cache);
+		this.store = (javax.cache.Cache<?, ?>) cache.getNativeCache();
+	}
+
+	static boolean supports(Object store) {
+		return store instanceof javax.cache.Cache;
+	}
+
+	@Override
+	boolean hasWriter() {
+		if (isFrom("org.ehcache.")) {
+			return Ehcaches.hasWriter(this.store, this::isWriteThrough);
+		}
+		if (isFrom("org.cache2k.")) {
+			return Cache2kMemory.hasWriter(this.store.unwrap(org.cache2k.Cache.class));
+		}
+		return isWriteThrough();
+	}
+
+	@SuppressWarnings("unchecked")
+	private boolean isWriteThrough() {
+		try {
+			CompleteConfiguration<?, ?> configuration = this.store.getConfiguration(CompleteConfiguration.class);
+			return configuration.isWriteThrough();
+		}
+		catch (IllegalArgumentException ex) {
+			// The provider does not say
+			return true;
+		}
+	}
+
+	@Override
+	@Nullable Iterable<?> keys() {
+		if (CacheStore.of(cache()) != CacheStore.LOCAL) {
+			return null;
+		}
+		if (isFrom("org.ehcache.")) {
+			return Ehcaches.keys(this.store);
+		}
+		if (isFrom("org.cache2k.")) {
+			return this.store.unwrap(org.cache2k.Cache.class).keys();
+		}
+		return isFrom("com.github.benmanes.caffeine.")
+				? CacheStore.keysOf(this.store.unwrap(com.github.benmanes.caffeine.cache.Cache.class)) : null;
+	}
+
+	/**
+	 * Without a writer, the application's decorators and entry listeners see the removal.
+	 * Spring's {@code invalidate} would read an entry first.
+	 */
+	@Override
+	void clear() {
+		if (hasWriter()) {
+			this.store.clear();
+		}
+		else {
+			cache().clear();
+		}
+	}
+
+	private boolean isFrom(String provider) {
+		return this.store.getClass().getName().startsWith(provider);
+	}
+
+}
