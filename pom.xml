@@ -41,6 +41,7 @@
 		<module>macula-gossip-spring-boot-starter</module>
 		<module>macula-gossip-spring-boot-starter-test</module>
 		<module>sample-app</module>
+		<module>tests/contract-tests</module>
 	</modules>
 
 	<properties>

@@ -7,6 +7,7 @@ import java.util.UUID;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.cache.ClusterCaches;
+import io.macula.gossip.testing.TestTransactions;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;

@@ -28,6 +28,7 @@ import io.macula.gossip.testing.Beam;
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Project;
 import io.macula.gossip.testing.RequiresBeam;
+import io.macula.gossip.testing.TestTransactions;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.brave.bridge.BraveCurrentTraceContext;

@@ -1,0 +1,111 @@
+package io.macula.gossip.contract;
+
+import java.time.Duration;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.service.GossipClusterBuilderCustomizer;
+import io.macula.gossip.test.GossipTestNetwork;
+import io.macula.gossip.testing.Loopback;
+import org.awaitility.Awaitility;
+
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+
+/**
+ * Applications in this JVM that form a cluster of their own.
+ */
+public final class Cluster implements AutoCloseable {
+
+	private final GossipClusterBuilderCustomizer network;
+
+	private final Deque<ConfigurableApplicationContext> contexts = new ConcurrentLinkedDeque<>();
+
+	private Cluster(GossipClusterBuilderCustomizer network) {
+		this.network = network;
+	}
+
+	public static Cluster inMemory() {
+		return new Cluster(new GossipTestNetwork());
+	}
+
+	public static Cluster onLoopback() {
+		int port = Loopback.freePort();
+		int epmdPort = Loopback.freePort();
+		return new Cluster((builder) -> builder.interfaces(List.of("127.0.0.1"))
+			.ttl(0)
+			.port(port)
+			.links((links) -> links.setEpmdPort(epmdPort)));
+	}
+
+	public ConfigurableApplicationContext start(Class<?> source, String... properties) {
+		return start(source, (context) -> {
+		}, properties);
+	}
+
+	/**
+	 * Start an application, and wait until it is connected with the others.
+	 */
+	public ConfigurableApplicationContext start(Class<?> source, Consumer<GenericApplicationContext> beans,
+			String... properties) {
+		ApplicationContextInitializer<GenericApplicationContext> initializer = (context) -> {
+			beans.accept(context);
+			if (!context.containsBean("network")) {
+				context.registerBean("network", GossipClusterBuilderCustomizer.class, () -> this.network::customize);
+			}
+		};
+		ConfigurableApplicationContext context = new SpringApplicationBuilder(source).initializers(initializer)
+			.properties("macula.gossip.node-name=node%d@127.0.0.1".formatted(this.contexts.size()))
+			.registerShutdownHook(false)
+			.run(Stream.of(properties).map("--"::concat).toArray(String[]::new));
+		this.contexts.push(context);
+		awaitLinks();
+		return context;
+	}
+
+	/**
+	 * Make the in-memory network a bean. It then waits for the application's listeners
+	 * and evictions, and no election takes place.
+	 */
+	public void control(GenericApplicationContext context) {
+		context.registerBean("network", GossipTestNetwork.class, () -> (GossipTestNetwork) this.network);
+	}
+
+	/**
+	 * Wait until the applications under {@link #control} have handled all that was sent.
+	 */
+	public void settle() {
+		((GossipTestNetwork) this.network).advance(Duration.ZERO);
+	}
+
+	public void awaitLinks() {
+		List<GossipClusterService> services = this.contexts.stream()
+			.filter(ConfigurableApplicationContext::isActive)
+			.map(Cluster::service)
+			.filter(GossipClusterService::isRunning)
+			.toList();
+		Awaitility.await().until(() -> {
+			if (this.network instanceof GossipTestNetwork memory) {
+				memory.advance(Duration.ofSeconds(1));
+			}
+			return services.stream().allMatch((service) -> service.getTrustedNodes().size() == services.size());
+		});
+	}
+
+	public static GossipClusterService service(ApplicationContext context) {
+		return context.getBean(GossipClusterService.class);
+	}
+
+	@Override
+	public void close() {
+		this.contexts.forEach(ConfigurableApplicationContext::close);
+	}
+
+}

@@ -1,0 +1,175 @@
+package io.macula.gossip.contract;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+
+import io.macula.gossip.GossipHandler;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.beam.ErlangRpc;
+import io.macula.gossip.event.ClusterEvent;
+import io.macula.gossip.event.ClusterEventEnvelope;
+import io.macula.gossip.event.ClusterEventPublisher;
+import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.LeadershipGrantedEvent;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.TestTransactions;
+import io.macula.gossip.testing.VirtualThreads;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.EventListener;
+import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextImpl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The starter's threads inherit nothing from the thread that caused them to start.
+ */
+class ThreadContractTests {
+
+	private static final ClassLoader APPLICATION = loader("application");
+
+	private static final Map<String, Set<String>> seen = new ConcurrentHashMap<>();
+
+	@BeforeEach
+	void inheritIdentities() {
+		seen.clear();
+		SecurityContextHolder.setStrategyName(SecurityContextHolder.MODE_INHERITABLETHREADLOCAL);
+	}
+
+	@AfterEach
+	void reset() {
+		SecurityContextHolder.setStrategyName(SecurityContextHolder.MODE_THREADLOCAL);
+	}
+
+	@Test
+	void platformThreadsShouldInheritNothing() {
+		assertInheritsNothing(false);
+	}
+
+	@Test
+	@Requires(VirtualThreads.class)
+	void virtualThreadsShouldInheritNothing() {
+		assertInheritsNothing(true);
+	}
+
+	private void assertInheritsNothing(boolean virtual) {
+		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		try (Cluster cluster = Cluster.onLoopback()) {
+			String[] properties = { "spring.threads.virtual.enabled=" + virtual, "macula.gossip.interval=200ms",
+					"macula.gossip.leader.enabled=true", "macula.gossip.auto-startup=false" };
+			become("admin", APPLICATION);
+			ApplicationContext first = cluster.start(Observers.class, properties);
+			ApplicationContext second = cluster.start(Observers.class, properties);
+			become("ann", loader("plug-in"));
+			Cluster.service(first).start();
+			first.getBean(ErlangRpc.class)
+				.call(NodeName.of("absent@127.0.0.1"), "erlang", "node", List.of(), String.class, Duration.ofSeconds(1))
+				.whenComplete(callback("RPC"));
+			Cluster.service(second).start();
+			cluster.awaitLinks();
+			ClusterEventPublisher events = first.getBean(ClusterEventPublisher.class);
+			TestTransactions
+				.commit(() -> events.publishAfterCommit(new Saved("after commit")).whenComplete(callback("publish")));
+			events.publish(new Saved("at once"));
+			for (ApplicationContext target : List.of(first, second)) {
+				Cluster.service(first)
+					.getMessenger()
+					.call(Cluster.service(target).getNodeName(), "prices", "a", Duration.ofSeconds(30))
+					.whenComplete(callback("call"))
+					.join();
+			}
+			Awaitility.await()
+				.untilAsserted(() -> assertThat(seen).containsKeys("up", "local after commit", "remote after commit",
+						"remote at once", "handler", "granted", "job", "RPC", "publish", "call"));
+			assertThat(seen.remove("local at once")).containsExactly("ann, plug-in");
+			assertThat(seen)
+				.allSatisfy((code, contexts) -> assertThat(contexts).as(code).isSubsetOf("nobody, application"));
+			assertThat(Thread.getAllStackTraces().keySet())
+				.filteredOn((thread) -> !before.contains(thread) && thread.getName().matches("(gossip|macula)-.*"))
+				.isNotEmpty()
+				.allMatch((thread) -> thread.getContextClassLoader() == APPLICATION);
+		}
+	}
+
+	/**
+	 * A future that is complete already runs its callback on the caller's thread.
+	 */
+	private static BiConsumer<Object, Throwable> callback(String name) {
+		Thread caller = Thread.currentThread();
+		return (result, failure) -> {
+			if (Thread.currentThread() != caller) {
+				observe(name);
+			}
+			seen.putIfAbsent(name, ConcurrentHashMap.newKeySet());
+		};
+	}
+
+	private static ClassLoader loader(String name) {
+		return new URLClassLoader(name, new URL[0], ThreadContractTests.class.getClassLoader());
+	}
+
+	private static void become(String user, ClassLoader loader) {
+		SecurityContextHolder.setContext(new SecurityContextImpl(new TestingAuthenticationToken(user, "")));
+		Thread.currentThread().setContextClassLoader(loader);
+	}
+
+	private static void observe(String code) {
+		Authentication user = SecurityContextHolder.getContext().getAuthentication();
+		seen.computeIfAbsent(code, (key) -> ConcurrentHashMap.newKeySet())
+			.add(((user != null) ? user.getName() : "nobody") + ", "
+					+ Thread.currentThread().getContextClassLoader().getName());
+	}
+
+	@ClusterEvent("saved")
+	public record Saved(String when) {
+	}
+
+	@EnableAutoConfiguration
+	public static class Observers implements CommandLineRunner {
+
+		@EventListener
+		public void up(NodeUpEvent event) {
+			observe("up");
+		}
+
+		@EventListener
+		public void saved(ClusterEventEnvelope<Saved> event) {
+			observe((event.isLocal() ? "local " : "remote ") + event.getPayload().when());
+		}
+
+		@EventListener
+		public void granted(LeadershipGrantedEvent event) {
+			observe("granted");
+		}
+
+		@GossipHandler("prices")
+		public int price(String sku) {
+			observe("handler");
+			return 1;
+		}
+
+		@Override
+		@LeaderOnly
+		public void run(String... arguments) {
+			observe("job");
+		}
+
+	}
+
+}

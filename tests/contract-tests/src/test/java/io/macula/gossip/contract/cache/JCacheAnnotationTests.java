@@ -1,0 +1,80 @@
+package io.macula.gossip.contract.cache;
+
+import javax.cache.annotation.CacheDefaults;
+import javax.cache.annotation.CacheRemove;
+import javax.cache.annotation.CacheRemoveAll;
+import javax.cache.annotation.CacheResult;
+
+import io.macula.gossip.actuate.GossipEndpoint;
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.Warnings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.ApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+/**
+ * JCache's annotations send no evictions, so the log and the endpoint must say so.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class JCacheAnnotationTests {
+
+	@ParameterizedTest
+	@ValueSource(strings = { "*", "prices,rates" })
+	void whenAJCacheAnnotationChangesACacheShouldReportItAsNotCovered(String names, CapturedOutput output) {
+		try (Cluster cluster = Cluster.inMemory()) {
+			ApplicationContext context = cluster.start(Prices.class, "macula.gossip.cache.names=" + names,
+					"management.endpoints.web.exposure.include=gossip");
+			context.getBean(Prices.class).price("a");
+			context.getBean(Prices.class).rate("a");
+			assertThat(Warnings.in(output)).singleElement()
+				.asString()
+				.contains("'prices'", "@CacheRemove", "@CacheEvict");
+			assertThat(context.getBean(GossipEndpoint.class).cluster("default").caches()).extracting("name", "covered")
+				.containsExactlyInAnyOrder(tuple("prices", false), tuple("rates", true));
+		}
+	}
+
+	@Test
+	void whenTheCacheIsNotNamedShouldNotWarn(CapturedOutput output) {
+		try (Cluster cluster = Cluster.inMemory()) {
+			cluster.start(Prices.class, "macula.gossip.cache.names=rates");
+			assertThat(Warnings.in(output)).isEmpty();
+		}
+	}
+
+	@EnableAutoConfiguration
+	@EnableCaching
+	@CacheDefaults(cacheName = "prices")
+	public static class Prices {
+
+		@CacheResult
+		public String price(String sku) {
+			return "1";
+		}
+
+		@CacheRemove
+		public void change(String sku) {
+		}
+
+		@CacheRemoveAll
+		public void changeAll() {
+		}
+
+		@CacheResult(cacheName = "rates")
+		public String rate(String currency) {
+			return "1";
+		}
+
+	}
+
+}
