@@ -1,0 +1,226 @@
+package io.macula.gossip.contract.value;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.macula.gossip.event.ClusterEvent;
+import lombok.AccessLevel;
+import lombok.AllArgsConstructor;
+import lombok.Getter;
+import lombok.NoArgsConstructor;
+
+/**
+ * Classes with final fields that no constructor parameter sets.
+ */
+public final class FinalFields {
+
+	private FinalFields() {
+	}
+
+	static void addTo(List<Sample> samples) {
+		samples.add(Sample.of(new RandomId()));
+		samples.add(Sample.of(new InheritedId(), (value) -> value.text = "a"));
+		samples.add(Sample.of(new CreatedAt()));
+		samples.add(Sample.of(new FinalList(), (value) -> value.lines.add("a")));
+		samples.add(Sample.of(new TextId()));
+		samples.add(Sample.of(new Views(), (value) -> {
+			value.count.set(7);
+			value.tags.add("b");
+		}));
+		samples.add(Sample.of(new Derived(UUID.randomUUID(), 1_700_000_000_123L)));
+		samples.add(new Sample(new EpochMillis(Instant.ofEpochMilli(1_700_000_000_123L)), new EpochMillis(),
+				"It keeps the value from the receiver's constructor"));
+		samples.add(Sample.of(new CachedHash("a")));
+		samples.add(Sample.of(new CatOwner(new Polymorphic.Cat(9))));
+		samples.add(Sample.of(new Payer(new Polymorphic.Card("1"))));
+		samples.add(Sample.of(new CardPayer(new Polymorphic.Card("1"))));
+	}
+
+	@ClusterEvent("RandomId")
+	@Getter
+	public static class RandomId {
+
+		private final UUID id = UUID.randomUUID();
+
+	}
+
+	@ClusterEvent("InheritedId")
+	public static class InheritedId extends RandomId {
+
+		public String text;
+
+	}
+
+	@ClusterEvent("CreatedAt")
+	@Getter
+	public static class CreatedAt {
+
+		private final OffsetDateTime at = OffsetDateTime.now(ZoneOffset.ofHours(2));
+
+	}
+
+	@ClusterEvent("FinalList")
+	@Getter
+	public static class FinalList {
+
+		private final List<String> lines = new ArrayList<>();
+
+	}
+
+	@ClusterEvent("TextId")
+	public static class TextId {
+
+		private final UUID id = UUID.randomUUID();
+
+		public String getId() {
+			return this.id.toString();
+		}
+
+	}
+
+	@ClusterEvent("Views")
+	public static class Views {
+
+		private final AtomicInteger count = new AtomicInteger();
+
+		private final Set<String> tags = new HashSet<>();
+
+		private final List<String> lines = List.of("a");
+
+		public int getCount() {
+			return this.count.get();
+		}
+
+		public List<String> getTags() {
+			return List.copyOf(this.tags);
+		}
+
+		public int getLines() {
+			return this.lines.size();
+		}
+
+	}
+
+	@ClusterEvent("Derived")
+	@Getter
+	public static class Derived extends RandomId {
+
+		private final UUID order;
+
+		private final long millis;
+
+		private final Object key;
+
+		private final Map<String, Object> details;
+
+		private final Instant at;
+
+		@JsonCreator
+		Derived(@JsonProperty("order") UUID order, @JsonProperty("millis") long millis) {
+			this.order = order;
+			this.millis = millis;
+			this.key = order;
+			this.details = Map.of("id", order, "count", 1L, "price", new BigDecimal("1.50"));
+			this.at = Instant.ofEpochMilli(millis);
+		}
+
+		public long getAt() {
+			return this.at.toEpochMilli();
+		}
+
+	}
+
+	@ClusterEvent("EpochMillis")
+	@NoArgsConstructor(force = true)
+	@AllArgsConstructor(access = AccessLevel.PRIVATE)
+	public static class EpochMillis {
+
+		private final Instant at;
+
+		public long getAt() {
+			return this.at.toEpochMilli();
+		}
+
+	}
+
+	@ClusterEvent("CachedHash")
+	public static class CachedHash {
+
+		@Getter
+		private final String text;
+
+		private final int hash;
+
+		@JsonCreator
+		CachedHash(@JsonProperty("text") String text) {
+			this.text = text;
+			this.hash = text.hashCode();
+		}
+
+	}
+
+	@Getter
+	@AllArgsConstructor
+	public static class Owner extends RandomId {
+
+		private final Polymorphic.Pet pet;
+
+	}
+
+	@ClusterEvent("CatOwner")
+	public static class CatOwner extends Owner {
+
+		CatOwner() {
+			this(null);
+		}
+
+		private CatOwner(Polymorphic.Cat cat) {
+			super(cat);
+		}
+
+		@Override
+		public Polymorphic.Cat getPet() {
+			return (Polymorphic.Cat) super.getPet();
+		}
+
+	}
+
+	@ClusterEvent("Payer")
+	@Getter
+	@NoArgsConstructor(force = true)
+	@AllArgsConstructor(access = AccessLevel.PRIVATE)
+	public static class Payer extends RandomId {
+
+		private final Polymorphic.Pay pay;
+
+	}
+
+	@ClusterEvent("CardPayer")
+	public static class CardPayer extends Payer {
+
+		CardPayer() {
+		}
+
+		private CardPayer(Polymorphic.Card card) {
+			super(card);
+		}
+
+		@Override
+		public Polymorphic.Card getPay() {
+			return (Polymorphic.Card) super.getPay();
+		}
+
+	}
+
+}

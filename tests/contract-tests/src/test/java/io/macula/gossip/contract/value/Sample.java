@@ -1,0 +1,41 @@
+package io.macula.gossip.contract.value;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * A value of one class in the corpus.
+ *
+ * @param changed what arrives instead, if the manual states a change
+ * @param manual the words in which it does so
+ */
+record Sample(Object value, Object changed, String manual) {
+
+	static List<Sample> all() {
+		List<Sample> samples = new ArrayList<>();
+		Records.addTo(samples);
+		JdkValues.addTo(samples);
+		Beans.addTo(samples);
+		FinalFields.addTo(samples);
+		Polymorphic.addTo(samples);
+		Annotated.addTo(samples);
+		return samples;
+	}
+
+	static Sample of(Object value) {
+		return new Sample(value, null, null);
+	}
+
+	static <T> Sample of(T value, Consumer<T> fill) {
+		fill.accept(value);
+		return of(value);
+	}
+
+	String name() {
+		return ClassUtils.getShortName(this.value.getClass());
+	}
+
+}
