@@ -60,6 +60,11 @@
 		</dependency>
 		<!-- Only for compiling the manual's snippets -->
 		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-tx</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-security</artifactId>
 			<scope>test</scope>

@@ -34,8 +34,8 @@ public interface GossipMessageConverter {
 
 	/**
 	 * Deserialize JSON that another version of the type may have written: ignore unknown
-	 * fields, and give missing ones their default values. Used for cluster events. The
-	 * default implementation calls {@link #read}.
+	 * fields, and give missing ones their default values. Used for cluster events,
+	 * messages and responses. The default implementation calls {@link #read}.
 	 * @param json the JSON received from another node, in UTF-8
 	 * @param type the target type
 	 * @return the value
@@ -57,7 +57,7 @@ public interface GossipMessageConverter {
 	 * @throws RuntimeException if the value cannot be converted to the type
 	 */
 	default @Nullable Object convert(Object value, Type type) {
-		return read(write(value), type);
+		return readLeniently(write(value), type);
 	}
 
 }

@@ -74,7 +74,7 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 		this.broadcast = broadcast;
 		// The application's mapper may know more subtypes, and it shares them with its
 		// copies
-		this.mapper = mapper.rebuild()
+		this.mapper = JsonReader.keepingOffsets(mapper)
 			.addModule(new NamingModule())
 			.subtypeResolver(new StdSubtypeResolver())
 			.registerSubtypes(accepted)

@@ -37,25 +37,38 @@ record FinalField(Field field, @Nullable Method getter, JacksonFunction<@Nullabl
 	}
 
 	/**
-	 * Return the value that the field should have.
+	 * Return whether a getter overrides another with a subtype, which is then the type to
+	 * read.
 	 */
-	@Nullable Object choose(Object bean, @Nullable Object received) {
+	static boolean narrows(@Nullable Method getter, Class<?> held) {
+		return getter != null && getter.getReturnType() != held && held.isAssignableFrom(getter.getReturnType());
+	}
+
+	/**
+	 * Give the field the value that it should have.
+	 */
+	void set(Object bean, @Nullable Object received) {
 		Object current = ReflectionUtils.getField(this.field, bean);
+		Object value;
+		boolean number;
 		try {
-			Object value = (this.getter != null) ? this.read.apply(this.write.apply(received)) : received;
-			boolean reordered = current instanceof LinkedHashMap<?, ?> own && value instanceof Map<?, ?> sent
-					&& !own.keySet().toString().equals(sent.keySet().toString());
-			if (current != null && !reordered && wouldSend(bean, value, false)) {
-				return current;
-			}
-			this.field.set(bean, value);
-			boolean number = this.getter != null && this.write.apply(received).matches("\\[?[-\\d].*");
-			// A number may have another unit: an Instant reads epoch milliseconds as
-			// seconds
-			return (number && !wouldSend(bean, value, value instanceof Number)) ? current : value;
+			value = (this.getter != null) ? this.read.apply(this.write.apply(received)) : received;
+			number = this.getter != null && this.write.apply(received).matches("\\[?[-\\d].*");
 		}
-		catch (IOException | IllegalAccessException | RuntimeException ex) {
-			return current;
+		catch (IOException | RuntimeException ex) {
+			// The getter shows something else than the field, such as its size
+			return;
+		}
+		boolean reordered = current instanceof LinkedHashMap<?, ?> own && value instanceof Map<?, ?> sent
+				&& !own.keySet().toString().equals(sent.keySet().toString());
+		// JDK 26 warns when a final field is set, even to the value that it has
+		if (current == value || (current != null && !reordered && wouldSend(bean, value, false))) {
+			return;
+		}
+		ReflectionUtils.setField(this.field, bean, value);
+		// A number may have another unit: an Instant reads epoch milliseconds as seconds
+		if (number && !wouldSend(bean, value, value instanceof Number)) {
+			ReflectionUtils.setField(this.field, bean, current);
 		}
 	}
 

@@ -8,6 +8,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
@@ -17,6 +18,7 @@ import tools.jackson.databind.deser.impl.NullsConstantProvider;
 import tools.jackson.databind.deser.jackson.TokenBufferDeserializer;
 import tools.jackson.databind.introspect.AnnotatedField;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.jsontype.TypeDeserializer;
 
 /**
  * Makes Jackson 3 set each {@link FinalField} by its rule.
@@ -36,18 +38,32 @@ final class FinalFields extends ValueDeserializerModifier {
 			SettableBeanProperty property = builder.findProperty(definition.getFullName());
 			if (property != null && definition.hasGetter() && builder.getBuildMethod() == null
 					&& property.getMember() instanceof AnnotatedField field && Modifier.isFinal(field.getModifiers())
-					&& !TypeCheck.isCustom(field.annotations())) {
+					&& !TypeDescriptions.hasCustomAnnotation(field)) {
 				Method getter = FinalField.getterOfAnotherType(field.getAnnotated(),
 						definition.getGetter().getAnnotated());
+				JavaType type = FinalField.narrows(getter, property.getType().getRawClass())
+						? definition.getGetter().getType() : property.getType();
 				FinalField rule = new FinalField(field.getAnnotated(), getter,
 						this.mapper.writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
 							.withoutRootName()::writeValueAsString,
-						this.mapper.readerFor(property.getType()).withoutRootName()::readValue);
-				property = (getter != null) ? property.withValueDeserializer(new TokenBufferDeserializer()) : property;
+						this.mapper.readerFor(type).withoutRootName()::readValue);
+				property = (getter != null) ? property.withValueDeserializer(new RawJson()) : property;
 				builder.addOrReplaceProperty(new Property(property, rule), true);
 			}
 		}
 		return builder;
+	}
+
+	/**
+	 * Leaves the JSON as it is, including a type id.
+	 */
+	static final class RawJson extends TokenBufferDeserializer {
+
+		@Override
+		public Object deserializeWithType(JsonParser parser, DeserializationContext context, TypeDeserializer types) {
+			return deserialize(parser, context);
+		}
+
 	}
 
 	private static final class Property extends SettableBeanProperty.Delegating {
@@ -72,7 +88,7 @@ final class FinalFields extends ValueDeserializerModifier {
 		@Override
 		public void set(DeserializationContext context, Object bean, @Nullable Object value) {
 			if (value != null || !NullsConstantProvider.isSkipper(getNullValueProvider())) {
-				super.set(context, bean, this.field.choose(bean, value));
+				this.field.set(bean, value);
 			}
 		}
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
@@ -17,6 +18,7 @@ import com.fasterxml.jackson.databind.deser.impl.NullsConstantProvider;
 import com.fasterxml.jackson.databind.deser.std.TokenBufferDeserializer;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.jsontype.TypeDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,15 +42,30 @@ final class Jackson2FinalFields extends BeanDeserializerModifier {
 					&& !Jackson2TypeDescriptions.isCustom(property)) {
 				Method getter = FinalField.getterOfAnotherType(field.getAnnotated(),
 						definition.getGetter().getAnnotated());
+				JavaType type = FinalField.narrows(getter, property.getType().getRawClass())
+						? definition.getGetter().getType() : property.getType();
 				FinalField rule = new FinalField(field.getAnnotated(), getter,
 						this.mapper.writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
 							.withoutRootName()::writeValueAsString,
-						this.mapper.readerFor(property.getType()).withoutRootName()::readValue);
-				property = (getter != null) ? property.withValueDeserializer(new TokenBufferDeserializer()) : property;
+						this.mapper.readerFor(type).withoutRootName()::readValue);
+				property = (getter != null) ? property.withValueDeserializer(new RawJson()) : property;
 				builder.addOrReplaceProperty(new Property(property, rule), true);
 			}
 		}
 		return builder;
+	}
+
+	/**
+	 * Leaves the JSON as it is, including a type id.
+	 */
+	static final class RawJson extends TokenBufferDeserializer {
+
+		@Override
+		public Object deserializeWithType(JsonParser parser, DeserializationContext context, TypeDeserializer types)
+				throws IOException {
+			return deserialize(parser, context);
+		}
+
 	}
 
 	private static final class Property extends SettableBeanProperty.Delegating {
@@ -74,7 +91,7 @@ final class Jackson2FinalFields extends BeanDeserializerModifier {
 		@Override
 		public void set(Object bean, @Nullable Object value) throws IOException {
 			if (value != null || !NullsConstantProvider.isSkipper(getNullValueProvider())) {
-				super.set(bean, this.field.choose(bean, value));
+				this.field.set(bean, value);
 			}
 		}
 

@@ -26,6 +26,11 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public class Jackson2MessageConverter implements GossipMessageConverter, TreeConverter, CheckingConverter {
 
+	private static final DeserializationFeature[] EXACT_FIELDS = { DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+			DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+			DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+			DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES };
+
 	private final Supplier<Jackson2NamingModule> naming = SingletonSupplier.of(Jackson2NamingModule::new);
 
 	private final Supplier<ObjectMapper> mapper;
@@ -65,6 +70,9 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 			.registerModule(this.naming.get())
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+		if (!copy.getDeserializationConfig().hasExplicitTimeZone()) {
+			copy.disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
+		}
 		return new MapperCopy(copy).registerModule(
 				new SimpleModule("macula-gossip-final-fields").setDeserializerModifier(new Jackson2FinalFields(copy)));
 	}
@@ -95,6 +103,11 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 	}
 
 	@Override
+	public void checkResponse(Type type) {
+		this.check.checkResponse(type);
+	}
+
+	@Override
 	public byte[] write(Object value) {
 		return unchecked(this.mapper.get()::writeValueAsBytes, value);
 	}
@@ -106,15 +119,12 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 
 	@Override
 	public @Nullable Object readLeniently(byte[] json, Type type) {
-		return read(this.mapper.get(), json, type, DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-				DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
-				DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
-				DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+		return read(this.mapper.get(), json, type, EXACT_FIELDS);
 	}
 
 	@Override
 	public @Nullable Object convert(Object value, Type type) {
-		return read(this.valueMapper.get(), write(value), type);
+		return read(this.valueMapper.get(), write(value), type, EXACT_FIELDS);
 	}
 
 	@Override

@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.BeanProperty;
@@ -17,14 +16,19 @@ import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.deser.AbstractDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializer;
 import com.fasterxml.jackson.databind.deser.CreatorProperty;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
-import com.fasterxml.jackson.databind.introspect.AnnotationMap;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.ser.impl.UnknownSerializer;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
+import com.fasterxml.jackson.databind.ser.std.StdKeySerializers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,31 +36,54 @@ import org.jspecify.annotations.Nullable;
  */
 record Jackson2TypeDescriptions(ObjectMapper mapper) {
 
-	TypeCheck.@Nullable Description of(Type declared) throws IOException {
+	@Nullable TypeDescription of(Type declared) throws IOException {
 		JavaType type = this.mapper.constructType(declared);
-		if (type.getContentType() != null) {
-			return of(type.getContentType());
-		}
+
 		SerializerProvider writing = this.mapper.getSerializerProviderInstance();
 		DeserializationContext reading = ((DefaultDeserializationContext) this.mapper.getDeserializationContext())
 			.createDummyInstance(this.mapper.getDeserializationConfig());
+		if (type.isMapLikeType() && !isKey(type.getKeyType(), writing, reading)) {
+			return TypeDescription.of(type.getKeyType().getRawClass(), TypeDescription.Obstacle.MAP_KEY);
+		}
+		if (type.getContentType() != null) {
+			return of(type.getContentType());
+		}
 		JsonSerializer<?> serializer = writing.findValueSerializer(type);
-		if (type.isThrowable() || !(serializer instanceof BeanSerializerBase || serializer instanceof UnknownSerializer)
-				|| !(reading.findNonContextualValueDeserializer(type) instanceof BeanDeserializer deserializer)) {
+		if (type.isThrowable()
+				|| !(serializer instanceof BeanSerializerBase || serializer instanceof UnknownSerializer)) {
+			return null;
+		}
+		Object reader;
+		try {
+			reader = reading.findNonContextualValueDeserializer(type);
+		}
+		catch (InvalidDefinitionException ex) {
+			List<TypeDescription.Property> properties = new ArrayList<>();
+			serializer.properties()
+				.forEachRemaining((property) -> properties.add(new TypeDescription.Property(List.of(property.getName()),
+						property.getType(), false, isCustom(property))));
+			return TypeDescription.ofWritten(type.getRawClass(), properties);
+		}
+		boolean polymorphic = reading.getConfig().findTypeDeserializer(type) != null;
+		if (reader instanceof AbstractDeserializer && !polymorphic) {
+			return TypeDescription.of(type.getRawClass(), TypeDescription.Obstacle.ABSTRACT);
+		}
+		if (!(reader instanceof BeanDeserializer deserializer)) {
 			return null;
 		}
 		Set<String> written = new HashSet<>();
 		serializer.properties().forEachRemaining((property) -> written.add(property.getName()));
-		List<TypeCheck.Property> read = new ArrayList<>();
+		List<TypeDescription.Property> read = new ArrayList<>();
 		deserializer.properties()
 			.forEachRemaining(
-					(property) -> read.add(new TypeCheck.Property(
+					(property) -> read.add(new TypeDescription.Property(
 							Stream
 								.concat(Stream.of(property.getFullName()),
 										property.findAliases(reading.getConfig()).stream())
 								.map(PropertyName::getSimpleName)
 								.toList(),
-							property.getType(), property instanceof CreatorProperty, isCustom(property))));
+							property.getType(), property instanceof CreatorProperty, isCustom(property)
+									|| Jackson2FinalFields.RawJson.class.isInstance(property.getValueDeserializer()))));
 		BeanDescription description = reading.getConfig().introspect(type);
 		// This collects the ignored names
 		description.findProperties();
@@ -68,15 +95,28 @@ record Jackson2TypeDescriptions(ObjectMapper mapper) {
 			.filter(BeanPropertyDefinition::couldSerialize)
 			.forEach((property) -> ignored.add(property.getName()));
 		ValueInstantiator creators = deserializer.getValueInstantiator();
-		return new TypeCheck.Description(type.getRawClass(),
-				creators.canCreateUsingDefault() || creators.canCreateFromObjectWith()
-						|| creators.canCreateUsingDelegate(),
-				reading.getConfig().findTypeDeserializer(type) != null, written, ignored, read);
+		boolean constructible = creators.canCreateUsingDefault() || creators.canCreateFromObjectWith()
+				|| creators.canCreateUsingDelegate();
+		return new TypeDescription(type.getRawClass(), constructible ? null : TypeDescription.Obstacle.NO_CONSTRUCTOR,
+				polymorphic, written, ignored, read);
+	}
+
+	private static boolean isKey(JavaType type, SerializerProvider writing, DeserializationContext reading)
+			throws IOException {
+		try {
+			reading.findKeyDeserializer(type, null);
+		}
+		catch (InvalidDefinitionException ex) {
+			return false;
+		}
+		return !(TypeDescription.hasGeneratedText(type.getRawClass())
+				&& writing.findKeySerializer(type, null) instanceof StdKeySerializers.Default);
 	}
 
 	static boolean isCustom(BeanProperty property) {
-		AnnotationMap all = property.getMember().getAllAnnotations();
-		return all != null && TypeCheck.isCustom(StreamSupport.stream(all.annotations().spliterator(), false));
+		AnnotatedMember member = property.getMember();
+		return member.hasAnnotation(JsonSerialize.class) || member.hasAnnotation(JsonDeserialize.class)
+				|| TypeCheck.isCustom(member::getAnnotation);
 	}
 
 }

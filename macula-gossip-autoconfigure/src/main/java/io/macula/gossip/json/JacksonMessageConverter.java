@@ -21,6 +21,11 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public class JacksonMessageConverter implements GossipMessageConverter, TreeConverter, CheckingConverter {
 
+	private static final DeserializationFeature[] EXACT_FIELDS = { DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+			DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+			DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+			DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES };
+
 	private final Supplier<NamingModule> naming = SingletonSupplier.of(NamingModule::new);
 
 	private final Supplier<JsonMapper> mapper;
@@ -42,7 +47,7 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 	@SuppressWarnings("this-escape") // The suppliers run only after construction
 	public JacksonMessageConverter(JsonMapper mapper) {
 		// An application that sends no JSON need not build them
-		this.mapper = SingletonSupplier.of(() -> mapper.rebuild()
+		this.mapper = SingletonSupplier.of(() -> JsonReader.keepingOffsets(mapper)
 			// Default typing would let a message choose which classes to instantiate
 			.deactivateDefaultTyping()
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
@@ -72,21 +77,23 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 	}
 
 	@Override
+	public void checkResponse(Type type) {
+		this.check.get().checkResponse(type);
+	}
+
+	@Override
 	public @Nullable Object read(byte[] json, Type type) {
 		return read(this.reader.get(), json, type);
 	}
 
 	@Override
 	public @Nullable Object readLeniently(byte[] json, Type type) {
-		return read(this.reader.get(), json, type, DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-				DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
-				DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
-				DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+		return read(this.reader.get(), json, type, EXACT_FIELDS);
 	}
 
 	@Override
 	public @Nullable Object convert(Object value, Type type) {
-		return read(this.valueReader.get(), write(value), type);
+		return read(this.valueReader.get(), write(value), type, EXACT_FIELDS);
 	}
 
 	@Override

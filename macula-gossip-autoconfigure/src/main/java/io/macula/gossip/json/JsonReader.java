@@ -1,23 +1,35 @@
 package io.macula.gossip.json;
 
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
+import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.support.CheckingConverter;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.ConstructorDetector;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
+
+import org.springframework.util.ClassUtils;
 
 /**
  * Reads with Jackson 3, and also sets final fields that have a getter, as Jackson 2 does.
  * They would otherwise keep the value of the receiver's initializer. A type that cannot
- * be read that way is read with the application's settings. Thread-safe.
+ * be read that way is read with the application's settings, and a warning. Thread-safe.
  */
 public final class JsonReader {
 
+	private static final Log logger = LogFactory.getLog(GossipMessageConverter.class);
+
 	private final List<JsonMapper> mappers;
+
+	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
 	private JsonReader(JsonMapper... mappers) {
 		this.mappers = List.of(mappers);
@@ -37,6 +49,15 @@ public final class JsonReader {
 					.constructorDetector(ConstructorDetector.DEFAULT.withAllowImplicitWithDefaultConstructor(false))
 					.build(),
 				mapper);
+	}
+
+	/**
+	 * Copy a mapper so that it reads a time with its offset, and not in UTC. A mapper
+	 * that has a time zone writes and reads in that zone.
+	 */
+	public static JsonMapper.Builder keepingOffsets(JsonMapper mapper) {
+		return mapper.deserializationConfig().hasExplicitTimeZone() ? mapper.rebuild()
+				: mapper.rebuild().disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
 	}
 
 	private static JsonMapper.Builder withFinalFields(JsonMapper mapper) {
@@ -59,16 +80,25 @@ public final class JsonReader {
 	 * @throws JacksonException if none does
 	 */
 	public <T> T read(Function<JsonMapper, T> read) {
-		for (int i = 0;; i++) {
+		int last = this.mappers.size() - 1;
+		JacksonException failure = null;
+		for (JsonMapper mapper : this.mappers.subList(0, last)) {
 			try {
-				return read.apply(this.mappers.get(i));
+				return read.apply(mapper);
 			}
 			catch (JacksonException ex) {
-				if (i == this.mappers.size() - 1) {
-					throw ex;
-				}
+				failure = ex;
 			}
 		}
+		T value = read.apply(this.mappers.get(last));
+		String type = String.valueOf(ClassUtils.getDescriptiveType(value));
+		if (this.reported.add(type)) {
+			logger.warn(
+					"The final fields in a received %s keep this instance's own values, because one of them cannot be read. Mark a field that need not travel with @JsonIgnore, or give it a type that Jackson can read. The cause is logged at level DEBUG."
+						.formatted(type));
+			logger.debug("Failed to read the final fields of " + type, failure);
+		}
+		return value;
 	}
 
 }

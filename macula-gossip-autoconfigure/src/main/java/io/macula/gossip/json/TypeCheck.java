@@ -2,28 +2,31 @@ package io.macula.gossip.json;
 
 import java.io.IOException;
 import java.lang.annotation.Annotation;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JacksonInject;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.support.CheckingConverter;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
-import org.springframework.util.StringUtils;
 
 /**
  * Warns once about each type that cannot arrive whole, judging by Jackson's description
@@ -34,129 +37,122 @@ final class TypeCheck implements CheckingConverter {
 
 	private static final Log logger = LogFactory.getLog(GossipMessageConverter.class);
 
-	/** By name, because some differ between the versions of Jackson. */
-	private static final Set<String> CUSTOM = Set.of("JsonSerialize", "JsonDeserialize", "JsonTypeInfo",
-			"JsonUnwrapped", "JsonIgnore", "JsonIgnoreProperties", "JsonAnySetter", "JacksonInject", "JsonFormat");
+	private static final List<Class<? extends Annotation>> CUSTOM = List.of(JsonTypeInfo.class, JsonUnwrapped.class,
+			JsonIgnore.class, JsonIgnoreProperties.class, JsonAnySetter.class, JacksonInject.class, JsonFormat.class);
 
-	private final JacksonFunction<Type, @Nullable Description> jackson;
+	private final JacksonFunction<Type, @Nullable TypeDescription> jackson;
 
-	private final Set<Type> checked = ConcurrentHashMap.newKeySet();
+	private final Set<Use> checked = ConcurrentHashMap.newKeySet();
+
+	private final Set<Type> reported = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Create a check.
 	 * @param jackson describes a type, if it is written and read property by property
 	 */
-	TypeCheck(JacksonFunction<Type, @Nullable Description> jackson) {
+	TypeCheck(JacksonFunction<Type, @Nullable TypeDescription> jackson) {
 		this.jackson = jackson;
 	}
 
 	@Override
 	public void check(Type type) {
+		check(new Use(type, false));
+	}
+
+	@Override
+	public void checkResponse(Type type) {
+		check(new Use(type, true));
+	}
+
+	private void check(Use use) {
 		try {
-			if (this.checked.add(type)) {
-				check(type, type, new HashSet<>());
+			if (this.checked.add(use)) {
+				List<String> problems = problems(use.type(), "", use, new HashSet<>());
+				if (!problems.isEmpty() && this.reported.add(use.type())) {
+					logger.warn(String.join(" ", problems));
+				}
 			}
 		}
 		catch (IOException | RuntimeException | LinkageError | StackOverflowError ex) {
-			logger.debug("Failed to check " + type.getTypeName(), ex);
+			logger.debug("Failed to check " + use.type().getTypeName(), ex);
 		}
 	}
 
-	private void check(Type type, Type sent, Set<Type> visited) throws IOException {
-		Description description = visited.add(type) ? this.jackson.apply(type) : null;
+	/**
+	 * Return the problems of a type, with at most one for each of its properties.
+	 * @param path the properties that lead from the sent type to this one
+	 */
+	private List<String> problems(Type type, String path, Use use, Set<Type> visited) throws IOException {
+		TypeDescription description = visited.add(type) ? this.jackson.apply(type) : null;
 		// A declared type may stand for its subtypes
 		if (description == null || ClassUtils.isInnerClass(description.type())
-				|| (description.polymorphic() && description.type() != sent)) {
-			return;
+				|| (description.polymorphic() && description.type() != use.type())) {
+			return List.of();
 		}
+		String sent = use.type().getTypeName();
+		String when = path.isEmpty() ? "" : " if '%s' has a value".formatted(path);
+		if (description.obstacle() != null) {
+			return use.isAffectedBy(description.obstacle(), description.type()) ? List
+				.of("%s cannot be read from its own JSON%s, which affects the nodes that declare this type. %s"
+					.formatted(sent, when, fix(description.obstacle(), description))) : List.of();
+		}
+		List<String> problems = new ArrayList<>();
 		List<String> lost = description.lost();
-		if (!description.constructible()) {
-			logger.warn(
-					"%s cannot be read from its own JSON, so nodes that declare this type drop it. For the fields %s, add a no-argument constructor or a @JsonCreator, use a record, or add Lombok's @Jacksonized."
-						.formatted(sent.getTypeName(), description.qualified(description.fields())));
+		if (!lost.isEmpty()) {
+			problems.add(
+					"%s does not arrive whole on nodes that declare this type%s: its JSON lacks %s. Annotate them with @JsonProperty, use a record, or add Lombok's @Jacksonized. Mark a field that need not travel with @JsonIgnore."
+						.formatted(sent, when, description.qualified(lost)));
 		}
-		else if (!lost.isEmpty()) {
-			logger.warn(
-					"%s does not arrive whole on other nodes: its JSON lacks %s. Annotate them with @JsonProperty, use a record, or add Lombok's @Jacksonized. Mark a field that need not travel with @JsonIgnore."
-						.formatted(sent.getTypeName(), description.qualified(lost)));
-		}
-		for (Property property : description.read()) {
+		for (TypeDescription.Property property : description.read()) {
 			if (!property.custom() && property.isAmong(description.written())) {
-				check(property.type(), sent, visited);
+				String inner = (path.isEmpty() ? "" : path + ".") + property.names().get(0);
+				problems(property.type(), inner, use, visited).stream().findFirst().ifPresent(problems::add);
 			}
 		}
+		return problems;
+	}
+
+	private static String fix(TypeDescription.Obstacle obstacle, TypeDescription description) {
+		String type = description.type().getSimpleName();
+		return switch (obstacle) {
+			case NO_CONSTRUCTOR ->
+				"For the fields %s, add a no-argument constructor or a @JsonCreator, use a record, or add Lombok's @Jacksonized."
+					.formatted(description.qualified(description.fields()));
+			case ABSTRACT ->
+				"Add @JsonTypeInfo and @JsonSubTypes to %s, declare a concrete type, or mark the property with @JsonIgnore."
+					.formatted(type);
+			case JACKSON_3_0 ->
+				"With Jackson 3.0, a property of %s cannot have @JsonUnwrapped, @JsonIgnoreProperties or an external type id. Upgrade to Spring Boot 4.0.9 or later."
+					.formatted(type);
+			case MAP_KEY ->
+				"A map key travels as text, so give %s a @JsonValue and a @JsonCreator, or send a list of entries."
+					.formatted(type);
+		};
 	}
 
 	/**
-	 * Return whether a property's annotations decide how it travels.
+	 * Return whether an annotation that both versions of Jackson share decides how a
+	 * property travels.
 	 */
-	static boolean isCustom(Stream<Annotation> annotations) {
-		return annotations.anyMatch((annotation) -> CUSTOM.contains(annotation.annotationType().getSimpleName())
-				|| (annotation instanceof JsonProperty explicit && explicit.access() != JsonProperty.Access.AUTO));
+	static boolean isCustom(Function<Class<? extends Annotation>, @Nullable Annotation> annotations) {
+		return CUSTOM.stream().anyMatch((type) -> annotations.apply(type) != null)
+				|| (annotations.apply(JsonProperty.class) instanceof JsonProperty explicit
+						&& explicit.access() != JsonProperty.Access.AUTO);
 	}
 
 	/**
-	 * How Jackson writes and reads a class.
-	 *
-	 * @param ignored the properties that are not written on purpose, among others
+	 * A type that is sent.
 	 */
-	record Description(Class<?> type, boolean constructible, boolean polymorphic, Set<String> written,
-			Set<String> ignored, List<Property> read) {
-
-		private List<String> lost() {
-			if (this.written.isEmpty() && !this.type.isAnnotationPresent(JsonIgnoreProperties.class)) {
-				return fields().stream().filter((field) -> !this.ignored.contains(field)).toList();
-			}
-			return this.read.stream()
-				.filter((property) -> property.parameter() && !property.custom() && !property.isAmong(this.written)
-						&& !property.isAmong(this.ignored) && isLost(property))
-				.map((property) -> property.names().get(0))
-				.toList();
-		}
+	private record Use(Type type, boolean response) {
 
 		/**
-		 * A setter or field may make up for a parameter, as {@code setPaid} does for
-		 * {@code isPaid}.
+		 * An unreadable response fails its call, but a map key can change in silence. The
+		 * bound of a type variable stands for the argument that the receiver declares.
 		 */
-		private boolean isLost(Property parameter) {
-			if (!parameter.isAmong(fields())) {
-				// It matters only if it stands for a field of another name
-				return fields().stream()
-					.filter(this.written::contains)
-					.anyMatch((field) -> this.read.stream().noneMatch((other) -> other.isAmong(Set.of(field))));
-			}
-			return this.read.stream()
-				.noneMatch((other) -> !other.parameter() && other.isAmong(this.written)
-						&& StringUtils.endsWithIgnoreCase(parameter.names().get(0), other.names().get(0)));
-		}
-
-		private List<String> fields() {
-			List<String> names = new ArrayList<>();
-			ReflectionUtils.doWithFields(this.type, (field) -> names.add(field.getName()),
-					(field) -> !Modifier.isStatic(field.getModifiers()) && !field
-						.getName()
-						.contains("$")
-							&& !(Modifier.isTransient(field.getModifiers())
-									|| field.isAnnotationPresent(JsonIgnore.class)));
-			return names;
-		}
-
-		private List<String> qualified(List<String> names) {
-			return names.stream().map((name) -> this.type.getSimpleName() + "." + name).toList();
-		}
-
-	}
-
-	/**
-	 * A property that Jackson reads.
-	 *
-	 * @param names its name, followed by its aliases
-	 * @param custom whether an annotation decides how it travels
-	 */
-	record Property(List<String> names, Type type, boolean parameter, boolean custom) {
-
-		private boolean isAmong(Collection<String> others) {
-			return others.stream().anyMatch((other) -> this.names.stream().anyMatch(other::equalsIgnoreCase));
+		boolean isAffectedBy(TypeDescription.Obstacle obstacle, Class<?> culprit) {
+			boolean bound = this.type instanceof Class<?> raw && Stream.of(raw.getTypeParameters())
+				.anyMatch((variable) -> ResolvableType.forType(variable).resolve() == culprit);
+			return !bound && (!this.response || obstacle == TypeDescription.Obstacle.MAP_KEY);
 		}
 
 	}

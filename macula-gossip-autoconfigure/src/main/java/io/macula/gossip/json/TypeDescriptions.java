@@ -1,7 +1,5 @@
 package io.macula.gossip.json;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,13 +16,18 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.deser.AbstractDeserializer;
 import tools.jackson.databind.deser.CreatorProperty;
 import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializer;
+import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
+import tools.jackson.databind.ser.jdk.JDKKeySerializers;
 
 import org.springframework.core.ResolvableType;
 
@@ -34,30 +37,59 @@ import org.springframework.core.ResolvableType;
  */
 record TypeDescriptions(ObjectMapper mapper) {
 
-	TypeCheck.@Nullable Description of(Type declared) {
+	@Nullable TypeDescription of(Type declared) {
 		JavaType type = this.mapper.constructType(declared);
+
+		SerializationContext writing = this.mapper._serializationContext();
+		DeserializationContext reading = this.mapper._deserializationContext();
+		if (type.isMapLikeType() && !isKey(type.getKeyType(), writing, reading)) {
+			return TypeDescription.of(type.getKeyType().getRawClass(), TypeDescription.Obstacle.MAP_KEY);
+		}
 		if (type.getContentType() != null) {
 			return of(type.getContentType());
 		}
-		SerializationContext writing = this.mapper._serializationContext();
-		DeserializationContext reading = this.mapper._deserializationContext();
 		ValueSerializer<?> serializer = writing.findValueSerializer(type);
-		if (type.isThrowable() || !(serializer instanceof BeanSerializerBase || serializer instanceof UnknownSerializer)
-				|| !(reading.findNonContextualValueDeserializer(type) instanceof BeanDeserializer deserializer)) {
+		if (type.isThrowable()
+				|| !(serializer instanceof BeanSerializerBase || serializer instanceof UnknownSerializer)) {
+			return null;
+		}
+		Object reader;
+		try {
+			reader = reading.findNonContextualValueDeserializer(type);
+			reading.findContextualValueDeserializer(type, null);
+		}
+		catch (InvalidDefinitionException ex) {
+			List<TypeDescription.Property> properties = new ArrayList<>();
+			serializer.properties()
+				.forEachRemaining((property) -> properties.add(new TypeDescription.Property(List.of(property.getName()),
+						property.getType(), false, isCustom(property.getMember()))));
+			return TypeDescription.ofWritten(type.getRawClass(), properties);
+		}
+		catch (ArrayIndexOutOfBoundsException ex) {
+			// Jackson 3.0 misplaces the aliases of a class from which it removes a
+			// property
+			return TypeDescription.of(type.getRawClass(), TypeDescription.Obstacle.JACKSON_3_0);
+		}
+		boolean polymorphic = reading.findTypeDeserializer(type) != null;
+		if (reader instanceof AbstractDeserializer && !polymorphic) {
+			return TypeDescription.of(type.getRawClass(), TypeDescription.Obstacle.ABSTRACT);
+		}
+		if (!(reader instanceof BeanDeserializer deserializer)) {
 			return null;
 		}
 		Set<String> written = new HashSet<>();
 		serializer.properties().forEachRemaining((property) -> written.add(property.getName()));
-		List<TypeCheck.Property> read = new ArrayList<>();
+		List<TypeDescription.Property> read = new ArrayList<>();
 		deserializer.properties()
 			.forEachRemaining(
-					(property) -> read.add(new TypeCheck.Property(
+					(property) -> read.add(new TypeDescription.Property(
 							Stream
 								.concat(Stream.of(property.getFullName()),
 										property.findAliases(reading.getConfig()).stream())
 								.map(PropertyName::getSimpleName)
 								.toList(),
-							property.getType(), property instanceof CreatorProperty, isCustom(property.getMember()))));
+							property.getType(), property instanceof CreatorProperty, isCustom(property.getMember())
+									|| FinalFields.RawJson.class.isInstance(property.getValueDeserializer()))));
 		BeanDescription description = reading.introspectBeanDescription(type);
 		// This collects the ignored names
 		description.findProperties();
@@ -68,19 +100,35 @@ record TypeDescriptions(ObjectMapper mapper) {
 			.filter(BeanPropertyDefinition::couldSerialize)
 			.forEach((property) -> ignored.add(property.getName()));
 		ValueInstantiator creators = deserializer.getValueInstantiator();
-		return new TypeCheck.Description(type.getRawClass(),
-				creators.canCreateUsingDefault() || creators.canCreateFromObjectWith()
-						|| creators.canCreateUsingDelegate(),
-				reading.findTypeDeserializer(type) != null, written, ignored, read);
+		boolean constructible = creators.canCreateUsingDefault() || creators.canCreateFromObjectWith()
+				|| creators.canCreateUsingDelegate();
+		return new TypeDescription(type.getRawClass(), constructible ? null : TypeDescription.Obstacle.NO_CONSTRUCTOR,
+				polymorphic, written, ignored, read);
+	}
+
+	private static boolean isKey(JavaType type, SerializationContext writing, DeserializationContext reading) {
+		try {
+			reading.findKeyDeserializer(type, null);
+		}
+		catch (InvalidDefinitionException ex) {
+			return false;
+		}
+		return !(TypeDescription.hasGeneratedText(type.getRawClass())
+				&& writing.findKeySerializer(type, null) instanceof JDKKeySerializers.Default);
+	}
+
+	private static boolean isCustom(AnnotatedMember member) {
+		return hasCustomAnnotation(member) || member.getRawType() == ResolvableType.class
+				|| member.getRawType().isAnnotationPresent(JsonIgnoreType.class);
 	}
 
 	/**
-	 * {@link JsonReader} does without a final field that cannot be read.
+	 * Asks for each annotation, because Jackson 3.0 cannot list those of a member that
+	 * has none.
 	 */
-	private static boolean isCustom(AnnotatedMember member) {
-		return TypeCheck.isCustom(member.annotations()) || member.getRawType() == ResolvableType.class
-				|| member.getRawType().isAnnotationPresent(JsonIgnoreType.class)
-				|| (member.getMember() instanceof Field field && Modifier.isFinal(field.getModifiers()));
+	static boolean hasCustomAnnotation(AnnotatedMember member) {
+		return member.hasAnnotation(JsonSerialize.class) || member.hasAnnotation(JsonDeserialize.class)
+				|| TypeCheck.isCustom(member::getAnnotation);
 	}
 
 }

@@ -254,7 +254,7 @@ public final class Conversion {
 					"The message is JSON, but no converter is available; add spring-boot-starter-jackson or define a GossipMessageConverter bean");
 		}
 		try {
-			return this.converter.read(json, type.getType());
+			return this.converter.readLeniently(json, type.getType());
 		}
 		catch (RuntimeException | StackOverflowError ex) {
 			throw new UnreadableMessageException("Cannot convert the JSON message to %s: %s".formatted(type, ex), ex);

@@ -14,6 +14,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
+import io.macula.gossip.support.CheckingConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -51,15 +52,15 @@ public final class MessageCodec {
 	 * @throws IllegalArgumentException if the value cannot be encoded
 	 */
 	public Term write(@Nullable Object value, boolean typed) {
-		return (typed) ? new TypedWriter(this.converter, true).message(value) : plain(value);
+		return (typed) ? new TypedWriter(this.converter, CheckingConverter::check).message(value) : plain(value);
 	}
 
 	/**
-	 * Encode a response. Its type is not checked, because the caller may read it as
-	 * another.
+	 * Encode a response. Its type is checked only for a silent loss.
 	 */
 	public Term writeResponse(@Nullable Object value, boolean typed) {
-		return (typed) ? new TypedWriter(this.converter, false).message(value) : plain(value);
+		return (typed) ? new TypedWriter(this.converter, CheckingConverter::checkResponse).message(value)
+				: plain(value);
 	}
 
 	private Term plain(@Nullable Object value) {

@@ -1,12 +1,14 @@
 package io.macula.gossip.message;
 
 import java.io.ByteArrayOutputStream;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.etf.BinaryTerm;
@@ -43,12 +45,12 @@ final class TypedWriter {
 
 	private final @Nullable GossipMessageConverter converter;
 
-	private final boolean checksTypes;
+	private final BiConsumer<CheckingConverter, Type> check;
 
 	private int values;
 
-	TypedWriter(@Nullable GossipMessageConverter converter, boolean checksTypes) {
-		this.checksTypes = checksTypes;
+	TypedWriter(@Nullable GossipMessageConverter converter, BiConsumer<CheckingConverter, Type> check) {
+		this.check = check;
 		this.converter = converter;
 	}
 
@@ -152,8 +154,8 @@ final class TypedWriter {
 			throw new IllegalArgumentException("%s cannot be sent: its JSON has more than %d values, or is not UTF-8"
 				.formatted(value.getClass().getTypeName(), JsonBudget.MAX_VALUES));
 		}
-		if (this.checksTypes && this.converter instanceof CheckingConverter checking) {
-			checking.check(value.getClass());
+		if (this.converter instanceof CheckingConverter checking) {
+			this.check.accept(checking, value.getClass());
 		}
 		return json;
 	}

@@ -13,4 +13,10 @@ public interface CheckingConverter {
 	 */
 	void check(Type type);
 
+	/**
+	 * Check the type of a response for a silent loss only. The caller may read it as
+	 * another type, and otherwise learns that it is unreadable.
+	 */
+	void checkResponse(Type type);
+
 }

@@ -42,9 +42,19 @@ final class ListenerTypeCollector implements EventListenerFactory, Ordered {
 		declared.forEach(this.types::register);
 		if (!declared.isEmpty() && needsTransaction(method)) {
 			logger.warn(
-					"The transactional listener %s will not receive cluster events from other nodes or from publishAfterCommit, because they arrive outside a transaction. Set fallbackExecution = true on its @TransactionalEventListener, or use @EventListener."
-						.formatted(ClassUtils.getQualifiedMethodName(method)));
+					"The transactional listener %s will not receive cluster events from other nodes or from publishAfterCommit, because they arrive outside a transaction. %s"
+						.formatted(ClassUtils.getQualifiedMethodName(method), advice(method)));
 		}
+	}
+
+	/**
+	 * Modulith's annotation has no {@code fallbackExecution}.
+	 */
+	private static String advice(Method method) {
+		return AnnotatedElementUtils
+			.isAnnotated(method, "org.springframework.modulith.events.ApplicationModuleListener")
+					? "Each skipped event leaves an incomplete publication. Replace @ApplicationModuleListener with @Async, @Transactional(propagation = Propagation.REQUIRES_NEW) and @TransactionalEventListener(fallbackExecution = true)."
+					: "Set fallbackExecution = true on its @TransactionalEventListener, or use @EventListener.";
 	}
 
 	/**

@@ -3,20 +3,13 @@ package io.macula.gossip.integration;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -31,7 +24,6 @@ import io.macula.gossip.json.Jackson2MessageConverter;
 import io.macula.gossip.json.JacksonMessageConverter;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.TreeConverter;
-import lombok.AccessLevel;
 import lombok.AllArgsConstructor;
 import lombok.Builder;
 import lombok.Data;
@@ -47,77 +39,17 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.ProblemDetail;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A value arrives whole, or its sender is warned.
+ * Tests for what the converters do besides the results of the value contract.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class ApplicationClassTests {
 
 	static List<GossipMessageConverter> converters() {
 		return List.of(new JacksonMessageConverter(new JsonMapper()), new Jackson2MessageConverter(null));
-	}
-
-	@ParameterizedTest
-	@MethodSource("converters")
-	void whenAFinalFieldHasAnInitializerShouldKeepTheSendersValue(GossipMessageConverter converter,
-			CapturedOutput output) {
-		WithId sent = new WithId();
-		assertThat(List.of(converter.read(send(converter, sent), WithId.class),
-				converter.readLeniently(send(converter, sent), WithId.class)))
-			.extracting("id")
-			.containsOnly(sent.getId());
-		assertThat(output.getOut()).doesNotContain("WARN");
-	}
-
-	@ParameterizedTest
-	@MethodSource("converters")
-	void whenAParameterOfANestedTypeIsNotWrittenShouldWarnOnce(GossipMessageConverter converter,
-			CapturedOutput output) {
-		send(converter, new Batch(List.of()));
-		assertThat(output.getOut()).contains("Batch", "[Invoice.isPaid]", "@JsonProperty");
-		send(converter, new Batch(List.of(new Invoice("confidential", true))));
-		assertThat(output.getOut()).containsOnlyOnce("WARN").doesNotContain("confidential");
-	}
-
-	@ParameterizedTest
-	@MethodSource("converters")
-	void whenAClassHasNoGettersShouldWarnAndNotSendItsFields(GossipMessageConverter converter, CapturedOutput output) {
-		assertThat(send(converter, new Hidden().fill())).asString().isEqualTo("{}");
-		assertThat(output.getOut()).contains("[Hidden.text, Hidden.count]").doesNotContain("confidential");
-	}
-
-	@ParameterizedTest
-	@MethodSource("converters")
-	void whenAClassHasOnlyABuilderShouldArriveOrWarn(GossipMessageConverter converter, CapturedOutput output) {
-		Built built = Built.builder().text("confidential").count(1).build();
-		byte[] json = send(converter, built);
-		if (converter instanceof Jackson2MessageConverter) {
-			// Jackson 2 uses the package-private constructor
-			assertThat(converter.read(json, Built.class)).isEqualTo(built);
-			return;
-		}
-		assertThat(output.getOut()).contains("Built cannot be read", "Built.text", "@Jacksonized")
-			.doesNotContain("confidential");
-	}
-
-	@ParameterizedTest
-	@MethodSource("converters")
-	void whenTheApplicationChoseWhatTravelsShouldNotWarn(GossipMessageConverter converter, CapturedOutput output) {
-		Deliberate value = new Deliberate();
-		value.setPassword("x");
-		value.setInternal("x");
-		value.setAt(OffsetDateTime.parse("2026-01-01T10:00:00.123456+02:00"));
-		value.setDetails(Map.of("long", 1L, "object", new WithId()));
-		value.setIds(Set.of(new WithId(), new WithId(), new WithId()));
-		send(converter, value);
-		assertThat(converter.readLeniently(send(converter, new Annotated("a", true)), Annotated.class))
-			.isEqualTo(new Annotated("a", true));
-		assertThat(output.getOut()).doesNotContain("WARN");
 	}
 
 	@ParameterizedTest
@@ -134,35 +66,6 @@ class ApplicationClassTests {
 		new MessageCodec(converter).write(first, true);
 		assertThat(new Numbered().seq).isEqualTo(first.seq + 1);
 		assertThat(first.reads).isOne();
-	}
-
-	@ParameterizedTest
-	@MethodSource("converters")
-	void whenATypeArrivesWholeOrMayDoSoShouldNotWarn(GossipMessageConverter converter, CapturedOutput output) {
-		List.of(ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, "a"), new CachedHash("a", 1),
-				new Holder(new Empty()), new Empty(), new Withheld("a", "b", "c", "d"),
-				new Custom(new Hidden(), new Circle(1)), new Secret(), new Renamed("a", null))
-			.forEach((value) -> send(converter, value));
-		assertThat(receive(converter, new Mutable("a", true)).isPaid()).isTrue();
-		assertThat(output.getOut()).doesNotContain("WARN");
-	}
-
-	@ParameterizedTest
-	@MethodSource("converters")
-	void whenAConstructorDerivesAFinalFieldShouldLeaveItAlone(GossipMessageConverter converter) {
-		Derived sent = new Derived(UUID.randomUUID(), 1_700_000_000_123L);
-		assertThat(receive(converter, sent)).usingRecursiveComparison().withStrictTypeChecking().isEqualTo(sent);
-	}
-
-	@ParameterizedTest
-	@MethodSource("converters")
-	void whenAGetterHasAnotherTypeShouldNotChangeTheMeaningOfItsField(GossipMessageConverter converter) {
-		Views sent = new Views();
-		sent.count.set(7);
-		sent.tags.addAll(List.of("b", "a"));
-		Views copy = receive(converter, sent);
-		assertThat(copy.at).isEqualTo(sent.at.plusSeconds(1));
-		assertThat(copy).usingRecursiveComparison().ignoringFields("at").isEqualTo(sent);
 	}
 
 	@ParameterizedTest
@@ -190,12 +93,11 @@ class ApplicationClassTests {
 	}
 
 	@Test
-	void whenAFinalFieldCannotBeReadShouldStillReadTheRest(CapturedOutput output) {
-		send(converters().get(0), new WithBuilt());
-		assertThat(output.getOut()).doesNotContain("WARN");
+	void whenAFinalFieldCannotBeReadShouldReadTheRestAndWarn(CapturedOutput output) {
 		assertThat(converters().get(0)
 			.read("{\"task\":{},\"text\":\"a\"}".getBytes(StandardCharsets.UTF_8), WithTask.class)).extracting("text")
 			.isEqualTo("a");
+		assertThat(output.getOut()).containsPattern("WARN.*final fields.*WithTask");
 	}
 
 	@Test
@@ -210,24 +112,6 @@ class ApplicationClassTests {
 		}
 	}
 
-	private static byte[] send(GossipMessageConverter converter, Object value) {
-		new MessageCodec(converter).write(value, true);
-		return converter.write(value);
-	}
-
-	private static <T> T receive(GossipMessageConverter converter, T value) {
-		@SuppressWarnings("unchecked")
-		T copy = (T) converter.readLeniently(send(converter, value), value.getClass());
-		return copy;
-	}
-
-	@Getter
-	static class WithId {
-
-		private final UUID id = UUID.randomUUID();
-
-	}
-
 	@Data
 	static class WithTask {
 
@@ -235,9 +119,6 @@ class ApplicationClassTests {
 
 		private String text;
 
-	}
-
-	record Batch(List<Invoice> invoices) {
 	}
 
 	@Value
@@ -249,30 +130,6 @@ class ApplicationClassTests {
 
 	}
 
-	@Value
-	static class Annotated {
-
-		String customer;
-
-		@JsonProperty("isPaid")
-		boolean isPaid;
-
-	}
-
-	static class Hidden {
-
-		private String text;
-
-		private int count;
-
-		Hidden fill() {
-			this.text = "confidential";
-			this.count = 1;
-			return this;
-		}
-
-	}
-
 	@Data
 	@Builder
 	@ClusterEvent("built")
@@ -281,27 +138,6 @@ class ApplicationClassTests {
 		private String text;
 
 		private int count;
-
-	}
-
-	@Data
-	@JsonIgnoreProperties("internal")
-	public static class Deliberate {
-
-		@JsonIgnore
-		private String password;
-
-		private String internal;
-
-		private OffsetDateTime at;
-
-		private Map<String, Object> details;
-
-		private Set<WithId> ids;
-
-		public long getComputed() {
-			return System.nanoTime();
-		}
 
 	}
 
@@ -321,45 +157,6 @@ class ApplicationClassTests {
 
 	}
 
-	@Getter
-	static class CachedHash {
-
-		private final String text;
-
-		private final int count;
-
-		@Getter(AccessLevel.NONE)
-		private final int hash = System.identityHashCode(this);
-
-		@JsonCreator
-		CachedHash(String text, int count) {
-			this.text = text;
-			this.count = count;
-		}
-
-	}
-
-	record Holder(Object value) {
-	}
-
-	record Empty() {
-	}
-
-	@JsonIgnoreProperties("internal")
-	record Withheld(String text, @JsonIgnore String token, String internal,
-			@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String password) {
-	}
-
-	static class Secret {
-
-		@JsonIgnore
-		private String token;
-
-	}
-
-	record Custom(@JsonIgnore Hidden hidden, Shape shape) {
-	}
-
 	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
 	@JsonSubTypes(@JsonSubTypes.Type(value = Circle.class, name = "circle"))
 	static class Shape {
@@ -374,102 +171,6 @@ class ApplicationClassTests {
 	static class Circle extends Shape {
 
 		private int radius;
-
-	}
-
-	@Data
-	@NoArgsConstructor
-	@AllArgsConstructor
-	static class Mutable {
-
-		private String customer;
-
-		private boolean isPaid;
-
-	}
-
-	@Getter
-	public static class Derived {
-
-		private final UUID id = UUID.randomUUID();
-
-		private final UUID orderId;
-
-		private final long millis;
-
-		private final Object key;
-
-		private final Map<String, Object> details;
-
-		private final Instant at;
-
-		@JsonCreator
-		Derived(UUID orderId, long millis) {
-			this.orderId = orderId;
-			this.millis = millis;
-			this.key = orderId;
-			this.details = Map.of("id", orderId, "count", 1L, "price", new BigDecimal("1.50"));
-			this.at = Instant.ofEpochMilli(millis);
-		}
-
-		public long getAt() {
-			return this.at.toEpochMilli();
-		}
-
-	}
-
-	public static class Views {
-
-		private static final AtomicInteger CLOCK = new AtomicInteger(1_700_000_000);
-
-		private final Instant at = Instant.ofEpochSecond(CLOCK.incrementAndGet());
-
-		private final UUID id = UUID.randomUUID();
-
-		private final AtomicInteger count = new AtomicInteger();
-
-		private final Set<String> tags = new HashSet<>();
-
-		private final List<String> lines = List.of("a");
-
-		public long getAt() {
-			return this.at.toEpochMilli();
-		}
-
-		public String getId() {
-			return this.id.toString();
-		}
-
-		public int getCount() {
-			return this.count.get();
-		}
-
-		public List<String> getTags() {
-			return List.copyOf(this.tags);
-		}
-
-		public int getLines() {
-			return this.lines.size();
-		}
-
-	}
-
-	@Getter
-	static class WithBuilt {
-
-		private final Built built = Built.builder().build();
-
-	}
-
-	@Getter
-	static class Renamed {
-
-		private final String text;
-
-		@JsonCreator
-		Renamed(String text, String oldName) {
-			this.text = (text != null) ? text : oldName;
-		}
 
 	}
 

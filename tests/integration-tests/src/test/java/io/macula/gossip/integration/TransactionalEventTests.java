@@ -22,6 +22,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.modulith.events.ApplicationModuleListener;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
 
@@ -57,6 +58,7 @@ class TransactionalEventTests {
 			Awaitility.await().until(() -> instance.getBean(Orders.class).fallbacks().size() == 2);
 		}
 		assertThat(output.getOut()).containsPattern("WARN.*Orders.neverRuns.*fallbackExecution")
+			.containsPattern("WARN.*Orders.module.*incomplete publication. Replace @ApplicationModuleListener")
 			.doesNotContain("Orders.fallback ", "Orders.forward");
 	}
 
@@ -135,6 +137,10 @@ class TransactionalEventTests {
 
 		@TransactionalEventListener
 		void neverRuns(OrderPlaced event) {
+		}
+
+		@ApplicationModuleListener
+		void module(OrderPlaced event) {
 		}
 
 	}

@@ -78,6 +78,8 @@ class DocumentedSnippetsTests {
 			import org.testcontainers.lifecycle.Startables;
 			import static org.awaitility.Awaitility.await;
 			import org.springframework.stereotype.*;
+			import org.springframework.transaction.annotation.*;
+			import org.springframework.transaction.event.*;
 			import org.springframework.web.bind.annotation.*;
 			import org.springframework.web.client.*;
 			import static org.assertj.core.api.Assertions.assertThat;

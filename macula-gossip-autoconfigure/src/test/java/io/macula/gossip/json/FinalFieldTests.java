@@ -1,0 +1,41 @@
+package io.macula.gossip.json;
+
+import java.lang.reflect.Field;
+import java.util.UUID;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+/**
+ * Tests for {@link FinalField}. No JDK lets reflection set a record's field, which shows
+ * each attempt.
+ */
+class FinalFieldTests {
+
+	@Test
+	void whenTheValueIsUnchangedShouldNotSetTheField() throws NoSuchFieldException {
+		FinalField field = field();
+		assertThatNoException().isThrownBy(() -> {
+			field.set(new Order(new UUID(1, 2)), new UUID(1, 2));
+			field.set(new Order(null), null);
+		});
+	}
+
+	@Test
+	void whenTheJvmForbidsAChangeShouldFail() throws NoSuchFieldException {
+		FinalField field = field();
+		assertThatIllegalStateException().isThrownBy(() -> field.set(new Order(null), new UUID(1, 2)));
+	}
+
+	private static FinalField field() throws NoSuchFieldException {
+		Field field = Order.class.getDeclaredField("id");
+		field.setAccessible(true);
+		return new FinalField(field, null, String::valueOf, UUID::fromString);
+	}
+
+	record Order(UUID id) {
+	}
+
+}
