@@ -1,5 +1,8 @@
 package io.macula.gossip.cache;
 
+import java.util.Objects;
+import java.util.stream.StreamSupport;
+
 import javax.cache.configuration.CompleteConfiguration;
 
 import org.jspecify.annotations.Nullable;
@@ -39,7 +42,7 @@ final class JCacheMemory extends CacheMemory {
 	private boolean isWriteThrough() {
 		try {
 			CompleteConfiguration<?, ?> configuration = this.store.getConfiguration(CompleteConfiguration.class);
-			return configuration.isWriteThrough();
+			return configuration.isWriteThrough() && configuration.getCacheWriterFactory() != null;
 		}
 		catch (IllegalArgumentException ex) {
 			// The provider does not say
@@ -58,8 +61,15 @@ final class JCacheMemory extends CacheMemory {
 		if (isFrom("org.cache2k.")) {
 			return this.store.unwrap(org.cache2k.Cache.class).keys();
 		}
-		return isFrom("com.github.benmanes.caffeine.")
-				? CacheStore.keysOf(this.store.unwrap(com.github.benmanes.caffeine.cache.Cache.class)) : null;
+		if (isFrom("com.github.benmanes.caffeine.")) {
+			return CacheStore.keysOf(this.store.unwrap(com.github.benmanes.caffeine.cache.Cache.class));
+		}
+		// The reference implementation has only its iterator, in which an expired entry
+		// is null
+		return StreamSupport.stream(this.store.spliterator(), false)
+			.filter(Objects::nonNull)
+			.map(javax.cache.Cache.Entry::getKey)
+			.toList();
 	}
 
 	/**
@@ -76,8 +86,14 @@ final class JCacheMemory extends CacheMemory {
 		}
 	}
 
+	/**
+	 * Asks for the manager, because the application may have wrapped the cache.
+	 */
 	private boolean isFrom(String provider) {
-		return this.store.getClass().getName().startsWith(provider);
+		return Objects.<Object>requireNonNullElse(this.store.getCacheManager(), this.store)
+			.getClass()
+			.getName()
+			.startsWith(provider);
 	}
 
 }

@@ -135,7 +135,7 @@ public final class LocalCaches {
 	 */
 	private boolean needsEvictions(String name) {
 		Collection<Found> existing = all(name::equals);
-		return existing.isEmpty() ? !this.managed.areAllShared()
+		return existing.isEmpty() ? this.managed.mayBeLocal()
 				: existing.stream().anyMatch((found) -> whySkipped(found.cache()) == null);
 	}
 
@@ -226,14 +226,26 @@ public final class LocalCaches {
 		else if (skipped != null && this.logged.add(cache)) {
 			logger.info("Skipping %s. %s".formatted(cache, skipped));
 		}
-		if (skipped == null && CacheStore.memoryOf(found.cache()).hasWriter() && this.logged.add(cache)) {
-			logger.info(
-					"Each eviction from another instance clears %s, because removing one entry would call its writer. Instances before version 0.3.0 ignore this cache's evictions."
-						.formatted(cache));
+		if (skipped == null && CacheStore.memoryOf(found.cache()).hasWriter()) {
+			reportWriter(found.cache(), cache);
 		}
 		this.covered.keySet().removeIf(StoreKey::isCollected);
 		this.covered.put(key, skipped == null);
 		return skipped == null;
+	}
+
+	private void reportWriter(Cache cache, String description) {
+		if (this.logged.add(description)) {
+			logger.info(
+					"Each eviction from another instance clears %s, because removing one entry would call its writer. Instances before version 0.3.0 ignore this cache's evictions."
+						.formatted(description));
+		}
+		String type = cache.getClass().getName();
+		if (CacheStore.isJCache(cache.getNativeCache()) && !type.startsWith("org.springframework.")) {
+			warnOnce(
+					"Evictions from other instances bypass %s around %s, because it would call the writer. Entries that this decorator holds itself stay stale: keep them in a cache of their own."
+						.formatted(type, description));
+		}
 	}
 
 	/**

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -78,8 +79,11 @@ final class ManagedCaches {
 		});
 	}
 
-	boolean areAllShared() {
-		return this.managers.get().values().stream().allMatch(CacheStore::isShared);
+	boolean mayBeLocal() {
+		return this.managers.get()
+			.values()
+			.stream()
+			.anyMatch((manager) -> !CacheStore.isShared(manager) && !(manager instanceof NoOpCacheManager));
 	}
 
 	private @Nullable Cache lookUp(String bean, CacheManager manager, String name) {

@@ -1,6 +1,7 @@
 package io.macula.gossip.autoconfigure.cache;
 
 import java.lang.annotation.Annotation;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,8 @@ import javax.cache.annotation.CacheResult;
 import io.macula.gossip.autoconfigure.scan.AnnotatedMethods;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.annotation.AnnotationCacheOperationSource;
+import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ClassUtils;
@@ -41,8 +44,10 @@ final class JCacheAnnotations {
 			for (Class<? extends Annotation> annotation : List.of(CacheRemove.class, CacheRemoveAll.class,
 					CachePut.class)) {
 				new AnnotatedMethods(beans).with(annotation)
+					.stream()
+					.filter(JCacheAnnotations::isAlone)
 					.forEach((found) -> caches.putIfAbsent(cacheName(found),
-							"JCache's @%s on %s does not reach other instances, which keep stale entries. Use Spring's @Cacheable, @CachePut and @CacheEvict instead."
+							"JCache's @%s on %s sends no evictions, so other instances can keep stale entries. Use Spring's @Cacheable, @CachePut and @CacheEvict instead."
 								.formatted(annotation.getSimpleName(),
 										ClassUtils.getQualifiedMethodName(found.method()))));
 			}
@@ -60,11 +65,23 @@ final class JCacheAnnotations {
 			.toList() : List.of();
 	}
 
+	/**
+	 * One of Spring's annotations on the same method sends the eviction.
+	 */
+	private static boolean isAlone(AnnotatedMethods.Found<? extends Annotation> found) {
+		return Stream
+			.ofNullable(new AnnotationCacheOperationSource(false).getCacheOperations(found.method(), found.type()))
+			.flatMap(Collection::stream)
+			.noneMatch((operation) -> !(operation instanceof CacheableOperation)
+					&& operation.getCacheNames().contains(cacheName(found)));
+	}
+
 	private static String cacheName(AnnotatedMethods.Found<? extends Annotation> found) {
 		if (AnnotationUtils.getValue(found.annotation(), "cacheName") instanceof String name && !name.isEmpty()) {
 			return name;
 		}
-		CacheDefaults defaults = AnnotatedElementUtils.findMergedAnnotation(found.type(), CacheDefaults.class);
+		CacheDefaults defaults = AnnotatedElementUtils.findMergedAnnotation(found.method().getDeclaringClass(),
+				CacheDefaults.class);
 		if (defaults != null && !defaults.cacheName().isEmpty()) {
 			return defaults.cacheName();
 		}

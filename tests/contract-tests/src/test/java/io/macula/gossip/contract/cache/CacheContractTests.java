@@ -30,6 +30,7 @@ import io.macula.gossip.testing.TestTransactions;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,6 +49,7 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.data.domain.PageRequest;
@@ -168,6 +170,15 @@ class CacheContractTests {
 		deliver();
 		assertThat(receiver.effects.get(subject).take()).as("%s", subject).doesNotContain("delete", "deleteAll");
 		assertThat(cache.get("a", String.class)).as("%s", subject).isNull();
+	}
+
+	@Test
+	void whenADecoratorWrapsACacheWithAWriterShouldWarn(CapturedOutput output) {
+		Cache cache = Store.JCACHE_EHCACHE.create("decorated", Option.WRITER, new SideEffects(), sender.loader)
+			.getCache("decorated");
+		sender.changes().evict(new TransactionAwareCacheDecorator(cache) {
+		}, "a");
+		assertThat(Warnings.in(output)).anyMatch((line) -> line.matches(".*bypass.*'decorated'.*stay stale.*"));
 	}
 
 	@ParameterizedTest

@@ -8,14 +8,15 @@ import javax.cache.annotation.CacheResult;
 import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ApplicationContext;
 
@@ -44,10 +45,11 @@ class JCacheAnnotationTests {
 		}
 	}
 
-	@Test
-	void whenTheCacheIsNotNamedShouldNotWarn(CapturedOutput output) {
+	@ParameterizedTest
+	@CsvSource({ "rates,simple", "*,none" })
+	void whenNoEntryCanBeStaleShouldNotWarn(String names, String type, CapturedOutput output) {
 		try (Cluster cluster = Cluster.inMemory()) {
-			cluster.start(Prices.class, "macula.gossip.cache.names=rates");
+			cluster.start(Prices.class, "macula.gossip.cache.names=" + names, "spring.cache.type=" + type);
 			assertThat(Warnings.in(output)).isEmpty();
 		}
 	}
@@ -64,6 +66,11 @@ class JCacheAnnotationTests {
 
 		@CacheRemove
 		public void change(String sku) {
+		}
+
+		@CacheRemove(cacheName = "rates")
+		@CacheEvict("rates")
+		public void changeRate(String currency) {
 		}
 
 		@CacheRemoveAll
