@@ -37,11 +37,14 @@ record FinalField(Field field, @Nullable Method getter, JacksonFunction<@Nullabl
 	}
 
 	/**
-	 * Return whether a getter overrides another with a subtype, which is then the type to
-	 * read.
+	 * Return whether a subclass's getter casts the field to a subtype, which is then the
+	 * type to read. A getter for one of the JDK's types may return a copy instead.
 	 */
-	static boolean narrows(@Nullable Method getter, Class<?> held) {
-		return getter != null && getter.getReturnType() != held && held.isAssignableFrom(getter.getReturnType());
+	static boolean narrows(@Nullable Method getter, Field field) {
+		Class<?> held = field.getType();
+		return getter != null && getter.getDeclaringClass() != field.getDeclaringClass()
+				&& !held.getName().startsWith("java.") && getter.getReturnType() != held
+				&& held.isAssignableFrom(getter.getReturnType());
 	}
 
 	/**

@@ -41,8 +41,8 @@ final class FinalFields extends ValueDeserializerModifier {
 					&& !TypeDescriptions.hasCustomAnnotation(field)) {
 				Method getter = FinalField.getterOfAnotherType(field.getAnnotated(),
 						definition.getGetter().getAnnotated());
-				JavaType type = FinalField.narrows(getter, property.getType().getRawClass())
-						? definition.getGetter().getType() : property.getType();
+				JavaType type = FinalField.narrows(getter, field.getAnnotated()) ? definition.getGetter().getType()
+						: property.getType();
 				FinalField rule = new FinalField(field.getAnnotated(), getter,
 						this.mapper.writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
 							.withoutRootName()::writeValueAsString,

@@ -42,6 +42,9 @@ record Jackson2TypeDescriptions(ObjectMapper mapper) {
 		SerializerProvider writing = this.mapper.getSerializerProviderInstance();
 		DeserializationContext reading = ((DefaultDeserializationContext) this.mapper.getDeserializationContext())
 			.createDummyInstance(this.mapper.getDeserializationConfig());
+		if (type.isContainerType() && type.getRawClass().isAnnotationPresent(JsonDeserialize.class)) {
+			return null;
+		}
 		if (type.isMapLikeType() && !isKey(type.getKeyType(), writing, reading)) {
 			return TypeDescription.of(type.getKeyType().getRawClass(), TypeDescription.Obstacle.MAP_KEY);
 		}

@@ -25,7 +25,6 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -151,7 +150,7 @@ final class TypeCheck implements CheckingConverter {
 		 */
 		boolean isAffectedBy(TypeDescription.Obstacle obstacle, Class<?> culprit) {
 			boolean bound = this.type instanceof Class<?> raw && Stream.of(raw.getTypeParameters())
-				.anyMatch((variable) -> ResolvableType.forType(variable).resolve() == culprit);
+				.anyMatch((variable) -> variable.getBounds()[0].getTypeName().contains(culprit.getName()));
 			return !bound && (!this.response || obstacle == TypeDescription.Obstacle.MAP_KEY);
 		}
 

@@ -42,6 +42,9 @@ record TypeDescriptions(ObjectMapper mapper) {
 
 		SerializationContext writing = this.mapper._serializationContext();
 		DeserializationContext reading = this.mapper._deserializationContext();
+		if (type.isContainerType() && type.getRawClass().isAnnotationPresent(JsonDeserialize.class)) {
+			return null;
+		}
 		if (type.isMapLikeType() && !isKey(type.getKeyType(), writing, reading)) {
 			return TypeDescription.of(type.getKeyType().getRawClass(), TypeDescription.Obstacle.MAP_KEY);
 		}

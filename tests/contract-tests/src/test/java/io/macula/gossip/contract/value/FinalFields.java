@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ public final class FinalFields {
 		samples.add(Sample.of(new CreatedAt()));
 		samples.add(Sample.of(new FinalList(), (value) -> value.lines.add("a")));
 		samples.add(Sample.of(new TextId()));
+		samples.add(Sample.of(new CopyingGetter(), (value) -> value.ids.add(UUID.randomUUID())));
 		samples.add(Sample.of(new Views(), (value) -> {
 			value.count.set(7);
 			value.tags.add("b");
@@ -219,6 +221,17 @@ public final class FinalFields {
 		@Override
 		public Polymorphic.Card getPay() {
 			return (Polymorphic.Card) super.getPay();
+		}
+
+	}
+
+	@ClusterEvent("CopyingGetter")
+	public static class CopyingGetter {
+
+		private final Collection<UUID> ids = new ArrayList<>();
+
+		public List<String> getIds() {
+			return this.ids.stream().map(UUID::toString).toList();
 		}
 
 	}
