@@ -487,6 +487,7 @@
 						<exclude>**/leader/ElectionSettings.java</exclude>
 						<exclude>**/leader/GossipLeadership.java</exclude>
 						<exclude>**/leader/IntegrationLeaderEvents.java</exclude>
+						<exclude>**/leader/JobRuns.java</exclude>
 						<exclude>**/leader/JobScheduling.java</exclude>
 						<exclude>**/leader/LeaderOnlyPostProcessor.java</exclude>
 					</sourceFileExcludes>

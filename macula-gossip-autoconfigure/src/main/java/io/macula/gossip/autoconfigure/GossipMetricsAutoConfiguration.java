@@ -1,10 +1,14 @@
 package io.macula.gossip.autoconfigure;
 
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.BroadcastMetrics;
 import io.macula.gossip.actuate.GossipMetrics;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.leader.GossipLeadership;
+import io.macula.gossip.leader.JobRuns;
 import io.macula.gossip.leader.LeaderOnlyPostProcessor;
 import io.macula.gossip.leader.Leadership;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -67,6 +71,18 @@ public final class GossipMetricsAutoConfiguration {
 				.description("Calls of @LeaderOnly methods that this instance skipped")
 				.tag("cluster", String.valueOf(service.getCluster()))
 				.register(registry))));
+	}
+
+	@Bean
+	MeterBinder gossipLeaderRunMetrics(ObjectProvider<LeaderOnlyPostProcessor> jobs,
+			ObjectProvider<GossipClusterService> cluster) {
+		Map<String, ToDoubleFunction<JobRuns>> outcomes = Map.of("success", JobRuns::successes, "failure",
+				JobRuns::failures);
+		return (registry) -> jobs.ifUnique((found) -> cluster.ifUnique((service) -> found.observeRuns((runs) -> outcomes
+			.forEach((outcome, count) -> FunctionCounter.builder("macula.gossip.leader.runs", runs, count)
+				.description("Runs of @LeaderOnly methods on this instance")
+				.tags("cluster", String.valueOf(service.getCluster()), "job", runs.job(), "outcome", outcome)
+				.register(registry)))));
 	}
 
 	@Bean

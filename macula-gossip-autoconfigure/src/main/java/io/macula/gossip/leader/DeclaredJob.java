@@ -8,10 +8,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.config.TaskManagementConfigUtils;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.StringUtils;
 
@@ -28,9 +29,11 @@ record DeclaredJob(String name, boolean startUpTask, List<CronSchedule> schedule
 	/**
 	 * Describe a method, unless only the application calls it or its schedule is off.
 	 */
-	static Optional<DeclaredJob> of(String bean, Method method, ConfigurableBeanFactory beans) {
+	static Optional<DeclaredJob> of(String bean, Method method, ConfigurableListableBeanFactory beans) {
 		Job job = new Job(bean, method);
-		boolean scheduling = beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME);
+		// By type, because the bean's name differs between Spring 6 and 7
+		boolean scheduling = beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, false,
+				false).length > 0;
 		List<CronSchedule> schedules = scheduling ? schedules(job.name(), method, beans) : List.of();
 		FirstRun firstRun = job.firstRun();
 		boolean called = !schedules.isEmpty() || (firstRun != null && (scheduling || !firstRun.scheduled()));

@@ -393,6 +393,16 @@ public final class GossipLeadership
 	}
 
 	@Override
+	public synchronized void dropped(String job) {
+		boolean stopping = this.started && !this.running;
+		boolean electing = this.override == null && this.settings.candidate()
+				&& (this.cluster.isAutoStartup() || this.cluster.isRunning());
+		if (electing && !stopping && getLeader().isEmpty()) {
+			this.candidate.jobWarnings().lost(job);
+		}
+	}
+
+	@Override
 	public synchronized void declare(DeclaredJob job) {
 		this.candidate.declare(job);
 	}

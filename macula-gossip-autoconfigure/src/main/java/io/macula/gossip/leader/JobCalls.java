@@ -40,7 +40,10 @@ final class JobCalls {
 
 	private final ConfigurableApplicationContext context;
 
-	JobCalls(ConfigurableApplicationContext context) {
+	private final JobStatistics statistics;
+
+	JobCalls(ConfigurableApplicationContext context, JobStatistics statistics) {
+		this.statistics = statistics;
 		BeanFactory beans = context.getBeanFactory();
 		this.context = context;
 		this.defaultScheduling = new JobScheduling(beans);
@@ -59,16 +62,28 @@ final class JobCalls {
 		boolean cron = (firstRun == null || !firstRun.scheduled()) && CronTriggers.made(call);
 		BooleanSupplier begin = () -> this.jobs.begin(job, cron,
 				ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())), () -> repeat(job, call));
+		JobRuns runs = this.statistics.of(job);
+		Runnable end = () -> {
+			runs.ended();
+			this.jobs.end(job);
+		};
 		ReactiveMethod reactive = job.reactive();
 		if (reactive != null) {
 			// Spring calls a scheduled method once, and subscribes for each run
-			return reactive.guard(begin, () -> call.invocableClone().proceed(), () -> this.jobs.end(job));
+			return reactive.guard(begin, () -> {
+				runs.begun();
+				return call.invocableClone().proceed();
+			}, runs::completed, end);
 		}
 		if (!begin.getAsBoolean()) {
 			return null;
 		}
+		boolean success = false;
 		try {
-			return call.proceed();
+			runs.begun();
+			Object result = call.proceed();
+			success = true;
+			return result;
 		}
 		catch (Exception ex) {
 			if (!job.isMakingUp() || !isCutOff(job, ex)) {
@@ -77,7 +92,8 @@ final class JobCalls {
 			return null;
 		}
 		finally {
-			this.jobs.end(job);
+			runs.completed(success);
+			end.run();
 		}
 	}
 

@@ -25,6 +25,12 @@ interface JobGate {
 	}
 
 	/**
+	 * A call that no cron trigger made was skipped, and will not be repeated.
+	 */
+	default void dropped(String job) {
+	}
+
+	/**
 	 * Tell the other instances that this one has a job.
 	 */
 	default void declare(DeclaredJob job) {

@@ -1,8 +1,10 @@
 package io.macula.gossip.leader;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -28,6 +30,8 @@ final class JobWarnings {
 	private final Log logger;
 
 	private final LongAdder missedRuns = new LongAdder();
+
+	private final Set<String> lost = new HashSet<>();
 
 	private final Map<String, Boolean> startUpTasksRun = new TreeMap<>();
 
@@ -79,6 +83,25 @@ final class JobWarnings {
 			this.logger.info(
 					"Skipping %s and other @LeaderOnly methods, because the node is not started. In a test, add @AutoConfigureTestGossip and call GossipTestNetwork.grantLeadership()."
 						.formatted(job));
+		}
+	}
+
+	/**
+	 * Report the first call of a job that was skipped for good while there was no leader.
+	 * Any handover can do that to a job that Spring schedules, which then runs again.
+	 */
+	void lost(String job) {
+		if (!this.lost.add(job)) {
+			return;
+		}
+		String message = "A call of %s was skipped while this instance knew of no leader, and will not be repeated. "
+			.formatted(job);
+		if (this.jobs.declared().containsKey(job)) {
+			this.logger.info(message + "If each run matters, use a cron schedule, whose missed runs are reported.");
+		}
+		else {
+			this.logger.warn(message
+					+ "Declare the job with @Scheduled, whose first run waits for a leader, or give its trigger an initial delay.");
 		}
 	}
 

@@ -77,6 +77,9 @@ final class LeaderJobs {
 			// Leadership may have come meanwhile
 			makeUp();
 		}
+		else if (!cron) {
+			gate.dropped(job.name());
+		}
 		return false;
 	}
 

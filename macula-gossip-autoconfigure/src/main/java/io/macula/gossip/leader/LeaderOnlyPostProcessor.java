@@ -5,7 +5,10 @@ import java.lang.reflect.Modifier;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.Internal;
@@ -54,6 +57,10 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	private final ScopedJobBeans scoped;
 
+	private final JobStatistics statistics = new JobStatistics();
+
+	private final Set<Class<?>> scanned = ConcurrentHashMap.newKeySet();
+
 	/** The jobs that were found before the leadership could be looked up. */
 	private final Queue<DeclaredJob> found = new ConcurrentLinkedQueue<>();
 
@@ -99,6 +106,14 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 		return (calls != null) ? calls.jobs().skipped() : 0;
 	}
 
+	/**
+	 * Pass on the counters of each job, including those that are found later.
+	 * @param observer takes each at least once
+	 */
+	public void observeRuns(Consumer<JobRuns> observer) {
+		this.statistics.observe(observer);
+	}
+
 	@Override
 	public void onApplicationEvent(LeadershipGrantedEvent event) {
 		JobCalls calls = this.calls;
@@ -132,7 +147,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	private synchronized JobCalls calls() {
 		JobCalls calls = this.calls;
 		if (calls == null) {
-			calls = new JobCalls(this.context);
+			calls = new JobCalls(this.context, this.statistics);
 			this.calls = calls;
 		}
 		return calls;
@@ -154,9 +169,14 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 			// Kotlin copies the annotation to a synthetic static method
 			ReflectionUtils.doWithMethods(type, (method) -> {
 				check(type, method);
-				DeclaredJob.of(beanName, AopUtils.getMostSpecificMethod(method, type), this.context.getBeanFactory())
-					.ifPresent(this.found::add);
+				Method specific = AopUtils.getMostSpecificMethod(method, type);
+				// A meter that exists from the start shows a job that never succeeds
+				this.statistics.of(new Job(beanName, specific));
+				DeclaredJob.of(beanName, specific, this.context.getBeanFactory()).ifPresent(this.found::add);
 			}, (method) -> !method.isSynthetic() && AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));
+			if (this.scanned.add(type)) {
+				SelfCalls.warnAbout(ClassUtils.getUserClass(type));
+			}
 			if (this.instantiated) {
 				declareJobs();
 			}

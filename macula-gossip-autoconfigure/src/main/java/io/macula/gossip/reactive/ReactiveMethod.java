@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -94,10 +95,11 @@ public record ReactiveMethod(Method method, boolean suspending) {
 	 * Return an interceptor's result that makes the call for each subscription.
 	 * @param begin returns whether to make the call; if not, the result is empty
 	 * @param call proceeds with the invocation
+	 * @param outcome takes whether a call has completed rather than failed
 	 * @param end runs when a call has completed, failed or been cancelled
 	 */
-	public Object guard(BooleanSupplier begin, Call call, Runnable end) {
-		return Publishers.guard(this.suspending ? Mono.class : this.method.getReturnType(), begin, call, end);
+	public Object guard(BooleanSupplier begin, Call call, Consumer<Boolean> outcome, Runnable end) {
+		return Publishers.guard(this.suspending ? Mono.class : this.method.getReturnType(), begin, call, outcome, end);
 	}
 
 	/**
@@ -124,9 +126,11 @@ public record ReactiveMethod(Method method, boolean suspending) {
 			return toFlux(result).takeLast(1).next().toFuture();
 		}
 
-		static Object guard(Class<?> type, BooleanSupplier begin, Call call, Runnable end) {
-			return convert(Flux.defer(() -> begin.getAsBoolean()
-					? Flux.using(() -> call, Publishers::make, (made) -> end.run()) : Flux.empty()), type);
+		static Object guard(Class<?> type, BooleanSupplier begin, Call call, Consumer<Boolean> outcome, Runnable end) {
+			return convert(Flux
+				.defer(() -> begin.getAsBoolean() ? Flux.using(() -> call, Publishers::make, (made) -> end.run())
+					.doOnComplete(() -> outcome.accept(true))
+					.doOnError((failure) -> outcome.accept(false)) : Flux.empty()), type);
 		}
 
 		private static Flux<Object> make(Call call) {
