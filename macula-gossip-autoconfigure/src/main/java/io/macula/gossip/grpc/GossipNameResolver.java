@@ -93,10 +93,20 @@ final class GossipNameResolver extends NameResolver {
 	@Override
 	public void refresh() {
 		// A failure to connect to NOWHERE hides the error that names the service
-		if (this.listener != null && this.failed) {
+		if (this.listener != null && this.failed && !isRetryAfterError()) {
 			this.listener.onError(unavailable());
 		}
 		retryLater();
+	}
+
+	/**
+	 * The channel logs each error, and refreshes after it. That hides nothing, and
+	 * another error would start the next round. Only the stack shows the reason for a
+	 * refresh.
+	 */
+	private static boolean isRetryAfterError() {
+		return StackWalker.getInstance()
+			.walk((frames) -> frames.anyMatch((frame) -> frame.getClassName().endsWith("$DelayedNameResolverRefresh")));
 	}
 
 	@Override
@@ -134,6 +144,7 @@ final class GossipNameResolver extends NameResolver {
 		if (callsWait) {
 			return;
 		}
+		boolean reported = this.failed;
 		this.failed = addresses.isEmpty();
 		if (this.hasAddresses || !this.failed) {
 			listener.onResult2(ResolutionResult.newBuilder()
@@ -141,7 +152,7 @@ final class GossipNameResolver extends NameResolver {
 				.build());
 		}
 		this.hasAddresses = !this.failed;
-		if (this.failed) {
+		if (this.failed && !reported) {
 			listener.onError(unavailable());
 		}
 	}

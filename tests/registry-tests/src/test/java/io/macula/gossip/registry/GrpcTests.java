@@ -33,9 +33,12 @@ import io.macula.gossip.cloud.Rotation;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -99,6 +102,24 @@ class GrpcTests {
 		rotation.set(Rotation.Reason.PAUSED, false);
 		server("b").getBean(GossipClusterService.class).updateMetadata(Map.of());
 		awaitLabels(client, "a", "b");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void whenTheOnlyServerIsDownShouldKeepNamingItWithoutRepeatingTheWarning(CapturedOutput output) {
+		ConfigurableApplicationContext server = server("a");
+		ConfigurableApplicationContext caller = this.instances.start("caller", Client.class, NO_WEB);
+		Awaitility.await().until(() -> !caller.getBean(GossipClusterService.class).isJoining());
+		awaitLabels(caller.getBean(Client.class), "a");
+		server.close();
+		// Long enough for the channel to retry three times
+		Awaitility.await()
+			.during(Duration.ofSeconds(6))
+			.atMost(Duration.ofMinutes(1))
+			.until(() -> caller.getBean(Client.class).call(),
+					(status) -> status.contains("no ready instance of 'orders'"));
+		assertThat(output.getOut().lines().filter((line) -> line.contains("Failed to resolve name"))).hasSizeBetween(1,
+				7);
 	}
 
 	@Test
