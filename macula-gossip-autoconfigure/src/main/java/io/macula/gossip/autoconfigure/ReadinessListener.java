@@ -24,7 +24,7 @@ class ReadinessListener implements SmartApplicationListener {
 
 	private final ApplicationContext context;
 
-	private final WebServerMetadata web;
+	private final WebServers servers;
 
 	private final Duration timeout;
 
@@ -37,7 +37,7 @@ class ReadinessListener implements SmartApplicationListener {
 	private volatile boolean closing;
 
 	ReadinessListener(ApplicationContext context, WebServerMetadata web, GossipProperties.Drain properties) {
-		this.web = web;
+		this.servers = web.servers();
 		this.context = context;
 		this.timeout = check("timeout", properties.getTimeout());
 		this.delay = check("delay", properties.getDelay());
@@ -73,13 +73,22 @@ class ReadinessListener implements SmartApplicationListener {
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (event instanceof AvailabilityChangeEvent<?> change && change.getState() instanceof ReadinessState state) {
-			setReady(state == ReadinessState.ACCEPTING_TRAFFIC);
+			boolean accepting = state == ReadinessState.ACCEPTING_TRAFFIC;
+			if (!this.servers.update(event.getSource(), accepting) || accepting) {
+				setReady(accepting);
+			}
 		}
 		else if (event instanceof ContextClosedEvent closed
-				&& (event.getSource() == this.context || this.web.describes(closed.getApplicationContext()))) {
+				&& (event.getSource() == this.context || this.servers.isPublished(closed.getApplicationContext()))) {
 			this.closing |= event.getSource() == this.context;
-			setReady(false);
-			drain();
+			if (this.servers.update(event.getSource(), false)) {
+				// Only the port is withdrawn, and a caller may just have chosen it
+				pause(Math.min(this.delay.toNanos(), this.timeout.toNanos()));
+			}
+			else {
+				setReady(false);
+				drain();
+			}
 		}
 	}
 

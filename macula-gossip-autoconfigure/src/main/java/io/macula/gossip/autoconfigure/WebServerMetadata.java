@@ -4,7 +4,6 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
 
-import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.net.IpLiteral;
@@ -15,7 +14,6 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
@@ -24,7 +22,7 @@ import org.springframework.context.event.ContextRefreshedEvent;
  */
 final class WebServerMetadata implements ApplicationListener<ContextRefreshedEvent> {
 
-	private final ApplicationContext owner;
+	private final WebServers servers;
 
 	/** The context with the web server: the owner, or one of its children. */
 	private volatile ApplicationContext context;
@@ -35,7 +33,7 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 
 	WebServerMetadata(ApplicationContext context, GossipProperties.Discovery properties,
 			@Nullable String advertisedHost) {
-		this.owner = context;
+		this.servers = new WebServers(context);
 		this.context = context;
 		this.host = (properties.getHost() != null) ? properties.getHost() : advertisedHost;
 		this.port = properties.getPort();
@@ -50,20 +48,9 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 		}
 	}
 
-	/**
-	 * Publish the first server that has started. That of a web context's child is the
-	 * management server.
-	 */
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
-		ApplicationContext started = event.getApplicationContext();
-		ApplicationContext parent = started.getParent();
-		if (isEmbedded(started) && (parent == null || !isEmbedded(parent)) && (describes(started) || !hasServer())) {
-			this.context = started;
-			this.owner.getBeansOfType(GossipClusterService.class, false, false)
-				.values()
-				.forEach(GossipClusterService::refreshMetadata);
-		}
+		this.servers.started(event.getApplicationContext());
 	}
 
 	@Override
@@ -71,20 +58,18 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 		return false;
 	}
 
-	private boolean hasServer() {
-		return this.context instanceof ConfigurableApplicationContext web && web.isActive() && isEmbedded(web);
-	}
-
-	boolean describes(ApplicationContext context) {
-		return context == this.context;
+	WebServers servers() {
+		return this.servers;
 	}
 
 	Map<String, String> get() {
-		if (!describes(this.owner) && !hasServer()) {
-			this.context = this.owner;
+		ApplicationContext published = this.servers.published();
+		if (published == null) {
+			return Map.of();
 		}
+		this.context = published;
 		String serverPort = property("local.server.port",
-				isEmbedded(this.context) ? fixedPort("server.port", "8080") : "");
+				WebServers.isEmbedded(this.context) ? fixedPort("server.port", "8080") : "");
 		if (serverPort.isEmpty() && this.port == null) {
 			return Map.of();
 		}
@@ -93,12 +78,13 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 		boolean servlet = this.context.containsBean("servletContext");
 		String contextPath = isInContainer(this.context) ? this.context.getApplicationName()
 				: path(servlet ? "server.servlet.context-path" : "spring.webflux.base-path", "");
-		metadata.put(ServiceMetadata.HTTP_PORT, (this.port != null) ? this.port.toString() : serverPort);
+		// A server that is turned off reports the port -1
+		put(metadata, ServiceMetadata.HTTP_PORT, (this.port != null) ? this.port.toString() : serverPort, "-1");
 		put(metadata, ServiceMetadata.HTTP_HOST, (this.host != null) ? this.host : address("server.address"), "");
 		put(metadata, ServiceMetadata.HTTP_SCHEME, scheme, "http");
 		put(metadata, ServiceMetadata.HTTP_CONTEXT_PATH, contextPath, "");
 		String managementPort = property("local.management.port",
-				isEmbedded(this.context) ? fixedPort("management.server.port", "") : "");
+				WebServers.isEmbedded(this.context) ? fixedPort("management.server.port", "") : "");
 		String managementPath = contextPath + (servlet ? path("spring.mvc.servlet.path", "") : "");
 		if (!managementPort.isEmpty() && !managementPort.equals(serverPort)) {
 			managementPath = path("management.server.base-path", "");
@@ -121,16 +107,8 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 	 * Return whether the application is a WAR in a stand-alone servlet container.
 	 */
 	static boolean isInContainer(ApplicationContext context) {
-		return context.containsBean("servletContext") && !isEmbedded(context)
+		return context.containsBean("servletContext") && !WebServers.isEmbedded(context)
 				&& !context.getEnvironment().containsProperty("local.server.port");
-	}
-
-	/**
-	 * Spring Boot registers this bean when it creates a server, before the application's
-	 * beans.
-	 */
-	private static boolean isEmbedded(ApplicationContext context) {
-		return context.containsBean("webServerStartStop");
 	}
 
 	private String fixedPort(String name, String defaultPort) {

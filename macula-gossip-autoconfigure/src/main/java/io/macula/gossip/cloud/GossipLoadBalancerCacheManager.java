@@ -41,8 +41,9 @@ public final class GossipLoadBalancerCacheManager implements LoadBalancerCacheMa
 
 		@Override
 		public void put(Object key, @Nullable Object value) {
-			if (!(value instanceof List<?> instances
-					&& instances.stream().anyMatch(GossipServiceInstance.class::isInstance))) {
+			if (!(value instanceof List<?> instances && instances.stream()
+				.anyMatch((instance) -> instance instanceof GossipServiceInstance
+						|| instance instanceof HealthCheckedInstance))) {
 				this.cache.put(key, value);
 			}
 		}

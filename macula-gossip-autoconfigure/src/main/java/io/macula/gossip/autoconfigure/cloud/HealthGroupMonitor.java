@@ -40,6 +40,10 @@ final class HealthGroupMonitor
 
 	private final ScheduledExecutorService timer = this.threads.timer("gossip-health-");
 
+	private final ScheduledExecutorService watchdogTimer = this.threads.timer("gossip-health-watchdog");
+
+	private final HealthCheckWatchdog watchdog;
+
 	private volatile @Nullable ScheduledFuture<?> checks;
 
 	HealthGroupMonitor(String group, Duration interval, HealthGroups groups, Rotation rotation) {
@@ -47,11 +51,12 @@ final class HealthGroupMonitor
 		this.interval = interval;
 		this.groups = groups;
 		this.rotation = rotation;
+		this.watchdog = new HealthCheckWatchdog(group, rotation);
 	}
 
 	@Override
 	public void start() {
-		if (this.groups.status(this.group) == null) {
+		if (status() == null) {
 			throw new GossipConfigurationException("discovery.health-group",
 					"There is no health group named '%s'.".formatted(this.group),
 					"Define it with management.endpoint.health.group.%s.include. For 'readiness', set management.endpoint.health.probes.enabled=true."
@@ -74,7 +79,7 @@ final class HealthGroupMonitor
 	private void check() {
 		boolean down = true;
 		try {
-			String status = this.groups.status(this.group);
+			String status = status();
 			down = "DOWN".equals(status) || "OUT_OF_SERVICE".equals(status);
 		}
 		catch (RuntimeException | Error ex) {
@@ -83,6 +88,19 @@ final class HealthGroupMonitor
 			}
 		}
 		this.rotation.set(Rotation.Reason.UNHEALTHY, down);
+	}
+
+	private @Nullable String status() {
+		this.watchdog.begun(System.nanoTime());
+		ScheduledFuture<?> polls = this.watchdogTimer
+			.scheduleWithFixedDelay(() -> this.watchdog.poll(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
+		try {
+			return this.groups.status(this.group);
+		}
+		finally {
+			polls.cancel(false);
+			this.watchdog.answered(System.nanoTime());
+		}
 	}
 
 	@Override
@@ -101,6 +119,7 @@ final class HealthGroupMonitor
 
 	@Override
 	public void destroy() {
+		this.watchdogTimer.shutdownNow();
 		this.threads.shutDown(this.timer);
 	}
 
