@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.macula.gossip.test.GossipTestNetwork;
 import io.macula.gossip.testing.Loopback;
@@ -18,6 +19,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.util.StringUtils;
 
 /**
  * Applications in this JVM that form a cluster of their own.
@@ -55,18 +57,40 @@ public final class Cluster implements AutoCloseable {
 	 */
 	public ConfigurableApplicationContext start(Class<?> source, Consumer<GenericApplicationContext> beans,
 			String... properties) {
+		ConfigurableApplicationContext context = configure(new SpringApplicationBuilder(source), beans)
+			.run(Stream.of(properties).map("--"::concat).toArray(String[]::new));
+		awaitLinks();
+		return context;
+	}
+
+	/**
+	 * Let an application join this cluster when it starts.
+	 */
+	public SpringApplicationBuilder configure(SpringApplicationBuilder builder,
+			Consumer<GenericApplicationContext> beans) {
 		ApplicationContextInitializer<GenericApplicationContext> initializer = (context) -> {
 			beans.accept(context);
 			if (!context.containsBean("network")) {
 				context.registerBean("network", GossipClusterBuilderCustomizer.class, () -> this.network::customize);
 			}
+			this.contexts.push(context);
 		};
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(source).initializers(initializer)
+		return builder.initializers(initializer)
 			.properties("macula.gossip.node-name=node%d@127.0.0.1".formatted(this.contexts.size()))
-			.registerShutdownHook(false)
-			.run(Stream.of(properties).map("--"::concat).toArray(String[]::new));
-		this.contexts.push(context);
-		awaitLinks();
+			.registerShutdownHook(false);
+	}
+
+	/**
+	 * Start a candidate, and wait until it knows the leader.
+	 */
+	public ConfigurableApplicationContext startCandidate(Class<?> source, Consumer<GenericApplicationContext> beans,
+			String... properties) {
+		ConfigurableApplicationContext context = start(source, beans,
+				StringUtils.addStringToArray(properties, "spring.profiles.active=candidate"));
+		Awaitility.await().until(() -> {
+			awaitLinks();
+			return context.getBean(Leadership.class).getLeader().isPresent();
+		});
 		return context;
 	}
 

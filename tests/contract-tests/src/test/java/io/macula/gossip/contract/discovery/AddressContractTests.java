@@ -1,0 +1,241 @@
+package io.macula.gossip.contract.discovery;
+
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import io.macula.gossip.ServiceMetadata;
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.testing.Loopback;
+import org.apache.catalina.LifecycleException;
+import org.apache.catalina.startup.Tomcat;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.ParentContextApplicationContextInitializer;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.web.servlet.support.SpringBootServletInitializer;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.context.WebApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What an instance publishes can be called.
+ */
+class AddressContractTests {
+
+	private static final String WEB = "spring.main.web-application-type=servlet";
+
+	private static final Cluster cluster = Cluster.inMemory();
+
+	private static DiscoveryClient discovery;
+
+	@BeforeAll
+	static void startCaller() {
+		discovery = cluster.start(Shop.class, "spring.application.name=caller", "spring.cloud.discovery.enabled=true")
+			.getBean(DiscoveryClient.class);
+	}
+
+	@AfterAll
+	static void stop() {
+		cluster.close();
+	}
+
+	@AfterEach
+	void awaitNoInstance() {
+		Awaitility.await().until(() -> discovery.getInstances("orders").isEmpty());
+	}
+
+	static Stream<Form> forms() {
+		return Stream.of("", "/shop").flatMap((path) -> Stream.of(new Form(path, false), new Form(path, true)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("forms")
+	void jarShouldBeCallable(Form form) {
+		try (ConfigurableApplicationContext context = cluster.start(Shop.class,
+				form.properties("server.servlet.context-path=" + form.path()))) {
+			assertCallable();
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("forms")
+	void webChildContextShouldBeCallable(Form form) {
+		try (ConfigurableApplicationContext parent = cluster.start(Parent.class);
+				ConfigurableApplicationContext child = child(parent, form)) {
+			assertCallable();
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("forms")
+	void warShouldBeCallable(Form form) throws Exception {
+		int port = Loopback.freePort();
+		try (AutoCloseable container = deploy(form, port, "macula.gossip.discovery.port=" + port, (context) -> {
+		})) {
+			// Spring Boot 4 starts no management server in a WAR
+			if (form.managementPort() && !SpringBootVersion.getVersion().startsWith("3.")) {
+				assertServes();
+			}
+			else {
+				assertCallable();
+			}
+		}
+	}
+
+	@Test
+	void whenAWarDoesNotKnowItsPortShouldPublishNone() throws Exception {
+		AtomicReference<ApplicationContext> war = new AtomicReference<>();
+		try (AutoCloseable container = deploy(new Form("/shop", true), Loopback.freePort(), "server.port=8080",
+				war::set)) {
+			assertThat(Cluster.service(war.get()).getMetadata()).doesNotContainKey(ServiceMetadata.HTTP_PORT);
+		}
+	}
+
+	@Test
+	void whenTheServerIsOffShouldPublishNoPort() {
+		try (ConfigurableApplicationContext context = cluster.start(Shop.class, WEB, "server.port=-1")) {
+			assertThat(Cluster.service(context).getMetadata()).doesNotContainKeys(ServiceMetadata.HTTP_PORT,
+					ServiceMetadata.MANAGEMENT_PORT);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void whenOneOfTwoWebChildContextsClosesShouldStayReadyAndLead(boolean published) {
+		try (ConfigurableApplicationContext parent = cluster.startCandidate(Parent.class, (beans) -> {
+		})) {
+			ConfigurableApplicationContext first = child(parent, new Form("/shop", false));
+			ConfigurableApplicationContext second = child(parent, new Form("/admin", true));
+			(published ? first : second).close();
+			assertThat(Cluster.service(parent).isReady()).isTrue();
+			assertThat(parent.getBean(Leadership.class).isLeader()).isTrue();
+			if (published) {
+				awaitNoInstance();
+			}
+			else {
+				assertCallable();
+			}
+			(published ? second : first).close();
+			assertThat(Cluster.service(parent).isReady()).isFalse();
+		}
+	}
+
+	private static ServiceInstance assertServes() {
+		cluster.awaitLinks();
+		ServiceInstance instance = Awaitility.await()
+			.until(() -> discovery.getInstances("orders"), (found) -> found.size() == 1)
+			.get(0);
+		Map<String, String> metadata = instance.getMetadata();
+		assertThat(get(instance.getUri() + metadata.getOrDefault(ServiceMetadata.HTTP_CONTEXT_PATH, "") + "/hello"))
+			.isEqualTo("hello");
+		return instance;
+	}
+
+	private static void assertCallable() {
+		ServiceInstance instance = assertServes();
+		Map<String, String> metadata = instance.getMetadata();
+		assertThat(get("http://%s:%s%s/%s".formatted(instance.getHost(), metadata.get(ServiceMetadata.MANAGEMENT_PORT),
+				metadata.get(ServiceMetadata.MANAGEMENT_CONTEXT_PATH), metadata.get(ServiceMetadata.HEALTH_PATH))))
+			.contains("status");
+	}
+
+	private static String get(String uri) {
+		return RestClient.create()
+			.get()
+			.uri(uri)
+			.retrieve()
+			.onStatus(HttpStatus.SERVICE_UNAVAILABLE::equals, (request, response) -> {
+			})
+			.body(String.class);
+	}
+
+	private static ConfigurableApplicationContext child(ApplicationContext parent, Form form) {
+		return new SpringApplicationBuilder(Shop.class)
+			.initializers(new ParentContextApplicationContextInitializer(parent))
+			.registerShutdownHook(false)
+			.run(Stream.of(form.properties("server.servlet.context-path=" + form.path()))
+				.map("--"::concat)
+				.toArray(String[]::new));
+	}
+
+	/**
+	 * Start the application in a Tomcat that Spring Boot does not know.
+	 */
+	private static AutoCloseable deploy(Form form, int port, String property,
+			Consumer<GenericApplicationContext> started) throws LifecycleException {
+		SpringBootServletInitializer war = new SpringBootServletInitializer() {
+
+			@Override
+			protected SpringApplicationBuilder configure(SpringApplicationBuilder builder) {
+				return cluster.configure(builder.sources(Shop.class), started);
+			}
+
+			@Override
+			protected WebApplicationContext run(SpringApplication application) {
+				return (WebApplicationContext) application
+					.run(Stream.of(form.properties(property)).map("--"::concat).toArray(String[]::new));
+			}
+
+		};
+		Tomcat tomcat = new Tomcat();
+		tomcat.setBaseDir("target/tomcat-" + port);
+		tomcat.setPort(port);
+		tomcat.getConnector().setProperty("address", "127.0.0.1");
+		tomcat.addContext(form.path(), null)
+			.addServletContainerInitializer((types, context) -> war.onStartup(context), null);
+		tomcat.start();
+		return () -> {
+			tomcat.stop();
+			tomcat.destroy();
+		};
+	}
+
+	record Form(String path, boolean managementPort) {
+
+		String[] properties(String further) {
+			return this.managementPort
+					? new String[] { WEB, further, "management.server.port=0", "management.server.address=127.0.0.1" }
+					: new String[] { WEB, further };
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class Parent {
+
+	}
+
+	@EnableAutoConfiguration
+	@RestController
+	static class Shop {
+
+		@GetMapping("/hello")
+		String hello() {
+			return "hello";
+		}
+
+	}
+
+}

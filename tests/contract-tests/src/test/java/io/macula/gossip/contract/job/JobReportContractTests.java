@@ -1,0 +1,255 @@
+package io.macula.gossip.contract.job;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.Warnings;
+import io.macula.gossip.leader.LeaderOnly;
+import io.micrometer.core.instrument.MeterRegistry;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import reactor.core.publisher.Mono;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Where a cluster cannot run a job as plain Spring would, the log says so once. The
+ * meters count only real runs.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class JobReportContractTests {
+
+	private final Cluster cluster = Cluster.inMemory();
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@Test
+	void whenABeanBypassesItsProxyShouldNameTheMethod(CapturedOutput output) {
+		start(SelfCalls.class);
+		assertThat(Warnings.in(output)).allMatch((line) -> line.contains("another bean"))
+			.map((line) -> line.replaceFirst(".*SelfCalls\\.(\\w+) .*", "$1"))
+			.containsExactlyInAnyOrder("direct", "reference", "lambda", "anonymous", "withArgument", "viaPrivate",
+					"inherited");
+	}
+
+	@Test
+	void whenACallIsLostInTheElectionShouldWarnOnce(CapturedOutput output) {
+		ApplicationContext context = this.cluster.start(Registered.class, "macula.gossip.leader.enabled=true",
+				"macula.gossip.leader.minimum-nodes=2");
+		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !Warnings.in(output).isEmpty());
+		context.getBean(Jobs.class).run(() -> {
+		});
+		assertThat(Warnings.in(output)).singleElement().asString().contains("jobs.run(Runnable)", "@Scheduled");
+	}
+
+	@Test
+	void whenRunsOverlapOnTheLeaderShouldAllowItAndSaySoOnce(CapturedOutput output) {
+		ApplicationContext context = this.cluster.startCandidate(Application.class, Scheduler.VIRTUAL_THREADS::register,
+				Scheduler.VIRTUAL_THREADS.property);
+		AtomicInteger running = new AtomicInteger();
+		CompletableFuture<Void> release = new CompletableFuture<>();
+		Future<?> schedule = context.getBean(TaskScheduler.class)
+			.scheduleAtFixedRate(() -> context.getBean(Jobs.class).run(() -> {
+				running.incrementAndGet();
+				release.join();
+			}), Duration.ofMillis(20));
+		Awaitility.await().until(() -> running.get() >= 3);
+		schedule.cancel(false);
+		release.complete(null);
+		assertThat(output.getOut().lines().filter((line) -> line.contains("overlap"))).singleElement()
+			.asString()
+			.contains("INFO", "jobs.run(Runnable)");
+	}
+
+	@Test
+	void meterShouldCountOnlyRealRunsByTheirOutcome() {
+		ApplicationContext leader = start(Application.class);
+		ApplicationContext follower = start(Application.class);
+		for (ApplicationContext context : List.of(leader, follower)) {
+			Jobs jobs = context.getBean(Jobs.class);
+			for (Mono<Void> work : List.<Mono<Void>>of(Mono.empty(), Mono.error(new IOException()),
+					Mono.error(new IllegalStateException()))) {
+				Mono.fromRunnable(() -> jobs.run(work::block)).onErrorComplete().block();
+				jobs.reactive(work).onErrorComplete().block();
+			}
+		}
+		for (String job : List.of("jobs.run(Runnable)", "jobs.reactive(Mono)")) {
+			assertThat(outcomes(leader, job)).containsExactly(1.0, 2.0);
+			assertThat(outcomes(follower, job)).containsExactly(0.0, 0.0);
+		}
+	}
+
+	private ApplicationContext start(Class<?> source) {
+		return this.cluster.startCandidate(source, Scheduler.ONE_THREAD::register);
+	}
+
+	private static Stream<Double> outcomes(ApplicationContext context, String job) {
+		return Stream.of("success", "failure")
+			.map((outcome) -> context.getBean(MeterRegistry.class)
+				.get("macula.gossip.leader.runs")
+				.tags("job", job, "outcome", outcome)
+				.functionCounter()
+				.count());
+	}
+
+	@EnableAutoConfiguration
+	@EnableScheduling
+	static class Application {
+
+		@Bean
+		Jobs jobs() {
+			return new Jobs();
+		}
+
+	}
+
+	static class Registered extends Application {
+
+		@Bean
+		SchedulingConfigurer configurer(Jobs jobs) {
+			return (registrar) -> registrar.addFixedRateTask(() -> jobs.run(() -> {
+			}), Duration.ofDays(1));
+		}
+
+	}
+
+	static class Jobs {
+
+		@LeaderOnly
+		void run(Runnable work) {
+			work.run();
+		}
+
+		@LeaderOnly
+		Mono<Void> reactive(Mono<Void> work) {
+			return work;
+		}
+
+	}
+
+	abstract static class Template {
+
+		void template() {
+			inherited();
+		}
+
+		abstract void inherited();
+
+	}
+
+	@EnableAutoConfiguration
+	static class SelfCalls extends Template implements Consumer<String> {
+
+		private SelfCalls proxy;
+
+		List<Runnable> bypass() {
+			direct();
+			withArgument(toString(), 1L);
+			unguarded();
+			return List.of(this::reference, () -> lambda(), new Runnable() {
+
+				@Override
+				public void run() {
+					anonymous();
+				}
+
+			});
+		}
+
+		private void unguarded() {
+			viaPrivate();
+		}
+
+		Runnable throughTheProxy() {
+			this.proxy.safe();
+			this.proxy.accept(toString());
+			return this.proxy::safe;
+		}
+
+		void throughAProvider(ObjectProvider<SelfCalls> provider) {
+			provider.getObject().accept("a");
+			provider.ifAvailable(SelfCalls::safe);
+			provider.ifAvailable((bean) -> bean.accept(toString()));
+		}
+
+		@Override
+		@LeaderOnly
+		public void accept(String text) {
+			safe();
+			guarded(1);
+			text.lines().forEach((line) -> safe());
+			new Runnable() {
+
+				@Override
+				public void run() {
+					safe();
+				}
+
+			}.run();
+		}
+
+		private void guarded(int depth) {
+			safe();
+			if (depth > 0) {
+				guarded(depth - 1);
+			}
+		}
+
+		@LeaderOnly
+		void safe() {
+		}
+
+		@LeaderOnly
+		void direct() {
+		}
+
+		@LeaderOnly
+		void reference() {
+		}
+
+		@LeaderOnly
+		void lambda() {
+		}
+
+		@LeaderOnly
+		void anonymous() {
+		}
+
+		@LeaderOnly
+		void viaPrivate() {
+		}
+
+		@LeaderOnly
+		void withArgument(String text, long number) {
+		}
+
+		@Override
+		@LeaderOnly
+		void inherited() {
+		}
+
+	}
+
+}
