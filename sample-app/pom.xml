@@ -93,4 +93,65 @@
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<!-- As in spring-boot-starter-parent. See docs/aot.md. -->
+		<profile>
+			<id>native</id>
+			<properties>
+				<!-- Without GraalVM, "none" skips the download of its metadata -->
+				<native.metadata.phase>generate-resources</native.metadata.phase>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-jar-plugin</artifactId>
+						<configuration>
+							<archive>
+								<manifestEntries>
+									<Spring-Boot-Native-Processed>true</Spring-Boot-Native-Processed>
+								</manifestEntries>
+							</archive>
+						</configuration>
+					</plugin>
+					<plugin>
+						<groupId>org.springframework.boot</groupId>
+						<artifactId>spring-boot-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>process-aot</id>
+								<goals>
+									<goal>process-aot</goal>
+								</goals>
+								<configuration>
+									<arguments>
+										<argument>--spring.cloud.refresh.enabled=false</argument>
+										<argument>--spring.cloud.loadbalancer.eager-load.clients=sample</argument>
+									</arguments>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>org.graalvm.buildtools</groupId>
+						<artifactId>native-maven-plugin</artifactId>
+						<version>1.1.18</version>
+						<configuration>
+							<classesDirectory>${project.build.outputDirectory}</classesDirectory>
+						</configuration>
+						<executions>
+							<execution>
+								<id>add-reachability-metadata</id>
+								<phase>${native.metadata.phase}</phase>
+								<goals>
+									<goal>add-reachability-metadata</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+	</profiles>
 </project>

@@ -11,7 +11,7 @@ jobs:
       fail-fast: false
       matrix:
         # "release" runs offline, with what "verify" has downloaded
-        steps: [verify release, contracts, slow, faults, deployment, windows, compare, otp, boot-4.0, jdk-25]
+        steps: [verify release, contracts, slow, faults, deployment, windows, compare, aot, otp, boot-4.0, jdk-25]
     uses: ./.github/workflows/steps.yml
     with:
       steps: ${{ matrix.steps }}
@@ -30,3 +30,16 @@ jobs:
           cluster_name: gossip
       - run: mvn -B -ntp package -pl sample-app -am -DskipTests
       - run: GOSSIP_KUBE_CONTEXT=kind-gossip .ci/kubernetes
+  native:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: graalvm/setup-graalvm@v1
+        with:
+          distribution: graalvm-community
+          java-version: '25'
+          cache: maven
+      - run: mvn -B -ntp install -DskipTests
+      - run: mvn -B -ntp -Pnative native:compile -pl sample-app -DskipTests
+      - run: .ci/two-samples sample-app/target/sample-app
