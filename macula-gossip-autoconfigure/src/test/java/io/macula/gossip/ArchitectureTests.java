@@ -19,7 +19,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import io.macula.gossip.autoconfigure.scan.PackageScan;
 import io.macula.gossip.distribution.LinkLayer;
+import io.macula.gossip.support.OptionalClass;
 import io.macula.gossip.testing.Project;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -189,6 +191,21 @@ class ArchitectureTests {
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage(ROOT + ".*.."));
+	}
+
+	/**
+	 * A scan loads only classes that exist, and fails otherwise.
+	 */
+	@Test
+	void onlyOptionalClassShouldLookUpAClassByName() {
+		check(ArchRuleDefinition.noClasses()
+			.that()
+			.doNotBelongToAnyOf(OptionalClass.class, PackageScan.class)
+			.should()
+			.accessTargetWhere(DescribedPredicate.describe("a look-up by name", (access) -> access.getTarget()
+				.getFullName()
+				.matches(
+						".*\\.(Class\\.forName|ClassUtils\\.(isPresent|forName|resolveClassName)|loadClass|findClass)\\(.*"))));
 	}
 
 	@Test

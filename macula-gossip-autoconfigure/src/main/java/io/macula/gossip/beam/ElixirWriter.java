@@ -19,6 +19,7 @@ import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.message.ErlangForms;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.TreeConverter;
+import io.macula.gossip.support.MissingHints;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -88,6 +89,7 @@ final class ElixirWriter {
 	}
 
 	private Term object(Object value, Use use, int depth) {
+		MissingHints.check(value);
 		TreeConverter trees = this.trees;
 		if (trees == null || isScalar(value)) {
 			return (value instanceof Record) ? map(components(value), use, depth) : this.codec.write(value, false);

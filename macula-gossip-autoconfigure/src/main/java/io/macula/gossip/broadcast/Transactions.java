@@ -2,12 +2,13 @@ package io.macula.gossip.broadcast;
 
 import java.util.function.Supplier;
 
+import io.macula.gossip.support.OptionalClass;
+
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -16,9 +17,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class Transactions {
 
-	private static final boolean PRESENT = ClassUtils.isPresent(
-			"org.springframework.transaction.support.TransactionSynchronizationManager",
-			Transactions.class.getClassLoader());
+	private static final boolean PRESENT = OptionalClass.TRANSACTIONS.isPresent();
 
 	private Transactions() {
 	}

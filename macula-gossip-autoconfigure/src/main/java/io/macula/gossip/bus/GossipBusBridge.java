@@ -67,17 +67,14 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 	 */
 	public GossipBusBridge(Broadcast broadcast, JsonMapper mapper, Collection<Class<?>> types,
 			Supplier<Consumer<RemoteApplicationEvent>> consumer, Environment environment) {
-		Set<Class<?>> accepted = new LinkedHashSet<>(types);
-		accepted.add(RefreshRemoteApplicationEvent.class);
-		accepted.addAll(OPT_IN.keySet());
-		accepted.removeIf(AckRemoteApplicationEvent.class::isAssignableFrom);
+
 		this.broadcast = broadcast;
 		// The application's mapper may know more subtypes, and it shares them with its
 		// copies
 		this.mapper = JsonReader.keepingOffsets(mapper)
 			.addModule(new NamingModule())
 			.subtypeResolver(new StdSubtypeResolver())
-			.registerSubtypes(accepted)
+			.registerSubtypes(acceptedTypes(types))
 			.deactivateDefaultTyping()
 			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -86,6 +83,17 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 		this.check = this.reader.newCheck();
 		this.consumer = consumer;
 		this.environment = environment;
+	}
+
+	/**
+	 * Return the application's event types together with those of the bus itself.
+	 */
+	public static Set<Class<?>> acceptedTypes(Collection<Class<?>> types) {
+		Set<Class<?>> accepted = new LinkedHashSet<>(types);
+		accepted.add(RefreshRemoteApplicationEvent.class);
+		accepted.addAll(OPT_IN.keySet());
+		accepted.removeIf(AckRemoteApplicationEvent.class::isAssignableFrom);
+		return accepted;
 	}
 
 	@Override

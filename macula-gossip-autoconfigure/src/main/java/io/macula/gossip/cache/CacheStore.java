@@ -3,10 +3,10 @@ package io.macula.gossip.cache;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.macula.gossip.support.OptionalClass;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
-import org.springframework.util.ClassUtils;
 
 /**
  * Where a cache keeps its entries, judged by its native cache.
@@ -28,13 +28,13 @@ enum CacheStore {
 	 */
 	UNKNOWN;
 
-	private static final boolean CAFFEINE = isPresent("com.github.benmanes.caffeine.cache.Cache");
+	private static final boolean CAFFEINE = OptionalClass.CAFFEINE.isPresent();
 
-	private static final boolean JCACHE = isPresent("javax.cache.Cache");
+	private static final boolean JCACHE = OptionalClass.JCACHE.isPresent();
 
-	private static final boolean CACHE2K = isPresent("org.cache2k.Cache");
+	private static final boolean CACHE2K = OptionalClass.CACHE2K.isPresent();
 
-	private static final boolean TERRACOTTA = isPresent("org.ehcache.clustered.client.config.ClusteredResourceType");
+	private static final boolean TERRACOTTA = OptionalClass.TERRACOTTA.isPresent();
 
 	private static final List<String> LOCAL_JCACHES = List.of("com.github.benmanes.caffeine.", "org.cache2k.",
 			"org.ehcache.", "org.jsr107.ri.");
@@ -87,10 +87,6 @@ enum CacheStore {
 
 	private static boolean isIn(List<String> packages, Object object) {
 		return packages.stream().anyMatch(object.getClass().getName()::startsWith);
-	}
-
-	private static boolean isPresent(String type) {
-		return ClassUtils.isPresent(type, CacheStore.class.getClassLoader());
 	}
 
 	private static final class CaffeineKeys {

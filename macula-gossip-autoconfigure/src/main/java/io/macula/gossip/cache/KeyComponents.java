@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import io.macula.gossip.support.OptionalClass;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.interceptor.SimpleKey;
@@ -17,7 +18,6 @@ import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Sort;
 import org.springframework.util.Assert;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -25,8 +25,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class KeyComponents {
 
-	private static final boolean SPRING_DATA = ClassUtils.isPresent("org.springframework.data.domain.PageRequest",
-			KeyComponents.class.getClassLoader());
+	private static final boolean SPRING_DATA = OptionalClass.SPRING_DATA.isPresent();
 
 	private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
 

@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.core.NativeDetector;
 import org.springframework.util.Assert;
 
 /**
@@ -56,7 +57,9 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 
 	static final int MAX_DEPTH = 8;
 
-	static final String ADVICE = "Use strings, numbers, UUIDs, dates or enums as keys, or records or Kotlin data classes of these that do not override equals.";
+	static final String ADVICE = NativeDetector.inNativeImage()
+			? "In a native image, a record or Kotlin data class in a key needs a hint: name it in @RegisterReflectionForBinding. Otherwise use strings, numbers, UUIDs, dates or enums as keys."
+			: "Use strings, numbers, UUIDs, dates or enums as keys, or records or Kotlin data classes of these that do not override equals.";
 
 	private static final int MAX_BYTES = 16 * 1024;
 

@@ -61,7 +61,9 @@ final class KeySearch {
 		String kind = (depth <= KeyPattern.MAX_DEPTH) ? KeyPattern.kindOf(key) : null;
 		String text = KeyPattern.textOf(key);
 		List<?> components = (kind != null) ? KeyComponents.of(key) : List.of();
-		Set<Integer> sizes = KeyComponents.isNamed(key) ? this.sizes.get(text) : null;
+		// Without a hint, a native image does not recognize a data class
+		boolean named = kind == null || KeyComponents.isNamed(key);
+		Set<Integer> sizes = (key != null && named) ? this.sizes.get(key.getClass().getSimpleName()) : null;
 		if (sizes != null && (kind == null || sizes.size() > 1 || !sizes.contains(components.size()))) {
 			return null;
 		}

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.Internal;
 import io.macula.gossip.reactive.ReactiveMethod;
 import io.macula.gossip.reactive.ReactiveTransactions;
+import io.macula.gossip.support.OptionalClass;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,6 @@ import org.springframework.cache.interceptor.CacheOperationInvoker;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.MethodClassKey;
-import org.springframework.util.ClassUtils;
 
 /**
  * Replaces Spring's cache interceptor to notify the other instances. Only here can a
@@ -35,9 +35,7 @@ import org.springframework.util.ClassUtils;
 @Internal
 public final class NotifyingCacheInterceptor extends CacheInterceptor {
 
-	private static final boolean TRANSACTIONS = ClassUtils.isPresent(
-			"org.springframework.transaction.ReactiveTransactionManager",
-			NotifyingCacheInterceptor.class.getClassLoader());
+	private static final boolean TRANSACTIONS = OptionalClass.TRANSACTIONS.isPresent();
 
 	private final Supplier<Optional<BroadcastCaches>> caches;
 

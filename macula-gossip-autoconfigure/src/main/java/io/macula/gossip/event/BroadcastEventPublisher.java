@@ -18,6 +18,7 @@ import io.macula.gossip.broadcast.Receiver;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.broadcast.Transactions;
 import io.macula.gossip.support.CheckingConverter;
+import io.macula.gossip.support.MissingHints;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 
@@ -119,6 +120,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Rec
 		Assert.isTrue(this.converter != null,
 				() -> "The event '%s' cannot be serialized: add spring-boot-starter-jackson, or define a GossipMessageConverter bean."
 					.formatted(name));
+		MissingHints.check(event);
 		Item item;
 		try {
 			item = new Item(name, this.converter.write(event), new HashMap<>());

@@ -69,6 +69,20 @@ public final class EventTypes {
 	 * @return the types, possibly none
 	 */
 	public static Stream<ResolvableType> declaredBy(Method listener) {
+		return reachableFrom(listener).filter((type) -> type.toClass().isAnnotationPresent(ClusterEvent.class))
+			.map(EventTypes::resolved);
+	}
+
+	/**
+	 * Return the sealed types through which a listener declares its events.
+	 * @param listener the method
+	 * @return the types, including nested ones
+	 */
+	public static Stream<Class<?>> sealedTypesOf(Method listener) {
+		return reachableFrom(listener).<Class<?>>map(ResolvableType::toClass).filter(Class::isSealed);
+	}
+
+	private static Stream<ResolvableType> reachableFrom(Method listener) {
 		EventListener annotation = AnnotatedElementUtils.findMergedAnnotation(listener, EventListener.class);
 		if (annotation == null) {
 			return Stream.empty();
@@ -78,9 +92,7 @@ public final class EventTypes {
 			.map((type) -> PayloadApplicationEvent.class.isAssignableFrom(type.toClass())
 					? type.as(PayloadApplicationEvent.class).getGeneric() : type);
 		return Stream.concat(Stream.of(annotation.classes()).map(ResolvableType::forClass), parameters)
-			.flatMap(EventTypes::withSubtypes)
-			.filter((type) -> type.toClass().isAnnotationPresent(ClusterEvent.class))
-			.map(EventTypes::resolved);
+			.flatMap(EventTypes::withSubtypes);
 	}
 
 	/**

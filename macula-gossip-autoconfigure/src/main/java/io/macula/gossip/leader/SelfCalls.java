@@ -21,13 +21,14 @@ import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.Type;
+import org.springframework.core.NativeDetector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds the {@link LeaderOnly} methods that a class calls on {@code this}, which bypasses
- * the proxy. It reads the class files, so it finds nothing in a native image. Not
+ * the proxy. It reads the class files, so it is skipped in a native image. Not
  * thread-safe.
  */
 final class SelfCalls {
@@ -51,6 +52,9 @@ final class SelfCalls {
 	}
 
 	static void warnAbout(Class<?> type) {
+		if (NativeDetector.inNativeImage()) {
+			return;
+		}
 		try {
 			new SelfCalls(type).find()
 				.forEach((job, caller) -> logger.warn(

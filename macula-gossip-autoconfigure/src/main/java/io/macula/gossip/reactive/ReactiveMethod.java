@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import io.macula.gossip.support.OptionalClass;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -18,7 +19,6 @@ import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
-import org.springframework.util.ClassUtils;
 
 /**
  * A method whose work runs on subscription: it returns a type such as {@code Mono}, or is
@@ -32,9 +32,9 @@ public record ReactiveMethod(Method method, boolean suspending) {
 	 */
 	public static final String SUSPEND_ADVICE = "Add org.jetbrains.kotlinx:kotlinx-coroutines-reactor and org.jetbrains.kotlin:kotlin-reflect.";
 
-	private static final boolean REACTOR = isPresent("reactor.core.publisher.Mono");
+	private static final boolean REACTOR = OptionalClass.REACTOR.isPresent();
 
-	private static final boolean COROUTINES = isPresent("kotlinx.coroutines.reactor.MonoKt")
+	private static final boolean COROUTINES = OptionalClass.COROUTINES.isPresent()
 			&& KotlinDetector.isKotlinReflectPresent();
 
 	/**
@@ -58,10 +58,6 @@ public record ReactiveMethod(Method method, boolean suspending) {
 		ReactiveAdapter adapter = CompletionStage.class.isAssignableFrom(type) ? null
 				: ReactiveAdapterRegistry.getSharedInstance().getAdapter(type);
 		return (adapter != null && adapter.getDescriptor().isDeferred()) ? adapter : null;
-	}
-
-	private static boolean isPresent(String type) {
-		return ClassUtils.isPresent(type, ReactiveMethod.class.getClassLoader());
 	}
 
 	private Class<?> declaredResult() {

@@ -91,6 +91,19 @@ class EvictionQueuesTests {
 		assertThat(cache.get("other")).isNotNull();
 	}
 
+	@Test
+	void whenTheComponentsOfAKeyCannotBeSeenHereShouldEvictItsEntries() throws InterruptedException {
+		class Sku {
+
+		}
+		Cache cache = new ConcurrentMapCache("prices");
+		Sku key = new Sku();
+		cache.put(key, 1);
+		this.queues.add(cache, KeyPattern.encode(new EvictionQueuesTests.Sku("a")));
+		awaitIdle();
+		assertThat(cache.get(key)).isNull();
+	}
+
 	private void awaitIdle() throws InterruptedException {
 		this.queues.awaitIdle(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
 	}

@@ -1,5 +1,6 @@
 package io.macula.gossip.concurrent;
 
+import java.lang.reflect.Method;
 import java.util.concurrent.ThreadFactory;
 
 import org.jspecify.annotations.Nullable;
@@ -30,8 +31,9 @@ public final class IsolatedThreads {
 	 */
 	public static ThreadFactory virtual(String namePrefix) {
 		try {
-			Class<?> type = Class.forName("java.lang.Thread$Builder");
-			Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
+			Method ofVirtual = Thread.class.getMethod("ofVirtual");
+			Class<?> type = ofVirtual.getReturnType();
+			Object builder = ofVirtual.invoke(null);
 			type.getMethod("name", String.class, long.class).invoke(builder, namePrefix, 1L);
 			type.getMethod("inheritInheritableThreadLocals", boolean.class).invoke(builder, false);
 			return withClassLoader(Thread.currentThread().getContextClassLoader(),

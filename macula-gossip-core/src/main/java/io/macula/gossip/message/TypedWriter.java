@@ -19,6 +19,7 @@ import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TermLimits;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.support.CheckingConverter;
+import io.macula.gossip.support.MissingHints;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,6 +162,7 @@ final class TypedWriter {
 	}
 
 	static byte[] json(GossipMessageConverter converter, Object value) {
+		MissingHints.check(value);
 		try {
 			return converter.write(value);
 		}

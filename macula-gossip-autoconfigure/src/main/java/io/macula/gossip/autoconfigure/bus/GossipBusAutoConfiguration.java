@@ -1,13 +1,11 @@
 package io.macula.gossip.autoconfigure.bus;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.io.IOException;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
-import io.macula.gossip.autoconfigure.scan.PackageScan;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
 import io.macula.gossip.broadcast.ChannelPolicy;
@@ -18,7 +16,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -27,14 +24,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusConsumer;
-import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.core.type.filter.AssignableTypeFilter;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that runs Spring Cloud Bus over the
@@ -52,11 +47,6 @@ import org.springframework.core.type.filter.AssignableTypeFilter;
 @EnableConfigurationProperties(GossipProperties.class)
 public final class GossipBusAutoConfiguration {
 
-	/**
-	 * The bean to which {@code @RemoteApplicationEventScan} adds its packages.
-	 */
-	private static final String BUS_CONVERTER = "busJsonConverter";
-
 	@Bean
 	Broadcast gossipBusBroadcast(GossipClusterService cluster, ObjectProvider<GossipMessageConverter> converter,
 			GossipProperties properties) {
@@ -67,17 +57,8 @@ public final class GossipBusAutoConfiguration {
 	@Bean
 	GossipBusBridge gossipBusBridge(@Qualifier("gossipBusBroadcast") Broadcast broadcast,
 			ObjectProvider<JsonMapper> mapper, ObjectProvider<BusConsumer> consumer,
-			ConfigurableListableBeanFactory beans, Environment environment) {
-		List<String> packages = new ArrayList<>(
-				AutoConfigurationPackages.has(beans) ? AutoConfigurationPackages.get(beans) : List.of());
-		if (beans.containsBeanDefinition(BUS_CONVERTER) && beans.getBeanDefinition(BUS_CONVERTER)
-			.getPropertyValues()
-			.get("packagesToScan") instanceof String[] scanned) {
-			packages.addAll(List.of(scanned));
-		}
-		return new GossipBusBridge(
-				broadcast, mapper.getIfUnique(JsonMapper::shared), PackageScan.find(packages,
-						new AssignableTypeFilter(RemoteApplicationEvent.class), beans.getBeanClassLoader()),
+			ConfigurableListableBeanFactory beans, Environment environment) throws IOException {
+		return new GossipBusBridge(broadcast, mapper.getIfUnique(JsonMapper::shared), BusEventTypes.of(beans),
 				consumer::getObject, environment);
 	}
 

@@ -1,6 +1,7 @@
 package io.macula.gossip.autoconfigure.cache;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -19,6 +20,7 @@ import io.macula.gossip.cache.LocalCaches;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.BeanFactory;
@@ -99,7 +101,12 @@ public final class GossipCacheAutoConfiguration {
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
 			hints.reflection()
-				.registerField(Objects.requireNonNull(ReflectionUtils.findField(SimpleKey.class, "params")));
+				.registerField(Objects.requireNonNull(ReflectionUtils.findField(SimpleKey.class, "params")))
+				.registerTypeIfPresent(loader, "org.ehcache.core.Ehcache")
+				.registerTypeIfPresent(loader, "org.ehcache.core.EhcacheBase", (type) -> type.withField("store"))
+				.registerTypeIfPresent(loader, "org.cache2k.core.WiredCache", (type) -> type.withField("writer"))
+				.registerTypeIfPresent(loader, "org.hibernate.cache.jcache.internal.JCacheRegionFactory",
+						(type) -> type.withMethod("getCacheManager", List.of(), ExecutableMode.INVOKE));
 		}
 
 	}

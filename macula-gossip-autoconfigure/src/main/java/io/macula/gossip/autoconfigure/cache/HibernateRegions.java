@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import io.macula.gossip.cache.LocalCaches;
+import io.macula.gossip.support.OptionalClass;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceException;
 import org.hibernate.cache.spi.CacheImplementor;
@@ -12,7 +13,6 @@ import org.hibernate.cache.spi.RegionFactory;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
@@ -22,8 +22,7 @@ import org.springframework.util.StringUtils;
  */
 final class HibernateRegions {
 
-	private static final boolean PRESENT = ClassUtils.isPresent("org.hibernate.engine.spi.SessionFactoryImplementor",
-			HibernateRegions.class.getClassLoader());
+	private static final boolean PRESENT = OptionalClass.HIBERNATE.isPresent();
 
 	private HibernateRegions() {
 	}

@@ -15,6 +15,7 @@ import javax.cache.annotation.CacheRemoveAll;
 import javax.cache.annotation.CacheResult;
 
 import io.macula.gossip.autoconfigure.scan.AnnotatedMethods;
+import io.macula.gossip.support.OptionalClass;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.annotation.AnnotationCacheOperationSource;
@@ -29,8 +30,7 @@ import org.springframework.util.ClassUtils;
  */
 final class JCacheAnnotations {
 
-	private static final boolean PRESENT = ClassUtils.isPresent("javax.cache.Cache",
-			JCacheAnnotations.class.getClassLoader());
+	private static final boolean PRESENT = OptionalClass.JCACHE.isPresent();
 
 	private JCacheAnnotations() {
 	}

@@ -13,8 +13,13 @@ import io.macula.gossip.cloud.DiscoveryEventPublisher;
 import io.macula.gossip.cloud.GossipDiscoveryClient;
 import io.macula.gossip.cloud.GossipLoadBalancerCacheManager;
 import io.macula.gossip.cloud.GossipReactiveDiscoveryClient;
+import io.macula.gossip.cloud.GossipServiceInstance;
 import io.macula.gossip.cloud.ServiceCatalog;
+import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -30,6 +35,7 @@ import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnDiscoveryHealthIndicatorEnabled;
 import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
+import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.health.DiscoveryClientHealthIndicatorProperties;
@@ -41,6 +47,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.util.StringUtils;
 
 /**
@@ -55,6 +62,7 @@ import org.springframework.util.StringUtils;
 @ConditionalOnFeature(FeatureSwitch.DISCOVERY)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
+@ImportRuntimeHints(GossipDiscoveryAutoConfiguration.Hints.class)
 public final class GossipDiscoveryAutoConfiguration {
 
 	@Bean
@@ -154,6 +162,20 @@ public final class GossipDiscoveryAutoConfiguration {
 				}
 
 			};
+		}
+
+	}
+
+	/**
+	 * Gateway's discovery locator evaluates expressions on each instance.
+	 */
+	static class Hints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+			hints.reflection()
+				.registerType(GossipServiceInstance.class, MemberCategory.INVOKE_PUBLIC_METHODS)
+				.registerType(ServiceInstance.class, MemberCategory.INVOKE_PUBLIC_METHODS);
 		}
 
 	}

@@ -30,10 +30,11 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * Part of LoadBalancer's context for each service with a {@code health-check.port}. Only
  * there do the discovery clients return a {@link HealthCheckedInstance}. It has no
- * {@code @Configuration}, so that no component scan finds it.
+ * {@code @Configuration}, so that no component scan finds it. It is public for the code
+ * that AOT processing generates.
  */
 @Conditional(HealthCheckPortConfiguration.OnHealthCheckPort.class)
-class HealthCheckPortConfiguration {
+public class HealthCheckPortConfiguration {
 
 	@Bean
 	@Primary

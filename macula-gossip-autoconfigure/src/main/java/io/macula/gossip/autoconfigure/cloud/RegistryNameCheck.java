@@ -4,12 +4,12 @@ import java.util.List;
 
 import io.macula.gossip.autoconfigure.ApplicationName;
 import io.macula.gossip.cloud.ServiceNames;
+import io.macula.gossip.support.OptionalClass;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
-import org.springframework.util.ClassUtils;
 
 /**
  * Warns when Eureka or Consul knows this application under a name that the cluster does
@@ -20,8 +20,6 @@ final class RegistryNameCheck {
 	private static final Log logger = LogFactory.getLog(RegistryNameCheck.class);
 
 	private static final String CONSUL_NAME = "spring.cloud.consul.discovery.service-name";
-
-	private static final String CONSUL_CLIENT = "org.springframework.cloud.consul.discovery.ConsulDiscoveryProperties";
 
 	private RegistryNameCheck() {
 	}
@@ -36,7 +34,7 @@ final class RegistryNameCheck {
 			binder.bind(property, String.class).ifBound((name) -> check(application, name, property));
 		}
 		String consul = binder.bind(CONSUL_NAME, String.class)
-			.orElseGet(() -> ClassUtils.isPresent(CONSUL_CLIENT, context.getClassLoader()) ? application : "");
+			.orElseGet(() -> OptionalClass.CONSUL.isPresent(context.getClassLoader()) ? application : "");
 		// Consul's client makes a DNS label of the name
 		check(application, consul.replaceAll("[^\\p{L}\\p{N}]+", "-"), CONSUL_NAME);
 	}

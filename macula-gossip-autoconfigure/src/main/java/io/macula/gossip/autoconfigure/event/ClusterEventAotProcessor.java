@@ -11,6 +11,7 @@ import io.macula.gossip.event.EventTypes;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
+import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.beans.factory.aot.BeanFactoryInitializationAotContribution;
 import org.springframework.beans.factory.aot.BeanFactoryInitializationAotProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -27,14 +28,21 @@ class ClusterEventAotProcessor implements BeanFactoryInitializationAotProcessor 
 	public @Nullable BeanFactoryInitializationAotContribution processAheadOfTime(
 			ConfigurableListableBeanFactory beanFactory) {
 		Set<Type> types = new LinkedHashSet<>();
-		ApplicationMethods.forEach(beanFactory,
-				(bean, method) -> EventTypes.declaredBy(method).forEach((type) -> types.add(type.getType())));
+		Set<Class<?>> sealed = new LinkedHashSet<>();
+		ApplicationMethods.forEach(beanFactory, (bean, method) -> {
+			EventTypes.declaredBy(method).forEach((type) -> types.add(type.getType()));
+			EventTypes.sealedTypesOf(method).forEach(sealed::add);
+		});
 		if (AutoConfigurationPackages.has(beanFactory)) {
 			types.addAll(PackageScan.find(AutoConfigurationPackages.get(beanFactory),
 					new AnnotationTypeFilter(ClusterEvent.class), beanFactory.getBeanClassLoader()));
 		}
-		return types.isEmpty() ? null : (generation, code) -> new BindingReflectionHintsRegistrar()
-			.registerReflectionHints(generation.getRuntimeHints().reflection(), types.toArray(Type[]::new));
+		return types.isEmpty() ? null : (generation, code) -> {
+			ReflectionHints hints = generation.getRuntimeHints().reflection();
+			new BindingReflectionHintsRegistrar().registerReflectionHints(hints, types.toArray(Type[]::new));
+			// An image knows the permitted subclasses only of a type that has a hint
+			sealed.forEach(hints::registerType);
+		};
 	}
 
 }

@@ -3,6 +3,7 @@ package io.macula.gossip.autoconfigure.scan;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +24,16 @@ public final class PackageScan {
 		ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
 		scanner.setResourceLoader(new DefaultResourceLoader(loader));
 		scanner.addIncludeFilter(filter);
-		return packages.stream()
+		return load(packages.stream()
 			.flatMap((name) -> scanner.findCandidateComponents(name).stream())
-			.<Class<?>>map(
-					(found) -> ClassUtils.resolveClassName(Objects.requireNonNull(found.getBeanClassName()), loader))
-			.distinct()
-			.toList();
+			.map((found) -> Objects.requireNonNull(found.getBeanClassName())), loader);
+	}
+
+	/**
+	 * Load the classes that a scan has found, and fail if one is missing.
+	 */
+	public static List<Class<?>> load(Stream<String> names, @Nullable ClassLoader loader) {
+		return names.distinct().<Class<?>>map((name) -> ClassUtils.resolveClassName(name, loader)).toList();
 	}
 
 }
