@@ -146,7 +146,7 @@
 		</dependency>
 		<dependency>
 			<groupId>io.grpc</groupId>
-			<artifactId>grpc-api</artifactId>
+			<artifactId>grpc-stub</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
