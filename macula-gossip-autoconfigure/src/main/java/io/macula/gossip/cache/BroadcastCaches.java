@@ -31,7 +31,7 @@ import org.springframework.util.Assert;
  * lost, all caches are cleared.
  */
 @Internal
-public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInitializingSingleton, DisposableBean {
+public final class BroadcastCaches implements Receiver, SmartInitializingSingleton, DisposableBean {
 
 	/**
 	 * A new node may have been running on the other side of a partition, and a node that
@@ -100,20 +100,26 @@ public final class BroadcastCaches implements ClusterCaches, Receiver, SmartInit
 		return this.caches.coverage();
 	}
 
-	@Override
-	public void evict(String cache, Object key) {
+	void evict(String cache, Object key) {
 		List<Cache> here = named(cache);
 		here.forEach((local) -> local.evict(key));
 		send(cache, key, here, true, null);
 	}
 
-	@Override
-	public void evictOnOthers(String cache, Object key) {
+	void evictOnOthers(String cache, Object key) {
 		send(cache, key, named(cache), false, null);
 	}
 
-	@Override
-	public void clear(String cache) {
+	/**
+	 * Return the API of this object. It is a bean of its own, so that a spy on it sees
+	 * only the application's calls.
+	 * @return the API
+	 */
+	public ClusterCaches api() {
+		return new GossipClusterCaches(this);
+	}
+
+	void clear(String cache) {
 		List<Cache> here = named(cache);
 		here.forEach(Cache::clear);
 		send(cache, null, here, true, null);

@@ -10,7 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the keys of any number of patterns in one pass over a cache. Not thread-safe.
+ * Tests whether a key of a local cache is one that other instances have evicted. It
+ * serves keys that cannot be rebuilt here, such as records, and holds many evictions so
+ * that one scan finds them all. Not thread-safe.
  */
 final class KeySearch {
 

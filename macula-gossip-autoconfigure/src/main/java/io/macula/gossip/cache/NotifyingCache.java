@@ -12,14 +12,30 @@ import org.springframework.cache.Cache;
 /**
  * The view of a cache that {@code @CachePut}, {@code @CacheEvict} and
  * {@code @Cacheable(sync = true)} operate on.
- *
- * @param target the cache
- * @param replaced takes each key that has a new value
- * @param evicted takes each evicted key, or {@code null} if all were
- * @param loading tracks the entries that are being loaded
  */
-record NotifyingCache(Cache target, Consumer<Object> replaced, Consumer<@Nullable Object> evicted,
-		LoadingKeys loading) implements Cache {
+final class NotifyingCache implements Cache {
+
+	private final Cache target;
+
+	private final Consumer<Object> replaced;
+
+	private final Consumer<@Nullable Object> evicted;
+
+	private final LoadingKeys loading;
+
+	/**
+	 * Create an instance.
+	 * @param target the cache
+	 * @param replaced takes each key that has a new value
+	 * @param evicted takes each evicted key, or {@code null} if all were
+	 * @param loading tracks the entries that are being loaded
+	 */
+	NotifyingCache(Cache target, Consumer<Object> replaced, Consumer<@Nullable Object> evicted, LoadingKeys loading) {
+		this.target = target;
+		this.replaced = replaced;
+		this.evicted = evicted;
+		this.loading = loading;
+	}
 
 	@Override
 	public String getName() {

@@ -96,7 +96,7 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 			CacheResolver resolver) {
 		boolean observed = !(context.getOperation() instanceof CacheableOperation read) || read.isSync();
 		Collection<? extends Cache> resolved = super.getCaches(context, resolver);
-		// Absent if a test has replaced the ClusterCaches bean
+		// Absent if the application has its own ClusterCaches bean
 		BroadcastCaches caches = this.caches.get().orElse(null);
 		if (caches == null) {
 			return resolved;

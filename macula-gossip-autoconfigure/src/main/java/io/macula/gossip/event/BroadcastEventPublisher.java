@@ -2,7 +2,6 @@ package io.macula.gossip.event;
 
 import java.lang.reflect.Type;
 import java.util.HashMap;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -14,8 +13,6 @@ import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.broadcast.Receipt;
-import io.macula.gossip.broadcast.Receiver;
-import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.broadcast.Transactions;
 import io.macula.gossip.support.CheckingConverter;
 import io.macula.gossip.support.MissingHints;
@@ -29,12 +26,10 @@ import org.springframework.core.ResolvableTypeProvider;
 import org.springframework.util.Assert;
 
 /**
- * Sends cluster events as JSON, and publishes those of other nodes in this application.
+ * Sends cluster events as JSON, and publishes them in this application too.
  */
 @Internal
-public final class BroadcastEventPublisher implements ClusterEventPublisher, Receiver, SmartInitializingSingleton {
-
-	private static final String TYPE_ARGUMENTS = "macula-type-arguments";
+public final class BroadcastEventPublisher implements ClusterEventPublisher, SmartInitializingSingleton {
 
 	private final Broadcast broadcast;
 
@@ -70,7 +65,8 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Rec
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.broadcast.open(this);
+		this.broadcast.open(new EventReceiver(this, this.broadcast.statistics(), this.types, this.converter, this.local,
+				this.observations));
 	}
 
 	@Override
@@ -132,7 +128,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Rec
 		Type type = event.getClass();
 		if (event instanceof ResolvableTypeProvider) {
 			ResolvableType generic = ResolvableType.forInstance(event);
-			item.headers().put(TYPE_ARGUMENTS, EventTypes.argumentsOf(generic));
+			item.headers().put(EventReceiver.TYPE_ARGUMENTS, EventTypes.argumentsOf(generic));
 			type = generic.getType();
 		}
 		this.broadcast.checkSize(item);
@@ -204,51 +200,6 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Rec
 		}
 		else {
 			publish.run();
-		}
-	}
-
-	@Override
-	public void missed(NodeName sender, long count) {
-		this.local.publishEvent(new ClusterEventsMissedEvent(this, sender, count));
-	}
-
-	@Override
-	public void received(NodeName sender, Item item) {
-		Object event = deserialize(sender, item);
-		if (event != null) {
-			EventObservations.run(this.observations.receiving(item.name(), item.headers(), sender),
-					() -> this.local.publishEvent(new ClusterEventEnvelope<>(this, event, sender, false)));
-		}
-	}
-
-	private @Nullable Object deserialize(NodeName sender, Item item) {
-		String arguments = item.headers().getOrDefault(TYPE_ARGUMENTS, "");
-		Type type = this.types.find(item.name(), arguments);
-		if (type == null && this.types.includes(item.name())) {
-			String event = Statistics.quote(item.name() + arguments);
-			this.broadcast.statistics()
-				.discarded(Statistics.Result.UNKNOWN, event,
-						"Ignoring the generic events '%s', first from %s: no @EventListener declares those type arguments. Add one, and let the sender's event implement ResolvableTypeProvider."
-							.formatted(event, sender));
-			return null;
-		}
-		if (type == null) {
-			this.broadcast.statistics()
-				.discarded(Statistics.Result.UNKNOWN, item.name(),
-						"Ignoring events named '%s', first from %s: no @EventListener declares a @ClusterEvent of that name. To receive them, add one or call ClusterEventPublisher.register."
-							.formatted(Statistics.quote(item.name()), sender));
-			return null;
-		}
-		try {
-			Assert.state(this.converter != null, "no JSON converter is available; add spring-boot-starter-jackson");
-			return Objects.requireNonNull(this.converter.readLeniently(item.payload(), type), "the JSON is null");
-		}
-		catch (RuntimeException | StackOverflowError ex) {
-			this.broadcast.statistics()
-				.discarded(Statistics.Result.UNREADABLE, item.name(),
-						"Ignoring events named '%s' that cannot be converted to %s, first from %s: %s"
-							.formatted(item.name(), type.getTypeName(), sender, Statistics.quote(ex.getMessage())));
-			return null;
 		}
 	}
 

@@ -7,8 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.commons.logging.Log;
 
 /**
- * The time from the loss of leadership until the listeners and jobs have returned. Used
- * under the election's lock.
+ * Decides when an instance that has lost the lead lets its successor start, and when it
+ * may leave: once its listeners and jobs have returned, or after a timeout. Used under
+ * the election's lock.
  *
  * @param election the election that this instance led
  * @param since when it lost leadership, in nanoseconds

@@ -8,7 +8,9 @@ import io.macula.gossip.reactive.ReactiveMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One {@link LeaderOnly} method of one bean. Thread-safe.
+ * Identifies one {@link LeaderOnly} method of one bean across the instances. It also
+ * tracks whether its catch-up run is in progress, so that no regular call runs beside
+ * that. Thread-safe.
  */
 final class Job {
 

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Decides which calls of {@link LeaderOnly} methods proceed. It has no thread or clock. A
- * method that plain Spring would run at every start is made up when this instance leads,
- * unless it is a recurring job that a leader has started since this instance joined.
- * Thread-safe.
+ * Decides for each call of a {@link LeaderOnly} method whether it runs here or is
+ * skipped. It remembers the calls that were skipped at start-up, and repeats them as
+ * catch-up runs when this instance leads, unless another leader has run the recurring job
+ * meanwhile. Thread-safe.
  */
 final class LeaderJobs {
 

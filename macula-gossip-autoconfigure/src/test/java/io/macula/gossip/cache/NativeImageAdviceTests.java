@@ -20,7 +20,7 @@ class NativeImageAdviceTests {
 			.doesNotContain("equals", "Hinted");
 	}
 
-	static final class Program {
+	public static final class Program {
 
 		public static void main(String[] arguments) {
 			System.out.println(KeyPattern.ADVICE);

@@ -60,13 +60,19 @@ public final class GossipCacheAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(ClusterCaches.class)
-	BroadcastCaches gossipClusterCaches(@Qualifier("gossipCacheBroadcast") Broadcast broadcast,
+	BroadcastCaches gossipBroadcastCaches(@Qualifier("gossipCacheBroadcast") Broadcast broadcast,
 			GossipProperties properties, ConfigurableListableBeanFactory beans, Environment environment) {
 		return new BroadcastCaches(broadcast,
 				new LocalCaches(properties.getCache().getNames(), () -> cacheManagers(beans),
 						() -> HibernateRegions.local(beans), () -> JCacheAnnotations.changed(beans)),
 				ApplicationName.expected(environment, "it shares cache evictions with every other unnamed application"),
 				Transactions.areReactive(beans));
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	ClusterCaches gossipClusterCaches(BroadcastCaches caches) {
+		return caches.api();
 	}
 
 	/**

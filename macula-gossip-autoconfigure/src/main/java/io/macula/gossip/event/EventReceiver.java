@@ -1,0 +1,89 @@
+package io.macula.gossip.event;
+
+import java.lang.reflect.Type;
+import java.util.Objects;
+
+import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.broadcast.Item;
+import io.macula.gossip.broadcast.Receiver;
+import io.macula.gossip.broadcast.Statistics;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.util.Assert;
+
+/**
+ * Publishes the cluster events of other nodes in this application. Used by the channel's
+ * thread.
+ */
+final class EventReceiver implements Receiver {
+
+	static final String TYPE_ARGUMENTS = "macula-type-arguments";
+
+	private final ClusterEventPublisher source;
+
+	private final Statistics statistics;
+
+	private final EventTypes types;
+
+	private final @Nullable GossipMessageConverter converter;
+
+	private final ApplicationEventPublisher local;
+
+	private final EventObservations observations;
+
+	EventReceiver(ClusterEventPublisher source, Statistics statistics, EventTypes types,
+			@Nullable GossipMessageConverter converter, ApplicationEventPublisher local,
+			EventObservations observations) {
+		this.source = source;
+		this.statistics = statistics;
+		this.types = types;
+		this.converter = converter;
+		this.local = local;
+		this.observations = observations;
+	}
+
+	@Override
+	public void missed(NodeName sender, long count) {
+		this.local.publishEvent(new ClusterEventsMissedEvent(this.source, sender, count));
+	}
+
+	@Override
+	public void received(NodeName sender, Item item) {
+		Object event = deserialize(sender, item);
+		if (event != null) {
+			EventObservations.run(this.observations.receiving(item.name(), item.headers(), sender),
+					() -> this.local.publishEvent(new ClusterEventEnvelope<>(this.source, event, sender, false)));
+		}
+	}
+
+	private @Nullable Object deserialize(NodeName sender, Item item) {
+		String arguments = item.headers().getOrDefault(TYPE_ARGUMENTS, "");
+		Type type = this.types.find(item.name(), arguments);
+		if (type == null && this.types.includes(item.name())) {
+			String event = Statistics.quote(item.name() + arguments);
+			this.statistics.discarded(Statistics.Result.UNKNOWN, event,
+					"Ignoring the generic events '%s', first from %s: no @EventListener declares those type arguments. Add one, and let the sender's event implement ResolvableTypeProvider."
+						.formatted(event, sender));
+			return null;
+		}
+		if (type == null) {
+			this.statistics.discarded(Statistics.Result.UNKNOWN, item.name(),
+					"Ignoring events named '%s', first from %s: no @EventListener declares a @ClusterEvent of that name. To receive them, add one or call ClusterEventPublisher.register."
+						.formatted(Statistics.quote(item.name()), sender));
+			return null;
+		}
+		try {
+			Assert.state(this.converter != null, "no JSON converter is available; add spring-boot-starter-jackson");
+			return Objects.requireNonNull(this.converter.readLeniently(item.payload(), type), "the JSON is null");
+		}
+		catch (RuntimeException | StackOverflowError ex) {
+			this.statistics.discarded(Statistics.Result.UNREADABLE, item.name(),
+					"Ignoring events named '%s' that cannot be converted to %s, first from %s: %s"
+						.formatted(item.name(), type.getTypeName(), sender, Statistics.quote(ex.getMessage())));
+			return null;
+		}
+	}
+
+}
