@@ -5,7 +5,8 @@ import java.lang.annotation.RetentionPolicy;
 
 import io.macula.gossip.Internal;
 
-import org.springframework.context.annotation.Condition;
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.type.AnnotatedTypeMetadata;
@@ -21,14 +22,15 @@ public @interface ConditionalOnFeature {
 	FeatureSwitch value();
 
 	@Internal
-	class OnFeature implements Condition {
+	class OnFeature extends SpringBootCondition {
 
 		@Override
-		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			return metadata.getAnnotations()
+		public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			FeatureSwitch feature = metadata.getAnnotations()
 				.get(ConditionalOnFeature.class)
-				.getEnum("value", FeatureSwitch.class)
-				.isOn(context.getEnvironment());
+				.getEnum("value", FeatureSwitch.class);
+			boolean on = feature.isOn(context.getEnvironment());
+			return new ConditionOutcome(on, feature.setting() + " turns this feature " + (on ? "on" : "off"));
 		}
 
 	}
