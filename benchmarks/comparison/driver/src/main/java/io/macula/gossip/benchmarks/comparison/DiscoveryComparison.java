@@ -17,6 +17,7 @@ public final class DiscoveryComparison {
 	private static final String USAGE = """
 			Options:
 			  --only KEYS  comma-separated systems: ours, ours-tls, eureka-tuned, eureka; default: all
+			  --start-up   measure only the start-up time, of all systems
 			  --short      one round, of ours alone unless --only is given""";
 
 	/** Seconds between two requests to one of two instances. */
@@ -33,10 +34,14 @@ public final class DiscoveryComparison {
 	public static void main(String[] args) throws Exception {
 		List<DiscoverySystem> systems = List.of();
 		boolean once = false;
+		boolean startUp = false;
 		try {
 			for (int i = 0; i < args.length; i++) {
 				if (args[i].equals("--short")) {
 					once = true;
+				}
+				else if (args[i].equals("--start-up")) {
+					startUp = true;
 				}
 				else if (args[i].equals("--only") && i + 1 < args.length) {
 					systems = Stream.of(args[++i].split(",")).map(DiscoverySystem::of).toList();
@@ -49,6 +54,10 @@ public final class DiscoveryComparison {
 		catch (IllegalArgumentException ex) {
 			System.err.println(ex.getMessage() + System.lineSeparator() + USAGE);
 			System.exit(2);
+		}
+		if (startUp && NetworkNamespace.here()) {
+			DiscoveryStartUp.measure(once ? 1 : 8);
+			System.exit(0);
 		}
 		if (systems.isEmpty()) {
 			systems = once ? List.of(DiscoverySystem.OURS) : DiscoverySystem.ALL;
