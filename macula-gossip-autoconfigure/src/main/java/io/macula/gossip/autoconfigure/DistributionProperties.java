@@ -21,7 +21,8 @@ public class DistributionProperties extends LinkSettings {
 
 		/**
 		 * Name of the SSL bundle for links, compatible with OTP's "-proto_dist inet_tls".
-		 * If not set, links are unencrypted.
+		 * If not set, links between JVM nodes are encrypted with the secret or cookie, as
+		 * "encryption" says.
 		 */
 		private @Nullable String bundle;
 

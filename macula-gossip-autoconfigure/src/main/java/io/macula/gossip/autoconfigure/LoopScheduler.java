@@ -12,11 +12,26 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
  * bean itself: in an application without another one, Spring would run {@code @Async} and
  * {@code @Scheduled} methods on it regardless of qualifiers, and they would delay the
  * loops.
- *
- * @param taskScheduler the scheduler
- * @param shutdown shuts the scheduler down
  */
-record LoopScheduler(TaskScheduler taskScheduler, Runnable shutdown) implements AutoCloseable {
+final class LoopScheduler implements AutoCloseable {
+
+	private final TaskScheduler taskScheduler;
+
+	private final Runnable shutdown;
+
+	/**
+	 * Create an instance.
+	 * @param taskScheduler the scheduler
+	 * @param shutdown shuts the scheduler down
+	 */
+	LoopScheduler(TaskScheduler taskScheduler, Runnable shutdown) {
+		this.taskScheduler = taskScheduler;
+		this.shutdown = shutdown;
+	}
+
+	TaskScheduler taskScheduler() {
+		return this.taskScheduler;
+	}
 
 	static LoopScheduler ofOneThread(String threadNamePrefix) {
 		ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();

@@ -7,7 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import io.macula.gossip.NodeName;
 
 /**
- * Collects the outcome of one item at each of its destinations. Thread-safe.
+ * Records which nodes have confirmed one event or eviction, and which were unreachable.
+ * Its future completes when every destination has an outcome, and gives the publisher its
+ * result. Thread-safe.
  */
 public final class Receipt {
 

@@ -34,7 +34,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The Jackson 2 counterpart of {@code TypeDescriptions}.
  */
-record Jackson2TypeDescriptions(ObjectMapper mapper) {
+final class Jackson2TypeDescriptions {
+
+	private final ObjectMapper mapper;
+
+	Jackson2TypeDescriptions(ObjectMapper mapper) {
+		this.mapper = mapper;
+	}
 
 	@Nullable TypeDescription of(Type declared) throws IOException {
 		JavaType type = this.mapper.constructType(declared);

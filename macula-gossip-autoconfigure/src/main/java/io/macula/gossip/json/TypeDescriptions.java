@@ -35,7 +35,13 @@ import org.springframework.core.ResolvableType;
  * Describes types for the {@link TypeCheck} with Jackson 3. A container stands for its
  * elements.
  */
-record TypeDescriptions(ObjectMapper mapper) {
+final class TypeDescriptions {
+
+	private final ObjectMapper mapper;
+
+	TypeDescriptions(ObjectMapper mapper) {
+		this.mapper = mapper;
+	}
 
 	@Nullable TypeDescription of(Type declared) {
 		JavaType type = this.mapper.constructType(declared);

@@ -6,6 +6,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalInt;
 
 import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
@@ -207,10 +208,11 @@ public final class ChallengeFormat {
 			if (mac <= name) {
 				return Decoded.Refusal.MALFORMED;
 			}
-			int key = this.signatures.verifiedBy(buffer, mac, mac, length);
-			if (key == -1) {
+			OptionalInt signer = this.signatures.findSigner(buffer, mac, mac, length);
+			if (signer.isEmpty()) {
 				return Decoded.Refusal.FORGED;
 			}
+			int key = signer.getAsInt();
 			String text = MaculaDecoder.text(buffer, name, mac);
 			if (!NodeName.isValid(text) || !SignatureVerifier.isHexadecimal(buffer, nonce, numbersEnd)) {
 				return Decoded.Refusal.MALFORMED;

@@ -39,7 +39,7 @@ final class MaculaDecoder implements AnnouncementDecoder {
 			if (separator == -1 || linkPort != 0) {
 				return Decoded.Refusal.UNSIGNED;
 			}
-			if (this.signatures.verifiedBy(buffer, separator, separator + 1, length) == -1) {
+			if (!this.signatures.isValid(buffer, separator, separator + 1, length)) {
 				return Decoded.Refusal.FORGED;
 			}
 		}
@@ -83,7 +83,7 @@ final class MaculaDecoder implements AnnouncementDecoder {
 			if (!signed) {
 				return Decoded.Refusal.UNSIGNED;
 			}
-			if (this.signatures.verifiedBy(buffer, end, signature, length) == -1) {
+			if (!this.signatures.isValid(buffer, end, signature, length)) {
 				return Decoded.Refusal.FORGED;
 			}
 		}

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalInt;
 
 import javax.crypto.Mac;
 
@@ -26,16 +27,23 @@ final class SignatureVerifier {
 	}
 
 	/**
+	 * Return whether the digits sign the start of the buffer with any of the secrets.
+	 */
+	boolean isValid(byte[] buffer, int contentEnd, int digitsStart, int digitsEnd) {
+		return findSigner(buffer, contentEnd, digitsStart, digitsEnd).isPresent();
+	}
+
+	/**
 	 * Find the secret with which the digits sign the start of the buffer.
 	 * @param buffer holds the datagram
 	 * @param contentEnd where the signed bytes end
 	 * @param digitsStart where the digits begin
 	 * @param digitsEnd where the digits end
-	 * @return the zero-based index of the secret, or -1 if none matches
+	 * @return the zero-based index of the secret, or empty if none matches
 	 */
-	int verifiedBy(byte[] buffer, int contentEnd, int digitsStart, int digitsEnd) {
+	OptionalInt findSigner(byte[] buffer, int contentEnd, int digitsStart, int digitsEnd) {
 		if (digitsEnd - digitsStart != 2 * MAC_BYTES || !isHexadecimal(buffer, digitsStart, digitsEnd)) {
-			return -1;
+			return OptionalInt.empty();
 		}
 		byte[] received = HexFormat.of()
 			.parseHex(new String(buffer, digitsStart, 2 * MAC_BYTES, StandardCharsets.US_ASCII));
@@ -47,7 +55,7 @@ final class SignatureVerifier {
 				signer = i;
 			}
 		}
-		return signer;
+		return (signer != -1) ? OptionalInt.of(signer) : OptionalInt.empty();
 	}
 
 	static boolean isHexadecimal(byte[] buffer, int start, int end) {

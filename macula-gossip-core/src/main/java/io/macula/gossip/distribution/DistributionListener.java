@@ -42,9 +42,9 @@ public interface DistributionListener {
 	 * Called when a requested connection attempt has failed. It is not retried
 	 * automatically.
 	 * @param node the other node
-	 * @param reason a human-readable reason, with the fix if there is one
+	 * @param failure why it failed
 	 */
-	void connectFailed(NodeName node, String reason);
+	void connectFailed(NodeName node, ConnectFailure failure);
 
 	/**
 	 * Called when a node has responded to a probe.

@@ -5,8 +5,7 @@ import java.net.InetSocketAddress;
 
 /**
  * Decides when a node counts as up and when it is down. A rule receives every input about
- * a node in the table, including inputs that it ignores. Links are ignored by default, as
- * in heartbeat mode.
+ * a node in the table, including inputs that it ignores.
  */
 interface ConnectionRule {
 
@@ -28,42 +27,36 @@ interface ConnectionRule {
 	 * @param address the remote address of the link
 	 * @param sendsMetadata whether the node will send its metadata over the link
 	 */
-	default void linkUp(MemberEntry entry, InetAddress address, boolean sendsMetadata, long now) {
-	}
+	void linkUp(MemberEntry entry, InetAddress address, boolean sendsMetadata, long now);
 
 	/**
 	 * Handle a closed link.
 	 * @param cause the human-readable reason
 	 */
-	default void linkDown(MemberEntry entry, String cause, long now) {
-	}
+	void linkDown(MemberEntry entry, String cause, long now);
 
 	/**
 	 * Handle a failed connection attempt.
 	 * @param cause the human-readable reason
 	 */
-	default void connectFailed(MemberEntry entry, String cause, long now) {
-	}
+	void connectFailed(MemberEntry entry, String cause, long now);
 
 	/**
 	 * Handle this node's refusal to dial the node.
 	 * @param cause the human-readable reason
 	 */
-	default void connectRefused(MemberEntry entry, String cause, long now) {
-	}
+	void connectRefused(MemberEntry entry, String cause, long now);
 
 	/**
 	 * Handle a rejected incoming link, whose peer has not authenticated.
 	 * @param cause the human-readable reason
 	 */
-	default void linkRefused(MemberEntry entry, String cause) {
-	}
+	void linkRefused(MemberEntry entry, String cause);
 
 	/**
 	 * Handle a response to a probe.
 	 */
-	default void probeAnswered(MemberEntry entry, long now) {
-	}
+	void probeAnswered(MemberEntry entry, long now);
 
 	/**
 	 * Check a node that is up, and mark it suspected or down if its timeout has expired.

@@ -1,5 +1,6 @@
 package io.macula.gossip.membership;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 
@@ -157,6 +158,32 @@ final class HeartbeatRule implements ConnectionRule {
 	@Override
 	public long reconnectIfDue(MemberEntry entry, long now) {
 		return now + this.forgetAfter;
+	}
+
+	// Nodes do not link in this mode
+
+	@Override
+	public void linkUp(MemberEntry entry, InetAddress address, boolean sendsMetadata, long now) {
+	}
+
+	@Override
+	public void linkDown(MemberEntry entry, String cause, long now) {
+	}
+
+	@Override
+	public void connectFailed(MemberEntry entry, String cause, long now) {
+	}
+
+	@Override
+	public void connectRefused(MemberEntry entry, String cause, long now) {
+	}
+
+	@Override
+	public void linkRefused(MemberEntry entry, String cause) {
+	}
+
+	@Override
+	public void probeAnswered(MemberEntry entry, long now) {
 	}
 
 }

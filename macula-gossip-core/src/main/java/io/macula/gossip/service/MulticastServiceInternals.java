@@ -23,8 +23,23 @@ import org.springframework.context.ApplicationEvent;
 /**
  * The {@link ServiceInternals} of a {@link MulticastGossipClusterService}.
  */
-record MulticastServiceInternals(EventDispatchers dispatchers, GossipSettings settings, LocalState local,
-		Supplier<@Nullable GossipSession> session) implements ServiceInternals {
+final class MulticastServiceInternals implements ServiceInternals {
+
+	private final EventDispatchers dispatchers;
+
+	private final GossipSettings settings;
+
+	private final LocalState local;
+
+	private final Supplier<@Nullable GossipSession> session;
+
+	MulticastServiceInternals(EventDispatchers dispatchers, GossipSettings settings, LocalState local,
+			Supplier<@Nullable GossipSession> session) {
+		this.dispatchers = dispatchers;
+		this.settings = settings;
+		this.local = local;
+		this.session = session;
+	}
 
 	/**
 	 * Each feature has its own queue, so no listener or multicaster can delay it.

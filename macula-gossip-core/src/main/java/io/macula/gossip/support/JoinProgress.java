@@ -16,7 +16,17 @@ import io.macula.gossip.GossipStatus;
  * ends with time and not with an event, so this class polls while somebody waits.
  * Thread-safe.
  */
-public record JoinProgress(GossipClusterService cluster) {
+public final class JoinProgress {
+
+	private final GossipClusterService cluster;
+
+	public JoinProgress(GossipClusterService cluster) {
+		this.cluster = cluster;
+	}
+
+	public GossipClusterService cluster() {
+		return this.cluster;
+	}
 
 	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 

@@ -21,7 +21,13 @@ import org.springframework.core.annotation.Order;
  * The {@link ServiceInternals} of a mock or an application's own implementation, as far
  * as its API and its Spring events show them.
  */
-record OwnServiceInternals(GossipClusterService service) implements ServiceInternals {
+final class OwnServiceInternals implements ServiceInternals {
+
+	private final GossipClusterService service;
+
+	OwnServiceInternals(GossipClusterService service) {
+		this.service = service;
+	}
 
 	@Override
 	public void observe(ApplicationContext context, Consumer<ApplicationEvent> feature) {

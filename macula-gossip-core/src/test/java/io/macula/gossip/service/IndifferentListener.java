@@ -1,6 +1,7 @@
 package io.macula.gossip.service;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.NodeLink;
 
@@ -18,7 +19,7 @@ final class IndifferentListener implements DistributionListener {
 	}
 
 	@Override
-	public void connectFailed(NodeName node, String reason) {
+	public void connectFailed(NodeName node, ConnectFailure failure) {
 	}
 
 	@Override

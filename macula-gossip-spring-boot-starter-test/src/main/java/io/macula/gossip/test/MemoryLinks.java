@@ -14,6 +14,7 @@ import io.macula.gossip.CallException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.UnreadableMessageException;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.DistributionSettings;
@@ -99,7 +100,7 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 
 	@Override
 	public void connect(NodeName node, @Nullable Destination destination) {
-		this.table.connect(this, node, (reason) -> this.listener.connectFailed(node, reason));
+		this.table.connect(this, node, (reason) -> this.listener.connectFailed(node, ConnectFailure.of(reason)));
 	}
 
 	@Override

@@ -23,8 +23,25 @@ import org.springframework.util.ReflectionUtils;
  * Adapts a bean method to a message handler. The bean is looked up for each message, so
  * it may be lazy or have any scope.
  */
-record HandlerMethod(BeanFactory beans, String bean, Method method, Type[] parameters,
-		@Nullable ReactiveMethod reactive) implements GossipMessageHandler {
+final class HandlerMethod implements GossipMessageHandler {
+
+	private final BeanFactory beans;
+
+	private final String bean;
+
+	private final Method method;
+
+	private final Type[] parameters;
+
+	private final @Nullable ReactiveMethod reactive;
+
+	HandlerMethod(BeanFactory beans, String bean, Method method, Type[] parameters, @Nullable ReactiveMethod reactive) {
+		this.beans = beans;
+		this.bean = bean;
+		this.method = method;
+		this.parameters = parameters;
+		this.reactive = reactive;
+	}
 
 	/**
 	 * Create a handler for a method.

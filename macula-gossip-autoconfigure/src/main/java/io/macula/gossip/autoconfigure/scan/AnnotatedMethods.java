@@ -19,7 +19,13 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * Finds the bean methods that have an annotation. Proxies, scopes and lazy beans are
  * treated as for Spring's {@code @EventListener}.
  */
-public record AnnotatedMethods(ConfigurableListableBeanFactory beans) {
+public final class AnnotatedMethods {
+
+	private final ConfigurableListableBeanFactory beans;
+
+	public AnnotatedMethods(ConfigurableListableBeanFactory beans) {
+		this.beans = beans;
+	}
 
 	public <A extends Annotation> List<Found<A>> with(Class<A> annotation) {
 		List<Found<A>> found = new ArrayList<>();

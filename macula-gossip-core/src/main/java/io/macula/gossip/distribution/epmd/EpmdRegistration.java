@@ -6,12 +6,27 @@ import org.jspecify.annotations.Nullable;
  * A node's registration with an EPMD, which lasts as long as its TCP connection (ERTS
  * User's Guide, "Distribution Protocol", sections "Register a Node in EPMD" and
  * "Unregister a Node from EPMD"). Thread-safe.
- *
- * @param creation the number that distinguishes this registration from earlier ones of
- * the same name, 0 to 4294967295; an EPMD older than OTP 23 assigns 1 to 3
- * @param exchange the connection
  */
-public record EpmdRegistration(long creation, EpmdExchange exchange) implements AutoCloseable {
+public final class EpmdRegistration implements AutoCloseable {
+
+	private final long creation;
+
+	private final EpmdExchange exchange;
+
+	/**
+	 * Create an instance.
+	 * @param creation the number that distinguishes this registration from earlier ones
+	 * of the same name, 0 to 4294967295; an EPMD older than OTP 23 assigns 1 to 3
+	 * @param exchange the connection
+	 */
+	EpmdRegistration(long creation, EpmdExchange exchange) {
+		this.creation = creation;
+		this.exchange = exchange;
+	}
+
+	public long creation() {
+		return this.creation;
+	}
 
 	/**
 	 * Block until the registration ends. Only one thread may call this.

@@ -88,7 +88,7 @@ public final class ConnectingHandshake {
 		Challenge challenge = HandshakeMessages.readChallenge(this.channel.read("challenge"));
 		HandshakeNode node = challenge.node();
 		if (!node.name().equals(this.peer)) {
-			throw new HandshakeException(Reason.NAME_MISMATCH, HandshakeException.OTHER_NODE + node.name());
+			throw HandshakeException.nameMismatch(node.name());
 		}
 		List<String> missing = DistributionFlags.missing(node.flags());
 		if (!missing.isEmpty()) {

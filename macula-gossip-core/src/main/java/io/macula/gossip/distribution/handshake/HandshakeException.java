@@ -2,6 +2,7 @@ package io.macula.gossip.distribution.handshake;
 
 import java.io.IOException;
 
+import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,17 +17,18 @@ public final class HandshakeException extends IOException {
 	 */
 	public static final String COOKIES_DIFFER = "the cookies differ";
 
-	/** Part of the description of a failure with an SSL bundle. */
-	public static final String TLS_FAILED = "TLS handshake failed";
-
-	/** Precedes the other node's name in the message for {@link Reason#NAME_MISMATCH}. */
-	public static final String OTHER_NODE = "a different node responded at that address: ";
-
 	private final Reason reason;
 
+	private final @Nullable NodeName responder;
+
 	public HandshakeException(Reason reason, String message, @Nullable Throwable cause) {
+		this(reason, message, cause, null);
+	}
+
+	private HandshakeException(Reason reason, String message, @Nullable Throwable cause, @Nullable NodeName responder) {
 		super(message, cause);
 		this.reason = reason;
+		this.responder = responder;
 	}
 
 	public HandshakeException(Reason reason, String message) {
@@ -39,6 +41,22 @@ public final class HandshakeException extends IOException {
 	 */
 	public Reason getReason() {
 		return this.reason;
+	}
+
+	static HandshakeException nameMismatch(NodeName responder) {
+		return new HandshakeException(Reason.NAME_MISMATCH, "a different node responded at that address: " + responder,
+				null, responder);
+	}
+
+	public HandshakeException describedAs(String message) {
+		return new HandshakeException(this.reason, message, this, this.responder);
+	}
+
+	/**
+	 * Return the node that responded instead of the dialled one, if any.
+	 */
+	public @Nullable NodeName responder() {
+		return this.responder;
 	}
 
 	public String description() {
@@ -107,6 +125,11 @@ public final class HandshakeException extends IOException {
 		 * The handshake began in clear, but both nodes encrypt.
 		 */
 		ENCRYPTION_POSSIBLE,
+
+		/**
+		 * The dialled node does not encrypt, which this one requires.
+		 */
+		ENCRYPTION_REQUIRED,
 
 		/**
 		 * One side refused the TLS handshake. The alert does not say whether it lacks the

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.distribution.handshake.HandshakeStatus;
 import io.macula.gossip.etf.Term;
@@ -155,7 +156,7 @@ final class LinkSlot {
 			listenerThread.submit((listener) -> listener.linkDown(removed.name(), reason));
 		}
 		if (removed != null && this.outcomePending) {
-			listenerThread.submit((listener) -> listener.connectFailed(removed.name(), reason));
+			listenerThread.submit((listener) -> listener.connectFailed(removed.name(), ConnectFailure.of(reason)));
 		}
 		this.outcomePending = false;
 		this.link = null;

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.handshake.HandshakeException;
 import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
@@ -157,6 +158,10 @@ public final class LinkTable {
 	 * @param reason the failure reason to report
 	 */
 	public void fail(Dial dial, String reason) {
+		fail(dial, ConnectFailure.of(reason));
+	}
+
+	public void fail(Dial dial, ConnectFailure reason) {
 		this.slots.with(dial.peer(), (slot) -> !dial.hasYielded() && drop(slot, dial, reason));
 		this.slots.changed();
 	}
@@ -166,12 +171,12 @@ public final class LinkTable {
 	 * @param dial the attempt
 	 * @param reason the failure reason to report
 	 */
-	public void expire(Dial dial, String reason) {
+	public void expire(Dial dial, ConnectFailure reason) {
 		this.slots.with(dial.peer(), (slot) -> drop(slot, dial, reason));
 		this.slots.changed();
 	}
 
-	private boolean drop(LinkSlot slot, Dial dial, String reason) {
+	private boolean drop(LinkSlot slot, Dial dial, ConnectFailure reason) {
 		boolean dropped = slot.dial == dial;
 		if (dropped) {
 			slot.endDial();

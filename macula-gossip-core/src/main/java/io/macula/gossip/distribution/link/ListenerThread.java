@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.epmd.EpmdListener;
@@ -67,7 +68,7 @@ public final class ListenerThread implements EpmdListener {
 				if (!delivered) {
 					String reason = "this node failed to register the link";
 					link.close(reason);
-					submit((again) -> again.connectFailed(up.node(), reason));
+					submit((again) -> again.connectFailed(up.node(), ConnectFailure.of(reason)));
 				}
 			}
 		});

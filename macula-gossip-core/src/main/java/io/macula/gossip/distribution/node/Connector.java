@@ -103,7 +103,7 @@ final class Connector {
 			catch (HandshakeException ex) {
 				String hint = (ex.getReason() == Reason.NAME_MISMATCH)
 						? ". Likely causes: 1) " + TRANSLATED + "; 2) the node has restarted" : "";
-				refusal = new HandshakeException(ex.getReason(), messagePrefix + ex.description() + hint, ex);
+				refusal = ex.describedAs(messagePrefix + ex.description() + hint);
 				if (ex.getReason() != Reason.WRONG_COOKIE && ex.getReason() != Reason.TLS_REFUSED) {
 					throw refusal;
 				}
@@ -125,8 +125,8 @@ final class Connector {
 				if (encrypted) {
 					throw new IOException(messagePrefix + "TLS handshake failed: " + ex.getMessage(), ex);
 				}
-				throw new IOException(messagePrefix + HandshakeException.TLS_FAILED
-						+ "; check that both nodes set macula.gossip.distribution.ssl.bundle and trust each other: "
+				throw new IOException(messagePrefix
+						+ "TLS handshake failed; check that both nodes set macula.gossip.distribution.ssl.bundle and trust each other: "
 						+ ex.getMessage(), ex);
 			}
 		}
@@ -231,7 +231,9 @@ final class Connector {
 			throw new HandshakeException(Reason.ENCRYPTION_POSSIBLE, "both nodes encrypt");
 		}
 		if (encryption.isRequired()) {
-			throw new HandshakeException(Reason.NOT_ALLOWED, encryption.refusal());
+			throw new HandshakeException(
+					(encryption.problem() != null) ? Reason.NOT_ALLOWED : Reason.ENCRYPTION_REQUIRED,
+					encryption.refusal());
 		}
 	}
 

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.ThreadFaults;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.epmd.EpmdException;
@@ -183,19 +184,20 @@ final class Dialer {
 		}
 		catch (HandshakeException ex) {
 			if (ex.getReason() == Reason.SIMULTANEOUS) {
-				yieldToIncoming(dial, "both nodes connected at the same time, and its connection failed");
+				yieldToIncoming(dial,
+						ConnectFailure.of("both nodes connected at the same time, and its connection failed"));
 			}
 			else if (this.table.isAccepting(dial.peer())) {
-				yieldToIncoming(dial, ex.description());
+				yieldToIncoming(dial, ConnectFailure.of(ex));
 			}
-			this.table.fail(dial, ex.description());
+			this.table.fail(dial, ConnectFailure.of(ex));
 		}
 		catch (UnknownHostException ex) {
 			this.table.fail(dial,
 					"its host '%s' does not resolve: add it to DNS or the hosts file".formatted(dial.peer().host()));
 		}
 		catch (IOException ex) {
-			this.table.fail(dial, String.valueOf(ex.getMessage()));
+			this.table.fail(dial, ConnectFailure.of(ex));
 		}
 		catch (RuntimeException | Error ex) {
 			ThreadFaults.recordIfError(ex);
@@ -209,10 +211,11 @@ final class Dialer {
 	}
 
 	private void timedOut(Dial dial, Deadline deadline) {
-		this.table.expire(dial, "no link within %d ms. %s".formatted(deadline.limit().toMillis(), Connector.NO_ANSWER));
+		this.table.expire(dial, ConnectFailure
+			.of("no link within %d ms. %s".formatted(deadline.limit().toMillis(), Connector.NO_ANSWER)));
 	}
 
-	private void yieldToIncoming(Dial dial, String reason) {
+	private void yieldToIncoming(Dial dial, ConnectFailure reason) {
 		this.table.yield(dial);
 		try {
 			dial.setTimeout(

@@ -19,9 +19,9 @@ import io.macula.gossip.etf.TupleTerm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes messages to handlers and sends their responses to the callers. When a call fails
- * here, the caller's monitor is triggered as if the called process had exited, so the
- * caller does not wait for its timeout.
+ * Takes a message that has arrived over a link to its local handler, and sends the
+ * response back if it is a call. A call that fails here is reported as an Erlang process
+ * exit, so that the caller need not wait for its timeout.
  */
 public final class Delivery {
 

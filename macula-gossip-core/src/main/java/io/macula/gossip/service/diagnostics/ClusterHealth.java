@@ -62,13 +62,18 @@ public final class ClusterHealth {
 		if (!problems.isEmpty()) {
 			details.put("problems", problems);
 		}
-		boolean up = problems.stream().allMatch(this::isCoveredByPeers)
+		boolean up = problems.isEmpty() || (connected >= this.minimumNodes && isCoveredByPeers(status))
 				|| (connected >= Math.max(1, this.minimumNodes) && staysConnected(status));
 		return new Result(up ? "UP" : "DOWN", details);
 	}
 
-	private boolean isCoveredByPeers(String problem) {
-		return problem.startsWith(Diagnosis.MULTICAST_FAILED) && ServiceInternals.of(this.service).hasPeers();
+	/**
+	 * Return whether the only problems are interfaces that cannot send multicast, of
+	 * which each is one problem, and peers take its place.
+	 */
+	private boolean isCoveredByPeers(GossipStatus status) {
+		long failing = status.interfaces().stream().filter((used) -> used.lastError() != null).count();
+		return status.problems().size() == failing && ServiceInternals.of(this.service).hasPeers();
 	}
 
 	/**

@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Diagnosis {
 
-	/** How the description of a failure to send multicast begins. */
-	static final String MULTICAST_FAILED = "Announcements cannot be sent";
-
 	private static final int TOLERATED_INTERVALS = 3;
 
 	private static final long MIN_TOLERANCE_NANOS = Duration.ofSeconds(2).toNanos();
@@ -179,7 +176,7 @@ public final class Diagnosis {
 		this.interfaces.forEach((used, state) -> {
 			String failure = state.sendFailure;
 			if (failure != null) {
-				problems.add(MULTICAST_FAILED + " on '%s': %s.".formatted(used.name(), failure));
+				problems.add("Announcements cannot be sent on '%s': %s.".formatted(used.name(), failure));
 			}
 			else if (missesLoopback(state, now)) {
 				problems.add(describeMissingLoopback(used));

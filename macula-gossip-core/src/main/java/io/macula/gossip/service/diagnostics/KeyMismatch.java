@@ -1,6 +1,5 @@
 package io.macula.gossip.service.diagnostics;
 
-import io.macula.gossip.distribution.handshake.HandshakeException;
 import io.macula.gossip.service.config.CookieChoice;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +14,8 @@ public final class KeyMismatch {
 	/**
 	 * Return the explanation, or {@code null} if the handshake's own reason is adequate.
 	 */
-	public static @Nullable String explain(String reason, @Nullable CookieChoice cookies) {
-		if (cookies == null || cookies.isExplicit() || !reason.contains(HandshakeException.COOKIES_DIFFER)) {
+	public static @Nullable String explain(@Nullable CookieChoice cookies) {
+		if (cookies == null || cookies.isExplicit()) {
 			return null;
 		}
 		return cookies.open()

@@ -17,6 +17,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.concurrent.ThreadFaults;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.DistributionSettings;
@@ -152,8 +153,8 @@ public final class DistributionLinks implements Links {
 	}
 
 	@Override
-	public void connectFailed(NodeName node, String cause) {
-		this.erlangNodes.connectFailed(node, cause);
+	public void connectFailed(NodeName node, ConnectFailure failure) {
+		this.erlangNodes.connectFailed(node, failure);
 	}
 
 	@Override

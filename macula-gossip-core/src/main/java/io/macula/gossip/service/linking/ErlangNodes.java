@@ -8,18 +8,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BiPredicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.NodeLink;
-import io.macula.gossip.distribution.handshake.HandshakeException;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
@@ -51,8 +51,6 @@ final class ErlangNodes {
 	 * still starting or have stopped.
 	 */
 	private static final Duration ROLLOUT = Duration.ofSeconds(90);
-
-	private static final Pattern OTHER_NODE = Pattern.compile(HandshakeException.OTHER_NODE + "(\\S+?)\\.?( |$)");
 
 	private final GossipSettings settings;
 
@@ -104,14 +102,9 @@ final class ErlangNodes {
 		}
 	}
 
-	void connectFailed(NodeName name, String cause) {
-		NodeName reported = OTHER_NODE.matcher(cause)
-			.results()
-			.map((match) -> match.group(1))
-			.filter(NodeName::isValid)
-			.map(NodeName::of)
+	void connectFailed(NodeName name, ConnectFailure failure) {
+		NodeName reported = Optional.ofNullable(failure.responder())
 			.filter((other) -> other.localPart().equals(name.localPart()))
-			.findFirst()
 			.orElse(null);
 		this.attempts.forEach((target, attempts) -> {
 			if (!attempts.name.equals(name)) {
@@ -119,11 +112,11 @@ final class ErlangNodes {
 			}
 			NodeName next = (target.address() != null) ? reported : null;
 			if (next == null) {
-				attempts.failure = cause;
+				attempts.failure = failure.description();
 				// The certificate is verified first, and may be for the host or its
 				// address
 				NodeName other = name.equals(target.name()) ? target.nameAtHost() : target.name();
-				next = cause.contains(HandshakeException.TLS_FAILED) ? other : name;
+				next = failure.isInTls() ? other : name;
 			}
 			attempts.name = next;
 			if (name.equals(target.name()) && !next.equals(name)) {

@@ -16,6 +16,7 @@ import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.linking.DistributionLinks;
 import io.macula.gossip.service.linking.Links;
+import io.macula.gossip.service.linking.NoLinks;
 import io.macula.gossip.service.loop.GossipLoop;
 import io.macula.gossip.service.peers.Peers;
 
@@ -65,7 +66,7 @@ public final class GossipSession {
 		this.links = (cookies != null)
 				? new DistributionLinks(settings, cookies, self, channel, inputs, local,
 						this.state.diagnosis().registration(), reporting, peers.learned(), this.loop::announceSoon)
-				: Links.NONE;
+				: new NoLinks();
 		this.queries = new SessionQueries(this.state, this.loop, this.links, peers);
 		this.announcer = new Announcer(settings, channel, self, this.links::port, peers, this.state.diagnosis(),
 				reporting, pollNetwork);

@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.handshake.HandshakeException;
-import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.service.config.Metadata;
@@ -85,16 +85,18 @@ final class LinkInputs implements DistributionListener {
 	}
 
 	@Override
-	public void connectFailed(NodeName node, String reason) {
+	public void connectFailed(NodeName node, ConnectFailure failure) {
 		this.state.reporting().connectTimes().failed(node);
-		String mismatch = KeyMismatch.explain(reason, this.state.settings().cookies());
-		String cause = (mismatch != null) ? mismatch : reason;
-		if (mismatch != null || reason.endsWith(LinkEncryption.REFUSAL) || reason.endsWith(LinkEncryption.TLS_ADVICE)) {
+		String mismatch = (failure.kind() == ConnectFailure.Kind.WRONG_COOKIE)
+				? KeyMismatch.explain(this.state.settings().cookies()) : null;
+		String cause = (mismatch != null) ? mismatch : failure.description();
+		if (mismatch != null || failure.kind() == ConnectFailure.Kind.ENCRYPTION_REQUIRED
+				|| failure.kind() == ConnectFailure.Kind.TLS_REFUSED) {
 			this.state.reporting()
 				.warnings()
 				.warn(RateLimitedLog.Kind.LINK, () -> "Cannot link with " + node + ": " + cause);
 		}
-		this.session.links().connectFailed(node, cause);
+		this.session.links().connectFailed(node, failure.describedAs(cause));
 		this.session.loop().input((membership, now) -> membership.connectFailed(node, cause, now));
 	}
 
@@ -105,8 +107,8 @@ final class LinkInputs implements DistributionListener {
 
 	@Override
 	public void refused(NodeName node, InetAddress remote, HandshakeException.Reason cause, String detail) {
-		String reason = Objects.requireNonNullElse(KeyMismatch.explain(detail, this.state.settings().cookies()),
-				detail);
+		String reason = (cause == HandshakeException.Reason.WRONG_COOKIE)
+				? Objects.requireNonNullElse(KeyMismatch.explain(this.state.settings().cookies()), detail) : detail;
 		this.state.reporting()
 			.warnings()
 			.warn(RateLimitedLog.Kind.LINK,

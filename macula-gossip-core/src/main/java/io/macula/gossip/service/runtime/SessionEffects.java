@@ -8,6 +8,7 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeMetadataEvent;
 import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.service.diagnostics.Explanation;
@@ -107,7 +108,7 @@ final class SessionEffects implements GossipLoop.Owner {
 			});
 		}
 		catch (RuntimeException | Error ex) {
-			this.inputs.connectFailed(member.name(), ex.toString());
+			this.inputs.connectFailed(member.name(), ConnectFailure.of(ex.toString()));
 		}
 	}
 

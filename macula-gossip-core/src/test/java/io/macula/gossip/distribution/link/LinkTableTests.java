@@ -9,6 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.handshake.HandshakeException;
 import io.macula.gossip.distribution.handshake.HandshakeException.Reason;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
@@ -144,7 +145,7 @@ class LinkTableTests {
 	void whenYieldedDialIsNotLinkedInTimeShouldReportFailure() throws Exception {
 		Dial dial = begun(GREATER);
 		this.table.yield(dial);
-		this.table.expire(dial, "for the test");
+		this.table.expire(dial, ConnectFailure.of("for the test"));
 		assertThat(this.events.next()).isEqualTo("failed z@host: for the test");
 	}
 
@@ -181,7 +182,7 @@ class LinkTableTests {
 	@Test
 	void whenDialTimesOutShouldReportItOnce() throws Exception {
 		Dial dial = begun(LESSER);
-		this.table.expire(dial, "too slow");
+		this.table.expire(dial, ConnectFailure.of("too slow"));
 		this.table.fail(dial, "closed");
 		assertThat(dial.isCancelled()).isTrue();
 		assertThat(this.events.next()).isEqualTo("failed a@host: too slow");
@@ -249,7 +250,7 @@ class LinkTableTests {
 		Dial dial = begun(LESSER);
 		this.table.beginAuthentication(dial, node(dial.peer()));
 		this.table.claim(link(LESSER), dial);
-		this.table.expire(dial, "too slow");
+		this.table.expire(dial, ConnectFailure.of("too slow"));
 		assertThat(dial.isCancelled()).isFalse();
 	}
 

@@ -9,6 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.handshake.HandshakeException;
@@ -45,8 +46,8 @@ public final class LinkEvents implements DistributionListener {
 	}
 
 	@Override
-	public void connectFailed(NodeName node, String reason) {
-		add("failed " + node + ": " + reason);
+	public void connectFailed(NodeName node, ConnectFailure failure) {
+		add("failed " + node + ": " + failure.description());
 	}
 
 	@Override

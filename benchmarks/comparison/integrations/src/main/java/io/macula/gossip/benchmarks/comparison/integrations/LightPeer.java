@@ -21,6 +21,7 @@ import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.announcement.Secret;
 import io.macula.gossip.broadcast.Channel;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.DistributionListener;
@@ -167,7 +168,7 @@ final class LightPeer implements DistributionListener, AutoCloseable {
 	}
 
 	@Override
-	public void connectFailed(NodeName node, String reason) {
+	public void connectFailed(NodeName node, ConnectFailure failure) {
 		// The next announcement repeats the challenge
 	}
 

@@ -1,0 +1,68 @@
+package io.macula.gossip.distribution;
+
+import java.io.IOException;
+
+import javax.net.ssl.SSLException;
+
+import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.handshake.HandshakeException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why an attempt to link has failed.
+ *
+ * @param kind what decisions depend on
+ * @param description a human-readable reason, with the fix if there is one
+ * @param responder the node that responded instead of the dialled one, if any
+ */
+public record ConnectFailure(Kind kind, String description, @Nullable NodeName responder) {
+
+	public static ConnectFailure of(String description) {
+		return new ConnectFailure(Kind.OTHER, description, null);
+	}
+
+	public static ConnectFailure of(IOException failure) {
+		if (!(failure instanceof HandshakeException handshake)) {
+			return new ConnectFailure((failure.getCause() instanceof SSLException) ? Kind.TLS_FAILED : Kind.OTHER,
+					String.valueOf(failure.getMessage()), null);
+		}
+		Kind kind = switch (handshake.getReason()) {
+			case WRONG_COOKIE -> Kind.WRONG_COOKIE;
+			case TLS_REFUSED -> Kind.TLS_REFUSED;
+			case ENCRYPTION_REQUIRED -> Kind.ENCRYPTION_REQUIRED;
+			default -> Kind.OTHER;
+		};
+		return new ConnectFailure(kind, handshake.description(), handshake.responder());
+	}
+
+	public ConnectFailure describedAs(String description) {
+		return new ConnectFailure(this.kind, description, this.responder);
+	}
+
+	public boolean isInTls() {
+		return this.kind == Kind.TLS_FAILED || this.kind == Kind.TLS_REFUSED;
+	}
+
+	/**
+	 * The failures that callers tell apart.
+	 */
+	public enum Kind {
+
+		/** The nodes have different cookies. */
+		WRONG_COOKIE,
+
+		/** The TLS handshake failed, as with a certificate for another host. */
+		TLS_FAILED,
+
+		/** The nodes have no key or algorithm for TLS in common. */
+		TLS_REFUSED,
+
+		/** The other node does not encrypt, which this one requires. */
+		ENCRYPTION_REQUIRED,
+
+		/** Anything else. */
+		OTHER
+
+	}
+
+}
