@@ -53,7 +53,7 @@ final class ElectionJobGate implements JobGate {
 	public void dropped(String job) {
 		synchronized (this.runner) {
 			if (this.runner.isElecting()) {
-				this.candidate.jobWarnings().lost(job);
+				this.candidate.jobWarnings().lost(job, System.nanoTime());
 			}
 		}
 	}

@@ -1,10 +1,8 @@
 package io.macula.gossip.leader;
 
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -31,7 +29,7 @@ final class JobWarnings {
 
 	private final LongAdder missedRuns = new LongAdder();
 
-	private final Set<String> lost = new HashSet<>();
+	private final LostCalls lostCalls;
 
 	private final Map<String, Boolean> startUpTasksRun = new TreeMap<>();
 
@@ -63,6 +61,7 @@ final class JobWarnings {
 	JobWarnings(JobState jobs, Log logger) {
 		this.logger = logger;
 		this.jobs = jobs;
+		this.lostCalls = new LostCalls(jobs, logger);
 	}
 
 	List<String> current() {
@@ -74,6 +73,7 @@ final class JobWarnings {
 	}
 
 	void started(String job) {
+		this.lostCalls.started(job);
 		this.startUpTasksRun.put(job, true);
 	}
 
@@ -86,23 +86,8 @@ final class JobWarnings {
 		}
 	}
 
-	/**
-	 * Report the first call of a job that was skipped for good while there was no leader.
-	 * Any handover can do that to a job that Spring schedules, which then runs again.
-	 */
-	void lost(String job) {
-		if (!this.lost.add(job)) {
-			return;
-		}
-		String message = "A call of %s was skipped while this instance knew of no leader, and will not be repeated. "
-			.formatted(job);
-		if (this.jobs.declared().containsKey(job)) {
-			this.logger.info(message + "If each run matters, use a cron schedule, whose missed runs are reported.");
-		}
-		else {
-			this.logger.warn(message
-					+ "Declare the job with @Scheduled, whose first run waits for a leader, or give its trigger an initial delay.");
-		}
+	void lost(String job, long now) {
+		this.lostCalls.add(job, now);
 	}
 
 	void skipped(String job, @Nullable Election election, long now, long wallTime) {
@@ -126,6 +111,7 @@ final class JobWarnings {
 	 * Report it if the leader keeps lacking jobs that this instance has.
 	 */
 	void check(Election election, long now) {
+		this.lostCalls.reportDue(now);
 		NodeName leader = election.leader(now);
 		this.starting &= (leader == null || leader.equals(election.self())) && !election.lacksCandidates();
 		this.hadLeader |= leader != null && !election.peers().isEmpty();
@@ -220,6 +206,7 @@ final class JobWarnings {
 	 * This instance is stopping.
 	 */
 	void stopping() {
+		this.lostCalls.reportAll();
 		this.startUpTasksRun.values().removeIf((ran) -> ran);
 		if (!this.hadLeader && !this.startUpTasksRun.isEmpty()) {
 			this.logger.warn(

@@ -17,9 +17,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>
  * A start-up task, such as a runner or a listener for {@code ApplicationReadyEvent}, runs
  * once on each instance that comes to lead, so it must be safe to repeat. The skipped
- * first run of a {@code fixedDelay} or {@code fixedRate} job is made up when the instance
- * leads, unless a leader has started the job since the instance joined. A missed
- * {@code cron} run is reported, and not made up. The annotation has no effect on
+ * first run of a {@code fixedDelay} or {@code fixedRate} job is caught up when the
+ * instance leads, unless a leader has started the job since the instance joined. A missed
+ * {@code cron} run is reported, and not caught up. The annotation has no effect on
  * {@code @PostConstruct} methods.
  * <p>
  * A leader that stops waits up to 20 seconds for running methods. Its successor starts at

@@ -58,7 +58,7 @@ final class SelfCalls {
 		try {
 			new SelfCalls(type).find()
 				.forEach((job, caller) -> logger.warn(
-						"@LeaderOnly has no effect on the call of %s.%s from %s, which bypasses the bean's proxy, so every instance runs it. Move the method to another bean, or put @LeaderOnly on the method that Spring calls."
+						"@LeaderOnly has no effect on the call of %s.%s from %s, which bypasses the bean's proxy, so it runs on every instance that makes the call. Move the method to another bean, or put @LeaderOnly on the method that Spring calls."
 							.formatted(type.getName(), job, caller)));
 		}
 		catch (IOException | RuntimeException ex) {

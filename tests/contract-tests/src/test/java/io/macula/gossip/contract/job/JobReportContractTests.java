@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.leader.LeaderOnly;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -58,10 +59,25 @@ class JobReportContractTests {
 	void whenACallIsLostInTheElectionShouldWarnOnce(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Registered.class, "macula.gossip.leader.enabled=true",
 				"macula.gossip.leader.minimum-nodes=2");
-		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !Warnings.in(output).isEmpty());
+		Awaitility.await().until(() -> !Warnings.in(output).isEmpty());
 		context.getBean(Jobs.class).run(() -> {
 		});
+		this.cluster.close();
 		assertThat(Warnings.in(output)).singleElement().asString().contains("jobs.run(Runnable)", "@Scheduled");
+	}
+
+	@Test
+	void whenAFrequentJobLosesACallAtStartUpShouldNotWarn(CapturedOutput output) {
+		start(Frequent.class);
+		ApplicationContext follower = start(Frequent.class);
+		FunctionCounter skipped = follower.getBean(MeterRegistry.class)
+			.get("macula.gossip.leader.skipped")
+			.functionCounter();
+		double before = skipped.count();
+		Awaitility.await().until(() -> skipped.count() > before + 25);
+		this.cluster.close();
+		assertThat(output).containsPattern("INFO.*knew of no leader");
+		assertThat(Warnings.in(output)).isEmpty();
 	}
 
 	@Test
@@ -131,6 +147,16 @@ class JobReportContractTests {
 		SchedulingConfigurer configurer(Jobs jobs) {
 			return (registrar) -> registrar.addFixedRateTask(() -> jobs.run(() -> {
 			}), Duration.ofDays(1));
+		}
+
+	}
+
+	static class Frequent extends Application {
+
+		@Bean
+		SchedulingConfigurer configurer(Jobs jobs) {
+			return (registrar) -> registrar.addFixedDelayTask(() -> jobs.run(() -> {
+			}), Duration.ofMillis(20));
 		}
 
 	}
