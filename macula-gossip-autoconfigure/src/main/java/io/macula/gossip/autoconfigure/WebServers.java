@@ -19,7 +19,7 @@ final class WebServers {
 
 	private final Set<ApplicationContext> running = ConcurrentHashMap.newKeySet();
 
-	/** The servers that refuse traffic while another keeps the node ready. */
+	/** The servers that refuse traffic. */
 	private final Set<ApplicationContext> withdrawn = ConcurrentHashMap.newKeySet();
 
 	private volatile ApplicationContext published;
@@ -58,15 +58,17 @@ final class WebServers {
 	/**
 	 * Note whether the source of an event accepts traffic. Spring Boot reports that a
 	 * context does not when it begins to close.
-	 * @return whether the source is a child context, and the server of another accepts
-	 * traffic
+	 * @return whether the source is a web child context, and the server of another
+	 * accepts traffic
 	 */
 	boolean update(Object source, boolean accepting) {
-		boolean another = source != this.owner && source instanceof ApplicationContext context && this.running.stream()
-			.anyMatch((server) -> isActive(server) && !this.withdrawn.contains(server) && !isWithin(context, server));
+		boolean another = source != this.owner && source instanceof ApplicationContext context && isEmbedded(context)
+				&& this.running.stream()
+					.anyMatch((server) -> isActive(server) && !this.withdrawn.contains(server)
+							&& !isWithin(context, server));
 		boolean changed = accepting
 				? this.withdrawn.removeIf((server) -> server == source || !this.running.contains(source))
-				: another && this.running.contains(source) && this.withdrawn.add((ApplicationContext) source);
+				: this.running.contains(source) && this.withdrawn.add((ApplicationContext) source);
 		if (changed) {
 			refresh();
 		}
@@ -83,7 +85,9 @@ final class WebServers {
 	 */
 	@Nullable ApplicationContext published() {
 		ApplicationContext context = this.published;
-		return (context == this.owner || (isActive(context) && !this.withdrawn.contains(context))) ? context : null;
+		return (context == this.owner
+				|| (isActive(context) && !(this.withdrawn.contains(context) && this.running.size() > 1))) ? context
+						: null;
 	}
 
 	private void refresh() {

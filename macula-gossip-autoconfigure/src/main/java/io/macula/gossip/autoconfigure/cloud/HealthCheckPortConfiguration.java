@@ -11,6 +11,8 @@ import io.macula.gossip.cloud.HealthCheckedInstance;
 import reactor.core.publisher.Flux;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -38,6 +40,7 @@ public class HealthCheckPortConfiguration {
 
 	@Bean
 	@Primary
+	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	@ConditionalOnBean(GossipDiscoveryClient.class)
 	DiscoveryClient gossipHealthCheckedClient(ApplicationContext context) {
 		return new BlockingClient(() -> Objects.requireNonNull(context.getParent()).getBean(DiscoveryClient.class));
@@ -45,6 +48,7 @@ public class HealthCheckPortConfiguration {
 
 	@Bean
 	@Primary
+	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	@ConditionalOnBean(GossipReactiveDiscoveryClient.class)
 	ReactiveDiscoveryClient gossipHealthCheckedReactiveClient(ApplicationContext context) {
 		return new ReactiveClient(

@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.ParentContextApplicationContextInitializer;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.web.servlet.support.SpringBootServletInitializer;
@@ -138,6 +140,24 @@ class AddressContractTests {
 				assertCallable();
 			}
 			(published ? second : first).close();
+			assertThat(Cluster.service(parent).isReady()).isFalse();
+		}
+	}
+
+	@Test
+	void whenAllServersOrAnotherContextRefuseTrafficShouldNotBeReady() {
+		try (ConfigurableApplicationContext parent = cluster.start(Parent.class);
+				GenericApplicationContext worker = new GenericApplicationContext(parent)) {
+			worker.refresh();
+			ApplicationContext first = child(parent, new Form("", false));
+			ApplicationContext second = child(parent, new Form("", false));
+			AvailabilityChangeEvent.publish(worker, ReadinessState.REFUSING_TRAFFIC);
+			assertThat(Cluster.service(parent).isReady()).isFalse();
+			AvailabilityChangeEvent.publish(first, ReadinessState.REFUSING_TRAFFIC);
+			AvailabilityChangeEvent.publish(second, ReadinessState.REFUSING_TRAFFIC);
+			AvailabilityChangeEvent.publish(first, ReadinessState.ACCEPTING_TRAFFIC);
+			assertServes();
+			AvailabilityChangeEvent.publish(first, ReadinessState.REFUSING_TRAFFIC);
 			assertThat(Cluster.service(parent).isReady()).isFalse();
 		}
 	}
