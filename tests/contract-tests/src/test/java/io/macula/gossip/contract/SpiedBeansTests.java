@@ -9,7 +9,10 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.beam.ErlangRpc;
 import io.macula.gossip.beam.PhoenixPubSub;
 import io.macula.gossip.cache.ClusterCaches;
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.ReactiveClusterEventPublisher;
@@ -121,7 +124,7 @@ class SpiedBeansTests {
 		@Test
 		void serviceAndRpcShouldReachANode(@Autowired GossipClusterService cluster, @Autowired ErlangRpc rpc) {
 			GossipTestNode node = this.network.join("beam");
-			node.register("rex", (message) -> Term.of(42));
+			node.register("rex", (message) -> ListTerm.of(TupleTerm.of(AtomTerm.of("ok"), Term.of(42))));
 			assertThat(cluster.getConnected()).containsExactly(node.name());
 			assertThat(rpc.call(node.name(), "Shop", "price", List.of(), Integer.class, Duration.ofMinutes(1)).join())
 				.isEqualTo(42);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -106,20 +107,25 @@ class GrpcTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenTheOnlyServerIsDownShouldKeepNamingItWithoutRepeatingTheWarning(CapturedOutput output) {
+	void whenTheOnlyServerIsDownShouldWarnOnlyAtTheChannelsBackOff(CapturedOutput output) {
 		ConfigurableApplicationContext server = server("a");
 		ConfigurableApplicationContext caller = this.instances.start("caller", Client.class, NO_WEB);
 		Awaitility.await().until(() -> !caller.getBean(GossipClusterService.class).isJoining());
 		awaitLabels(caller.getBean(Client.class), "a");
-		server.close();
-		// Long enough for the channel to retry three times
-		Awaitility.await()
-			.during(Duration.ofSeconds(6))
+		// Closing a context would remove the bridge through which gRPC logs
+		server.getBean(Rotation.class).set(Rotation.Reason.PAUSED, true);
+		List<OffsetDateTime> warnings = Awaitility.await()
 			.atMost(Duration.ofMinutes(1))
-			.until(() -> caller.getBean(Client.class).call(),
-					(status) -> status.contains("no ready instance of 'orders'"));
-		assertThat(output.getOut().lines().filter((line) -> line.contains("Failed to resolve name"))).hasSizeBetween(1,
-				7);
+			.until(() -> output.getOut()
+				.lines()
+				.filter((line) -> line.contains("Failed to resolve name"))
+				.map((line) -> OffsetDateTime.parse(line.split(" ")[0]))
+				.toList(), (times) -> times.size() >= 5);
+		// Two at once, then pauses of at least 0.8, 1.3 and 2 s; a slow machine only adds
+		// to them
+		assertThat(Duration.between(warnings.get(0), warnings.get(4))).isGreaterThan(Duration.ofSeconds(2));
+		awaitLabels(caller.getBean(Client.class),
+				"UNAVAILABLE: The cluster has no ready instance of 'orders' with a gRPC server");
 	}
 
 	@Test
