@@ -69,7 +69,7 @@ final class WebServers {
 		boolean changed = accepting
 				? this.withdrawn.removeIf((server) -> server == source || !this.running.contains(source))
 				: this.running.contains(source) && this.withdrawn.add((ApplicationContext) source);
-		if (changed) {
+		if (changed && this.running.size() > 1) {
 			refresh();
 		}
 		return another;
