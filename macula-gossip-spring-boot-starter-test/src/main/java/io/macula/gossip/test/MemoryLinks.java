@@ -153,7 +153,12 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 			endCalls(node, "the link to the node closed");
 		}
 		Duration limit = (timeout.compareTo(LONGEST_TIMEOUT) < 0) ? timeout : LONGEST_TIMEOUT;
-		CompletableFuture.delayedExecutor(limit.toNanos(), TimeUnit.NANOSECONDS, this.timeouts)
+		Executor unlessAnswered = (task) -> {
+			if (!response.isDone()) {
+				this.timeouts.execute(task);
+			}
+		};
+		CompletableFuture.delayedExecutor(limit.toNanos(), TimeUnit.NANOSECONDS, unlessAnswered)
 			.execute(() -> response.completeExceptionally(new CallException(CallException.Reason.TIMED_OUT,
 					"Call to '%s' on '%s' failed: no response within %s".formatted(name, node, timeout))));
 		CompletableFuture<T> result = new CompletableFuture<>();

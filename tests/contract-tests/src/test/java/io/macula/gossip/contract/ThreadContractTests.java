@@ -101,7 +101,8 @@ class ThreadContractTests {
 			assertThat(seen)
 				.allSatisfy((code, contexts) -> assertThat(contexts).as(code).isSubsetOf("nobody, application"));
 			assertThat(Thread.getAllStackTraces().keySet())
-				.filteredOn((thread) -> !before.contains(thread) && thread.getName().matches("(gossip|macula)-.*"))
+				.filteredOn(
+						(thread) -> !before.contains(thread) && thread.getName().matches("(gossip|macula)-(?!test).*"))
 				.isNotEmpty()
 				.allMatch((thread) -> thread.getContextClassLoader() == APPLICATION);
 		}
