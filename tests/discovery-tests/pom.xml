@@ -100,4 +100,17 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<build>
+		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<!-- These tests often wait, and each has its own ports -->
+					<forkCount>2</forkCount>
+				</configuration>
+			</plugin>
+		</plugins>
+	</build>
 </project>

@@ -13,6 +13,7 @@ import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for situations that could leave an application without a leader.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class LeaderAbsenceTests {
 
 	private static final String LEADER = "macula.gossip.leader.enabled=true";

@@ -11,6 +11,7 @@ import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.service.GossipClusterBuilder;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.AdditionalAnswers;
@@ -31,6 +32,7 @@ import static org.mockito.Mockito.mock;
 /**
  * The features with an application's own {@link GossipClusterService}.
  */
+@Tag("slow")
 class OwnServiceTests {
 
 	private static final String CACHES = "macula.gossip.cache.names=prices";

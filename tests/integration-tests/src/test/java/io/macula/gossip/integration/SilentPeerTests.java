@@ -18,6 +18,7 @@ import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * pods. Each instance has its own port, so multicast does not join them.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class SilentPeerTests {
 
 	private static final String LEADER = "macula.gossip.leader.enabled=true";
