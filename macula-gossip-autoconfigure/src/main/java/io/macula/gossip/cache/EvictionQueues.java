@@ -84,13 +84,13 @@ final class EvictionQueues {
 			try {
 				CacheMemory memory = CacheStore.memoryOf(cache);
 				if (memory.hasWriter()) {
-					this.loading.afterEach(store, memory::clear);
+					this.loading.afterEach(store, (key) -> true, memory::clear);
 					memory.clear();
 				}
 				else if (keys.get(0).length == 0 || !evict(cache, store, keys)) {
 					List<Object> loading = this.loading.of(store);
 					memory.clear();
-					loading.forEach(cache::evictIfPresent);
+					loading.forEach((key) -> drop(cache, store, key));
 				}
 			}
 			catch (RuntimeException | Error ex) {
@@ -122,14 +122,14 @@ final class EvictionQueues {
 			for (byte[] key : keys) {
 				KeyPattern pattern = KeyPattern.decode(key);
 				if (pattern.isComplete()) {
-					cache.evictIfPresent(Objects.requireNonNull(pattern.toKey(), "a key is null"));
+					drop(cache, store, Objects.requireNonNull(pattern.toKey(), "a key is null"));
 				}
 				else {
 					search.add(pattern);
 				}
 			}
 			if (!search.isEmpty()) {
-				scan(cache, this.loading.of(store), search);
+				scan(cache, store, search);
 			}
 			return true;
 		}
@@ -141,13 +141,25 @@ final class EvictionQueues {
 		}
 	}
 
-	private static void scan(Cache cache, List<Object> loading, KeySearch search) {
+	/**
+	 * A JCache need not wait for an entry that is loading, and older versions of
+	 * Caffeine's do not.
+	 */
+	private void drop(Cache cache, StoreKey store, Object key) {
+		if (CacheStore.isJCache(cache.getNativeCache())) {
+			this.loading.afterEach(store, key::equals, () -> cache.evictIfPresent(key));
+		}
+		cache.evictIfPresent(key);
+	}
+
+	private void scan(Cache cache, StoreKey store, KeySearch search) {
+		List<Object> loading = this.loading.of(store);
 		Iterable<?> stored = CacheStore.memoryOf(cache).keys();
 		Assert.isTrue(stored != null, "the cache cannot be searched for a key");
 		Stream.concat(StreamSupport.stream(stored.spliterator(), false), loading.stream())
 			.filter(search::matches)
 			.toList()
-			.forEach(cache::evictIfPresent);
+			.forEach((key) -> drop(cache, store, key));
 	}
 
 	synchronized void awaitIdle(long deadline) throws InterruptedException {

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -56,10 +57,11 @@ final class LoadingKeys {
 	}
 
 	/**
-	 * Run an action after each load that is in progress, on the loading thread.
+	 * Run an action after each load of a matching key that is in progress, on the loading
+	 * thread.
 	 */
-	void afterEach(StoreKey store, Runnable action) {
-		loadsOf(store).forEach((load) -> load.ended.thenRun(action));
+	void afterEach(StoreKey store, Predicate<Object> key, Runnable action) {
+		loadsOf(store).filter((load) -> key.test(load.key)).forEach((load) -> load.ended.thenRun(action));
 	}
 
 	private Stream<Load> loadsOf(StoreKey store) {
