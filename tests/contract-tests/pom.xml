@@ -16,6 +16,7 @@
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
+		<gpg.skip>true</gpg.skip>
 		<!-- .ci/contracts sets others; the library stays compiled with the newest -->
 		<contract.boot.version>${spring-boot.version}</contract.boot.version>
 		<contract.cloud.version>${spring-cloud.version}</contract.cloud.version>

@@ -18,10 +18,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.PropertyNamingStrategy;
+import tools.jackson.databind.cfg.PackageVersion;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Tests for JSON between applications that name their fields differently, with Jackson 2
@@ -68,6 +70,8 @@ class NamingStrategyTests {
 	@MethodSource("converters")
 	void whenATypeIsNotReadByItsOwnFieldsShouldAcceptOthers(GossipMessageConverter converter) {
 		assertThat(((Open) converter.read(json("{'other':1}"), Open.class)).rest).containsKey("other");
+		assumeThat(PackageVersion.VERSION.getMinorVersion()).as("@JsonUnwrapped needs Jackson 3.1; see messages.md")
+			.isPositive();
 		assertThat(((Wrapper) converter.read(json("{'firstName':'Ada'}"), Wrapper.class)).customer).isNotNull();
 	}
 
