@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -240,12 +241,21 @@ public final class LocalCaches {
 					"Each eviction from another instance clears %s, because removing one entry would call its writer. Instances before version 0.3.0 ignore this cache's evictions."
 						.formatted(description));
 		}
-		String type = cache.getClass().getName();
+		String type = withoutTransactions(cache).getClass().getName();
 		if (CacheStore.isJCache(cache.getNativeCache()) && !type.startsWith("org.springframework.")) {
 			warnOnce(
 					"Evictions from other instances bypass %s around %s, because it would call the writer. Entries that this decorator holds itself stay stale: keep them in a cache of their own."
 						.formatted(type, description));
 		}
+	}
+
+	/**
+	 * Spring's decorator holds no entries, but can hide one that does. It is recognized
+	 * by name, because its library is optional.
+	 */
+	private static Cache withoutTransactions(Cache cache) {
+		return cache.getClass().getName().equals("org.springframework.cache.transaction.TransactionAwareCacheDecorator")
+				? withoutTransactions(((TransactionAwareCacheDecorator) cache).getTargetCache()) : cache;
 	}
 
 	/**

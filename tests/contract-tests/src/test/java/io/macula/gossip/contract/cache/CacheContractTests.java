@@ -30,9 +30,9 @@ import io.macula.gossip.testing.TestTransactions;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -172,13 +172,20 @@ class CacheContractTests {
 		assertThat(cache.get("a", String.class)).as("%s", subject).isNull();
 	}
 
-	@Test
-	void whenADecoratorWrapsACacheWithAWriterShouldWarn(CapturedOutput output) {
-		Cache cache = Store.JCACHE_EHCACHE.create("decorated", Option.WRITER, new SideEffects(), sender.loader)
-			.getCache("decorated");
-		sender.changes().evict(new TransactionAwareCacheDecorator(cache) {
-		}, "a");
-		assertThat(Warnings.in(output)).anyMatch((line) -> line.matches(".*bypass.*'decorated'.*stay stale.*"));
+	@ParameterizedTest
+	@CsvSource({ "true,false", "true,true", "false,true" })
+	void whenACacheWithAWriterIsDecoratedShouldWarnOnlyOfTheApplicationsDecorator(boolean own, boolean transactionAware,
+			CapturedOutput output) {
+		String name = "decorated-%s-%s".formatted(own, transactionAware);
+		Cache cache = Store.JCACHE_EHCACHE.create(name, Option.WRITER, new SideEffects(), sender.loader).getCache(name);
+		if (own) {
+			cache = new TransactionAwareCacheDecorator(cache) {
+			};
+		}
+		sender.changes().evict(transactionAware ? new TransactionAwareCacheDecorator(cache) : cache, "a");
+		assertThat(Warnings.in(output)).filteredOn((line) -> line.contains(name))
+			.hasSize(own ? 1 : 0)
+			.allMatch((line) -> line.matches(".*bypass \\S*CacheContractTests.*stay stale.*"));
 	}
 
 	@ParameterizedTest
