@@ -208,8 +208,8 @@
 			<properties>
 				<excluded.groups>jazzer</excluded.groups>
 				<slow-tests.phase>test</slow-tests.phase>
-				<!-- Jazzer 0.24 breaks the constructors of these two records -->
-				<fuzz.argLine>-Djazzer.instrumentation_excludes=io.macula.gossip.distribution.frame.ControlMessage:io.macula.gossip.distribution.epmd.EpmdResponse -Dgossip.fuzz.figures=${project.build.directory}/fuzz -Djunit.jupiter.execution.timeout.mode=disabled</fuzz.argLine>
+				<!-- These records fail to link once Jazzer 0.24 has instrumented them -->
+				<fuzz.argLine>-Djazzer.instrumentation_excludes=io.macula.gossip.distribution.frame.ControlMessage:io.macula.gossip.distribution.epmd.EpmdResponse:io.macula.gossip.distribution.handshake.HandshakeNode -Dgossip.fuzz.figures=${project.build.directory}/fuzz -Djunit.jupiter.execution.timeout.mode=disabled</fuzz.argLine>
 				<fork.timeout>7200</fork.timeout>
 			</properties>
 			<build>

@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.macula.gossip.testing.ParserCost;
@@ -20,13 +21,20 @@ class EpmdResponseFuzzTests {
 
 	private static final ParserCost COST = new ParserCost(EpmdResponseFuzzTests.class, 64);
 
+	/**
+	 * The extra input bytes that a line counts as. A line with an invalid port costs an
+	 * exception, and Jazzer's hooks allocate for each string comparison.
+	 */
+	private static final int LINE_COST = 128;
+
 	private static final String NAME = "orders";
 
 	private static final EpmdNode SELF = new EpmdNode(NAME, 4711, false);
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
 	void anyResponseShouldParseOrFailWithMessage(byte[] bytes) {
-		COST.of(bytes, 0, () -> {
+		long lines = IntStream.range(0, bytes.length).filter((i) -> bytes[i] == '\n').count();
+		COST.of(bytes, lines * LINE_COST, () -> {
 			lookUp(bytes);
 			register(bytes);
 			names(bytes);
