@@ -22,8 +22,8 @@ class EpmdResponseFuzzTests {
 	private static final ParserCost COST = new ParserCost(EpmdResponseFuzzTests.class, 64);
 
 	/**
-	 * The extra input bytes that a line counts as. A line with an invalid port costs an
-	 * exception, and Jazzer's hooks allocate for each string comparison.
+	 * The extra input bytes that a line of a name list counts as. An invalid port costs
+	 * an exception, and Jazzer's hooks allocate for each string comparison.
 	 */
 	private static final int LINE_COST = 128;
 
@@ -33,12 +33,12 @@ class EpmdResponseFuzzTests {
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
 	void anyResponseShouldParseOrFailWithMessage(byte[] bytes) {
-		long lines = IntStream.range(0, bytes.length).filter((i) -> bytes[i] == '\n').count();
-		COST.of(bytes, lines * LINE_COST, () -> {
+		COST.of(bytes, 0, () -> {
 			lookUp(bytes);
 			register(bytes);
-			names(bytes);
 		});
+		long lines = IntStream.range(0, bytes.length).filter((i) -> bytes[i] == '\n').count();
+		COST.of(bytes, lines * LINE_COST, () -> names(bytes));
 		lookUp(bytes).ifPresent((node) -> {
 			assertThat(node.name()).isEqualTo(NAME);
 			assertThat(bytes).hasSizeGreaterThanOrEqualTo(2 + 10 + NAME.length() + 2);
