@@ -356,6 +356,8 @@
 				<slow-tests.phase>test</slow-tests.phase>
 				<gossip.flood.seconds>60</gossip.flood.seconds>
 				<gossip.inputs>9000000</gossip.inputs>
+				<!-- The time limit for an input assumes the optimizing compiler, which applications use -->
+				<test.argLine/>
 				<fork.timeout>14400</fork.timeout>
 			</properties>
 			<build>

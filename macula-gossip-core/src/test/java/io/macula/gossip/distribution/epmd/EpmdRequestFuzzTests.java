@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.macula.gossip.testing.ParserCost;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Whatever is asked of the embedded EPMD, from this host or another, is answered or
  * refused; a name that it took is one that can be looked up as it was told.
  */
+@ExtendWith(EpmdWarningsOff.class)
 class EpmdRequestFuzzTests {
 
 	private static final ParserCost COST = new ParserCost(EpmdRequestFuzzTests.class, 64);
