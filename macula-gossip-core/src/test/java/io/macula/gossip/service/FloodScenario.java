@@ -84,6 +84,13 @@ final class FloodScenario implements AutoCloseable {
 	private static final long MOST_HEAP_LEFT = 32 * MEGABYTE;
 
 	/**
+	 * Maximum heap that the five nodes keep once the fake names have expired. Their
+	 * announcement caches take 14 MB when full, with 8,192 entries each. The other
+	 * bounded tables, such as answered nonces and multicast senders, take about 6 MB.
+	 */
+	private static final long MOST_HEAP_KEPT = 24 * MEGABYTE;
+
+	/**
 	 * Thread limit per node: 64 handshakes, 16 dials and the permanent threads.
 	 */
 	private static final int MOST_THREADS_EACH = 100;
@@ -237,9 +244,8 @@ final class FloodScenario implements AutoCloseable {
 	 */
 	void gaveAllBack() {
 		await(BACK_WITHIN).untilAsserted(() -> {
-			// Each node retains up to 2 MB of recent announcements
 			assertThat(Use.afterCollection().heap() - this.before.heap()).as("bytes of heap after it")
-				.isLessThan(MOST_HEAP_LEFT / 2);
+				.isLessThan(MOST_HEAP_KEPT);
 			assertThat(Use.now().threads()).as("threads after it").isLessThanOrEqualTo(this.before.threads() + 8);
 			assertThat(Use.now().descriptors()).as("descriptors after it")
 				.isLessThanOrEqualTo(this.before.descriptors() + 8);
