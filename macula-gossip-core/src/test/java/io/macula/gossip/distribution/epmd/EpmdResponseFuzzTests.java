@@ -38,7 +38,11 @@ class EpmdResponseFuzzTests {
 			register(bytes);
 		});
 		long lines = IntStream.range(0, bytes.length).filter((i) -> bytes[i] == '\n').count();
-		COST.of(bytes, lines * LINE_COST, () -> names(bytes));
+		COST.of(bytes, lines * LINE_COST, () -> {
+			lookUp(bytes);
+			register(bytes);
+			names(bytes);
+		});
 		lookUp(bytes).ifPresent((node) -> {
 			assertThat(node.name()).isEqualTo(NAME);
 			assertThat(bytes).hasSizeGreaterThanOrEqualTo(2 + 10 + NAME.length() + 2);
