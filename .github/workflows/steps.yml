@@ -55,7 +55,7 @@ jobs:
           path: |
             ${{ steps.paths.outputs.maven }}
             ${{ steps.paths.outputs.cache }}/release-*
-          key: ci-${{ inputs.steps }}-${{ hashFiles('pom.xml', 'macula-*/pom.xml', 'sample-app/pom.xml', 'tests/*/pom.xml', 'CONTRIBUTING.md') }}
+          key: ci-${{ inputs.steps }}-${{ hashFiles('pom.xml', 'macula-*/pom.xml', 'sample-app/pom.xml', 'tests/*/pom.xml', '.ci/releases') }}
           restore-keys: ci-${{ inputs.steps }}-
       - if: contains(inputs.steps, 'verify')
         run: JAVA_HOME="$JAVA_HOME_17_X64" .ci/baseline

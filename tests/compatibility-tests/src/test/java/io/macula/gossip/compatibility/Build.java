@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.macula.gossip.testing.Need;
@@ -28,12 +27,13 @@ record Build(Path directory, String springBoot, boolean encrypts) {
 	static final Build CURRENT = new Build(Project.ROOT, "4.2", true);
 
 	/**
-	 * The releases in {@code CONTRIBUTING.md}, newest first.
+	 * The releases in {@code .ci/releases}, newest first.
 	 */
-	static final List<Build> RELEASES = Pattern.compile("(?m)^\\| `(\\p{XDigit}{7,})` \\|.*\\| (\\S+) \\| (Yes|No) \\|")
-		.matcher(contentOf(Project.ROOT.resolve("CONTRIBUTING.md").toFile(), StandardCharsets.UTF_8))
-		.results()
-		.map((row) -> new Build(CACHE.resolve("release-" + row.group(1)), row.group(2), row.group(3).equals("Yes")))
+	static final List<Build> RELEASES = contentOf(Project.ROOT.resolve(".ci/releases").toFile(), StandardCharsets.UTF_8)
+		.lines()
+		.filter((line) -> !line.isBlank() && !line.startsWith("#"))
+		.map((line) -> line.split("\\s+"))
+		.map((row) -> new Build(CACHE.resolve("release-" + row[0]), row[2], row[3].equals("encrypted")))
 		.toList();
 
 	static final Build BASELINE = RELEASES.get(0);
