@@ -23,12 +23,12 @@ public final class Transactions {
 	}
 
 	/**
-	 * Run an action as {@link #afterCommit(Runnable, Runnable)} does, and nothing after a
-	 * rollback.
+	 * Run an action when the transaction ends, whatever its outcome, or at once if there
+	 * is none.
+	 * @return whether there is a transaction
 	 */
-	public static boolean afterCommit(Runnable action) {
-		return afterCommit(action, () -> {
-		});
+	public static boolean afterCompletion(Runnable action) {
+		return afterCommit(action, action);
 	}
 
 	/**

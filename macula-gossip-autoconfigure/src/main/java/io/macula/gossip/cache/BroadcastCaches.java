@@ -168,7 +168,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	}
 
 	/**
-	 * Send an eviction after the commit.
+	 * Send an eviction when the transaction ends. A rollback does not prove that nothing has changed: an inner transaction may have committed.
 	 * @param here the local caches that have changed
 	 * @param repeat whether to evict them again then, because a reader may have cached
 	 * the old value meanwhile
@@ -186,9 +186,9 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 			}
 		};
 		if (reactive != null) {
-			reactive.execute(() -> Transactions.afterCommit(send));
+			reactive.execute(() -> Transactions.afterCompletion(send));
 		}
-		else if (!Transactions.afterCommit(send) && this.reactiveTransactions.get()) {
+		else if (!Transactions.afterCompletion(send) && this.reactiveTransactions.get()) {
 			this.broadcast.statistics()
 				.limitation(
 						"An eviction from the cache '%s' was sent at once. If it is part of a reactive transaction, that is before the commit: put @CacheEvict on a method that returns a Mono or Flux, or is a suspend function."

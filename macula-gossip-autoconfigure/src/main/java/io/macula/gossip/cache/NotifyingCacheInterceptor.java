@@ -69,7 +69,7 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 		finally {
 			this.reactiveCall.remove();
 			if (result == null) {
-				evictions.subscribed().accept(true);
+				evictions.subscribed().run();
 			}
 		}
 		return (result != null) ? ReactiveTransactions.follow(result, evictions::subscribed) : null;

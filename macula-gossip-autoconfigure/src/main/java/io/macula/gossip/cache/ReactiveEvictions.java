@@ -3,11 +3,10 @@ package io.macula.gossip.cache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 
 /**
  * Holds the evictions of one call of a reactive method until its subscriber's transaction
- * has committed. Thread-safe.
+ * has ended. Thread-safe.
  */
 final class ReactiveEvictions implements Executor {
 
@@ -30,21 +29,21 @@ final class ReactiveEvictions implements Executor {
 
 	/**
 	 * The result has a subscriber, such as a retry.
-	 * @return takes whether its transaction was committed
+	 * @return runs when its transaction has ended
 	 */
-	synchronized Consumer<Boolean> subscribed() {
+	synchronized Runnable subscribed() {
 		this.subscribed = true;
 		this.transactions++;
 		return this::ended;
 	}
 
 	/**
-	 * An eviction may be another subscriber's, so it is dropped only with the last one.
+	 * An eviction may be another subscriber's, so it is kept until the last one ends.
 	 */
-	void ended(boolean committed) {
+	private void ended() {
 		List<Runnable> sends;
 		synchronized (this) {
-			sends = committed ? List.copyOf(this.held) : List.of();
+			sends = List.copyOf(this.held);
 			if (--this.transactions == 0) {
 				this.held.clear();
 			}

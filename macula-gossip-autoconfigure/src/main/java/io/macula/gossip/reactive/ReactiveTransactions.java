@@ -33,12 +33,15 @@ public final class ReactiveTransactions {
 	/**
 	 * Make each subscription to a method's result report the end of its transaction.
 	 * @param result the result, of a reactive type
-	 * @param subscribed called for each subscription. What it returns takes whether the
-	 * transaction was committed; without a transaction it takes {@code true} at once.
+	 * @param subscribed called for each subscription. What it returns runs when the transaction ends, or at once if there is none.
 	 * @return a result of the same type
 	 */
-	public static Object follow(Object result, Supplier<Consumer<Boolean>> subscribed) {
-		return ReactiveMethod.Publishers.convert(follow(subscribed).thenMany(ReactiveMethod.Publishers.toFlux(result)),
+	public static Object follow(Object result, Supplier<Runnable> subscribed) {
+		Mono<Void> registration = follow(() -> {
+			Runnable ended = subscribed.get();
+			return (committed) -> ended.run();
+		});
+		return ReactiveMethod.Publishers.convert(registration.thenMany(ReactiveMethod.Publishers.toFlux(result)),
 				result.getClass());
 	}
 

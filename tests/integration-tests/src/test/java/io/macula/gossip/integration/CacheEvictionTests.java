@@ -105,7 +105,7 @@ class CacheEvictionTests {
 		});
 		assertThat(has(this.here, "b")).as("cached before the commit").isFalse();
 		Awaitility.await().until(() -> !has(this.there, "b"));
-		assertThat(has(this.there, "a")).isTrue();
+		assertThat(has(this.there, "a")).isFalse();
 	}
 
 	@Test
