@@ -138,6 +138,12 @@
 			<version>2.1.1</version>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>com.hazelcast</groupId>
+			<artifactId>hazelcast-hibernate53</artifactId>
+			<version>5.2.0</version>
+			<scope>test</scope>
+		</dependency>
 		<!-- Only for the application that uses every feature -->
 		<dependency>
 			<groupId>org.cache2k</groupId>
