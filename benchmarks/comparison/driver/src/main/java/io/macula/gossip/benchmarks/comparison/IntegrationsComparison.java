@@ -7,18 +7,21 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleBiFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Measures cluster events beside Redis and Hazelcast, leader failover, how long Hazelcast
- * members take to form a cluster, and the cost of a large cluster.
+ * Measures cluster events beside Redis and Hazelcast, cache hits, leader failover, how
+ * long Hazelcast members take to form a cluster, and the cost of a large cluster.
  */
 public final class IntegrationsComparison {
 
-	private static final List<String> PARTS = List.of("events", "leader", "hazelcast", "size", "phoenix");
+	private static final List<String> PARTS = List.of("events", "caches", "leader", "hazelcast", "size", "phoenix");
 
 	private static final int NODES = 5;
 
@@ -40,7 +43,8 @@ public final class IntegrationsComparison {
 	public static void main(String[] args) throws Exception {
 		List<String> parts = Stream.of(args).filter((argument) -> !argument.equals("--short")).toList();
 		if (!PARTS.containsAll(parts)) {
-			System.err.println("Usage: integrations.sh [--short] [events] [leader] [hazelcast] [size] [phoenix]");
+			System.err
+				.println("Usage: integrations.sh [--short] [events] [caches] [leader] [hazelcast] [size] [phoenix]");
 			System.exit(2);
 		}
 		if (!NetworkNamespace.here()) {
@@ -51,6 +55,7 @@ public final class IntegrationsComparison {
 		for (String part : parts.isEmpty() ? PARTS : parts) {
 			switch (part) {
 				case "events" -> comparison.events();
+				case "caches" -> comparison.caches();
 				case "leader" -> comparison.leader();
 				case "size" -> new ClusterSize(comparison.brief).measure();
 				case "phoenix" -> comparison.phoenix();
@@ -89,6 +94,45 @@ public final class IntegrationsComparison {
 			}
 			table.row(system, median(latencies.build().toArray()), median(rates), heap, laterHeap);
 			stopAll();
+		}
+	}
+
+	/**
+	 * Each system has its own JVMs, because the JIT compiler's choices differ between
+	 * them. They take turns, so that a change in the machine's speed affects all.
+	 */
+	private void caches() throws IOException, InterruptedException {
+		Table table = new Table("System", "sync", "CPU (ns)", "Ratio", "Elapsed (ns)", "Bytes");
+		List<String> systems = List.of("plain", "ours", "direct", "redis");
+		for (String sync : List.of("false", "true")) {
+			Map<String, List<String[]>> samples = new HashMap<>();
+			for (int fork = 0; fork < (this.brief ? 1 : 3); fork++) {
+				startRedis(false);
+				List<NodeProcess> nodes = systems.stream()
+					.map((system) -> startNodes("CacheNode", 1, system, sync).get(0))
+					.toList();
+				for (NodeProcess node : nodes) {
+					node.require("ready");
+					}
+				for (NodeProcess node : nodes) {
+					node.ask("hits 4000");
+				}
+				for (int turn = 0; turn < 10 * systems.size(); turn++) {
+					samples.computeIfAbsent(systems.get(turn % systems.size()), (system) -> new ArrayList<>())
+						.add(nodes.get(turn % systems.size()).ask("hits 100").split(" "));
+				}
+				stopAll();
+			}
+			ToDoubleBiFunction<String, Integer> median = (system,
+					column) -> median(samples.getOrDefault(system, List.of())
+						.stream()
+						.mapToDouble((sample) -> Double.parseDouble(sample[column]))
+						.toArray());
+			for (String system : systems) {
+				double cpu = median.applyAsDouble(system, 0);
+				table.row(system, sync, cpu, cpu / median.applyAsDouble("plain", 0), median.applyAsDouble(system, 1),
+						median.applyAsDouble(system, 2));
+			}
 		}
 	}
 
