@@ -24,6 +24,8 @@ public enum FeatureSwitch {
 
 	CACHES("macula.gossip.cache.names", FeatureSwitch::hasText),
 
+	DIRECT_EVICTIONS("macula.gossip.cache.direct-evictions", false),
+
 	LEADER("macula.gossip.leader.enabled", false),
 
 	HAZELCAST("macula.gossip.hazelcast.enabled", false),

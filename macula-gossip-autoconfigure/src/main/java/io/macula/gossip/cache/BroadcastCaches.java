@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipNode;
@@ -61,7 +62,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 
 	private final Audience instances;
 
-	private final LoadingKeys loading = new LoadingKeys();
+	private final CacheActivity activity;
 
 	private final EvictionQueues evictions;
 
@@ -75,13 +76,14 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	 */
 	private final Set<NodeName> stopping = new HashSet<>();
 
-	public BroadcastCaches(Broadcast broadcast, LocalCaches caches, @Nullable String application,
-			Supplier<Boolean> reactiveTransactions) {
+	public BroadcastCaches(Broadcast broadcast, LocalCaches caches, CacheActivity activity,
+			@Nullable String application, Supplier<Boolean> reactiveTransactions) {
 		this.reactiveTransactions = reactiveTransactions;
 		this.broadcast = broadcast;
 		this.caches = caches;
+		this.activity = activity;
 		this.instances = Audience.of(application);
-		this.evictions = new EvictionQueues(broadcast.statistics(), this.loading);
+		this.evictions = new EvictionQueues(broadcast.statistics(), activity);
 	}
 
 	@Override
@@ -102,7 +104,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 
 	void evict(String cache, Object key) {
 		List<Cache> here = named(cache);
-		here.forEach((local) -> local.evict(key));
+		changeHere(here, key, (local) -> local.evict(key));
 		send(cache, key, here, true, null);
 	}
 
@@ -121,8 +123,38 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 
 	void clear(String cache) {
 		List<Cache> here = named(cache);
-		here.forEach(Cache::clear);
+		changeHere(here, null, Cache::clear);
 		send(cache, null, here, true, null);
+	}
+
+	private static void changeHere(List<Cache> here, @Nullable Object key, Consumer<Cache> change) {
+		here.forEach((cache) -> LocalChanges.make(cache.getName(), key, () -> {
+			change.accept(cache);
+			return true;
+		}));
+	}
+
+	/**
+	 * Send an eviction that the application has made directly.
+	 */
+	void evicted(Cache cache, @Nullable Object key) {
+		send(cache.getName(), key, List.of(cache), true, null);
+	}
+
+	/**
+	 * Warn once, in the log and at the endpoint.
+	 * @param message what is not covered, and the fix
+	 */
+	public void limitation(String message) {
+		this.broadcast.statistics().limitation(message);
+	}
+
+	/**
+	 * Report each cache manager once, when it is known to have a covered cache.
+	 * @param action takes the manager's bean name
+	 */
+	public void onCoveredManager(Consumer<String> action) {
+		this.caches.onCoveredManager(action);
 	}
 
 	/**
@@ -131,10 +163,12 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	 * @param reactive holds the evictions of a reactive method
 	 */
 	Cache resolve(Cache cache, boolean observed, @Nullable ReactiveEvictions reactive) {
-		return (this.caches.resolved(cache) && observed)
-				? new NotifyingCache(cache, (key) -> send(cache.getName(), key, List.of(cache), false, reactive),
-						(key) -> send(cache.getName(), key, List.of(cache), true, reactive), this.loading)
-				: cache;
+		UsedCaches.Use use = this.caches.resolved(cache);
+		return (use.covered() && (observed || use.hasLoader())) ? new NotifyingCache(cache, use.hasLoader(), (key) -> {
+			if (observed) {
+				send(cache.getName(), key, List.of(cache), false, reactive);
+			}
+		}, (key) -> send(cache.getName(), key, List.of(cache), true, reactive), this.activity) : cache;
 	}
 
 	/**
@@ -168,21 +202,25 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	}
 
 	/**
-	 * Send an eviction when the transaction ends. A rollback does not prove that nothing has changed: an inner transaction may have committed.
+	 * Send an eviction when the transaction ends. A rollback does not prove that nothing
+	 * has changed: an inner transaction may have committed.
 	 * @param here the local caches that have changed
 	 * @param repeat whether to evict them again then, because a reader may have cached
 	 * the old value meanwhile
 	 */
 	private void send(String cache, @Nullable Object key, List<Cache> here, boolean repeat,
 			@Nullable ReactiveEvictions reactive) {
-		List<CacheMemory> memories = here.stream().filter(this.caches::resolved).map(CacheStore::memoryOf).toList();
+		List<CacheMemory> memories = here.stream()
+			.filter((local) -> this.caches.resolved(local).covered())
+			.map(CacheStore::memoryOf)
+			.toList();
 		Item item = new Item(memories.stream().anyMatch(CacheMemory::hasWriter) ? cache + WRITE_THROUGH : cache,
 				encode(cache, key));
 		Runnable send = () -> {
 			this.broadcast.send(item, this.instances)
 				.thenAccept((receipt) -> receipt.unreachable().forEach(this::warnOfUnreachable));
 			if (repeat && (reactive != null || Transactions.isCompleted())) {
-				memories.forEach((key != null) ? (memory) -> memory.evict(key) : CacheMemory::clear);
+				LocalChanges.unsent(() -> memories.forEach((memory) -> repeat(memory, key)));
 			}
 		};
 		if (reactive != null) {
@@ -193,6 +231,18 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 				.limitation(
 						"An eviction from the cache '%s' was sent at once. If it is part of a reactive transaction, that is before the commit: put @CacheEvict on a method that returns a Mono or Flux, or is a suspend function."
 							.formatted(cache));
+		}
+	}
+
+	private void repeat(CacheMemory memory, @Nullable Object key) {
+		if (memory.hasWriter()) {
+			this.activity.clearWriteThrough(memory);
+		}
+		else if (key != null) {
+			memory.cache().evictIfPresent(key);
+		}
+		else {
+			memory.clear();
 		}
 	}
 

@@ -2,6 +2,8 @@ package io.macula.gossip.cache;
 
 import java.lang.reflect.Field;
 
+import org.cache2k.operation.CacheInfo;
+
 import org.springframework.cache.Cache;
 import org.springframework.util.ReflectionUtils;
 
@@ -34,6 +36,15 @@ final class Cache2kMemory extends CacheMemory {
 	@Override
 	boolean hasWriter() {
 		return hasWriter(this.store);
+	}
+
+	@Override
+	boolean hasLoader() {
+		return hasLoader(this.store);
+	}
+
+	static boolean hasLoader(org.cache2k.Cache<?, ?> store) {
+		return CacheInfo.of(store).isLoaderPresent();
 	}
 
 	@Override

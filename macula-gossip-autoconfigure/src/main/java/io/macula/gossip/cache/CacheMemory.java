@@ -25,22 +25,17 @@ class CacheMemory {
 	}
 
 	/**
+	 * Return whether reading an absent entry would call a loader, or may do so.
+	 */
+	boolean hasLoader() {
+		return CacheStore.isLoadingCaffeine(this.cache.getNativeCache());
+	}
+
+	/**
 	 * Return the keys, or {@code null} if the store cannot list them.
 	 */
 	@Nullable Iterable<?> keys() {
 		return CacheStore.keysOf(this.cache.getNativeCache());
-	}
-
-	/**
-	 * Drop an entry, or all of them if the cache has a writer.
-	 */
-	final void evict(Object key) {
-		if (hasWriter()) {
-			clear();
-		}
-		else {
-			this.cache.evictIfPresent(key);
-		}
 	}
 
 	void clear() {

@@ -3,6 +3,7 @@ package io.macula.gossip.cache;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.macula.gossip.support.OptionalClass;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,15 @@ enum CacheStore {
 			"org.apache.ignite.", "org.apache.geode.", "com.tangosol.", "net.spy.memcached.", "net.rubyeye.xmemcached.",
 			"io.sixhours.memcached.");
 
+	private static final ClassValue<Boolean> SHARED_CLASSES = new ClassValue<>() {
+
+		@Override
+		protected Boolean computeValue(Class<?> type) {
+			return SHARED_STORES.stream().anyMatch(type.getName()::startsWith);
+		}
+
+	};
+
 	static CacheStore of(Cache cache) {
 		Object store = cache.getNativeCache();
 		if (isShared(store) || isShared(cache)) {
@@ -61,8 +71,16 @@ enum CacheStore {
 		return (CACHE2K && Cache2kMemory.supports(store)) ? new Cache2kMemory(cache) : new CacheMemory(cache);
 	}
 
+	static boolean isSharedClass(Class<?> type) {
+		return SHARED_CLASSES.get(type);
+	}
+
 	static boolean isShared(Object store) {
-		return isIn(SHARED_STORES, store);
+		return isSharedClass(store.getClass());
+	}
+
+	static boolean isLoadingCaffeine(Object store) {
+		return CAFFEINE && store instanceof LoadingCache;
 	}
 
 	static boolean isJCache(Object store) {

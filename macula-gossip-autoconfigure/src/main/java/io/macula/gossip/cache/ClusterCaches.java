@@ -4,9 +4,10 @@ package io.macula.gossip.cache;
  * Evicts cache entries on every instance of this application, for code that uses
  * {@code Cache} directly. The bean exists if {@code macula.gossip.cache.names} is set.
  * <p>
- * Inside a transaction, the other instances are notified when it ends, whatever its outcome. No method
- * waits for them. Each method throws an {@link IllegalArgumentException} for a cache that
- * the property does not name. Thread-safe.
+ * Inside a transaction, the other instances are notified when it ends, whatever its
+ * outcome. No method waits for them. Each method throws an
+ * {@link IllegalArgumentException} for a cache that the property does not name.
+ * Thread-safe.
  */
 public interface ClusterCaches {
 

@@ -22,6 +22,10 @@ final class Ehcaches {
 	private Ehcaches() {
 	}
 
+	static boolean hasLoaderWriter(Cache<?, ?> cache) {
+		return cache.unwrap(InternalCache.class).getCacheLoaderWriter() != null;
+	}
+
 	/**
 	 * Ehcache's own configuration does not tell a loader from a writer.
 	 * @param writeThrough what JCache's configuration says

@@ -48,11 +48,14 @@ final class EvictionQueues {
 
 	private final Statistics statistics;
 
+	private final CacheActivity activity;
+
 	private final LoadingKeys loading;
 
-	EvictionQueues(Statistics statistics, LoadingKeys loading) {
+	EvictionQueues(Statistics statistics, CacheActivity activity) {
 		this.executor.setRejectedExecutionHandler((task, pool) -> task.run());
-		this.loading = loading;
+		this.activity = activity;
+		this.loading = activity.loading();
 		this.statistics = statistics;
 	}
 
@@ -75,7 +78,7 @@ final class EvictionQueues {
 						.formatted(cache.getName()));
 		}
 		if (idle) {
-			this.executor.execute(() -> drain(cache, store));
+			this.executor.execute(() -> LocalChanges.unsent(() -> drain(cache, store)));
 		}
 	}
 
@@ -84,8 +87,7 @@ final class EvictionQueues {
 			try {
 				CacheMemory memory = CacheStore.memoryOf(cache);
 				if (memory.hasWriter()) {
-					this.loading.afterEach(store, (key) -> true, memory::clear);
-					memory.clear();
+					this.activity.clearWriteThrough(memory);
 				}
 				else if (keys.get(0).length == 0 || !evict(cache, store, keys)) {
 					List<Object> loading = this.loading.of(store);

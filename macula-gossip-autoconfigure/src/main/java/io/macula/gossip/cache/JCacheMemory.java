@@ -1,6 +1,7 @@
 package io.macula.gossip.cache;
 
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 
 import javax.cache.configuration.CompleteConfiguration;
@@ -38,11 +39,25 @@ final class JCacheMemory extends CacheMemory {
 		return isWriteThrough();
 	}
 
-	@SuppressWarnings("unchecked")
+	@Override
+	boolean hasLoader() {
+		if (isFrom("org.ehcache.")) {
+			return Ehcaches.hasLoaderWriter(this.store);
+		}
+		if (isFrom("org.cache2k.")) {
+			return Cache2kMemory.hasLoader(this.store.unwrap(org.cache2k.Cache.class));
+		}
+		return isConfigured(CompleteConfiguration::isReadThrough);
+	}
+
 	private boolean isWriteThrough() {
+		return isConfigured((settings) -> settings.isWriteThrough() && settings.getCacheWriterFactory() != null);
+	}
+
+	@SuppressWarnings("unchecked")
+	private boolean isConfigured(Predicate<CompleteConfiguration<?, ?>> setting) {
 		try {
-			CompleteConfiguration<?, ?> configuration = this.store.getConfiguration(CompleteConfiguration.class);
-			return configuration.isWriteThrough() && configuration.getCacheWriterFactory() != null;
+			return setting.test(this.store.getConfiguration(CompleteConfiguration.class));
 		}
 		catch (IllegalArgumentException ex) {
 			// The provider does not say

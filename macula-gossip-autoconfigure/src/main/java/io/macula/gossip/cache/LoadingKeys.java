@@ -1,6 +1,7 @@
 package io.macula.gossip.cache;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -14,18 +15,34 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
 /**
- * Tracks the entries that {@code sync = true} methods are loading. A store leaves them
- * out when it lists its keys, and Caffeine also when it is cleared. Thread-safe.
+ * Tracks the entries that {@code sync = true} methods or a cache's own loader are
+ * loading. A store leaves them out when it lists its keys, and Caffeine also when it is
+ * cleared. Thread-safe.
  */
 final class LoadingKeys {
 
 	private final Set<Load> loads = ConcurrentHashMap.newKeySet();
 
+	/**
+	 * Read from a cache that has a loader. Nothing shows whether the loader is called, so
+	 * each read counts as a load.
+	 */
+	<T> @Nullable T readThrough(Cache cache, Object key, Supplier<@Nullable T> read) {
+		Load load = new Load(cache, key);
+		begin(load);
+		try {
+			return read.get();
+		}
+		finally {
+			end(load);
+		}
+	}
+
 	<T> @Nullable T get(Cache cache, Object key, Callable<T> loader) {
 		Load load = new Load(cache, key);
 		try {
 			return cache.get(key, () -> {
-				this.loads.add(load);
+				begin(load);
 				return loader.call();
 			});
 		}
@@ -38,7 +55,7 @@ final class LoadingKeys {
 		Load load = new Load(cache, key);
 		try {
 			return cache.retrieve(key, () -> {
-				this.loads.add(load);
+				begin(load);
 				return loader.get();
 			}).whenComplete((value, failure) -> end(load));
 		}
@@ -61,16 +78,27 @@ final class LoadingKeys {
 	 * thread.
 	 */
 	void afterEach(StoreKey store, Predicate<Object> key, Runnable action) {
-		loadsOf(store).filter((load) -> key.test(load.key)).forEach((load) -> load.ended.thenRun(action));
+		loadsOf(store).filter((load) -> key.test(load.key))
+			.forEach((load) -> Objects.requireNonNull(load.ended).thenRun(() -> LocalChanges.unsent(action)));
 	}
 
 	private Stream<Load> loadsOf(StoreKey store) {
 		return this.loads.stream().filter((load) -> store.equals(new StoreKey(load.cache)));
 	}
 
+	private void begin(Load load) {
+		if (load.ended == null) {
+			load.ended = new CompletableFuture<>();
+			this.loads.add(load);
+		}
+	}
+
 	private void end(Load load) {
-		this.loads.remove(load);
-		load.ended.complete(true);
+		CompletableFuture<Boolean> ended = load.ended;
+		if (ended != null) {
+			this.loads.remove(load);
+			ended.complete(true);
+		}
 	}
 
 	/**
@@ -83,7 +111,10 @@ final class LoadingKeys {
 
 		private final Object key;
 
-		private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+		/**
+		 * Stays {@code null} for a hit.
+		 */
+		private volatile @Nullable CompletableFuture<Boolean> ended;
 
 		Load(Cache cache, Object key) {
 			this.cache = cache;

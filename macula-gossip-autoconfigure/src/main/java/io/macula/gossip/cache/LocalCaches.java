@@ -1,6 +1,5 @@
 package io.macula.gossip.cache;
 
-import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -36,9 +35,7 @@ public final class LocalCaches {
 
 	private static final String REGION = "Hibernate keeps such a second-level cache region itself, so other instances read old entities after a change. Use Hazelcast's Hibernate module (com.hazelcast:hazelcast-hibernate53), or do not cache entities that change.";
 
-	private static final String NOT_NAMED = "macula.gossip.cache.names does not include it.";
-
-	private final Set<String> names;
+	private final CacheNames names;
 
 	private final ManagedCaches managed;
 
@@ -51,11 +48,11 @@ public final class LocalCaches {
 	 */
 	private final Map<StoreKey, Boolean> covered = new ConcurrentHashMap<>();
 
-	/**
-	 * The caches that annotations have used. A manager may show a tenant's caches only to
-	 * that tenant's threads.
-	 */
-	private final Map<StoreKey, Used> used = new ConcurrentHashMap<>();
+	private final UsedCaches used = new UsedCaches(this::warnOnce);
+
+	private final Set<String> coveredManagers = ConcurrentHashMap.newKeySet();
+
+	private volatile @Nullable Consumer<String> managerListener;
 
 	private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
@@ -71,7 +68,7 @@ public final class LocalCaches {
 			Supplier<Set<String>> regions, Supplier<Map<String, String>> bypassed) {
 		this.bypassed = SingletonSupplier.of(bypassed);
 		this.regions = SingletonSupplier.of(regions);
-		this.names = Set.copyOf(names);
+		this.names = new CacheNames(Set.copyOf(names));
 		this.managed = new ManagedCaches(managers, this::warnOnce);
 	}
 
@@ -88,7 +85,7 @@ public final class LocalCaches {
 			// Explicit evictions reach a region, but Hibernate's own changes send none
 			boolean region = this.regions.get().contains(cache.getName())
 					&& CacheStore.isJCache(cache.getNativeCache());
-			String skipped = region ? REGION : whySkipped(cache);
+			String skipped = region ? REGION : this.names.whySkipped(cache);
 			coverage.add(new CacheCoverage(cache.getName(), found.manager(),
 					(skipped != null) ? skipped : bypassed.get(cache.getName())));
 			if (region) {
@@ -137,40 +134,61 @@ public final class LocalCaches {
 	private boolean needsEvictions(String name) {
 		Collection<Found> existing = all(name::equals);
 		return existing.isEmpty() ? this.managed.mayBeLocal()
-				: existing.stream().anyMatch((found) -> whySkipped(found.cache()) == null);
+				: existing.stream().anyMatch((found) -> this.names.whySkipped(found.cache()) == null);
 	}
 
 	boolean includes(String name) {
-		return this.names.contains(name) || this.names.contains("*");
+		return this.names.includes(name);
+	}
+
+	/**
+	 * A manager that creates its caches on first use is reported at once if its caches
+	 * will be covered. Otherwise it is reported when the first such cache is seen.
+	 */
+	void onCoveredManager(Consumer<String> listener) {
+		this.managerListener = listener;
+		all(this::includes);
+		if (this.names.lists("*") || this.managed.hasOneManager()) {
+			this.managed.emptyLocalManagers().forEach(this::managerCovered);
+		}
+	}
+
+	private void managerCovered(String manager) {
+		Consumer<String> listener = this.managerListener;
+		if (listener != null && this.coveredManagers.add(manager)) {
+			listener.accept(manager);
+		}
 	}
 
 	/**
 	 * Note a cache that an annotation uses.
-	 * @return whether it is covered
 	 */
-	boolean resolved(Cache cache) {
+	UsedCaches.Use resolved(Cache cache) {
 		if (!includes(cache.getName())) {
-			return false;
+			return UsedCaches.Use.NOT_NAMED;
 		}
 		StoreKey key = new StoreKey(cache);
-		Used known = this.used.get(key);
-		if (known != null && known.cache().get() != null) {
-			return known.covered();
+		UsedCaches.Use known = this.used.get(key);
+		if (known != null) {
+			return known;
 		}
 		Found found = all(cache.getName()::equals).stream()
 			.filter((candidate) -> key.equals(new StoreKey(candidate.cache())))
 			.findFirst()
 			.orElse(new Found(cache, null));
 		boolean covered = isCovered(found);
+		UsedCaches.Use use = new UsedCaches.Use(found.manager(), covered,
+				covered && CacheStore.memoryOf(cache).hasLoader());
 		// Without a stable native cache, it would be kept once for each call
 		if (key.equals(new StoreKey(cache))) {
-			this.used.values().removeIf((each) -> each.cache().get() == null);
-			// A manager that holds the cache may replace it
-			boolean held = found.manager() != null && found.cache() == cache;
-			this.used.put(key,
-					new Used(held ? new WeakReference<>(cache)::get : () -> cache, found.manager(), covered));
+			if (found.manager() != null || this.managed.hasRenamed(cache.getName())) {
+				this.used.addManaged(key, cache, use, found.manager() != null && found.cache() == cache);
+			}
+			else {
+				this.used.addUnmanaged(key, cache, use);
+			}
 		}
-		return covered;
+		return use;
 	}
 
 	/**
@@ -198,12 +216,16 @@ public final class LocalCaches {
 
 	private Collection<Found> all(Predicate<String> name) {
 		Map<StoreKey, Found> all = new LinkedHashMap<>();
-		this.managed.forEach(name, (cache, manager) -> all.putIfAbsent(new StoreKey(cache), new Found(cache, manager)));
-		this.used.forEach((key, used) -> {
-			Cache cache = used.cache().get();
+		this.managed.forEach(name, (cache, manager) -> {
+			all.putIfAbsent(new StoreKey(cache), new Found(cache, manager));
+			if (!this.coveredManagers.contains(manager) && this.names.whySkipped(cache) == null) {
+				managerCovered(manager);
+			}
+		});
+		this.used.forEach((cache, used) -> {
 			// Another tenant's shared store must not be changed
-			if (cache != null && name.test(cache.getName()) && (used.covered() || used.manager() == null)) {
-				all.putIfAbsent(key, new Found(cache, used.manager()));
+			if (name.test(cache.getName()) && (used.covered() || used.manager() == null)) {
+				all.putIfAbsent(new StoreKey(cache), new Found(cache, used.manager()));
 			}
 		});
 		return all.values();
@@ -215,7 +237,7 @@ public final class LocalCaches {
 		if (known != null) {
 			return known;
 		}
-		String skipped = whySkipped(found.cache());
+		String skipped = this.names.whySkipped(found.cache());
 		String cache = "the cache '%s' of '%s'".formatted(Statistics.quote(found.cache().getName()),
 				Objects.requireNonNullElse(found.manager(), "a CacheResolver"));
 		CacheStore store = CacheStore.of(found.cache());
@@ -230,9 +252,24 @@ public final class LocalCaches {
 		if (skipped == null && CacheStore.memoryOf(found.cache()).hasWriter()) {
 			reportWriter(found.cache(), cache);
 		}
+		else if (skipped == null && !this.names.lists(found.cache().getName())) {
+			reportOwnClass(found.cache(), cache);
+		}
 		this.covered.keySet().removeIf(StoreKey::isCollected);
 		this.covered.put(key, skipped == null);
 		return skipped == null;
+	}
+
+	/**
+	 * Such a class stays covered, because most are decorators that only trace or count.
+	 */
+	private void reportOwnClass(Cache cache, String description) {
+		String type = CacheWrappers.withoutTransactions(cache).getClass().getName();
+		if (!type.startsWith("org.springframework.") && this.logged.add(type)) {
+			logger.warn(
+					"\"*\" covers the caches of the class %s, such as %s, because their native cache is local. If that class also uses a shared store, another instance's crash clears that store. List the local caches by name in macula.gossip.cache.names, and remove \"*\" if any is shared."
+						.formatted(type, description));
+		}
 	}
 
 	private void reportWriter(Cache cache, String description) {
@@ -241,7 +278,7 @@ public final class LocalCaches {
 					"Each eviction from another instance clears %s, because removing one entry would call its writer. Instances before version 0.3.0 ignore this cache's evictions."
 						.formatted(description));
 		}
-		String type = withoutTransactions(cache).getClass().getName();
+		String type = CacheWrappers.withoutTransactions(cache).getClass().getName();
 		if (CacheStore.isJCache(cache.getNativeCache()) && !type.startsWith("org.springframework.")) {
 			warnOnce(
 					"Evictions from other instances bypass %s around %s, because it would call the writer. Entries that this decorator holds itself stay stale: keep them in a cache of their own."
@@ -249,39 +286,10 @@ public final class LocalCaches {
 		}
 	}
 
-	/**
-	 * Spring's decorator holds no entries, but can hide one that does. It is recognized
-	 * by name, because its library is optional.
-	 */
-	private static Cache withoutTransactions(Cache cache) {
-		return cache.getClass().getName().equals("org.springframework.cache.transaction.TransactionAwareCacheDecorator")
-				? withoutTransactions(((TransactionAwareCacheDecorator) cache).getTargetCache()) : cache;
-	}
-
-	/**
-	 * A shared store must not be cleared when a link is lost, so an unknown one is
-	 * covered only by its name.
-	 */
-	private @Nullable String whySkipped(Cache cache) {
-		if (!includes(cache.getName())) {
-			return NOT_NAMED;
-		}
-		return switch (CacheStore.of(cache)) {
-			case LOCAL -> null;
-			case SHARED -> "The instances share its store, so it needs no eviction.";
-			case UNKNOWN -> this.names.contains(cache.getName()) ? null
-					: "Its store, %s, may be shared. If it is local, add the cache's name to macula.gossip.cache.names."
-						.formatted(cache.getNativeCache().getClass().getName());
-		};
-	}
-
 	private void warnOnce(String message) {
 		if (this.logged.add(message)) {
 			logger.warn(message);
 		}
-	}
-
-	private record Used(Supplier<@Nullable Cache> cache, @Nullable String manager, boolean covered) {
 	}
 
 	private record Found(Cache cache, @Nullable String manager) {

@@ -1,7 +1,10 @@
 package io.macula.gossip.cache;
 
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -13,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -26,6 +31,12 @@ final class ManagedCaches {
 
 	private static final String LOAD_BALANCER = "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager";
 
+	/**
+	 * Beyond this, a name is kept only if a manager lists it, because a resolver can
+	 * invent any number.
+	 */
+	private static final int MAX_UNCHECKED_NAMES = 1024;
+
 	private final Supplier<Map<String, CacheManager>> managers;
 
 	private final Consumer<String> warnings;
@@ -38,13 +49,13 @@ final class ManagedCaches {
 		this.warnings = warnings;
 		this.managers = SingletonSupplier.of(() -> {
 			Map<String, CacheManager> found = new LinkedHashMap<>(managers.get());
-			found.values().removeIf(ManagedCaches::isLoadBalancers);
+			found.values().removeIf((manager) -> isLoadBalancers(manager.getClass()));
 			return found;
 		});
 	}
 
-	private static boolean isLoadBalancers(CacheManager manager) {
-		return ClassUtils.getAllInterfacesAsSet(manager)
+	static boolean isLoadBalancers(Class<?> manager) {
+		return ClassUtils.getAllInterfacesForClassAsSet(manager)
 			.stream()
 			.anyMatch((type) -> type.getName().equals(LOAD_BALANCER));
 	}
@@ -53,9 +64,51 @@ final class ManagedCaches {
 	 * An annotation got a cache of this name, although it asked for another.
 	 */
 	void renamed(String name) {
-		if (!this.changedNames.contains(name)) {
+		if (!this.changedNames.contains(name) && (this.changedNames.size() < MAX_UNCHECKED_NAMES || isListed(name))) {
 			this.changedNames.add(name);
 		}
+	}
+
+	/**
+	 * Return whether a manager has a cache that is never looked up.
+	 */
+	boolean hasRenamed(String name) {
+		return this.changedNames.contains(name) && isListed(name);
+	}
+
+	private boolean isListed(String name) {
+		return this.managers.get().values().stream().anyMatch((manager) -> namesOf(manager).contains(name));
+	}
+
+	private static Collection<String> namesOf(CacheManager manager) {
+		try {
+			return Objects.requireNonNull(manager.getCacheNames());
+		}
+		catch (RuntimeException ex) {
+			// forEach reports it
+			return List.of();
+		}
+	}
+
+	boolean hasOneManager() {
+		return this.managers.get().size() == 1;
+	}
+
+	/**
+	 * Return the managers that have no cache yet, and create local ones on first use.
+	 */
+	List<String> emptyLocalManagers() {
+		return this.managers.get()
+			.entrySet()
+			.stream()
+			.filter((bean) -> createsLocalCaches(bean.getValue()) && namesOf(bean.getValue()).isEmpty())
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	private static boolean createsLocalCaches(CacheManager manager) {
+		return manager instanceof ConcurrentMapCacheManager
+				|| (CacheWrappers.CONTEXT_SUPPORT && manager instanceof CaffeineCacheManager);
 	}
 
 	/**
@@ -67,7 +120,7 @@ final class ManagedCaches {
 				for (String listed : manager.getCacheNames().stream().filter(name).toList()) {
 					Cache cache = lookUp(bean, manager, listed);
 					if (cache != null) {
-						action.accept(cache, bean);
+						action.accept(CacheWrappers.unwrap(cache), bean);
 					}
 				}
 			}

@@ -1,5 +1,6 @@
 package io.macula.gossip.cache;
 
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -10,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
 /**
- * The view of a cache that {@code @CachePut}, {@code @CacheEvict} and
- * {@code @Cacheable(sync = true)} operate on.
+ * A view of a cache that reports its changes, and tracks its loads and writes.
  */
 final class NotifyingCache implements Cache {
 
@@ -21,20 +21,25 @@ final class NotifyingCache implements Cache {
 
 	private final Consumer<@Nullable Object> evicted;
 
-	private final LoadingKeys loading;
+	private final boolean hasLoader;
+
+	private final CacheActivity activity;
 
 	/**
 	 * Create an instance.
 	 * @param target the cache
+	 * @param hasLoader whether the cache loads absent entries itself
 	 * @param replaced takes each key that has a new value
 	 * @param evicted takes each evicted key, or {@code null} if all were
-	 * @param loading tracks the entries that are being loaded
+	 * @param activity tracks the loads and writes
 	 */
-	NotifyingCache(Cache target, Consumer<Object> replaced, Consumer<@Nullable Object> evicted, LoadingKeys loading) {
+	NotifyingCache(Cache target, boolean hasLoader, Consumer<Object> replaced, Consumer<@Nullable Object> evicted,
+			CacheActivity activity) {
 		this.target = target;
 		this.replaced = replaced;
 		this.evicted = evicted;
-		this.loading = loading;
+		this.hasLoader = hasLoader;
+		this.activity = activity;
 	}
 
 	@Override
@@ -49,54 +54,80 @@ final class NotifyingCache implements Cache {
 
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
-		return this.target.get(key);
+		return this.hasLoader ? readThrough(key, () -> this.target.get(key)) : this.target.get(key);
 	}
 
 	@Override
 	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
-		return this.target.get(key, type);
+		return this.hasLoader ? readThrough(key, () -> this.target.get(key, type)) : this.target.get(key, type);
 	}
 
 	@Override
 	public <T> @Nullable T get(Object key, Callable<T> loader) {
-		return this.loading.get(this.target, key, loader);
+		return this.hasLoader ? readThrough(key, () -> this.target.get(key, loader))
+				: this.activity.loading().get(this.target, key, loader);
+	}
+
+	private <T> @Nullable T readThrough(Object key, Supplier<@Nullable T> read) {
+		return this.activity.loading().readThrough(this.target, key, read);
+	}
+
+	@Override
+	public @Nullable CompletableFuture<?> retrieve(Object key) {
+		return this.target.retrieve(key);
 	}
 
 	@Override
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-		return this.loading.retrieve(this.target, key, loader);
+		return this.activity.loading().retrieve(this.target, key, loader);
 	}
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
-		this.target.put(key, value);
+		change(key, () -> this.target.put(key, value));
 		this.replaced.accept(key);
 	}
 
 	@Override
+	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+		return changeAndGet(key, () -> Optional.ofNullable(this.target.putIfAbsent(key, value))).orElse(null);
+	}
+
+	@Override
 	public void evict(Object key) {
-		this.target.evict(key);
+		change(key, () -> this.target.evict(key));
 		this.evicted.accept(key);
 	}
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		boolean result = this.target.evictIfPresent(key);
+		boolean result = changeAndGet(key, () -> this.target.evictIfPresent(key));
 		this.evicted.accept(key);
 		return result;
 	}
 
 	@Override
 	public void clear() {
-		this.target.clear();
+		change(null, this.target::clear);
 		this.evicted.accept(null);
 	}
 
 	@Override
 	public boolean invalidate() {
-		boolean result = this.target.invalidate();
+		boolean result = changeAndGet(null, this.target::invalidate);
 		this.evicted.accept(null);
 		return result;
+	}
+
+	private void change(@Nullable Object key, Runnable change) {
+		changeAndGet(key, () -> {
+			change.run();
+			return true;
+		});
+	}
+
+	private <T> T changeAndGet(@Nullable Object key, Supplier<T> change) {
+		return LocalChanges.make(getName(), key, () -> this.activity.write(this.target, change));
 	}
 
 }

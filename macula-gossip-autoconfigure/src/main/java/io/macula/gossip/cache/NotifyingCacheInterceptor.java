@@ -29,8 +29,7 @@ import org.springframework.core.MethodClassKey;
 
 /**
  * Replaces Spring's cache interceptor to notify the other instances. Only here can a
- * {@code @CachePut} be distinguished from a {@code @Cacheable} fill, and the cache
- * managers stay as they are.
+ * {@code @CachePut} be distinguished from a {@code @Cacheable} fill.
  */
 @Internal
 public final class NotifyingCacheInterceptor extends CacheInterceptor {
@@ -46,6 +45,10 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 	private final ThreadLocal<@Nullable ReactiveEvictions> reactiveCall = new ThreadLocal<>();
 
 	private final Map<MethodClassKey, Boolean> reactiveWrites = new ConcurrentHashMap<>();
+
+	private final Map<Method, Boolean> reactiveMethods = new ConcurrentHashMap<>();
+
+	private final Map<CacheOperation, OperationCaches> operations = new ConcurrentHashMap<>();
 
 	public NotifyingCacheInterceptor(CacheInterceptor original, BeanFactory beanFactory,
 			Supplier<Optional<BroadcastCaches>> caches) {
@@ -77,9 +80,17 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 
 	private boolean isReactiveWrite(MethodInvocation invocation) {
 		Method method = invocation.getMethod();
+		Boolean reactive = this.reactiveMethods.get(method);
+		if (reactive == null) {
+			reactive = ReactiveMethod.of(method).isPresent();
+			this.reactiveMethods.put(method, reactive);
+		}
+		if (!reactive) {
+			return false;
+		}
 		Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis()));
 		return this.reactiveWrites.computeIfAbsent(new MethodClassKey(method, type),
-				(key) -> ReactiveMethod.of(method).isPresent() && Stream
+				(key) -> Stream
 					.ofNullable(Objects.requireNonNull(getCacheOperationSource()).getCacheOperations(method, type))
 					.flatMap(Collection::stream)
 					.anyMatch((operation) -> !(operation instanceof CacheableOperation)));
@@ -94,16 +105,18 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 	@Override
 	protected Collection<? extends Cache> getCaches(CacheOperationInvocationContext<CacheOperation> context,
 			CacheResolver resolver) {
-		boolean observed = !(context.getOperation() instanceof CacheableOperation read) || read.isSync();
-		Collection<? extends Cache> resolved = super.getCaches(context, resolver);
-		// Absent if the application has its own ClusterCaches bean
-		BroadcastCaches caches = this.caches.get().orElse(null);
-		if (caches == null) {
-			return resolved;
+		CacheOperation operation = context.getOperation();
+		OperationCaches known = this.operations.get(operation);
+		if (known == null) {
+			// Absent if the application has its own ClusterCaches bean
+			BroadcastCaches caches = this.caches.get().orElse(null);
+			if (caches == null) {
+				return super.getCaches(context, resolver);
+			}
+			known = this.operations.computeIfAbsent(operation, (key) -> new OperationCaches(key, caches));
 		}
-		caches.checkNames(context.getOperation().getCacheNames(), resolved);
-		ReactiveEvictions reactive = observed ? this.reactiveCall.get() : null;
-		return resolved.stream().map((cache) -> caches.resolve(cache, observed, reactive)).toList();
+		return known.viewsOf(super.getCaches(context, known.withoutWrappers(resolver)),
+				(operation instanceof CacheableOperation) ? null : this.reactiveCall.get());
 	}
 
 }

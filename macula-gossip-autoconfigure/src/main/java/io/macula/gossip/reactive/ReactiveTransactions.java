@@ -33,7 +33,8 @@ public final class ReactiveTransactions {
 	/**
 	 * Make each subscription to a method's result report the end of its transaction.
 	 * @param result the result, of a reactive type
-	 * @param subscribed called for each subscription. What it returns runs when the transaction ends, or at once if there is none.
+	 * @param subscribed called for each subscription. What it returns runs when the
+	 * transaction ends, or at once if there is none.
 	 * @return a result of the same type
 	 */
 	public static Object follow(Object result, Supplier<Runnable> subscribed) {

@@ -27,9 +27,11 @@ import static org.awaitility.Awaitility.await;
  */
 class EvictionQueuesTests {
 
-	private final LoadingKeys loading = new LoadingKeys();
+	private final CacheActivity activity = new CacheActivity();
 
-	private final EvictionQueues queues = new EvictionQueues(new Statistics(), this.loading);
+	private final LoadingKeys loading = this.activity.loading();
+
+	private final EvictionQueues queues = new EvictionQueues(new Statistics(), this.activity);
 
 	@AfterEach
 	void close() {

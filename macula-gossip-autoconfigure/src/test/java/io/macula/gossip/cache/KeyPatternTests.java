@@ -36,7 +36,7 @@ class KeyPatternTests {
 	void whenAKeyIsEvictedShouldRemoveOnlyItsEntry(Object key) throws InterruptedException {
 		ConcurrentMapCache cache = new ConcurrentMapCache("prices");
 		KEYS.forEach((other) -> cache.put(other, "value"));
-		EvictionQueues queues = new EvictionQueues(new Statistics(), new LoadingKeys());
+		EvictionQueues queues = new EvictionQueues(new Statistics(), new CacheActivity());
 		queues.add(cache, KeyPattern.encode(key));
 		queues.awaitIdle(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
 		queues.close();

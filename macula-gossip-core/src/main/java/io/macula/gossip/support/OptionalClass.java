@@ -21,6 +21,8 @@ public enum OptionalClass {
 
 	HIBERNATE("org.hibernate.engine.spi.SessionFactoryImplementor"),
 
+	CONTEXT_SUPPORT("org.springframework.cache.transaction.TransactionAwareCacheDecorator"),
+
 	CAFFEINE("com.github.benmanes.caffeine.cache.Cache"),
 
 	JCACHE("javax.cache.Cache"),

@@ -15,7 +15,9 @@ import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
 import io.macula.gossip.broadcast.Transactions;
 import io.macula.gossip.cache.BroadcastCaches;
+import io.macula.gossip.cache.CacheActivity;
 import io.macula.gossip.cache.ClusterCaches;
+import io.macula.gossip.cache.DirectEvictionPostProcessor;
 import io.macula.gossip.cache.LocalCaches;
 import org.jspecify.annotations.Nullable;
 
@@ -27,17 +29,22 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ReflectionUtils;
 
@@ -59,12 +66,21 @@ public final class GossipCacheAutoConfiguration {
 	}
 
 	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	@ConditionalOnMissingBean
+	static CacheActivity gossipCacheActivity() {
+		return new CacheActivity();
+	}
+
+	@Bean
 	@ConditionalOnMissingBean(ClusterCaches.class)
 	BroadcastCaches gossipBroadcastCaches(@Qualifier("gossipCacheBroadcast") Broadcast broadcast,
-			GossipProperties properties, ConfigurableListableBeanFactory beans, Environment environment) {
+			CacheActivity activity, GossipProperties properties, ConfigurableListableBeanFactory beans,
+			Environment environment) {
 		return new BroadcastCaches(broadcast,
 				new LocalCaches(properties.getCache().getNames(), () -> cacheManagers(beans),
 						() -> HibernateRegions.local(beans), () -> JCacheAnnotations.changed(beans)),
+				activity,
 				ApplicationName.expected(environment, "it shares cache evictions with every other unnamed application"),
 				Transactions.areReactive(beans));
 	}
@@ -100,6 +116,21 @@ public final class GossipCacheAutoConfiguration {
 	@Bean
 	static CacheInterceptorReplacer gossipCacheInterceptorReplacer(BeanFactory beans) {
 		return new CacheInterceptorReplacer(beans);
+	}
+
+	@Bean
+	@ConditionalOnFeature(FeatureSwitch.DIRECT_EVICTIONS)
+	@ConditionalOnBean(BroadcastCaches.class)
+	static DirectEvictionPostProcessor gossipDirectEvictionPostProcessor(Environment environment, BeanFactory beans) {
+		return new DirectEvictionPostProcessor(Binder.get(environment)
+			.bind("macula.gossip.cache.names", Bindable.listOf(String.class))
+			.orElseGet(List::of), beans);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(DirectEvictionPostProcessor.class)
+	DirectUseCheck gossipDirectUseCheck(GossipProperties properties, ConfigurableListableBeanFactory beans) {
+		return new DirectUseCheck(properties.getCache(), beans);
 	}
 
 	static class Hints implements RuntimeHintsRegistrar {

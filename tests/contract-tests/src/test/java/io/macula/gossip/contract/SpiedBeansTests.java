@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.annotation.Configuration;
@@ -39,20 +41,24 @@ import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willReturn;
 import static org.mockito.Mockito.clearInvocations;
+import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.only;
 
 /**
  * Each bean of the public API works behind a spy.
  */
 @SpringBootTest(classes = SpiedBeansTests.Application.class,
-		properties = { "macula.gossip.cache.names=prices", "macula.gossip.phoenix.pubsub=Shop.PubSub" })
+		properties = { "macula.gossip.cache.names=prices", "macula.gossip.cache.direct-evictions=true",
+				"macula.gossip.phoenix.pubsub=Shop.PubSub" })
 @ActiveProfiles("candidate")
 @DirtiesContext
 @MockitoSpyBean(types = { GossipClusterService.class, Leadership.class, ClusterEventPublisher.class,
-		ReactiveClusterEventPublisher.class, ClusterCaches.class, PhoenixPubSub.class, ErlangRpc.class })
+		ReactiveClusterEventPublisher.class, ClusterCaches.class, PhoenixPubSub.class, ErlangRpc.class,
+		CacheManager.class })
 class SpiedBeansTests {
 
 	@Nested
@@ -112,6 +118,16 @@ class SpiedBeansTests {
 			caches.evict("prices", "a");
 			assertThat(this.application.price("a")).isNotEqualTo(price);
 			then(caches).should(only()).evict("prices", "a");
+		}
+
+		@Test
+		void cacheManagerShouldBeVerifiedAndStubbed(@Autowired CacheManager manager) {
+			clearInvocations(manager);
+			manager.getCache("prices").put("b", 1);
+			then(manager).should().getCache("prices");
+			Cache stub = mock(Cache.class);
+			given(manager.getCache("prices")).willReturn(stub);
+			assertThat(manager.getCache("prices")).isSameAs(stub);
 		}
 
 		@Test

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringApplicationAotProcessor;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cloud.bus.event.RefreshRemoteApplicationEvent;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -41,8 +42,9 @@ class NativeHintsTests {
 					"--management.endpoints.web.exposure.include=*", "--spring.cloud.refresh.enabled=false",
 					"--spring.cloud.bus.enabled=true", "--spring.cloud.loadbalancer.eager-load.clients=orders",
 					"--spring.cloud.loadbalancer.health-check.port=9090", "--macula.gossip.cache.names=*",
-					"--macula.gossip.leader.enabled=true", "--macula.gossip.hazelcast.enabled=true",
-					"--macula.gossip.phoenix.pubsub=Shop.PubSub", "--macula.gossip.discovery.health-group=readiness" });
+					"--macula.gossip.cache.direct-evictions=true", "--macula.gossip.leader.enabled=true",
+					"--macula.gossip.hazelcast.enabled=true", "--macula.gossip.phoenix.pubsub=Shop.PubSub",
+					"--macula.gossip.discovery.health-group=readiness" });
 		hints = JsonPath.parse(
 				directory.resolve("resources/META-INF/native-image/example/shop/reachability-metadata.json").toFile());
 	}
@@ -84,6 +86,11 @@ class NativeHintsTests {
 	void fieldShouldHaveAHint(Class<?> type, String field) {
 		assertThat(type).hasDeclaredFields(field);
 		assertThat(read(type.getName(), "fields[*].name")).contains(field);
+	}
+
+	@Test
+	void imageShouldContainTheProxyOfTheCacheManager() {
+		assertThat(read(CaffeineCacheManager.class.getName() + "$$SpringCGLIB$$0", "type")).hasSize(1);
 	}
 
 	@Test

@@ -1,15 +1,7 @@
 package io.macula.gossip.integration;
 
 import java.io.Serializable;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.sql.Timestamp;
 import java.time.Duration;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
-import java.time.YearMonth;
-import java.time.ZonedDateTime;
-import java.util.Date;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -18,9 +10,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-
-import javax.cache.Caching;
-import javax.cache.configuration.MutableConfiguration;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.GossipEndpoint;
@@ -31,8 +20,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -47,8 +34,6 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.interceptor.CacheResolver;
-import org.springframework.cache.interceptor.SimpleKey;
-import org.springframework.cache.jcache.JCacheCacheManager;
 import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
@@ -57,9 +42,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
-import org.springframework.data.domain.PageRequest;
-import org.springframework.data.domain.Pageable;
-import org.springframework.data.domain.Sort;
 import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.util.ConcurrentReferenceHashMap;
@@ -68,7 +50,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * Tests for eviction with several cache managers, providers and kinds of key.
+ * Tests for eviction with several cache managers, and with shared and unknown stores.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class CacheProviderTests {
@@ -124,18 +106,6 @@ class CacheProviderTests {
 		}
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "org.ehcache.jsr107.EhcacheCachingProvider",
-			"com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider" })
-	void whenTheProviderIsAnInProcessJCacheShouldEvict(String provider) {
-		start(WithJCache.class, ALL, "provider=" + provider);
-		System.gc();
-		assertEvictsOnlyTheEntry(List.of("a", new Sku(1), new Sku(2)));
-		cache(this.here).put("b", "local");
-		this.here.getBean(ClusterCaches.class).evict("prices", "b");
-		assertThat(cache(this.here).get("b")).isNull();
-	}
-
 	@Test
 	void whenAStoreIsUnknownShouldSkipItOnceUnlessItIsNamed(CapturedOutput output) {
 		ApplicationContext wildcard = this.cluster.start("billing", WithUnknownStore.class, ALL);
@@ -189,41 +159,6 @@ class CacheProviderTests {
 		}
 		load.join();
 		Awaitility.await().until(() -> this.there.getBean(CacheManager.class).getCache("slow").get("a") == null);
-	}
-
-	@Test
-	void whenACacheIsClearedDuringALoadShouldNotKeepTheLoadedValue() throws Exception {
-		start(Plain.class, ALL, "spring.cache.caffeine.spec=maximumSize=10");
-		CountDownLatch loading = new CountDownLatch(1);
-		CompletableFuture<String> loaded = new CompletableFuture<>();
-		CompletableFuture<String> load = CompletableFuture
-			.supplyAsync(() -> this.there.getBean(Prices.class).slow("a", () -> {
-				loading.countDown();
-				return loaded.join();
-			}));
-		Cache slow = this.there.getBean(CacheManager.class).getCache("slow");
-		try {
-			loading.await();
-			slow.put("b", "local");
-			this.here.getBean(ClusterCaches.class).clear("slow");
-			Awaitility.await().until(() -> slow.get("b") == null);
-		}
-		finally {
-			loaded.complete("old");
-		}
-		load.join();
-		Awaitility.await().until(() -> slow.get("a") == null);
-	}
-
-	@Test
-	void whenKeysAreDatesOrPagesShouldEvictOnlyThatEntry() {
-		start(Plain.class, PRICES);
-		assertEvictsOnlyTheEntry(List.of(new Date(1), new Date(2), new Timestamp(3), new Timestamp(4),
-				OffsetDateTime.parse("2026-01-02T03:04+05:00"),
-				ZonedDateTime.parse("2026-01-02T03:04+01:00[Europe/Paris]"), YearMonth.of(2026, 1), LocalTime.NOON,
-				Duration.ofDays(1), PageRequest.of(0, 10), PageRequest.of(1, 10),
-				PageRequest.of(0, 10, Sort.by("name")), PageRequest.of(0, 10, Sort.by("name").descending()),
-				Pageable.unpaged(), Sort.by("name"), new SimpleKey("a", PageRequest.of(0, 10))));
 	}
 
 	private void assertEvictsOnlyTheEntry(List<Object> keys) {
@@ -335,25 +270,6 @@ class CacheProviderTests {
 		@CachePut(cacheNames = "prices", cacheManager = "redis")
 		String putShared(String key) {
 			return "shared";
-		}
-
-	}
-
-	static class WithJCache extends Plain {
-
-		/**
-		 * A provider has one manager for each class loader, which it references weakly.
-		 */
-		@Bean
-		static URLClassLoader cacheClassLoader() {
-			return new URLClassLoader(new URL[0], WithJCache.class.getClassLoader());
-		}
-
-		@Bean
-		static CacheManager cacheManager(@Value("${provider}") String provider, URLClassLoader loader) {
-			javax.cache.CacheManager manager = Caching.getCachingProvider(provider).getCacheManager(null, loader);
-			manager.createCache("prices", new MutableConfiguration<>());
-			return new JCacheCacheManager(manager);
 		}
 
 	}

@@ -70,7 +70,7 @@ class ShopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "suspend,true", "suspend,false", "mono,true", "mono,false" })
-	void whenATransactionEndsShouldEvictAndPublishOnlyAfterACommit(String style, boolean commit) {
+	void whenATransactionEndsShouldEvictButPublishOnlyAfterACommit(String style, boolean commit) {
 		assertThat(get(this.there, "/prices/apple")).isEqualTo("0");
 		CompletableFuture<HttpResponse<String>> change = request(this.here, "POST", "/" + style + "/apple/7");
 		Awaitility.await().until(() -> controller(this.here).getWritten().get() == 1);
@@ -83,6 +83,8 @@ class ShopTests {
 
 		controller(this.here).getMayCommit().complete(commit);
 		assertThat(change.join().statusCode()).isEqualTo(commit ? 200 : 500);
+		Cache prices = this.there.getBean(CacheManager.class).getCache("prices");
+		Awaitility.await().until(() -> prices.get(new PriceKey("apple", Currency.EUR, true)) == null);
 		Awaitility.await().during(QUIET).untilAsserted(() -> {
 			assertThat(get(this.here, "/prices/apple")).isEqualTo(commit ? "7" : "0");
 			assertThat(get(this.there, "/prices/apple")).isEqualTo(commit ? "7" : "0");

@@ -1,24 +1,26 @@
 package io.macula.gossip.contract.cache;
 
 import java.io.Serializable;
+import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.YearMonth;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Date;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
@@ -30,29 +32,22 @@ import io.macula.gossip.testing.TestTransactions;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
-import org.springframework.cache.CacheManager;
-import org.springframework.cache.annotation.CacheEvict;
-import org.springframework.cache.annotation.CachePut;
-import org.springframework.cache.annotation.Cacheable;
-import org.springframework.cache.annotation.CachingConfigurer;
-import org.springframework.cache.annotation.EnableCaching;
-import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
-import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.annotation.Import;
 import org.springframework.data.domain.PageRequest;
+import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Sort;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -62,7 +57,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * else happens to its cache.
  */
 @ExtendWith(OutputCaptureExtension.class)
-class CacheContractTests {
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class AbstractCacheContract {
 
 	private static final List<Object> KEYS = List.of("a", 1, 2L, new BigDecimal("1.50"), new UUID(1, 2), new Date(1),
 			LocalDate.of(2026, 3, 1), OffsetDateTime.parse("2026-03-01T00:30+02:00"), Duration.ofDays(1),
@@ -71,29 +67,93 @@ class CacheContractTests {
 
 	private static final Sku OTHER = new Sku(0);
 
-	private static final List<Subject> SUBJECTS = Stream.of(Store.values())
-		.flatMap((store) -> store.options.stream().map((option) -> new Subject(store, option)))
-		.toList();
+	private static final Executor NEW_THREAD = (task) -> new Thread(task).start();
 
-	private static final Cluster cluster = Cluster.inMemory();
+	private final Cluster cluster = Cluster.inMemory();
 
-	private static Instance sender;
+	private final boolean direct;
 
-	private static Instance receiver;
+	Instance sender;
+
+	Instance receiver;
+
+	AbstractCacheContract(boolean direct) {
+		this.direct = direct;
+	}
 
 	@BeforeAll
-	static void start() {
-		sender = new Instance(false);
-		receiver = new Instance(true);
+	void start() {
+		this.sender = new Instance(this.cluster, this.direct, false);
+		this.receiver = new Instance(this.cluster, this.direct, true);
 	}
 
 	@AfterAll
-	static void stop() {
-		cluster.close();
+	void stop() {
+		this.cluster.close();
 	}
 
-	static List<Subject> subjects() {
-		return SUBJECTS;
+	List<Subject> subjects() {
+		return Subject.all(this.direct);
+	}
+
+	Stream<Subject> loaders() {
+		return subjects().stream().filter(Subject::hasLoader);
+	}
+
+	@ParameterizedTest
+	@MethodSource("subjects")
+	void eachWayShouldSendOneEvictionThatIsNotSentOn(Subject subject) {
+		Stream.of(Way.values()).filter((way) -> subject.isWrapped() || !way.isDirect()).forEach((way) -> {
+			long echoes = Changes.sent(this.receiver.context);
+			assertDrops(subject, "a", way.clears() || subject.hasWriter(), () -> {
+				long sent = Changes.sent(this.sender.context);
+				TestTransactions.commit(() -> way.evict(this.sender.context, this.sender.cache(subject), "a"));
+				assertThat(Changes.sent(this.sender.context) - sent).as("%s: %s", subject, way).isOne();
+			});
+			assertThat(Changes.sent(this.receiver.context)).as("%s: %s", subject, way).isEqualTo(echoes);
+		});
+	}
+
+	@ParameterizedTest
+	@MethodSource("subjects")
+	void fillShouldSendNothing(Subject subject) {
+		Cache cache = this.sender.cache(subject);
+		long sent = Changes.sent(this.sender.context);
+		this.sender.changes().read(cache, "annotated", "row");
+		cache.put("direct", "row");
+		cache.putIfAbsent("absent", "row");
+		assertThat(cache.get("direct", String.class)).isEqualTo("row");
+		assertThat(Changes.sent(this.sender.context)).isEqualTo(sent);
+	}
+
+	@ParameterizedTest
+	@MethodSource("subjects")
+	void evictOnOthersShouldKeepTheLocalEntry(Subject subject) {
+		this.sender.cache(subject).put("a", "new");
+		assertDrops(subject, "a", subject.hasWriter(),
+				() -> this.sender.context.getBean(ClusterCaches.class).evictOnOthers(subject.toString(), "a"));
+		assertThat(this.sender.cache(subject).get("a", String.class)).isEqualTo("new");
+	}
+
+	@Test
+	void evictionShouldKeepSimilarKeys() {
+		Subject subject = new Subject(Store.CAFFEINE, Option.PLAIN, this.direct);
+		Cache cache = this.receiver.cache(subject);
+		List<Object> keys = Stream.concat(KEYS.stream(),
+				Stream.of(1L, new Sku(2), new Date(3), new Timestamp(4),
+						ZonedDateTime.parse("2026-01-02T03:04+01:00[Europe/Paris]"), YearMonth.of(2026, 1),
+						LocalTime.NOON, PageRequest.of(1, 10), PageRequest.of(0, 10, Sort.by("name")),
+						PageRequest.of(0, 10, Sort.by("name").descending()), Pageable.unpaged(),
+						new SimpleKey("a", PageRequest.of(0, 10)), new SimpleKey("a", DayOfWeek.MONDAY),
+						new SimpleKey("a", DayOfWeek.FRIDAY)))
+			.toList();
+		deliver();
+		System.gc();
+		for (Object key : keys) {
+			keys.forEach((other) -> cache.put(other, "old"));
+			deliver(() -> this.sender.changes().evict(this.sender.cache(subject), key));
+			assertThat(keys).filteredOn((other) -> cache.get(other) == null).containsExactly(key);
+		}
 	}
 
 	@ParameterizedTest
@@ -101,7 +161,7 @@ class CacheContractTests {
 	void evictionShouldOnlyDropTheEntry(Subject subject, CapturedOutput output) {
 		int start = output.length();
 		KEYS.forEach((key) -> assertDrops(subject, key, subject.hasWriter(),
-				() -> sender.changes().evict(sender.cache(subject), key)));
+				() -> this.sender.changes().evict(this.sender.cache(subject), key)));
 		assertThat(Warnings.in(output.toString().substring(start))).isEmpty();
 	}
 
@@ -109,29 +169,29 @@ class CacheContractTests {
 	@MethodSource("subjects")
 	void putShouldOnlyDropTheEntry(Subject subject) {
 		KEYS.forEach((key) -> assertDrops(subject, key, subject.hasWriter(),
-				() -> TestTransactions.commit(() -> sender.changes().put(sender.cache(subject), key))));
+				() -> TestTransactions.commit(() -> this.sender.changes().put(this.sender.cache(subject), key))));
 	}
 
 	@ParameterizedTest
 	@MethodSource("subjects")
 	void clearShouldOnlyDropAllEntries(Subject subject) {
-		assertDropsAll(subject, () -> sender.changes().clear(sender.cache(subject)));
+		assertDropsAll(subject, () -> this.sender.changes().clear(this.sender.cache(subject)));
 	}
 
 	@ParameterizedTest
 	@MethodSource("subjects")
 	void crashShouldOnlyDropAllEntries(Subject subject) {
-		GossipClusterService service = Cluster.service(sender.context);
+		GossipClusterService service = Cluster.service(this.sender.context);
 		try {
 			// The node leaves without the notice that a closing application sends
 			assertDropsAll(subject, () -> {
 				service.stop();
-				cluster.awaitLinks();
+				this.cluster.awaitLinks();
 			});
 		}
 		finally {
 			service.start();
-			cluster.awaitLinks();
+			this.cluster.awaitLinks();
 			deliver();
 		}
 	}
@@ -139,37 +199,48 @@ class CacheContractTests {
 	@ParameterizedTest
 	@MethodSource("subjects")
 	void whenAKeyCannotBeIdentifiedShouldDropAllEntriesAndWarn(Subject subject, CapturedOutput output) {
-		assertDrops(subject, Locale.FRENCH, true, () -> sender.changes().evict(sender.cache(subject), Locale.FRENCH));
-		assertThat(output).contains("Evictions clear the whole cache '%s'".formatted(subject));
+		assertDrops(subject, Locale.FRENCH, true,
+				() -> this.sender.changes().evict(this.sender.cache(subject), Locale.FRENCH));
+		this.sender.changes().evict(this.sender.cache(subject), Locale.GERMAN);
+		assertThat(output).containsOnlyOnce("Evictions clear the whole cache '%s'".formatted(subject));
 	}
 
 	@ParameterizedTest
 	@MethodSource("subjects")
 	void whenATransactionEvictsAndThenPutsShouldNotDeleteTheNewRow(Subject subject) {
-		sender.effects.get(subject).take();
+		this.sender.effects.get(subject).take();
 		TestTransactions.commit(() -> {
-			sender.changes().evict(sender.cache(subject), "a");
-			sender.changes().put(sender.cache(subject), "a");
+			this.sender.changes().evict(this.sender.cache(subject), "a");
+			this.sender.changes().put(this.sender.cache(subject), "a");
 		});
-		assertThat(sender.effects.get(subject).take()).filteredOn(Set.of("delete", "write")::contains)
+		assertThat(this.sender.effects.get(subject).take()).filteredOn(Set.of("delete", "write")::contains)
 			.isEqualTo(subject.hasWriter() ? List.of("delete", "write") : List.of());
 	}
 
 	@ParameterizedTest
 	@MethodSource("subjects")
 	void whenAnEntryIsLoadingShouldDropItOnceItIsLoaded(Subject subject) {
-		Cache cache = receiver.cache(subject);
-		deliver();
-		cache.invalidate();
-		receiver.effects.get(subject).take();
-		receiver.changes().load(cache, "a", () -> {
-			sender.changes().evict(sender.cache(subject), "a");
-			// Time for an eviction that does not wait for the load
-			LockSupport.parkNanos(Duration.ofMillis(30).toNanos());
+		assertDropsLoaded(subject,
+				(meanwhile) -> this.receiver.changes().load(this.receiver.cache(subject), "a", meanwhile));
+	}
+
+	@ParameterizedTest
+	@MethodSource("loaders")
+	void whenTheStoreIsLoadingAnEntryShouldDropItOnceItIsLoaded(Subject subject) {
+		assertDropsLoaded(subject, (meanwhile) -> {
+			this.receiver.effects.get(subject).during("load", () -> {
+				meanwhile.run();
+				return "old";
+			});
+			assertThat(this.receiver.changes().read(this.receiver.cache(subject), "a", null)).isEqualTo("old");
 		});
-		deliver();
-		assertThat(receiver.effects.get(subject).take()).as("%s", subject).doesNotContain("delete", "deleteAll");
-		assertThat(cache.get("a", String.class)).as("%s", subject).isNull();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void whenACacheIsClearedDuringAWriteShouldNotKeepTheOldRow(boolean transactionAware) {
+		assertDropsRowLoadedDuring((cache) -> TestTransactions.commit(() -> this.receiver.changes()
+			.put(transactionAware ? new TransactionAwareCacheDecorator(cache) : cache, "a")));
 	}
 
 	@ParameterizedTest
@@ -177,15 +248,16 @@ class CacheContractTests {
 	void whenACacheWithAWriterIsDecoratedShouldWarnOnlyOfTheApplicationsDecorator(boolean own, boolean transactionAware,
 			CapturedOutput output) {
 		String name = "decorated-%s-%s".formatted(own, transactionAware);
-		Cache cache = Store.JCACHE_EHCACHE.create(name, Option.WRITER, new SideEffects(), sender.loader).getCache(name);
+		Cache cache = Store.JCACHE_EHCACHE.create(name, Option.WRITER, new SideEffects(), this.sender.loader)
+			.getCache(name);
 		if (own) {
 			cache = new TransactionAwareCacheDecorator(cache) {
 			};
 		}
-		sender.changes().evict(transactionAware ? new TransactionAwareCacheDecorator(cache) : cache, "a");
+		this.sender.changes().evict(transactionAware ? new TransactionAwareCacheDecorator(cache) : cache, "a");
 		assertThat(Warnings.in(output)).filteredOn((line) -> line.contains(name))
 			.hasSize(own ? 1 : 0)
-			.allMatch((line) -> line.matches(".*bypass \\S*CacheContractTests.*stay stale.*"));
+			.allMatch((line) -> line.matches(".*bypass \\S*AbstractCacheContract.*stay stale.*"));
 	}
 
 	@ParameterizedTest
@@ -197,139 +269,80 @@ class CacheContractTests {
 					store.options.contains(Option.WRITER) ? "The entry; with a writer, all entries" : "The entry"));
 	}
 
+	void assertDropsRowLoadedDuring(Consumer<Cache> write) {
+		Subject subject = new Subject(Store.JCACHE_EHCACHE, Option.NATIVE_WRITER, this.direct);
+		Cache cache = this.receiver.cache(subject);
+		SideEffects table = this.receiver.effects.get(subject);
+		deliver();
+		table.during("write", () -> CompletableFuture.runAsync(() -> {
+			deliver(() -> this.sender.changes().evict(this.sender.cache(subject), "another row"));
+			table.during("load", () -> "old");
+			assertThat(cache.get("a", String.class)).isEqualTo("old");
+		}, NEW_THREAD).join());
+		write.accept(cache);
+		deliver();
+		assertThat(cache.get("a", String.class)).isNotEqualTo("old");
+	}
+
+	void assertDropsLoaded(Subject subject, Consumer<Runnable> load) {
+		for (Way way : List.of(Way.CACHE_EVICT, Way.CACHE_EVICT_ALL)) {
+			deliver(() -> this.sender.changes().clear(this.sender.cache(subject)));
+			this.receiver.effects.get(subject).take();
+			List<CompletableFuture<?>> evictions = new ArrayList<>();
+			load.accept(() -> {
+				CompletableFuture<?> applied = CompletableFuture.runAsync(
+						() -> deliver(() -> way.evict(this.sender.context, this.sender.cache(subject), "a")),
+						NEW_THREAD);
+				evictions.add(applied);
+				Awaitility.await()
+					.pollInterval(Duration.ofMillis(2))
+					.until(() -> applied.isDone() || evictionWaitsInAStore());
+			});
+			evictions.forEach(CompletableFuture::join);
+			assertThat(this.receiver.effects.get(subject).take()).as("%s", subject)
+				.doesNotContain("delete", "deleteAll");
+			assertThat(this.receiver.cache(subject).get("a", String.class)).as("%s: %s", subject, way).isNull();
+		}
+	}
+
+	/**
+	 * Some stores hold an eviction until the load ends, so it cannot be applied before.
+	 */
+	private static boolean evictionWaitsInAStore() {
+		return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false))
+			.filter((thread) -> thread.getThreadName().startsWith("gossip-cache") && thread.getLockInfo() != null)
+			.flatMap((thread) -> Stream.of(thread.getStackTrace()))
+			.anyMatch((frame) -> Set.of("evictIfPresent", "clear", "invalidate").contains(frame.getMethodName()));
+	}
+
 	private void assertDropsAll(Subject subject, Runnable change) {
-		KEYS.forEach((key) -> receiver.cache(subject).put(key, "old"));
+		KEYS.forEach((key) -> this.receiver.cache(subject).put(key, "old"));
 		assertDrops(subject, "a", true, change);
-		assertThat(KEYS).allMatch((key) -> receiver.cache(subject).get(key, String.class) == null);
+		assertThat(KEYS).allMatch((key) -> this.receiver.cache(subject).get(key, String.class) == null);
 	}
 
 	private void assertDrops(Subject subject, Object key, boolean all, Runnable change) {
-		Cache cache = receiver.cache(subject);
+		Cache cache = this.receiver.cache(subject);
 		deliver();
 		cache.put(key, "old");
 		cache.put(OTHER, "other");
-		receiver.effects.get(subject).take();
+		this.receiver.effects.get(subject).take();
 		deliver(change);
-		assertThat(receiver.effects.get(subject).take()).as("%s: side effects of %s", subject, key).isEmpty();
+		assertThat(this.receiver.effects.get(subject).take()).as("%s: side effects of %s", subject, key).isEmpty();
 		assertThat(cache.get(key, String.class)).as("%s: %s", subject, key).isNull();
 		assertThat(cache.get(OTHER, String.class)).as("%s: the entry beside %s", subject, key)
 			.isEqualTo(all ? null : "other");
 	}
 
-	private static void deliver() {
-		deliver(() -> {
-		});
+	private void deliver() {
+		Changes.deliver(this.cluster, this.sender.context, this.receiver.context);
 	}
 
-	/**
-	 * Wait until the receiver has applied a change. Evictions arrive in order, and a
-	 * crash drops the marker too.
-	 */
-	private static void deliver(Runnable change) {
-		Cache markers = receiver.context.getBean("markers", CacheManager.class).getCache("markers");
-		UUID marker = UUID.randomUUID();
-		markers.put(marker, "");
-		change.run();
-		if (Cluster.service(sender.context).isRunning()) {
-			sender.context.getBean(ClusterCaches.class).evictOnOthers("markers", marker);
-		}
-		cluster.settle();
-		Awaitility.await().pollInSameThread().pollDelay(Duration.ZERO).until(() -> markers.get(marker) == null);
-		cluster.settle();
+	private void deliver(Runnable change) {
+		Changes.deliver(this.cluster, this.sender.context, this.receiver.context, change);
 	}
 
 	record Sku(int number) implements Serializable {
-	}
-
-	record Subject(Store store, Option option) {
-
-		boolean hasWriter() {
-			return this.option == Option.WRITER || this.option == Option.NATIVE_WRITER;
-		}
-
-		@Override
-		public String toString() {
-			return this.store + "-" + this.option;
-		}
-
-	}
-
-	/**
-	 * An application with one cache manager for each subject.
-	 */
-	private static final class Instance {
-
-		private final ClassLoader loader = new URLClassLoader(new URL[0], getClass().getClassLoader());
-
-		private final Map<Subject, SideEffects> effects = new HashMap<>();
-
-		private final ApplicationContext context;
-
-		/**
-		 * Only one instance in a JVM can register a cache's statistics with JMX.
-		 */
-		Instance(boolean statistics) {
-			String named = SUBJECTS.stream()
-				.filter((subject) -> subject.store() == Store.CACHE2K)
-				.map(Subject::toString)
-				.collect(Collectors.joining(","));
-			this.context = cluster.start(Changes.class, (beans) -> {
-				cluster.control(beans);
-				beans.getBeanFactory().registerSingleton("markers", new ConcurrentMapCacheManager("markers"));
-				for (Subject subject : SUBJECTS) {
-					Option option = (subject.option() != Option.STATISTICS || statistics) ? subject.option()
-							: Option.PLAIN;
-					this.effects.put(subject, new SideEffects());
-					beans.getBeanFactory()
-						.registerSingleton(subject.toString(), subject.store()
-							.create(subject.toString(), option, this.effects.get(subject), this.loader));
-				}
-			}, "macula.gossip.cache.names=*," + named, "management.metrics.enable.cache=false");
-		}
-
-		Cache cache(Subject subject) {
-			return this.context.getBean(subject.toString(), CacheManager.class).getCache(subject.toString());
-		}
-
-		Changes changes() {
-			return this.context.getBean(Changes.class);
-		}
-
-	}
-
-	@EnableAutoConfiguration
-	@EnableCaching
-	@Import(FirstArgument.class)
-	static class Changes {
-
-		@Cacheable(key = "#key", sync = true)
-		String load(Cache cache, Object key, Runnable meanwhile) {
-			meanwhile.run();
-			return "old";
-		}
-
-		@CacheEvict(key = "#key")
-		void evict(Cache cache, Object key) {
-		}
-
-		@CachePut(key = "#key")
-		String put(Cache cache, Object key) {
-			return "new";
-		}
-
-		@CacheEvict(allEntries = true)
-		void clear(Cache cache) {
-		}
-
-	}
-
-	static class FirstArgument implements CachingConfigurer {
-
-		@Override
-		public CacheResolver cacheResolver() {
-			return (context) -> List.of((Cache) context.getArgs()[0]);
-		}
-
 	}
 
 }

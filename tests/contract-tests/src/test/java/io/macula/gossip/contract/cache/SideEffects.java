@@ -3,8 +3,11 @@ package io.macula.gossip.contract.cache;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 import javax.cache.expiry.Duration;
 import javax.cache.expiry.ExpiryPolicy;
@@ -23,6 +26,8 @@ public final class SideEffects {
 
 	private final List<String> calls = new CopyOnWriteArrayList<>();
 
+	private final Map<String, Supplier<Object>> actions = new ConcurrentHashMap<>();
+
 	private LongSupplier hits = () -> 0;
 
 	private long earlierHits;
@@ -31,9 +36,18 @@ public final class SideEffects {
 		this.hits = hits;
 	}
 
+	/**
+	 * Run an action inside the next call of that name, and return its result from there.
+	 */
+	void during(String call, Supplier<Object> action) {
+		this.actions.put(call, action);
+	}
+
+	@SuppressWarnings("unchecked")
 	<T> T record(String call) {
 		this.calls.add(call);
-		return null;
+		Supplier<Object> action = this.actions.remove(call);
+		return (action != null) ? (T) action.get() : null;
 	}
 
 	/**

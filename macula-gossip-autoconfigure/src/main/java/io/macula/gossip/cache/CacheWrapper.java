@@ -1,0 +1,21 @@
+package io.macula.gossip.cache;
+
+import io.macula.gossip.Internal;
+
+import org.springframework.aop.RawTargetAccess;
+import org.springframework.cache.Cache;
+
+/**
+ * A cache that sends the application's direct evictions. It is an instance of the class
+ * of the cache that it wraps, so casts keep working.
+ */
+@Internal
+public interface CacheWrapper extends RawTargetAccess {
+
+	/**
+	 * Return the cache that sends nothing.
+	 * @return the manager's own cache
+	 */
+	Cache unwrappedCache();
+
+}

@@ -1,0 +1,99 @@
+package io.macula.gossip.cache;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.macula.gossip.Internal;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.TargetSource;
+import org.springframework.aop.framework.AopConfigException;
+import org.springframework.aop.framework.autoproxy.AbstractAutoProxyCreator;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.core.NativeDetector;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Proxies the cache manager beans for {@code macula.gossip.cache.direct-evictions}, and
+ * reports those that stay as they are.
+ */
+@Internal
+public final class DirectEvictionPostProcessor extends AbstractAutoProxyCreator implements SmartInitializingSingleton {
+
+	private final CacheNames names;
+
+	private final BeanFactory beans;
+
+	private final DirectEvictions evictions;
+
+	private final Set<String> proxied = ConcurrentHashMap.newKeySet();
+
+	private final Map<String, String> obstacles = new ConcurrentHashMap<>();
+
+	public DirectEvictionPostProcessor(Collection<String> names, BeanFactory beans) {
+		this.names = new CacheNames(Set.copyOf(names));
+		this.beans = beans;
+		this.evictions = new DirectEvictions(SingletonSupplier.of(() -> beans.getBean(CacheActivity.class)));
+		setProxyTargetClass(true);
+	}
+
+	/**
+	 * A scoped proxy is wrapped in place of its targets.
+	 */
+	@Override
+	protected Object @Nullable [] getAdvicesAndAdvisorsForBean(Class<?> type, String bean,
+			@Nullable TargetSource source) {
+		if (!CacheManager.class.isAssignableFrom(type) || type.isInterface() || type == NoOpCacheManager.class
+				|| CacheStore.isSharedClass(type) || ManagedCaches.isLoadBalancers(type)
+				|| ScopedProxyUtils.isScopedTarget(bean)) {
+			return DO_NOT_PROXY;
+		}
+		try {
+			ClassProxies.check(type);
+			return new Object[] { new WrappingAdvice(bean, this.names, this.evictions) };
+		}
+		catch (AopConfigException | IllegalStateException ex) {
+			this.obstacles.put(bean, String.valueOf(ex.getMessage()));
+			return DO_NOT_PROXY;
+		}
+	}
+
+	@Override
+	protected Object wrapIfNecessary(Object bean, String name, Object cacheKey) {
+		if (!(bean instanceof CacheManager)) {
+			return bean;
+		}
+		try {
+			Object proxy = super.wrapIfNecessary(bean, name, cacheKey);
+			if (proxy != bean) {
+				this.proxied.add(name);
+			}
+			return proxy;
+		}
+		catch (AopConfigException ex) {
+			this.obstacles.put(name, NativeDetector.inNativeImage() ? "its @Bean method does not declare its class"
+					: String.valueOf(ex.getMessage()));
+			return bean;
+		}
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		BroadcastCaches caches = this.beans.getBean(BroadcastCaches.class);
+		this.evictions.open(caches);
+		caches.onCoveredManager((manager) -> {
+			if (!this.proxied.contains(manager)) {
+				this.evictions.notWrapped("the cache manager '%s'".formatted(manager), this.obstacles.getOrDefault(
+						manager,
+						"it is a registered object, belongs to a parent context, or a BeanPostProcessor depends on it"));
+			}
+		});
+	}
+
+}

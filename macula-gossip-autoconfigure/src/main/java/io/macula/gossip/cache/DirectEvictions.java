@@ -1,0 +1,73 @@
+package io.macula.gossip.cache;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+
+/**
+ * Sends what the application evicts through a {@link CacheWrapper}. While the beans are
+ * being created it holds the evictions, because sending needs every cache manager.
+ * Thread-safe.
+ */
+final class DirectEvictions {
+
+	private final Supplier<CacheActivity> activity;
+
+	private final List<Consumer<BroadcastCaches>> held = new ArrayList<>();
+
+	private @Nullable BroadcastCaches caches;
+
+	DirectEvictions(Supplier<CacheActivity> activity) {
+		this.activity = activity;
+	}
+
+	/**
+	 * Return a view of a cache whose evictions are sent.
+	 */
+	Cache viewOf(Cache cache) {
+		return new NotifyingCache(cache, CacheStore.memoryOf(cache).hasLoader(), (key) -> {
+			// A put may be a fill
+		}, (key) -> evicted(cache, key), this.activity.get());
+	}
+
+	void evicted(Cache cache, @Nullable Object key) {
+		if (!LocalChanges.include(cache.getName(), key)) {
+			whenOpen((caches) -> caches.evicted(cache, key));
+		}
+	}
+
+	/**
+	 * Report a manager or a cache that stays as it is.
+	 */
+	void notWrapped(String subject, @Nullable String reason) {
+		whenOpen((caches) -> caches.limitation(
+				"Direct evictions from %s do not reach other instances, because it cannot be wrapped: %s. Evict with ClusterCaches or @CacheEvict."
+					.formatted(subject, reason)));
+	}
+
+	void open(BroadcastCaches caches) {
+		synchronized (this.held) {
+			this.caches = caches;
+		}
+		this.held.forEach((action) -> action.accept(caches));
+		this.held.clear();
+	}
+
+	private void whenOpen(Consumer<BroadcastCaches> action) {
+		BroadcastCaches caches;
+		synchronized (this.held) {
+			caches = this.caches;
+			if (caches == null) {
+				this.held.add(action);
+				return;
+			}
+		}
+		action.accept(caches);
+	}
+
+}

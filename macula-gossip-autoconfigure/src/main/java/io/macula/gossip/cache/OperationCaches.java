@@ -1,0 +1,88 @@
+package io.macula.gossip.cache;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.cache.interceptor.SimpleCacheResolver;
+
+/**
+ * Provides the caches of one annotated operation. Nearly every call resolves the same
+ * caches as the one before, and then needs neither a check nor a new object. Thread-safe.
+ */
+final class OperationCaches {
+
+	private final BroadcastCaches caches;
+
+	private final Set<String> declared;
+
+	private final boolean observed;
+
+	private volatile @Nullable Bypass bypass;
+
+	private volatile @Nullable Resolution last;
+
+	OperationCaches(CacheOperation operation, BroadcastCaches caches) {
+		this.caches = caches;
+		this.declared = operation.getCacheNames();
+		this.observed = !(operation instanceof CacheableOperation read) || read.isSync();
+	}
+
+	/**
+	 * Return an equivalent resolver that does not have caches wrapped, only for them to
+	 * be unwrapped here.
+	 */
+	CacheResolver withoutWrappers(CacheResolver resolver) {
+		if (resolver.getClass() != SimpleCacheResolver.class) {
+			return resolver;
+		}
+		CacheManager manager = ((SimpleCacheResolver) resolver).getCacheManager();
+		Bypass bypass = this.bypass;
+		if (bypass == null || bypass.manager() != manager) {
+			bypass = new Bypass(manager, new SimpleCacheResolver(WrappingAdvice.bypass(manager)));
+			this.bypass = bypass;
+		}
+		return bypass.resolver();
+	}
+
+	List<Cache> viewsOf(Collection<? extends Cache> resolved, @Nullable ReactiveEvictions reactive) {
+		Resolution last = this.last;
+		if (reactive == null && last != null && last.isOf(resolved)) {
+			return last.views();
+		}
+		List<Cache> views = new ArrayList<>(resolved);
+		views.replaceAll(CacheWrappers::unwrap);
+		this.caches.checkNames(this.declared, views);
+		views.replaceAll((cache) -> this.caches.resolve(cache, this.observed, reactive));
+		if (reactive == null) {
+			this.last = new Resolution(resolved.toArray(), views);
+		}
+		return views;
+	}
+
+	private record Bypass(CacheManager manager, CacheResolver resolver) {
+	}
+
+	private record Resolution(Object[] resolved, List<Cache> views) {
+
+		boolean isOf(Collection<? extends Cache> caches) {
+			int index = 0;
+			for (Cache cache : caches) {
+				if (index == this.resolved.length || cache != this.resolved[index++]) {
+					return false;
+				}
+			}
+			return index == this.resolved.length;
+		}
+
+	}
+
+}

@@ -1,0 +1,129 @@
+package io.macula.gossip.cache;
+
+import java.lang.ref.WeakReference;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+import io.macula.gossip.broadcast.Statistics;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopConfigException;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+
+/**
+ * Makes one cache manager return a {@link CacheWrapper} for each covered cache.
+ * Thread-safe.
+ */
+final class WrappingAdvice implements MethodInterceptor {
+
+	private final String manager;
+
+	private final CacheNames names;
+
+	private final DirectEvictions evictions;
+
+	/**
+	 * Keeps a cache the same object while the application refers to it, as for a lock.
+	 */
+	private final Map<StoreKey, WeakReference<Cache>> wrappers = new ConcurrentHashMap<>();
+
+	private final Set<Class<?>> unwrappable = ConcurrentHashMap.newKeySet();
+
+	WrappingAdvice(String manager, CacheNames names, DirectEvictions evictions) {
+		this.manager = manager;
+		this.names = names;
+		this.evictions = evictions;
+	}
+
+	/**
+	 * Return the manager behind a proxy that has only this advice, or else the argument.
+	 */
+	static CacheManager bypass(CacheManager manager) {
+		return (manager instanceof Advised proxy && proxy.getAdvisorCount() == 1
+				&& proxy.getAdvisors()[0].getAdvice() instanceof WrappingAdvice
+				&& AopProxyUtils.getSingletonTarget(proxy) instanceof CacheManager target) ? target : manager;
+	}
+
+	@Override
+	public @Nullable Object invoke(MethodInvocation call) throws Throwable {
+		List<Cache> dropped = droppedBy(call);
+		Object result = call.proceed();
+		dropped.forEach((cache) -> this.evictions.evicted(cache, null));
+		return (result instanceof Cache cache && isCovered(cache)) ? CacheWrappers.insideTransactions(cache, this::wrap)
+				: result;
+	}
+
+	/**
+	 * Two methods of Spring's managers drop whole caches without calling a wrapper.
+	 */
+	private List<Cache> droppedBy(MethodInvocation call) {
+		boolean all = call.getMethod().getName().equals("resetCaches");
+		if (!all && !call.getMethod().getName().equals("removeCache")) {
+			return List.of();
+		}
+		CacheManager target = (CacheManager) Objects.requireNonNull(call.getThis());
+		return List.copyOf(target.getCacheNames())
+			.stream()
+			.filter((name) -> all || Arrays.asList(call.getArguments()).contains(name))
+			.flatMap((name) -> Stream.ofNullable(target.getCache(name)))
+			.filter((cache) -> isCovered(cache) && CacheWrappers.unwrap(cache) == cache)
+			.toList();
+	}
+
+	/**
+	 * A mock has neither a name nor a native cache.
+	 */
+	private boolean isCovered(Cache cache) {
+		return cache.getName() != null && this.names.includes(cache.getName()) && cache.getNativeCache() != null
+				&& this.names.whySkipped(cache) == null;
+	}
+
+	private Cache wrap(Cache cache) {
+		if (cache instanceof CacheWrapper || this.unwrappable.contains(cache.getClass())) {
+			return cache;
+		}
+		Cache known = known(cache);
+		return (known != null) ? known : create(cache);
+	}
+
+	private @Nullable Cache known(Cache cache) {
+		WeakReference<Cache> reference = this.wrappers.get(new StoreKey(cache));
+		Cache wrapper = (reference != null) ? reference.get() : null;
+		return (wrapper != null && CacheWrappers.unwrap(wrapper) == cache) ? wrapper : null;
+	}
+
+	private Cache create(Cache cache) {
+		try {
+			return remember(cache, CacheWrappers.wrap(cache, this.evictions::viewOf));
+		}
+		catch (AopConfigException ex) {
+			if (this.unwrappable.add(cache.getClass())) {
+				this.evictions.notWrapped("a cache of the class %s, such as '%s' of '%s',".formatted(
+						cache.getClass().getName(), Statistics.quote(cache.getName()), this.manager), ex.getMessage());
+			}
+			return cache;
+		}
+	}
+
+	private synchronized Cache remember(Cache cache, Cache wrapper) {
+		Cache known = known(cache);
+		if (known != null) {
+			return known;
+		}
+		if (this.wrappers.put(new StoreKey(cache), new WeakReference<>(wrapper)) == null) {
+			this.wrappers.keySet().removeIf(StoreKey::isCollected);
+		}
+		return wrapper;
+	}
+
+}

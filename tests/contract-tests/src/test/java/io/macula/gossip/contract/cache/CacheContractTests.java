@@ -1,0 +1,22 @@
+package io.macula.gossip.contract.cache;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The cache contract without {@code direct-evictions}.
+ */
+class CacheContractTests extends AbstractCacheContract {
+
+	CacheContractTests() {
+		super(false);
+	}
+
+	@Test
+	void managersShouldNotBeWrapped() {
+		assertThat(this.sender.managers).allSatisfy(
+				(subject, manager) -> assertThat(this.sender.context.getBean(subject.toString())).isSameAs(manager));
+	}
+
+}

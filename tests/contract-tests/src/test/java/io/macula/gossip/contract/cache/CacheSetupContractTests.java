@@ -1,0 +1,255 @@
+package io.macula.gossip.contract.cache;
+
+import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.macula.gossip.actuate.GossipEndpoint;
+import io.macula.gossip.cache.ClusterCaches;
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.Warnings;
+import io.macula.gossip.testing.TestTransactions;
+import lombok.RequiredArgsConstructor;
+import lombok.experimental.Delegate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.support.CompositeCacheManager;
+import org.springframework.cache.support.SimpleCacheManager;
+import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.support.GenericApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * However an application sets up and reaches its caches, the other instance is fresh, or
+ * the log says why not.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class CacheSetupContractTests {
+
+	private static final String DIRECT = "macula.gossip.cache.direct-evictions=true";
+
+	private static final String ALL = "macula.gossip.cache.names=*";
+
+	private static final String PRICES = "macula.gossip.cache.names=prices";
+
+	private final Cluster cluster = Cluster.inMemory();
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "spring.cache.cache-names=prices", "spring.cache.type=caffeine",
+			"spring.main.lazy-initialization=true" })
+	void whenThePropertyIsNotSetShouldNameTheBeansThatMayEvict(String property, CapturedOutput output) {
+		ApplicationContext context = this.cluster.start(Users.class, ALL, property,
+				"management.endpoints.web.exposure.include=*");
+		assertThat(Warnings.in(output)).singleElement()
+			.asString()
+			.contains("[injected, provided]", "cache.direct-evictions");
+		assertThat(context.getBean(GossipEndpoint.class).cluster("default").warnings()).singleElement()
+			.asString()
+			.contains("[injected, provided]");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { DIRECT, "macula.gossip.cache.direct-evictions=false", "spring.cache.type=none" })
+	void whenThePropertyIsSetOrNoCacheIsCoveredShouldNotWarn(String property, CapturedOutput output) {
+		ApplicationContext context = this.cluster.start(Users.class, this.cluster::control, ALL, property);
+		prices(context).evict("a");
+		assertThat(Changes.sent(context)).isEqualTo(property.equals(DIRECT) ? 1 : 0);
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	static Stream<Named<UnaryOperator<CacheManager>>> outerManagers() {
+		return Stream.of(Named.of("composite", CompositeCacheManager::new),
+				Named.of("transaction-aware", TransactionAwareCacheManagerProxy::new),
+				Named.of("decorating", (inner) -> managerOf(new Traced(inner.getCache("prices")))));
+	}
+
+	@ParameterizedTest
+	@MethodSource("outerManagers")
+	void whenOneManagerBeanUsesAnotherShouldSendEachEvictionOnce(UnaryOperator<CacheManager> outer,
+			CapturedOutput output) {
+		Consumer<GenericApplicationContext> managers = (beans) -> {
+			this.cluster.control(beans);
+			beans.registerBean("prices", CacheManager.class,
+					() -> outer.apply(beans.getBean("markers", CacheManager.class)), (bean) -> bean.setPrimary(true));
+			beans.registerBean("markers", CacheManager.class, () -> new ConcurrentMapCacheManager("prices", "markers"));
+		};
+		String[] properties = { PRICES + ",markers", DIRECT, "management.endpoints.web.exposure.include=caches" };
+		ApplicationContext sender = this.cluster.start(Changes.class, managers, properties);
+		ApplicationContext receiver = this.cluster.start(Changes.class, managers, properties);
+		for (Way way : Way.values()) {
+			prices(receiver).put("a", "old");
+			long sent = Changes.sent(sender);
+			TestTransactions.commit(() -> way.evict(sender, prices(sender), "a"));
+			assertThat(Changes.sent(sender) - sent).as("%s", way).isOne();
+			Changes.deliver(this.cluster, sender, receiver);
+			assertThat(prices(receiver).get("a")).as("%s", way).isNull();
+		}
+		assertThat(Changes.sent(receiver)).isZero();
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	static Stream<Arguments> unwrappable() {
+		return Stream.of(Arguments.of(new FinalManager(), "manager 'own'", "class is final"),
+				Arguments.of(Store.CACHE2K.create("prices", Option.PLAIN, new SideEffects(), null), "manager 'own'", "addCaches is final"), Arguments.of(new OpenFieldManager(), "manager 'own'", "field tenant"),
+				Arguments.of(managerOf(new ConcurrentMapCache("prices") {
+				}), "'prices' of 'own'", "is final"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("unwrappable")
+	void whenAManagerOrCacheCannotBeWrappedShouldLeaveItAndWarn(CacheManager manager, String subject, String reason,
+			CapturedOutput output) {
+		ApplicationContext context = start(manager, PRICES, DIRECT);
+		assertThat(prices(context)).isSameAs(manager.getCache("prices"));
+		assertThat(Warnings.in(output)).filteredOn((line) -> !line.contains("Assuming")).singleElement().asString().contains(subject, reason, "ClusterCaches");
+	}
+
+	@Test
+	void whenABeanEvictsWhileItIsCreatedShouldSendTheEviction() {
+		ApplicationContext context = this.cluster.start(Users.class,
+				(beans) -> beans.registerBean(InitializingBean.class, () -> () -> prices(beans).evict("a")), ALL,
+				DIRECT);
+		assertThat(Changes.sent(context)).isOne();
+	}
+
+	@Test
+	void whenAManagerRemovesACacheShouldSendAnEviction() {
+		ApplicationContext context = start(new CaffeineCacheManager("prices", "rates"), ALL, DIRECT);
+		context.getBean(CaffeineCacheManager.class).removeCache("prices");
+		assertThat(Changes.sent(context)).isOne();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "*,1", "'*,prices',0" })
+	void whenTheWildcardCoversAnApplicationsOwnClassShouldWarn(String names, int warnings, CapturedOutput output) {
+		ApplicationContext context = start(managerOf(new Traced(new CaffeineCacheManager().getCache("prices"))),
+				"macula.gossip.cache.names=" + names);
+		Way.CACHE_EVICT.evict(context, prices(context), "a");
+		assertThat(Changes.sent(context)).isOne();
+		assertThat(Warnings.in(output)).hasSize(warnings).allMatch((line) -> line.matches(".*Traced.*shared store.*"));
+	}
+
+	@Test
+	void whenAResolverDiscardsItsCachesShouldKeepFewAndStillCoverOneInUse(CapturedOutput output) {
+		ApplicationContext context = this.cluster.start(Changes.class, this.cluster::control, ALL);
+		Changes changes = context.getBean(Changes.class);
+		List<WeakReference<Cache>> discarded = IntStream.range(0, 1000).mapToObj((index) -> {
+			Cache cache = new ConcurrentMapCache("prices");
+			changes.read(cache, "a", "old");
+			return new WeakReference<>(cache);
+		}).toList();
+		Cache kept = new ConcurrentMapCache("prices");
+		changes.read(kept, "a", "old");
+		changes.read(new ConcurrentMapCache("prices"), "a", "old");
+		System.gc();
+		assertThat(discarded.stream().filter((cache) -> cache.get() != null).count()).isLessThanOrEqualTo(256);
+		context.getBean(ClusterCaches.class).evict("prices", "a");
+		assertThat(kept.get("a")).isNull();
+		assertThat(Warnings.in(output)).singleElement().asString().contains("more than 256 caches");
+	}
+
+	private ApplicationContext start(CacheManager manager, String... properties) {
+		return this.cluster.start(Changes.class,
+				(beans) -> {
+this.cluster.control(beans);
+beans.registerBean("own", CacheManager.class, () -> manager);
+}, properties);
+	}
+
+	private static Cache prices(ApplicationContext context) {
+		return context.getBean(CacheManager.class).getCache("prices");
+	}
+
+	private static CacheManager managerOf(Cache cache) {
+		SimpleCacheManager manager = new SimpleCacheManager();
+		manager.setCaches(List.of(cache));
+		return manager;
+	}
+
+	@RequiredArgsConstructor
+	static class Traced implements Cache {
+
+		@Delegate
+		private final Cache target;
+
+	}
+
+	static final class FinalManager extends ConcurrentMapCacheManager {
+
+		FinalManager() {
+			super("prices");
+		}
+
+	}
+
+	static class OpenFieldManager extends ConcurrentMapCacheManager {
+
+		String tenant = "acme";
+
+		OpenFieldManager() {
+			super("prices");
+		}
+
+	}
+
+	record Injected(CacheManager manager) {
+	}
+
+	record Provided(ObjectProvider<CacheManager> manager) {
+	}
+
+	record Aware(CacheManager manager, ClusterCaches caches) {
+	}
+
+	@EnableAutoConfiguration
+	@EnableCaching
+	static class Users {
+
+		@Bean
+		Injected injected(CacheManager manager) {
+			return new Injected(manager);
+		}
+
+		@Bean
+		Provided provided(ObjectProvider<CacheManager> manager) {
+			return new Provided(manager);
+		}
+
+		@Bean
+		Aware aware(CacheManager manager, ClusterCaches caches) {
+			return new Aware(manager, caches);
+		}
+
+	}
+
+}

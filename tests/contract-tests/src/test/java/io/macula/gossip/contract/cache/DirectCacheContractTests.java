@@ -1,0 +1,47 @@
+package io.macula.gossip.contract.cache;
+
+import java.util.concurrent.Executors;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The cache contract with {@code direct-evictions=true}.
+ */
+class DirectCacheContractTests extends AbstractCacheContract {
+
+	DirectCacheContractTests() {
+		super(true);
+	}
+
+	@ParameterizedTest
+	@MethodSource("subjects")
+	void managerAndCacheShouldKeepTheirClasses(Subject subject) {
+		CacheManager manager = this.sender.managers.get(subject);
+		Cache own = manager.getCache(subject.toString());
+		Cache cache = this.sender.cache(subject);
+		assertThat(this.sender.context.getBean(subject.toString())).isInstanceOf(manager.getClass());
+		assertThat(cache).isInstanceOf(own.getClass());
+		assertThat(cache.getNativeCache()).isSameAs(own.getNativeCache());
+		assertThat(cache == this.sender.cache(subject)).isEqualTo(own == manager.getCache(subject.toString()));
+	}
+
+	@ParameterizedTest
+	@MethodSource("subjects")
+	void whenAnEntryIsLoadedDirectlyShouldDropItOnceItIsLoaded(Subject subject) {
+		assertDropsLoaded(subject,
+				(meanwhile) -> this.receiver.cache(subject).get("a", Executors.callable(meanwhile, "old")));
+	}
+
+	@Test
+	void whenACacheIsClearedDuringADirectWriteShouldNotKeepTheOldRow() {
+		assertDropsRowLoadedDuring((cache) -> cache.put("a", "new"));
+	}
+
+}

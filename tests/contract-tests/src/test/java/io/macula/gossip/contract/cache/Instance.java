@@ -1,0 +1,63 @@
+package io.macula.gossip.contract.cache;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import io.macula.gossip.contract.Cluster;
+
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.ApplicationContext;
+
+/**
+ * An application with one cache manager for each subject.
+ */
+final class Instance {
+
+	final ClassLoader loader = new URLClassLoader(new URL[0], getClass().getClassLoader());
+
+	final Map<Subject, SideEffects> effects = new HashMap<>();
+
+	/**
+	 * The managers as the application created them.
+	 */
+	final Map<Subject, CacheManager> managers = new HashMap<>();
+
+	final ApplicationContext context;
+
+	/**
+	 * Only one instance in a JVM can register a cache's statistics with JMX.
+	 */
+	Instance(Cluster cluster, boolean direct, boolean statistics) {
+		String named = Subject.all(direct)
+			.stream()
+			.filter((subject) -> subject.store() == Store.CACHE2K)
+			.map(Subject::toString)
+			.collect(Collectors.joining(","));
+		this.context = cluster.start(Changes.class, (beans) -> {
+			cluster.control(beans);
+			beans.registerBean("markers", CacheManager.class, () -> new ConcurrentMapCacheManager("markers"));
+			for (Subject subject : Subject.all(direct)) {
+				Option option = (subject.option() != Option.STATISTICS || statistics) ? subject.option() : Option.PLAIN;
+				this.effects.put(subject, new SideEffects());
+				this.managers.put(subject,
+						subject.store().create(subject.toString(), option, this.effects.get(subject), this.loader));
+				beans.registerBean(subject.toString(), CacheManager.class, () -> this.managers.get(subject));
+			}
+		}, "macula.gossip.cache.names=*," + named, "macula.gossip.cache.direct-evictions=" + (direct ? "true" : ""),
+				"management.metrics.enable.cache=false", "management.endpoints.web.exposure.include=caches");
+	}
+
+	Cache cache(Subject subject) {
+		return this.context.getBean(subject.toString(), CacheManager.class).getCache(subject.toString());
+	}
+
+	Changes changes() {
+		return this.context.getBean(Changes.class);
+	}
+
+}
