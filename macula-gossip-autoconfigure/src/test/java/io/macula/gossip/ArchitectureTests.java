@@ -40,12 +40,12 @@ class ArchitectureTests {
 			"autoconfigure.cloud", "autoconfigure.grpc", "autoconfigure.dashboard", "autoconfigure.event",
 			"autoconfigure.cache", "autoconfigure.bus", "autoconfigure.hazelcast", "autoconfigure.leader",
 			"autoconfigure", "autoconfigure.binding", "autoconfigure.handler", "autoconfigure.scan", "actuate", "beam",
-			"grpc", "cloud", "event", "cache", "bus", "leader", "hazelcast", "broadcast", "reactive", "service",
-			"service.runtime", "service.linking", "service.loop", "service.dispatch", "service.diagnostics",
-			"service.config", "service.peers", "transport", "multicast", "distribution.node", "distribution.process",
-			"distribution.link", "distribution", "distribution.tls", "distribution.frame", "distribution.epmd",
-			"distribution.handshake", "membership", "announcement", "json", "message", "etf", "support", "net",
-			"concurrent");
+			"grpc", "cloud", "event", "cache", "bus", "leader.election", "leader.job", "leader", "hazelcast",
+			"broadcast", "reactive", "service", "service.runtime", "service.linking", "service.loop",
+			"service.dispatch", "service.diagnostics", "service.config", "service.peers", "transport", "multicast",
+			"distribution.node", "distribution.process", "distribution.link", "distribution", "distribution.tls",
+			"distribution.frame", "distribution.epmd", "distribution.handshake", "membership", "announcement", "json",
+			"message", "etf", "support", "net", "concurrent");
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
@@ -170,7 +170,8 @@ class ArchitectureTests {
 
 	@Test
 	void integrationsUseOnlyThePublicApiAndThreadUtilities() {
-		String[] integrations = Stream.of("event", "cache", "bus", "broadcast", "leader", "hazelcast")
+		String[] integrations = Stream
+			.of("event", "cache", "bus", "broadcast", "leader", "leader.election", "leader.job", "hazelcast")
 			.map((name) -> ROOT + "." + name)
 			.toArray(String[]::new);
 		check(ArchRuleDefinition.noClasses()

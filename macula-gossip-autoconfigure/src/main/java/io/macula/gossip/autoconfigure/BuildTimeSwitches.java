@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 import io.macula.gossip.Internal;
-import io.macula.gossip.leader.LeaderOnlyPostProcessor;
+import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -18,7 +18,7 @@ import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.event.BroadcastEventPublisher;
 import io.macula.gossip.event.EventTypes;
-import io.macula.gossip.leader.GossipLeadership;
+import io.macula.gossip.leader.election.GossipLeadership;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;

@@ -48,8 +48,8 @@ class HibernateCacheTests {
 	void whenARegionIsIncludedShouldReportItAsNotCovered(String names, boolean springKnowsIt, CapturedOutput output) {
 		GossipEndpoint.ClusterDescriptor described = this.cluster
 			.start("orders", Articles.class, "macula.gossip.cache.names=" + names, "predefined=" + springKnowsIt,
-					"macula.gossip.cache.direct-evictions=true",
-					"spring.autoconfigure.exclude=", "spring.jmx.enabled=true", "spring.jmx.unique-names=true",
+					"macula.gossip.cache.direct-evictions=true", "spring.autoconfigure.exclude=",
+					"spring.jmx.enabled=true", "spring.jmx.unique-names=true",
 					"management.endpoints.jmx.exposure.include=gossip")
 			.getBean(GossipEndpoint.class)
 			.cluster("default");

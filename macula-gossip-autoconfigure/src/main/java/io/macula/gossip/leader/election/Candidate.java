@@ -1,0 +1,215 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+import io.macula.gossip.NodeName;
+import io.macula.gossip.leader.job.DeclaredJob;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when this instance leads, hands over and may start a job. It outlives an
+ * {@link Election}, which ends with the node's name. It has no I/O or thread, and is
+ * given the time. Not thread-safe, except for its warnings.
+ */
+final class Candidate {
+
+	private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(2);
+
+	private final ElectionSettings settings;
+
+	private final Listeners listeners;
+
+	private final Log logger;
+
+	private final LongSupplier wallClock;
+
+	private final JobState jobs = new JobState();
+
+	private final ElectionWarnings warnings;
+
+	private final JobWarnings jobWarnings;
+
+	private @Nullable Election election;
+
+	/** When this node came up; {@code null} while it is between two names. */
+	private @Nullable Object upSince;
+
+	/**
+	 * The election whose leadership has been published as granted.
+	 */
+	private @Nullable Election granted;
+
+	private @Nullable Handover handover;
+
+	private @Nullable Long handedOverAt;
+
+	Candidate(ElectionSettings settings, Listeners listeners, Log logger, LongSupplier wallClock) {
+		this.settings = settings;
+		this.listeners = listeners;
+		this.logger = logger;
+		this.wallClock = wallClock;
+		this.warnings = new ElectionWarnings(logger);
+		this.jobWarnings = new JobWarnings(this.jobs, logger);
+	}
+
+	@Nullable Election election() {
+		return this.election;
+	}
+
+	JobState jobs() {
+		return this.jobs;
+	}
+
+	JobWarnings jobWarnings() {
+		return this.jobWarnings;
+	}
+
+	List<String> warnings() {
+		return Stream.concat(this.warnings.current().stream(), this.jobWarnings.current().stream()).toList();
+	}
+
+	/**
+	 * Decide on the current state of the cluster.
+	 * @param view that state, or {@code null} if this node takes no part
+	 * @param active whether the application has not begun to stop
+	 */
+	void step(@Nullable View view, boolean active, long now) {
+		Election election = (view != null) ? elect(view, active, now) : null;
+		this.election = election;
+		if (election != null && active) {
+			this.warnings.check(election, now);
+			this.jobWarnings.check(election, now);
+		}
+		else {
+			this.warnings.clear();
+		}
+		publishChange((election != null && election.isLeader(now)) ? election : null, now);
+	}
+
+	private Election elect(View view, boolean active, long now) {
+		Map<NodeName, ?> links = new HashMap<>(view.instances());
+		Object upSince = links.remove(view.self());
+		Election election = this.election;
+		if (election == null || !election.self().equals(view.self()) || !Objects.equals(upSince, this.upSince)) {
+			this.upSince = upSince;
+			election = new Election(view.self(), view.environment(), this.settings, this.jobs, now);
+		}
+		election.step(links, active && view.ready(), !election.claim().hasTicket() && view.connecting().getAsBoolean(),
+				view.joining(), now);
+		return election;
+	}
+
+	private void publishChange(@Nullable Election leading, long now) {
+		Election before = this.granted;
+		this.granted = leading;
+		if (before != null && before != leading) {
+			this.handover = new Handover(before, now, this.listeners.publish(false));
+		}
+		if (leading != null && leading != before) {
+			this.jobWarnings.granted(leading);
+			this.listeners.publish(true);
+		}
+		if (leading != null) {
+			this.jobWarnings.takeOverJobs(leading, this.wallClock.getAsLong());
+		}
+		if (this.handover != null && this.handover.tryEnd(this.listeners, this.jobs, this.logger, now)) {
+			this.handover = null;
+			this.handedOverAt = now;
+		}
+	}
+
+	/**
+	 * Return whether a stopping instance has finished its handover, and the others know
+	 * its last runs.
+	 */
+	boolean mayLeave(long now) {
+		return this.handover == null && (this.election == null || this.election.isReported()
+				|| this.handedOverAt == null || now - this.handedOverAt >= CONFIRMATION_TIMEOUT.toNanos());
+	}
+
+	boolean runsElsewhere(String job) {
+		return this.election != null && this.election.runnerOf(job) != null;
+	}
+
+	/**
+	 * Begin a job if it may run here.
+	 * @param leading whether this instance leads, which a test may have decided
+	 * @param cron whether the call comes from a cron trigger
+	 */
+	boolean begin(String job, boolean leading, boolean cron, long now) {
+		long time = this.wallClock.getAsLong();
+		if (leading && this.granted != null) {
+			this.jobWarnings.takeOverJobs(this.granted, time);
+		}
+		boolean repetition = cron && this.jobs.cronRuns().triggered(job, time);
+		if (!leading || repetition || runsElsewhere(job)) {
+			this.jobWarnings.skipped(job, this.election, now, time);
+			return false;
+		}
+		this.jobs.begin(job);
+		this.jobWarnings.started(job);
+		if (this.election != null) {
+			this.election.jobStarted(job);
+		}
+		// After a crash, the successor knows the last run
+		reportIf(this.jobs.cronRuns().running(job, time));
+		return true;
+	}
+
+	void end(String job) {
+		this.jobs.end(job);
+		this.jobs.cronRuns().running(job, this.wallClock.getAsLong());
+		if (this.election != null) {
+			this.election.jobEnded();
+		}
+	}
+
+	void declare(DeclaredJob job) {
+		reportIf(this.jobs.declare(job, this.wallClock.getAsLong()));
+	}
+
+	private void reportIf(boolean changed) {
+		if (changed && this.election != null) {
+			this.election.renew();
+		}
+	}
+
+	/**
+	 * The cluster as this node sees it. The flags are those of {@link Election#step}.
+	 *
+	 * @param instances this instance and the connected ones, each with the time at which
+	 * it came up
+	 */
+	record View(NodeName self, String environment, Map<NodeName, ?> instances, boolean ready,
+			BooleanSupplier connecting, boolean joining) {
+	}
+
+	/**
+	 * The application's listeners for leadership events.
+	 */
+	interface Listeners {
+
+		/**
+		 * Queue a granted or revoked event.
+		 * @return completes when its listeners have returned or were left behind
+		 */
+		CompletableFuture<?> publish(boolean granted);
+
+		/**
+		 * Stop waiting for the listener that is running, and deliver the next event.
+		 * @return a description of that listener, or {@code null} if none is running
+		 */
+		@Nullable String leaveBehind();
+
+	}
+
+}

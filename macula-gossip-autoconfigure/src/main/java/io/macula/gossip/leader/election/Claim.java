@@ -1,0 +1,65 @@
+package io.macula.gossip.leader.election;
+
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.IntegerTerm;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TupleTerm;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a candidate reports of itself.
+ *
+ * @param version grows with each change, so that a late message is recognized
+ * @param ticket its place in the queue, greater than every ticket that it had seen; 0 if
+ * it has none
+ * @param isolated whether it took the ticket alone and nobody has joined it since. Such a
+ * ticket says nothing about who came first.
+ * @param leading whether it is the leader, or is still stepping down
+ * @param vote whom it supports; {@code null} from a release that does not vote
+ * @param jobs its jobs, as they concern the receiver
+ */
+record Claim(long version, long ticket, boolean isolated, boolean leading, @Nullable Vote vote, JobReport jobs) {
+
+	private static final AtomTerm TAG = AtomTerm.of("claim");
+
+	boolean hasTicket() {
+		return this.ticket != 0;
+	}
+
+	/**
+	 * Return the next version of this claim.
+	 */
+	Claim next(long ticket, boolean isolated, boolean leading, @Nullable Vote vote) {
+		return new Claim(this.version + 1, ticket, isolated, leading, vote, this.jobs);
+	}
+
+	Claim with(JobReport jobs) {
+		return new Claim(this.version, this.ticket, this.isolated, this.leading, this.vote, jobs);
+	}
+
+	/**
+	 * Return whether the node takes part in the election of an environment.
+	 */
+	boolean concerns(String environment) {
+		return this.vote == null || this.vote.concerns(environment);
+	}
+
+	Term toTerm() {
+		return TupleTerm.of(TAG, IntegerTerm.of(this.version), IntegerTerm.of(this.ticket), Term.of(this.isolated),
+				Term.of(this.leading), (this.vote != null) ? this.vote.toTerm() : AtomTerm.UNDEFINED,
+				this.jobs.toTerm());
+	}
+
+	static @Nullable Claim read(@Nullable Term term) {
+		if (term instanceof TupleTerm tuple && tuple.size() >= 5 && TAG.equals(tuple.get(0))
+				&& tuple.get(1) instanceof IntegerTerm version && version.isLong()
+				&& tuple.get(2) instanceof IntegerTerm ticket && ticket.isLong() && ticket.longValue() >= 0
+				&& ticket.longValue() < Long.MAX_VALUE) {
+			return new Claim(version.longValue(), ticket.longValue(), AtomTerm.TRUE.equals(tuple.get(3)),
+					AtomTerm.TRUE.equals(tuple.get(4)), (tuple.size() > 5) ? Vote.read(tuple.get(5)) : null,
+					(tuple.size() > 6) ? JobReport.read(tuple.get(6)) : JobReport.NONE);
+		}
+		return null;
+	}
+
+}

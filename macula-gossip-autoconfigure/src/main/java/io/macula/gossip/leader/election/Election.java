@@ -1,0 +1,579 @@
+package io.macula.gossip.leader.election;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.macula.gossip.NodeName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node's part in the election, after Lamport's bakery algorithm. A ready node takes a
+ * ticket above all that it knows. It takes a ticket, and later the lead, only after every
+ * peer has confirmed its previous step.
+ * <p>
+ * Each node supports one candidate: the leader, or else the lowest ticket that reaches
+ * enough nodes. A candidate leads while it has the minimum number of supporters. A node
+ * supports another candidate only after the previous one has confirmed the withdrawal, so
+ * no vote counts twice.
+ * <p>
+ * Claims also carry the jobs that a leader has started, and those that it still runs
+ * after stepping down.
+ * <p>
+ * It has no I/O, thread or clock. Not thread-safe.
+ */
+final class Election {
+
+	/**
+	 * While discovered nodes are still connecting, the initial delay is extended up to
+	 * this factor.
+	 */
+	private static final int MAX_DELAYS = 4;
+
+	private static final Comparator<Map.Entry<NodeName, Claim>> RANK = Comparator.<Map.Entry<NodeName, Claim>, Boolean>comparing(
+			(entry) -> !entry.getValue().hasTicket())
+		.thenComparing((entry) -> entry.getValue().isolated())
+		.thenComparingLong((entry) -> entry.getValue().ticket())
+		.thenComparing(Map.Entry::getKey);
+
+	private final NodeName self;
+
+	private final ElectionSettings settings;
+
+	private final String environment;
+
+	private final JobState jobs;
+
+	private final Map<NodeName, Peer> peers = new HashMap<>();
+
+	private Claim claim;
+
+	/**
+	 * The version with which the ticket last changed.
+	 */
+	private long ticketVersion = 1;
+
+	/**
+	 * The candidate that may still count this node's support.
+	 */
+	private @Nullable NodeName supported;
+
+	/**
+	 * The version that withdrew that support, or 0.
+	 */
+	private long withdrawnVersion;
+
+	private long highestTicket;
+
+	private long listeningSince;
+
+	/**
+	 * Whether this node has had time to find the other candidates, or has found them.
+	 */
+	private boolean listened;
+
+	private long steppedAt;
+
+	private boolean leader;
+
+	/** Whether the last other leader stepped down while it was linked. */
+	private boolean handedOver;
+
+	Election(NodeName self, String environment, ElectionSettings settings, JobState jobs, long now) {
+		this.self = self;
+		this.environment = environment;
+		this.jobs = jobs;
+		this.claim = new Claim(1, 0, false, false, new Vote(null, false, 1, false, environment), JobReport.NONE);
+		this.settings = settings;
+		this.listeningSince = now;
+		this.steppedAt = now;
+	}
+
+	NodeName self() {
+		return this.self;
+	}
+
+	Claim claim() {
+		return this.claim;
+	}
+
+	/**
+	 * Return the claim to send to a node. A leader reports no running jobs, because no
+	 * other node starts one, and a report at each run would load the network.
+	 */
+	Claim claimFor(NodeName node) {
+		Peer peer = this.peers.get(node);
+		return this.claim.with(new JobReport((peer != null) ? peer.startedJobs : Set.of(),
+				this.leader ? Set.of() : this.jobs.running(), this.jobs.inventory()));
+	}
+
+	boolean isLeader(long now) {
+		return this.leader && !wasPaused(now);
+	}
+
+	@Nullable NodeName leader(long now) {
+		if (wasPaused(now)) {
+			return null;
+		}
+		return this.leader ? this.self : otherLeaders(ownVote().environment()).findFirst().orElse(null);
+	}
+
+	/**
+	 * Return all leaders of the environment that this node works for.
+	 */
+	Stream<NodeName> leaders(long now) {
+		return Stream.concat(Stream.ofNullable(isLeader(now) ? this.self : null),
+				otherLeaders(ownVote().environment()));
+	}
+
+	/**
+	 * Return the other nodes that lead in an environment, as seen from here or by a peer.
+	 */
+	private Stream<NodeName> otherLeaders(String environment) {
+		Stream<NodeName> reported = claims().flatMap((entry) -> Stream.ofNullable(entry.getValue().vote()))
+			.filter((vote) -> vote.leading() && vote.concerns(environment))
+			.flatMap((vote) -> Stream.ofNullable(vote.candidate()))
+			.filter((node) -> !node.equals(this.self) && !this.peers.containsKey(node));
+		Stream<NodeName> linked = linkedLeaders().filter((entry) -> entry.getValue().concerns(environment))
+			.sorted(RANK)
+			.map(Map.Entry::getKey);
+		return Stream.concat(linked, reported).distinct();
+	}
+
+	/**
+	 * Explain why this node sees no leader.
+	 */
+	String whyNoLeader() {
+		List<NodeName> silent = this.peers.keySet()
+			.stream()
+			.filter((node) -> !isConfirmed(Objects.requireNonNull(this.peers.get(node))))
+			.sorted()
+			.toList();
+		if (!silent.isEmpty()) {
+			return "%s do not respond to the election. Check their logs and load.".formatted(silent);
+		}
+		if (!this.listened) {
+			return "this instance is still waiting for the others. Check the peers at the gossip endpoint.";
+		}
+		if (reach() < this.settings.minimumNodes()) {
+			return "%d candidate(s) are connected, but macula.gossip.leader.minimum-nodes is %d. Start more instances, or lower the minimum."
+				.formatted(reach(), this.settings.minimumNodes());
+		}
+		NodeName preferred = preferred();
+		return (preferred != null)
+				? "%s is next, but has too few supporters. Check the network between the instances, and that all have the same macula.gossip.leader.minimum-nodes."
+					.formatted(preferred)
+				: "no candidate that could lead is ready. Check the readiness of the instances.";
+	}
+
+	/**
+	 * This node has started a job.
+	 */
+	void jobStarted(String job) {
+		boolean news = false;
+		for (Peer peer : this.peers.values()) {
+			news |= peer.startedJobs.add(job);
+		}
+		if (news) {
+			renew();
+		}
+
+	}
+
+	/**
+	 * A job of this node has ended.
+	 */
+	void jobEnded() {
+		if (!this.leader) {
+			renew();
+		}
+
+	}
+
+	/**
+	 * Return a previous leader that is still running a job, or {@code null}.
+	 */
+	@Nullable NodeName runnerOf(String job) {
+		return claims().filter((entry) -> entry.getValue().jobs().running().contains(job))
+			.map(Map.Entry::getKey)
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * Return the jobs that previous leaders still run, and that this node does not have.
+	 * It may have them under another name.
+	 */
+	List<String> unknownJobs() {
+		return this.peers.values().stream().flatMap((peer) -> unknownJobs(peer).stream()).sorted().toList();
+	}
+
+	private Set<String> unknownJobs(Peer peer) {
+		JobReport report = (peer.claim != null) ? peer.claim.jobs() : JobReport.NONE;
+		Set<String> unknown = new HashSet<>(report.running());
+		unknown.removeAll(this.jobs.declared().keySet());
+		// No instance declares a method that only the application calls
+		Optional.ofNullable(report.inventory()).ifPresent((inventory) -> unknown.retainAll(inventory.jobs()));
+		return unknown;
+	}
+
+	/**
+	 * Return whether every peer has confirmed the current claim.
+	 */
+	boolean isReported() {
+		return this.peers.values().stream().allMatch((peer) -> peer.absent || peer.confirmed >= this.claim.version());
+	}
+
+	/**
+	 * Return the jobs of another candidate, or {@code null} if they are not known.
+	 */
+	@Nullable JobInventory inventoryOf(NodeName node) {
+		Peer peer = this.peers.get(node);
+		return (peer != null && peer.claim != null) ? peer.claim.jobs().inventory() : null;
+	}
+
+	/**
+	 * Return whether every possible successor skips the jobs that this node still runs.
+	 */
+	boolean allReadJobReports() {
+		return claims().noneMatch((entry) -> entry.getValue().jobs().isAbsent());
+	}
+
+	boolean wasHandedOver() {
+		return this.handedOver;
+	}
+
+	boolean lacksCandidates() {
+		return this.listened && reach() < this.settings.minimumNodes();
+	}
+
+	Set<NodeName> peers() {
+		return Set.copyOf(this.peers.keySet());
+	}
+
+	/**
+	 * Take the current state of the cluster, and decide.
+	 * @param links the other connected instances, each with a value that identifies its
+	 * link
+	 * @param ready whether this node accepts traffic
+	 * @param connecting whether nodes are discovered but not connected
+	 * @param joining whether this node has yet to find the cluster
+	 * @param now the time now, in nanoseconds
+	 */
+	void step(Map<NodeName, ?> links, boolean ready, boolean connecting, boolean joining, long now) {
+		if (wasPaused(now)) {
+			this.listeningSince = now;
+			this.listened = false;
+			dropTicket();
+		}
+		this.steppedAt = now;
+		this.peers.entrySet().removeIf((peer) -> !peer.getValue().link.equals(links.get(peer.getKey())));
+		links.forEach((node, link) -> this.peers.computeIfAbsent(node, (name) -> new Peer(link)));
+
+		if (this.claim.hasTicket() && (!ready || (this.claim.isolated() && isOutranked()))) {
+			dropTicket();
+		}
+		long delay = this.settings.initialDelay().toNanos() * (connecting ? MAX_DELAYS : 1);
+		this.listened |= (!joining && now - this.listeningSince >= delay) || hasFoundAll();
+		if (!this.claim.hasTicket() && ready && this.listened && isConfirmed()) {
+			setTicket(++this.highestTicket, claims().findAny().isEmpty());
+		}
+		vote();
+
+		if (!this.claim.hasTicket() || supporters() < this.settings.minimumNodes()
+				|| linkedLeaders().anyMatch(this::outranksSelf)) {
+			this.leader = false;
+		}
+		else if (!this.claim.leading() && isConfirmed() && otherLeaders(this.environment).findAny().isEmpty()
+				&& this.peers.values()
+					.stream()
+					.noneMatch((peer) -> now - peer.runningSince < Handover.TIMEOUT.toNanos()
+							&& !unknownJobs(peer).isEmpty())) {
+			this.leader = true;
+			change(this.claim.ticket(), this.claim.isolated(), true);
+			vote();
+		}
+	}
+
+	/**
+	 * Return whether this node reaches as many candidates as one that is already queued.
+	 * A newcomer then need not listen any longer, and can take over at once.
+	 */
+	private boolean hasFoundAll() {
+		return isConfirmed() && claims().map(Map.Entry::getValue)
+			.filter((claim) -> claim.hasTicket() || claim.leading())
+			.flatMap((claim) -> Stream.ofNullable(claim.vote()))
+			.mapToLong(Vote::reach)
+			.max()
+			.orElse(Long.MAX_VALUE) <= reach();
+	}
+
+	private void vote() {
+		NodeName preferred = preferred();
+		Peer previous = (this.supported != null) ? this.peers.get(this.supported) : null;
+		boolean free = previous == null || previous.claim == null
+				|| (this.withdrawnVersion != 0 && previous.confirmed >= this.withdrawnVersion);
+		if (free || Objects.equals(preferred, this.supported)) {
+			this.supported = preferred;
+			this.withdrawnVersion = 0;
+			setVote(preferred, preferred != null && isLeading(preferred));
+		}
+		else {
+			setVote(null, false);
+			this.withdrawnVersion = (this.withdrawnVersion != 0) ? this.withdrawnVersion : this.claim.version();
+		}
+	}
+
+	/**
+	 * Support stays with a leader until it has finished stepping down.
+	 */
+	private @Nullable NodeName preferred() {
+		if (this.claim.leading()) {
+			return this.self;
+		}
+		if (this.supported != null && isLeading(this.supported)) {
+			return this.supported;
+		}
+		Map.Entry<NodeName, Claim> own = Map.entry(this.self, this.claim);
+		return linkedLeaders().min(RANK)
+			.or(() -> Stream.concat(claims(), Stream.of(own))
+				.filter((entry) -> entry.getValue().hasTicket() && reachesEnough(entry))
+				.min(RANK))
+			.map(Map.Entry::getKey)
+			.orElse(null);
+	}
+
+	private boolean reachesEnough(Map.Entry<NodeName, Claim> entry) {
+		Vote vote = entry.getValue().vote();
+		return entry.getKey().equals(this.self) ? reach() >= this.settings.minimumNodes()
+				: vote == null || (vote.eligible() && vote.concerns(this.environment));
+	}
+
+	private boolean isLeading(NodeName node) {
+		return node.equals(this.self) ? this.claim.leading()
+				: linkedLeaders().anyMatch((entry) -> entry.getKey().equals(node));
+	}
+
+	/**
+	 * Count this node's supporters. It has none unless it supports itself. A release that
+	 * does not vote counts while it is linked.
+	 */
+	private long supporters() {
+		return !this.self.equals(this.supported) ? 0
+				: 1 + claims().map(Map.Entry::getValue)
+					.filter((claim) -> claim.vote() == null || this.self.equals(claim.vote().candidate()))
+					.count();
+	}
+
+	private long reach() {
+		return claims().count() + 1;
+	}
+
+	/**
+	 * Stop leading, and queue behind the others.
+	 */
+	void dropTicket() {
+		this.handedOver = false;
+		this.leader = false;
+		setTicket(0, false);
+	}
+
+	/**
+	 * This node has finished stepping down, so its successor may start.
+	 */
+	void released() {
+		if (!this.leader && this.claim.leading()) {
+			change(this.claim.ticket(), this.claim.isolated(), false);
+		}
+	}
+
+	/**
+	 * Return the calls to make: one to each peer that has not confirmed the current
+	 * claim.
+	 */
+	List<Call> takeCalls() {
+		List<Call> calls = new ArrayList<>();
+		this.peers.forEach((node, peer) -> {
+			if (!peer.calling && !peer.absent && peer.confirmed < this.claim.version()) {
+				peer.calling = true;
+				calls.add(new Call(node, peer, claimFor(node), peer.received));
+			}
+		});
+		return calls;
+	}
+
+	/**
+	 * A node sent its claim.
+	 * @return whether it counts, which it does once the node is among the links
+	 */
+	boolean received(NodeName node, Claim claim) {
+		Peer peer = this.peers.get(node);
+		if (peer != null) {
+			record(peer, claim);
+		}
+		return peer != null;
+	}
+
+	/**
+	 * A peer confirmed a call with its own claim.
+	 */
+	void confirmed(Call call, Claim claim) {
+		call.peer().calling = false;
+		call.peer().confirmed = call.claim().version();
+		record(call.peer(), claim);
+	}
+
+	/**
+	 * A call failed.
+	 * @param call the call
+	 * @param absent whether the node is no candidate, or no longer; if it becomes one, it
+	 * calls
+	 */
+	void failed(Call call, boolean absent) {
+		call.peer().calling = false;
+		if (absent && call.peer().received == call.received()) {
+			call.peer().absent = true;
+			call.peer().claim = null;
+		}
+	}
+
+	private void record(Peer peer, Claim claim) {
+		peer.absent = false;
+		peer.received++;
+		if (peer.claim == null || claim.version() > peer.claim.version()) {
+			if (claim.leading() || (peer.claim != null && peer.claim.leading())) {
+				this.handedOver = !claim.leading();
+			}
+			if (peer.claim == null || peer.claim.jobs().running().isEmpty()) {
+				peer.runningSince = this.steppedAt;
+			}
+			peer.claim = claim;
+		}
+		this.jobs.received(claim.jobs());
+		this.highestTicket = Math.max(this.highestTicket, claim.ticket());
+		if (this.claim.isolated() && !claim.hasTicket()) {
+			// It will queue behind this node
+			change(this.claim.ticket(), false, this.claim.leading());
+		}
+		// The response must count the caller
+		setVote(ownVote().candidate(), ownVote().leading());
+	}
+
+	private Vote ownVote() {
+		return Objects.requireNonNull(this.claim.vote());
+	}
+
+	private boolean wasPaused(long now) {
+		return now - this.steppedAt > this.settings.maxPause().toNanos();
+	}
+
+	private boolean isConfirmed() {
+		return this.peers.values().stream().allMatch(this::isConfirmed);
+	}
+
+	private boolean isConfirmed(Peer peer) {
+		return peer.absent || peer.confirmed >= this.ticketVersion;
+	}
+
+	private boolean isOutranked() {
+		return claims().anyMatch(this::outranksSelf);
+	}
+
+	private boolean outranksSelf(Map.Entry<NodeName, Claim> entry) {
+		return RANK.compare(entry, Map.entry(this.self, this.claim)) < 0;
+	}
+
+	private Stream<Map.Entry<NodeName, Claim>> linkedLeaders() {
+		return claims().filter((entry) -> entry.getValue().leading());
+	}
+
+	private Stream<Map.Entry<NodeName, Claim>> claims() {
+		return this.peers.entrySet()
+			.stream()
+			.flatMap(
+					(peer) -> Stream.ofNullable(peer.getValue().claim).map((claim) -> Map.entry(peer.getKey(), claim)));
+	}
+
+	private void setTicket(long ticket, boolean isolated) {
+		change(ticket, isolated, this.claim.leading());
+		this.ticketVersion = this.claim.version();
+	}
+
+	/**
+	 * Send the claim again, because the job state has changed.
+	 */
+	void renew() {
+		change(this.claim.ticket(), this.claim.isolated(), this.claim.leading());
+	}
+
+	private void change(long ticket, boolean isolated, boolean leading) {
+		this.claim = this.claim.next(ticket, isolated, leading, this.claim.vote());
+	}
+
+	private void setVote(@Nullable NodeName candidate, boolean leading) {
+		Vote vote = new Vote(candidate, leading, reach(), reach() >= this.settings.minimumNodes(),
+				this.environment.isEmpty() ? environmentOf(candidate) : this.environment);
+		if (!vote.equals(this.claim.vote())) {
+			this.claim = this.claim.next(this.claim.ticket(), this.claim.isolated(), this.claim.leading(), vote);
+		}
+	}
+
+	/**
+	 * Return the environment of a candidate that supports itself.
+	 */
+	private String environmentOf(@Nullable NodeName candidate) {
+		Peer peer = (candidate != null) ? this.peers.get(candidate) : null;
+		Vote vote = (peer != null && peer.claim != null) ? peer.claim.vote() : null;
+		return (vote != null && Objects.equals(vote.candidate(), candidate)) ? vote.environment() : "";
+	}
+
+	/**
+	 * A call that sends a claim.
+	 *
+	 * @param node the node to call
+	 * @param peer its state on the link that the call uses
+	 * @param claim the claim
+	 * @param received how many claims had come from the node
+	 */
+	record Call(NodeName node, Peer peer, Claim claim, long received) {
+	}
+
+	static final class Peer {
+
+		private final Object link;
+
+		/**
+		 * The jobs that this node has started during the link.
+		 */
+		private final Set<String> startedJobs = new HashSet<>();
+
+		private @Nullable Claim claim;
+
+		/**
+		 * The version of this node's claim that it has confirmed.
+		 */
+		private long confirmed;
+
+		private long received;
+
+		/** Since when it has reported running jobs. */
+		private long runningSince;
+
+		private boolean calling;
+
+		private boolean absent;
+
+		Peer(Object link) {
+			this.link = link;
+		}
+
+	}
+
+}

@@ -1,0 +1,18 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Duration;
+
+import io.macula.gossip.Internal;
+
+/**
+ * The settings of an election.
+ *
+ * @param candidate whether this instance takes part, rather than only asking who leads
+ * @param minimumNodes how many candidates, including this one, must support a leader
+ * @param initialDelay how long a node listens for the others before it takes a ticket
+ * @param maxPause the longest pause after which the others cannot have taken this node
+ * down
+ */
+@Internal
+public record ElectionSettings(boolean candidate, int minimumNodes, Duration initialDelay, Duration maxPause) {
+}

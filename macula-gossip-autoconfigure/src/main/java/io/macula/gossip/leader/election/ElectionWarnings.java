@@ -1,0 +1,71 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+import io.macula.gossip.NodeName;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Warns when this node keeps seeing no leader, or several. It is updated under the
+ * election's lock, and read on any thread.
+ */
+final class ElectionWarnings {
+
+	/**
+	 * After a partition, one of two leaders needs a moment to step down.
+	 */
+	private static final Duration SEVERAL_LEADERS = Duration.ofSeconds(5);
+
+	private static final Duration NO_LEADER = Duration.ofSeconds(30);
+
+	private final Log logger;
+
+	private @Nullable Set<NodeName> leaders;
+
+	private long since;
+
+	private volatile List<String> current = List.of();
+
+	ElectionWarnings(Log logger) {
+		this.logger = logger;
+	}
+
+	List<String> current() {
+		return this.current;
+	}
+
+	void clear() {
+		this.leaders = null;
+		this.current = List.of();
+	}
+
+	void check(Election election, long now) {
+		Set<NodeName> leaders = election.leaders(now).collect(Collectors.toCollection(TreeSet::new));
+		if (!leaders.equals(this.leaders)) {
+			clear();
+			this.leaders = leaders;
+			this.since = now;
+		}
+		if (leaders.size() > 1 && now - this.since >= SEVERAL_LEADERS.toNanos()) {
+			report("This application has several leaders, %s, and each runs the jobs. Check the network between them, and set macula.gossip.leader.minimum-nodes to a majority."
+				.formatted(leaders));
+		}
+		if (leaders.isEmpty() && now - this.since >= NO_LEADER.toNanos()) {
+			report("This application has had no leader for %d s, so its @LeaderOnly methods do not run: %s"
+				.formatted(NO_LEADER.toSeconds(), election.whyNoLeader()));
+		}
+	}
+
+	private void report(String warning) {
+		if (this.current.isEmpty()) {
+			this.logger.warn(warning);
+		}
+		this.current = List.of(warning);
+	}
+
+}

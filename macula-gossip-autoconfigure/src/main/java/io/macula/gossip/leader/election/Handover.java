@@ -1,0 +1,52 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Duration;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+import org.apache.commons.logging.Log;
+
+/**
+ * Decides when an instance that has lost the lead lets its successor start, and when it
+ * may leave: once its listeners and jobs have returned, or after a timeout. Used under
+ * the election's lock.
+ *
+ * @param election the election that this instance led
+ * @param since when it lost leadership, in nanoseconds
+ * @param revoked completes when the listeners of the revoked event have returned
+ */
+record Handover(Election election, long since, CompletableFuture<?> revoked) {
+
+	/**
+	 * Below the 30 s that Spring Boot allows for a shutdown phase.
+	 */
+	static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+	/**
+	 * Let the successor start once the listeners have returned, or the time is up. A
+	 * successor that does not read job reports also waits for the jobs.
+	 * @return whether the handover has ended
+	 */
+	boolean tryEnd(Candidate.Listeners events, JobState jobs, Log logger, long now) {
+		if (this.revoked.isDone() && this.election.allReadJobReports()) {
+			this.election.released();
+		}
+		if ((!this.revoked.isDone() || !jobs.running().isEmpty()) && now - this.since < TIMEOUT.toNanos()) {
+			return false;
+		}
+		String listener = this.revoked.isDone() ? null : events.leaveBehind();
+		if (listener != null) {
+			logger.warn(
+					"Handing over leadership although %s has not returned within %d s. Run long tasks on a thread of their own."
+						.formatted(listener, TIMEOUT.toSeconds()));
+		}
+		if (!jobs.running().isEmpty() && !this.election.allReadJobReports()) {
+			logger.warn(
+					"Handing over leadership although the @LeaderOnly methods %s are still running. A successor of an earlier release may start them again."
+						.formatted(new TreeSet<>(jobs.running())));
+		}
+		this.election.released();
+		return true;
+	}
+
+}

@@ -1,0 +1,72 @@
+package io.macula.gossip.leader.election;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import io.macula.gossip.leader.job.DeclaredJob;
+
+/**
+ * The jobs that this instance has, those that it is running, and those that another
+ * leader has started since it joined. It outlives an {@link Election}, which ends when
+ * the node's name changes. Not thread-safe.
+ */
+final class JobState {
+
+	private final Map<String, Integer> running = new HashMap<>();
+
+	private final Set<String> startedElsewhere = new HashSet<>();
+
+	private final Map<String, DeclaredJob> declared = new TreeMap<>();
+
+	private final CronRuns cronRuns = new CronRuns();
+
+	/**
+	 * Add a job, and return whether that changed anything.
+	 */
+	boolean declare(DeclaredJob job, long wallTime) {
+		this.cronRuns.declare(job, wallTime);
+		return !job.equals(this.declared.put(job.name(), job));
+	}
+
+	Map<String, DeclaredJob> declared() {
+		return this.declared;
+	}
+
+	CronRuns cronRuns() {
+		return this.cronRuns;
+	}
+
+	JobInventory inventory() {
+		return new JobInventory(this.declared.keySet(), this.cronRuns.report());
+	}
+
+	void begin(String job) {
+		this.running.merge(job, 1, Integer::sum);
+	}
+
+	void end(String job) {
+		this.running.computeIfPresent(job, (name, calls) -> (calls > 1) ? calls - 1 : null);
+	}
+
+	Set<String> running() {
+		return this.running.keySet();
+	}
+
+	void received(JobReport report) {
+		JobInventory inventory = report.inventory();
+		if (inventory != null) {
+			this.cronRuns.merge(inventory.cronRuns());
+		}
+		if (this.startedElsewhere.size() < JobReport.MAX_JOBS) {
+			this.startedElsewhere.addAll(report.started());
+		}
+	}
+
+	boolean wasStartedElsewhere(String job) {
+		return this.startedElsewhere.contains(job);
+	}
+
+}

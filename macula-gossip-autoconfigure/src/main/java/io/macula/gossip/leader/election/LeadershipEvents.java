@@ -1,0 +1,120 @@
+package io.macula.gossip.leader.election;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.stream.Stream;
+
+import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.leader.LeadershipGrantedEvent;
+import io.macula.gossip.leader.LeadershipRevokedEvent;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationEventPublisher;
+
+/**
+ * Delivers leadership events one at a time, on a thread other than the election's. A
+ * listener that blocks can be left behind. Thread-safe.
+ */
+final class LeadershipEvents implements Candidate.Listeners {
+
+	private static final Log logger = LogFactory.getLog(Leadership.class);
+
+	private static final List<String> LIBRARIES = List.of("org.springframework.", "java.", "jdk.", "kotlin");
+
+	private final Leadership source;
+
+	private final ApplicationEventPublisher publisher;
+
+	private final Runnable afterEach;
+
+	private final OwnedThreads threads = new OwnedThreads();
+
+	private final ExecutorService executor = this.threads.elastic("gossip-leader-events-");
+
+	private CompletableFuture<Boolean> last = CompletableFuture.completedFuture(true);
+
+	private volatile @Nullable Delivery current;
+
+	LeadershipEvents(Leadership source, ApplicationEventPublisher publisher, Runnable afterEach) {
+		this.source = source;
+		this.afterEach = afterEach;
+		this.publisher = publisher;
+	}
+
+	@Override
+	public synchronized CompletableFuture<?> publish(boolean granted) {
+		String message = granted ? "This instance is now the leader" : "This instance is no longer the leader";
+		ApplicationEvent event = granted ? new LeadershipGrantedEvent(this.source)
+				: new LeadershipRevokedEvent(this.source);
+		CompletableFuture<Boolean> done = new CompletableFuture<>();
+		this.last.thenRunAsync(() -> deliver(message, new Delivery(event, Thread.currentThread(), done)),
+				this.executor);
+		this.last = done;
+		return done;
+	}
+
+	private void deliver(String message, Delivery delivery) {
+		this.current = delivery;
+		logger.info(message);
+		try {
+			this.publisher.publishEvent(delivery.event());
+		}
+		catch (RuntimeException | Error ex) {
+			logger.error("A listener of " + delivery.event().getClass().getSimpleName() + " failed", ex);
+		}
+		delivery.done().complete(true);
+		this.afterEach.run();
+	}
+
+	@Override
+	public @Nullable String leaveBehind() {
+		Delivery delivery = this.current;
+		if (delivery == null) {
+			return null;
+		}
+		String listener = Stream.of(delivery.thread().getStackTrace())
+			.takeWhile((frame) -> !frame.getMethodName().equals("doInvokeListener"))
+			.filter((frame) -> LIBRARIES.stream().noneMatch(frame.getClassName()::startsWith))
+			.reduce((inner, outer) -> outer)
+			.map((frame) -> " (" + frame + ")")
+			.orElse("");
+		return delivery.done().complete(false)
+				? "a listener of " + delivery.event().getClass().getSimpleName() + listener : null;
+	}
+
+	/**
+	 * Return whether listeners are due or running that have not started the shutdown. An
+	 * event does not wait behind one that has.
+	 */
+	synchronized boolean mayReturn() {
+		Delivery delivery = this.current;
+		if (delivery == null || !OwnedThreads.isClosing(delivery.thread())) {
+			return !isIdle();
+		}
+		if (delivery.done() != this.last) {
+			delivery.done().complete(false);
+		}
+		return delivery.done() != this.last;
+	}
+
+	synchronized boolean isIdle() {
+		return this.last.isDone();
+	}
+
+	boolean isListenerThread() {
+		return this.threads.includesCurrent();
+	}
+
+	void close() {
+		this.threads.shutDown(this.executor);
+	}
+
+	private record Delivery(ApplicationEvent event, Thread thread, CompletableFuture<Boolean> done) {
+	}
+
+}

@@ -1,0 +1,73 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import org.apache.commons.logging.Log;
+
+/**
+ * Reports the first call of each job that was skipped for good while there was no leader.
+ * Any start or handover can do that to a frequent job, so the report waits to see whether
+ * the job runs. Used under the election's lock.
+ */
+final class LostCalls {
+
+	private static final Duration DELAY = Duration.ofSeconds(10);
+
+	private final JobState jobs;
+
+	private final Log logger;
+
+	private final Set<String> startedHere = new HashSet<>();
+
+	private final Set<String> lost = new HashSet<>();
+
+	private final Map<String, Long> unreported = new TreeMap<>();
+
+	LostCalls(JobState jobs, Log logger) {
+		this.jobs = jobs;
+		this.logger = logger;
+	}
+
+	void add(String job, long now) {
+		if (this.lost.add(job)) {
+			this.unreported.put(job, now);
+		}
+	}
+
+	void started(String job) {
+		this.startedHere.add(job);
+	}
+
+	void reportDue(long now) {
+		Map.copyOf(this.unreported).forEach((job, since) -> {
+			if (now - since >= DELAY.toNanos()) {
+				report(job);
+			}
+		});
+	}
+
+	void reportAll() {
+		List.copyOf(this.unreported.keySet()).forEach(this::report);
+	}
+
+	private void report(String job) {
+		this.unreported.remove(job);
+		String message = "A call of %s was skipped while this instance knew of no leader, and will not be repeated. "
+			.formatted(job);
+		if (this.jobs.declared().containsKey(job) || this.startedHere.contains(job)
+				|| this.jobs.wasStartedElsewhere(job)) {
+			this.logger
+				.info(message + "If each run matters, use @Scheduled with cron, whose missed runs are reported.");
+		}
+		else {
+			this.logger.warn(message
+					+ "Declare a job with @Scheduled, whose first run waits for a leader. Start other work from a LeadershipGrantedEvent.");
+		}
+	}
+
+}

@@ -1,0 +1,49 @@
+package io.macula.gossip.leader.election;
+
+import io.macula.gossip.NodeName;
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.BinaryTerm;
+import io.macula.gossip.etf.IntegerTerm;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TupleTerm;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one candidate that a node supports, and how many it reaches.
+ *
+ * @param candidate the candidate, possibly the node itself; {@code null} for none
+ * @param leading whether that candidate is the leader, for nodes that do not reach it
+ * @param reach the number of candidates that the node is linked with, including itself
+ * @param eligible whether those are as many as its own minimum, so that it could lead
+ * @param environment the environment that the node works for: its own, or else its
+ * candidate's; empty for none
+ */
+record Vote(@Nullable NodeName candidate, boolean leading, long reach, boolean eligible, String environment) {
+
+	/**
+	 * Return whether this vote concerns the election of an environment. A node without an
+	 * environment is linked with all of them, and votes in one.
+	 */
+	boolean concerns(String environment) {
+		return environment.isEmpty() || this.environment.isEmpty() || this.environment.equals(environment);
+	}
+
+	Term toTerm() {
+		return TupleTerm.of(BinaryTerm.ofUtf8((this.candidate != null) ? this.candidate.value() : ""),
+				Term.of(this.leading), IntegerTerm.of(this.reach), Term.of(this.eligible),
+				BinaryTerm.ofUtf8(this.environment));
+	}
+
+	static @Nullable Vote read(Term term) {
+		if (term instanceof TupleTerm tuple && tuple.size() >= 4 && tuple.get(0) instanceof BinaryTerm candidate
+				&& tuple.get(2) instanceof IntegerTerm reach && reach.isLong()) {
+			String name = candidate.utf8();
+			String environment = (tuple.size() > 4 && tuple.get(4) instanceof BinaryTerm text) ? text.utf8() : null;
+			return new Vote((name != null && NodeName.isValid(name)) ? NodeName.of(name) : null,
+					AtomTerm.TRUE.equals(tuple.get(1)), reach.longValue(), AtomTerm.TRUE.equals(tuple.get(3)),
+					(environment != null) ? environment : "");
+		}
+		return null;
+	}
+
+}

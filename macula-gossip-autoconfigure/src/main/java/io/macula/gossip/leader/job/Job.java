@@ -1,0 +1,94 @@
+package io.macula.gossip.leader.job;
+
+import java.lang.reflect.Method;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.reactive.ReactiveMethod;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies one {@link LeaderOnly} method of one bean across the instances. It also
+ * tracks whether its catch-up run is in progress, so that no regular call runs beside
+ * that. Thread-safe.
+ */
+public final class Job {
+
+	private final String name;
+
+	private final @Nullable FirstRun firstRun;
+
+	private final @Nullable ReactiveMethod reactive;
+
+	private MakingUp makingUp = MakingUp.NO;
+
+	Job(String bean, Method method) {
+		this(Stream.of(method.getParameterTypes())
+			.limit(ReactiveMethod.parameterCount(method))
+			.map(Class::getSimpleName)
+			.collect(Collectors.joining(",", bean + "." + method.getName() + "(", ")")),
+				FirstRun.of(method).orElse(null), ReactiveMethod.of(method).orElse(null));
+	}
+
+	public Job(String name, @Nullable FirstRun firstRun, @Nullable ReactiveMethod reactive) {
+		this.name = name;
+		this.firstRun = firstRun;
+		this.reactive = reactive;
+	}
+
+	@Nullable ReactiveMethod reactive() {
+		return this.reactive;
+	}
+
+	/**
+	 * Return the name by which all instances know this job.
+	 */
+	String name() {
+		return this.name;
+	}
+
+	/**
+	 * Return how its first run is made up, or {@code null} if it is not.
+	 */
+	@Nullable FirstRun firstRun() {
+		return this.firstRun;
+	}
+
+	boolean isStartUpTask() {
+		return this.firstRun != null && !this.firstRun.recurring();
+	}
+
+	/**
+	 * The next call stands for the first run.
+	 */
+	synchronized void beginMakingUp() {
+		this.makingUp = MakingUp.CALLING;
+	}
+
+	/**
+	 * Return whether a call may proceed. None does beside a made-up one.
+	 */
+	synchronized boolean admit() {
+		if (this.makingUp == MakingUp.CALLING) {
+			this.makingUp = MakingUp.RUNNING;
+			return true;
+		}
+		return this.makingUp == MakingUp.NO;
+	}
+
+	synchronized boolean isMakingUp() {
+		return this.makingUp == MakingUp.RUNNING;
+	}
+
+	synchronized void endMakingUp() {
+		this.makingUp = MakingUp.NO;
+	}
+
+	private enum MakingUp {
+
+		NO, CALLING, RUNNING
+
+	}
+
+}

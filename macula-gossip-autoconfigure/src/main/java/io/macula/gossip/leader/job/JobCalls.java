@@ -1,0 +1,179 @@
+package io.macula.gossip.leader.job;
+
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.reactive.ReactiveMethod;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Makes, skips and repeats Spring's calls of {@link LeaderOnly} methods, as
+ * {@link LeaderJobs} decides. Thread-safe.
+ */
+public final class JobCalls {
+
+	private static final Log logger = LogFactory.getLog(Leadership.class);
+
+	private final Supplier<JobScheduling> scheduling;
+
+	private final JobScheduling defaultScheduling;
+
+	private final OwnedThreads threads = new OwnedThreads();
+
+	private final ExecutorService startUpTasks = this.threads.pool("gossip-leader-start-up-", 1, Integer.MAX_VALUE);
+
+	private final LeaderJobs jobs;
+
+	private final ConfigurableApplicationContext context;
+
+	private final JobStatistics statistics;
+
+	JobCalls(ConfigurableApplicationContext context, JobStatistics statistics) {
+		this.statistics = statistics;
+		BeanFactory beans = context.getBeanFactory();
+		this.context = context;
+		this.defaultScheduling = new JobScheduling(beans);
+		this.scheduling = SingletonSupplier
+			.of(() -> beans.getBeanProvider(JobScheduling.class).getIfUnique(() -> this.defaultScheduling));
+		this.jobs = new LeaderJobs((makeUp) -> JobGate.of(beans.getBean(Leadership.class), makeUp), this::submit);
+	}
+
+	LeaderJobs jobs() {
+		return this.jobs;
+	}
+
+	@Nullable Object invoke(Job job, ProxyMethodInvocation call) throws Throwable {
+		// A method with a period as well has triggers that cannot be told apart
+		FirstRun firstRun = job.firstRun();
+		boolean cron = (firstRun == null || !firstRun.scheduled()) && CronTriggers.made(call);
+		BooleanSupplier begin = () -> this.jobs.begin(job, cron,
+				ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())), () -> repeat(job, call));
+		JobRuns runs = this.statistics.of(job);
+		Runnable end = () -> {
+			runs.ended();
+			this.jobs.end(job);
+		};
+		ReactiveMethod reactive = job.reactive();
+		if (reactive != null) {
+			// Spring calls a scheduled method once, and subscribes for each run
+			return reactive.guard(begin, () -> {
+				runs.begun();
+				return call.invocableClone().proceed();
+			}, runs::completed, end);
+		}
+		if (!begin.getAsBoolean()) {
+			return null;
+		}
+		boolean success = false;
+		try {
+			runs.begun();
+			Object result = call.proceed();
+			success = true;
+			return result;
+		}
+		catch (Exception ex) {
+			if (!job.isMakingUp() || !isCutOff(job, ex)) {
+				throw ex;
+			}
+			return null;
+		}
+		finally {
+			runs.completed(success);
+			end.run();
+		}
+	}
+
+	/**
+	 * Return whether a thread has started the shutdown inside a job. One that has only
+	 * subscribed to a job is outside it.
+	 */
+	public static boolean isClosingInAJob(@Nullable Thread thread) {
+		return thread != null && OwnedThreads.isClosing(thread) && Stream.of(thread.getStackTrace())
+			.anyMatch((frame) -> frame.getClassName().equals(LeaderOnlyInterceptor.class.getName()));
+	}
+
+	/**
+	 * Repeat a call through the bean's proxy, so that all its advice applies.
+	 */
+	private void repeat(Job job, ProxyMethodInvocation call) {
+		if (job.reactive() == null && Objects.requireNonNull(job.firstRun()).scheduled()) {
+			this.scheduling.get().observedCall(call.getProxy(), call.getMethod()).run();
+			return;
+		}
+		try {
+			ReflectionUtils.makeAccessible(call.getMethod());
+			ReactiveMethod reactive = ReactiveMethod.of(call.getMethod()).orElse(null);
+			if (reactive != null) {
+				reactive.start(call.getProxy(), call.getArguments())
+					.whenComplete((result, failure) -> failed(job, failure));
+			}
+			else {
+				call.getMethod().invoke(call.getProxy(), call.getArguments());
+			}
+		}
+		catch (ReflectiveOperationException ex) {
+			failed(job, Objects.requireNonNullElse(ex.getCause(), ex));
+		}
+	}
+
+	private void failed(Job job, @Nullable Throwable failure) {
+		if (failure != null && !isCutOff(job, failure)) {
+			logger.error("The @LeaderOnly method %s failed".formatted(job.name()), failure);
+		}
+	}
+
+	/**
+	 * Report a start-up task that has failed in the shutdown, which interrupts it and
+	 * destroys the beans that it uses.
+	 */
+	private boolean isCutOff(Job job, Throwable failure) {
+		boolean cutOff = job.isStartUpTask() && this.context.isClosed() && !this.context.isRunning();
+		if (cutOff) {
+			logger.warn(
+					"This instance stopped before the @LeaderOnly start-up task %s had finished (%s). The next instance that comes to lead runs it from the start."
+						.formatted(job.name(),
+								NestedExceptionUtils.getMostSpecificCause(failure)
+									.toString()
+									.lines()
+									.findFirst()
+									.orElse("")));
+		}
+		return cutOff;
+	}
+
+	private void submit(FirstRun firstRun, Runnable task) {
+		try {
+			if (firstRun.scheduled()) {
+				this.scheduling.get().execute(firstRun.scheduler(), task);
+			}
+			else {
+				this.startUpTasks.execute(task);
+			}
+		}
+		catch (RejectedExecutionException ex) {
+			logger.debug("Not making up a run, because the application is stopping", ex);
+		}
+	}
+
+	void close() {
+		this.threads.shutDown(this.startUpTasks);
+		this.defaultScheduling.destroy();
+	}
+
+}

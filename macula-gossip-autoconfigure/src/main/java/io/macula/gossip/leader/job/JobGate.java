@@ -1,0 +1,66 @@
+package io.macula.gossip.leader.job;
+
+import io.macula.gossip.leader.Leadership;
+
+/**
+ * Decides whether a job may run on this instance. Jobs are identified by
+ * {@link Job#name()}. An application's own {@link Leadership} shares no job state, and
+ * gets the default methods.
+ */
+public interface JobGate {
+
+	/**
+	 * Return whether a job could begin now.
+	 */
+	boolean mayBegin(String job);
+
+	/**
+	 * Begin a job, which counts as running until {@link #end}.
+	 * @param cron whether the call comes from a cron trigger
+	 * @return {@code false} if it may not begin
+	 */
+	default boolean begin(String job, boolean cron) {
+		return mayBegin(job);
+	}
+
+	default void end(String job) {
+	}
+
+	/**
+	 * A call that no cron trigger made was skipped, and will not be repeated.
+	 */
+	default void dropped(String job) {
+	}
+
+	/**
+	 * Tell the other instances that this one has a job.
+	 */
+	default void declare(DeclaredJob job) {
+	}
+
+	/**
+	 * Return whether another leader has started a job since this instance joined.
+	 */
+	default boolean wasStartedElsewhere(String job) {
+		return false;
+	}
+
+	/**
+	 * Return the gate of a leadership.
+	 * @param whileLeading runs whenever further jobs may be able to begin
+	 */
+	static JobGate of(Leadership leadership, Runnable whileLeading) {
+		return (leadership instanceof Source election) ? election.jobGate(whileLeading)
+				: (job) -> leadership.isLeader();
+	}
+
+	/**
+	 * A leadership that shares job state.
+	 */
+	interface Source {
+
+		JobGate jobGate(Runnable whileLeading);
+
+	}
+
+}

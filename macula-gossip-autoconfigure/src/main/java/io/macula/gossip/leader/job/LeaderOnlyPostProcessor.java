@@ -1,0 +1,234 @@
+package io.macula.gossip.leader.job;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+
+import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.Internal;
+import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.leader.LeadershipGrantedEvent;
+import io.macula.gossip.reactive.ReactiveMethod;
+import io.macula.gossip.support.MethodAnnotations;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.Advisor;
+import org.springframework.aop.Pointcut;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Proxies the beans that have {@link LeaderOnly} methods.
+ */
+@Internal
+public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
+		implements DestructionAwareBeanPostProcessor, SmartInitializingSingleton,
+		ApplicationListener<LeadershipGrantedEvent>, DisposableBean {
+
+	private static final Log logger = LogFactory.getLog(Leadership.class);
+
+	private static final Pointcut POINTCUT = new AnnotationMatchingPointcut(null, LeaderOnly.class, true);
+
+	private final ConfigurableApplicationContext context;
+
+	private final ScopedJobBeans scoped;
+
+	private final JobStatistics statistics = new JobStatistics();
+
+	private final Set<Class<?>> scanned = ConcurrentHashMap.newKeySet();
+
+	/** The jobs that were found before the leadership could be looked up. */
+	private final Queue<DeclaredJob> found = new ConcurrentLinkedQueue<>();
+
+	private volatile boolean instantiated;
+
+	/** Created only if there is a job. */
+	private volatile @Nullable JobCalls calls;
+
+	public LeaderOnlyPostProcessor(ConfigurableApplicationContext context) {
+		this.context = context;
+		this.scoped = new ScopedJobBeans(context.getBeanFactory());
+		// Replaced in each proxy by an advisor that knows the bean's name
+		this.advisor = advisorFor("");
+		setProxyTargetClass(true);
+		// A skipped method opens no transaction
+		setBeforeExistingAdvisors(true);
+		// The scheduler must get the proxy
+		setOrder(Ordered.LOWEST_PRECEDENCE - 1);
+	}
+
+	private Advisor advisorFor(String bean) {
+		return new DefaultPointcutAdvisor(POINTCUT, new LeaderOnlyInterceptor(bean, this::calls));
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.instantiated = true;
+		declareJobs();
+	}
+
+	private void declareJobs() {
+		for (DeclaredJob job = this.found.poll(); job != null; job = this.found.poll()) {
+			calls().jobs().declare(job);
+		}
+	}
+
+	/**
+	 * Return how many calls were skipped.
+	 * @return a number that never falls
+	 */
+	public long skippedRuns() {
+		JobCalls calls = this.calls;
+		return (calls != null) ? calls.jobs().skipped() : 0;
+	}
+
+	/**
+	 * Pass on the counters of each job, including those that are found later.
+	 * @param observer takes each at least once
+	 */
+	public void observeRuns(Consumer<JobRuns> observer) {
+		this.statistics.observe(observer);
+	}
+
+	@Override
+	public void onApplicationEvent(LeadershipGrantedEvent event) {
+		JobCalls calls = this.calls;
+		if (calls != null) {
+			calls.jobs().makeUp();
+		}
+	}
+
+	@Override
+	public boolean requiresDestruction(Object bean) {
+		return isEligible(AopProxyUtils.ultimateTargetClass(bean));
+	}
+
+	@Override
+	public void postProcessBeforeDestruction(Object bean, String name) {
+		this.scoped.destroyed(name, bean);
+		JobCalls calls = this.calls;
+		if (calls != null) {
+			calls.jobs().forget(ScopedJobBeans.targetOf(bean));
+		}
+	}
+
+	@Override
+	public void destroy() {
+		JobCalls calls = this.calls;
+		if (calls != null) {
+			calls.close();
+		}
+	}
+
+	private synchronized JobCalls calls() {
+		JobCalls calls = this.calls;
+		if (calls == null) {
+			calls = new JobCalls(this.context, this.statistics);
+			this.calls = calls;
+		}
+		return calls;
+	}
+
+	@Override
+	protected boolean isEligible(Class<?> type) {
+		// Looking at every method of Spring Boot's beans would slow down start-up
+		return !type.getName().startsWith("org.springframework.boot.")
+				&& !type.getName().startsWith("org.springframework.web.")
+				&& MethodAnnotations.isPresent(type, LeaderOnly.class) && super.isEligible(type);
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String name) {
+		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+		String beanName = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
+		if (isEligible(type)) {
+			// Kotlin copies the annotation to a synthetic static method
+			ReflectionUtils.doWithMethods(type, (method) -> {
+				check(type, method);
+				Method specific = AopUtils.getMostSpecificMethod(method, type);
+				// A meter that exists from the start shows a job that never succeeds
+				this.statistics.of(new Job(beanName, specific));
+				DeclaredJob.of(beanName, specific, this.context.getBeanFactory()).ifPresent(this.found::add);
+			}, (method) -> !method.isSynthetic() && AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));
+			if (this.scanned.add(type)) {
+				SelfCalls.warnAbout(ClassUtils.getUserClass(type));
+			}
+			if (this.instantiated) {
+				declareJobs();
+			}
+		}
+		Object result = super.postProcessAfterInitialization(bean, name);
+		Advisor shared = Objects.requireNonNull(this.advisor);
+		if (result instanceof Advised advised && advised.indexOf(shared) >= 0) {
+			this.scoped.created(name, result);
+			advised.replaceAdvisor(shared, advisorFor(beanName));
+		}
+		return result;
+	}
+
+	private void check(Class<?> type, Method method) {
+		String name = ClassUtils.getQualifiedMethodName(method, type);
+		if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.context, Leadership.class, true,
+				false).length == 0) {
+			throw new GossipConfigurationException("leader.enabled",
+					"The method %s is @LeaderOnly, but leadership is disabled.".formatted(name),
+					"Set macula.gossip.leader.enabled=true and leave macula.gossip.enabled on, or remove the annotation.");
+		}
+		if (isLifecycleCallback(type, method)) {
+			logger.warn(
+					"@LeaderOnly has no effect on the lifecycle callback %s, which runs on every instance. For a start-up task, use @EventListener(ApplicationReadyEvent.class) instead."
+						.formatted(name));
+		}
+		int modifiers = method.getModifiers();
+		Optional<ReactiveMethod> reactive = ReactiveMethod.of(method);
+		Assert.state(reactive.isPresent() || !KotlinDetector.isSuspendingFunction(method),
+				() -> "The @LeaderOnly method %s is a suspend function. %s".formatted(name,
+						ReactiveMethod.SUSPEND_ADVICE));
+		Assert.state(method.getReturnType() == void.class || reactive.filter(ReactiveMethod::mayBeEmpty).isPresent(),
+				() -> "The @LeaderOnly method %s must return void, Unit or a Mono, because it has no result when it is skipped."
+					.formatted(name));
+		Assert.state(
+				!Modifier.isPrivate(modifiers) && !Modifier.isStatic(modifiers)
+						&& !Modifier.isFinal(modifiers | type.getModifiers()),
+				() -> "The @LeaderOnly method %s cannot be intercepted. It must not be private, static or final, nor in a final class."
+					.formatted(name));
+	}
+
+	/**
+	 * Spring calls these on the bean itself, and not through its proxy.
+	 */
+	private static boolean isLifecycleCallback(Class<?> type, Method method) {
+		return AnnotatedElementUtils.isAnnotated(method, "jakarta.annotation.PostConstruct")
+				|| AnnotatedElementUtils.isAnnotated(method, "jakarta.annotation.PreDestroy")
+				|| (InitializingBean.class.isAssignableFrom(type) && method.getName().equals("afterPropertiesSet"))
+				|| (DisposableBean.class.isAssignableFrom(type) && method.getName().equals("destroy"));
+	}
+
+}

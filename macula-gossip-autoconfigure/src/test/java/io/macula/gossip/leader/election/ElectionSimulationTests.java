@@ -1,0 +1,302 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link Election} in seeded simulations. A failure names its seed.
+ */
+@Timeout(400)
+class ElectionSimulationTests {
+
+	private static final Duration SETTLE = Duration.ofSeconds(15);
+
+	private static final String JOB = "reports.send()";
+
+	private static final Runnable NOTHING = () -> {
+	};
+
+	@Test
+	void whenFaultsHaveEndedEachSideShouldHaveOneLeaderUnlessItIsTooSmall() {
+		forSeeds((random) -> {
+			int minimum = 1 + random.nextInt(3);
+			SimulatedElection cluster = new SimulatedElection(random, minimum);
+			for (int round = 0; round < 4; round++) {
+				for (int faults = random.nextInt(8); faults >= 0; faults--) {
+					inject(cluster, random);
+					cluster.run(Duration.ofMillis(random.nextInt(4000)), NOTHING);
+				}
+				assertSettled(cluster, minimum);
+			}
+			cluster.nodes().forEach((node) -> node.side = 0);
+			assertSettled(cluster, minimum);
+		});
+	}
+
+	@Test
+	void whenNothingFailsShouldNeverHaveTwoLeaders() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			for (int change = 0; change < 30; change++) {
+				if (cluster.nodes().size() < 6 && (cluster.nodes().isEmpty() || random.nextBoolean())) {
+					cluster.join(0);
+				}
+				else if (random.nextBoolean()) {
+					cluster.leaders().forEach(SimulatedElection.Node::yield);
+				}
+				else {
+					any(cluster, random).toggleReadiness();
+				}
+				cluster.run(Duration.ofMillis(random.nextInt(2) * random.nextInt(2000)),
+						() -> assertThat(cluster.leaders()).hasSizeLessThan(2));
+			}
+		});
+	}
+
+	@Test
+	void whenLeadersCrashShouldFollowTheJoinOrder() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			for (int i = 0; i < 4; i++) {
+				cluster.join(0);
+				cluster.run(Duration.ofSeconds(6), NOTHING);
+			}
+			while (!cluster.nodes().isEmpty()) {
+				assertThat(cluster.leaders()).containsExactly(cluster.nodes().remove(0));
+				cluster.run(Duration.ofSeconds(3), NOTHING);
+			}
+		});
+	}
+
+	@Test
+	void whenANewcomerStartedOutOfReachShouldNotTakeOver() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			IntStream.range(0, 3).forEach((i) -> cluster.join(0));
+			cluster.run(SETTLE, NOTHING);
+			cluster.nodes().removeAll(cluster.leaders());
+			cluster.run(SETTLE, NOTHING);
+			SimulatedElection.Node leader = cluster.leaders().get(0);
+			SimulatedElection.Node newcomer = cluster.join(1);
+			cluster.run(SETTLE, NOTHING);
+			newcomer.side = 0;
+			cluster.run(SETTLE, () -> assertThat(cluster.leaders()).contains(leader));
+			assertThat(cluster.leaders()).containsExactly(leader);
+		});
+	}
+
+	@Test
+	void whenTheLeaderResumesAfterALongPauseShouldNotActAsLeader() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			IntStream.range(0, 3).forEach((i) -> cluster.join(0));
+			cluster.run(SETTLE, NOTHING);
+			SimulatedElection.Node paused = cluster.leaders().get(0);
+			paused.pause(62 + random.nextInt(100));
+			cluster.run(SETTLE.multipliedBy(2),
+					() -> assertThat(cluster.leaders()).doesNotContain(paused).hasSizeLessThan(2));
+			assertThat(cluster.leaders()).hasSize(1);
+		});
+	}
+
+	@Test
+	void whenConnectivityIsArbitraryAMajorityShouldHaveOneLeaderIfAnyNodeReachesIt() {
+		forSeeds((random) -> {
+			int size = 3 + random.nextInt(5);
+			SimulatedElection cluster = joined(random, size, size / 2 + 1);
+			for (int round = 0; round < 6; round++) {
+				cluster.heal();
+				for (int cuts = random.nextInt(size * size); cuts > 0; cuts--) {
+					int first = random.nextInt(size);
+					cluster.cut(cluster.nodes().get(first),
+							cluster.nodes().get((first + 1 + random.nextInt(size - 1)) % size));
+				}
+				cluster.run(SETTLE, NOTHING);
+				List<SimulatedElection.Node> leaders = cluster.leaders();
+				assertThat(leaders).as("%s", cluster.nodes())
+					.hasSize(cluster.nodes().stream().anyMatch((node) -> cluster.reach(node) > size / 2) ? 1 : 0);
+				cluster.run(Duration.ofSeconds(2), () -> assertThat(cluster.working()).isEqualTo(leaders));
+			}
+		});
+	}
+
+	@Test
+	void whenOnlyTheLeaderAndItsSuccessorAreCutApartShouldKeepTheLeader() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 3, 1 + random.nextInt(2));
+			SimulatedElection.Node leader = cluster.nodes().get(0);
+			cluster.cut(leader, cluster.nodes().get(1));
+			cluster.run(SETTLE, () -> assertThat(cluster.working()).containsExactly(leader));
+			assertThat(cluster.nodes()).extracting(cluster::leaderAt).containsOnly(leader.name());
+		});
+	}
+
+	@Test
+	void whenTheOldestReachesTooFewShouldElectTheNext() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 5, 3);
+			cluster.nodes().subList(2, 5).forEach((node) -> cluster.cut(cluster.nodes().get(0), node));
+			cluster.run(SETTLE, () -> assertThat(cluster.working()).hasSizeLessThan(2));
+			assertThat(cluster.leaders()).containsExactly(cluster.nodes().get(1));
+		});
+	}
+
+	@Test
+	void whenAPartitionHealsTheOldLeaderShouldWaitForTheCurrentOne() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 3, 2);
+			cluster.nodes().get(0).side = 1;
+			cluster.run(SETTLE, NOTHING);
+			cluster.releaseSteps = 40;
+			cluster.nodes().get(0).side = 0;
+			for (int round = 0; round < 10; round++) {
+				cluster.run(Duration.ofMillis(random.nextInt(2000)),
+						() -> assertThat(cluster.working()).hasSizeLessThan(2));
+				cluster.leaders().forEach(SimulatedElection.Node::yield);
+			}
+		});
+	}
+
+	@Test
+	void whenAJobOutlastsHandoversShouldNeverOverlapAndShouldRunAgain() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 3, 1 + random.nextInt(2));
+			Set<SimulatedElection.Node> runners = new HashSet<>();
+			for (int change = 0; change < 20; change++) {
+				if (random.nextInt(5) == 0) {
+					cluster.join(0);
+				}
+				cluster.leaders().forEach(SimulatedElection.Node::yield);
+				cluster.run(Duration.ofMillis(random.nextInt(4000)), () -> {
+					running(cluster).stream()
+						.filter((node) -> random.nextInt(60) == 0)
+						.forEach((node) -> node.end(JOB));
+					cluster.leaders()
+						.stream()
+						.filter((node) -> node.jobs.running().isEmpty() && node.begin(JOB, false))
+						.forEach(runners::add);
+					assertThat(running(cluster)).hasSizeLessThan(2);
+				});
+			}
+			assertThat(runners).hasSizeGreaterThan(1);
+		});
+	}
+
+	@Test
+	void whenAllInstancesAreReplacedShouldMakeUpAJobOnceOnANewInstance() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 2 + random.nextInt(3), 1);
+			List<SimulatedElection.Node> runs = new ArrayList<>();
+			Runnable makeUp = () -> cluster.leaders()
+				.stream()
+				.filter((node) -> !runs.contains(node) && !node.jobs.wasStartedElsewhere(JOB) && node.begin(JOB, false))
+				.forEach((node) -> {
+					runs.add(node);
+					node.end(JOB);
+				});
+			cluster.run(SETTLE, makeUp);
+			List<SimulatedElection.Node> old = new ArrayList<>(cluster.nodes());
+			Collections.shuffle(old, random);
+			for (SimulatedElection.Node node : old) {
+				cluster.join(0);
+				cluster.run(Duration.ofSeconds(6), makeUp);
+				cluster.nodes().remove(node);
+				cluster.run(Duration.ofMillis(random.nextInt(3000)), makeUp);
+			}
+			cluster.run(SETTLE, makeUp);
+			cluster.nodes().removeAll(cluster.leaders());
+			cluster.run(SETTLE, makeUp);
+			assertThat(runs).hasSize(2);
+			assertThat(old).contains(runs.get(0)).doesNotContain(runs.get(1));
+		});
+	}
+
+	@Test
+	void whenNodesWithoutAnEnvironmentLinkTwoEachShouldKnowALeaderThatWorksForIt() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			for (int change = 0; change < 7; change++) {
+				cluster.join(0, List.of("", "staging", "production").get(random.nextInt(3)));
+				if (random.nextBoolean()) {
+					cluster.leaders().forEach(SimulatedElection.Node::yield);
+				}
+				cluster.run(SETTLE, NOTHING);
+				for (SimulatedElection.Node node : cluster.nodes()) {
+					assertThat(cluster.leaders()).as("%s", cluster.nodes())
+						.filteredOn(
+								(leader) -> node.environment.isEmpty() ? leader.name().equals(cluster.leaderAt(node))
+										: leader.environment.isEmpty() || leader.environment.equals(node.environment))
+						.extracting(SimulatedElection.Node::name)
+						.containsExactly(cluster.leaderAt(node));
+				}
+			}
+		});
+	}
+
+	private static List<SimulatedElection.Node> running(SimulatedElection cluster) {
+		return cluster.nodes().stream().filter((node) -> node.jobs.running().contains(JOB)).toList();
+	}
+
+	/**
+	 * Start nodes one after the other, so that the first leads and the second is next.
+	 */
+	private static SimulatedElection joined(Random random, int size, int minimum) {
+		SimulatedElection cluster = new SimulatedElection(random, minimum);
+		for (int i = 0; i < size; i++) {
+			cluster.join(0);
+			cluster.run(Duration.ofSeconds(6), NOTHING);
+		}
+		return cluster;
+	}
+
+	private static void inject(SimulatedElection cluster, Random random) {
+		int fault = (cluster.nodes().size() < 2) ? 0 : random.nextInt(7);
+		switch (fault) {
+			case 0, 1 -> cluster.join(random.nextInt(2));
+			case 2 -> cluster.nodes().remove(any(cluster, random));
+			case 3 -> any(cluster, random).pause(random.nextInt(140));
+			case 4 -> cluster.nodes().forEach((node) -> node.side = random.nextInt(2));
+			case 5 -> cluster.nodes().forEach((node) -> node.side = 0);
+			default -> any(cluster, random).toggleReadiness();
+		}
+	}
+
+	private static void assertSettled(SimulatedElection cluster, int minimum) {
+		cluster.run(SETTLE, NOTHING);
+		cluster.nodes().stream().collect(Collectors.groupingBy((node) -> node.side)).values().forEach((side) -> {
+			List<SimulatedElection.Node> leaders = cluster.leaders().stream().filter(side::contains).toList();
+			boolean expected = side.size() >= minimum && side.stream().anyMatch((node) -> node.ready);
+			assertThat(leaders).as("%s", side).hasSize(expected ? 1 : 0).allMatch((leader) -> leader.ready);
+			assertThat(side).extracting(cluster::leaderAt).containsOnly(expected ? leaders.get(0).name() : null);
+		});
+	}
+
+	private static SimulatedElection.Node any(SimulatedElection cluster, Random random) {
+		return cluster.nodes().get(random.nextInt(cluster.nodes().size()));
+	}
+
+	private static void forSeeds(Consumer<Random> history) {
+		for (int seed = 0; seed < 60; seed++) {
+			try {
+				history.accept(new Random(seed));
+			}
+			catch (AssertionError ex) {
+				throw new AssertionError("Seed " + seed + ": " + ex.getMessage(), ex);
+			}
+		}
+	}
+
+}

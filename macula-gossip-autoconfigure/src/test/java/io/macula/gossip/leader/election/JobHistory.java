@@ -1,0 +1,188 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Checks the rules of {@code docs/leader.md} against what the instances ran and logged.
+ */
+final class JobHistory {
+
+	private static final Pattern MISSED = Pattern
+		.compile("of (\\S+), due (?:at|from) (\\S+?)(?: to (\\S+))?, (was|were|may have been) missed");
+
+	private final List<SimulatedInstance> instances = new ArrayList<>();
+
+	private final List<Term> terms = new ArrayList<>();
+
+	private final List<long[]> faults = new ArrayList<>();
+
+	private final List<long[]> separations = new ArrayList<>();
+
+	private final Map<SimulatedJob, List<long[]>> forgotten = new HashMap<>();
+
+	void started(SimulatedInstance instance) {
+		// While no instance has a job, nothing is due
+		for (SimulatedJob job : instance.jobs.keySet()) {
+			if (this.instances.stream().noneMatch((other) -> other.node.active && other.jobs.containsKey(job))) {
+				forgotten(job, instance.startedAt);
+			}
+		}
+		this.instances.add(instance);
+	}
+
+	void leads(SimulatedInstance instance, long now) {
+		int last = this.terms.size() - 1;
+		if (last >= 0 && this.terms.get(last).leader() == instance) {
+			this.terms.remove(last);
+		}
+		this.terms.add(new Term(instance, now));
+	}
+
+	/**
+	 * Note a time in which instances were paused or cut off, or one crashed.
+	 */
+	void fault(long from, long to) {
+		this.faults.add(new long[] { from, to });
+	}
+
+	/**
+	 * Note a time in which instances could not share their state, so that no report is
+	 * promised.
+	 */
+	void separated(long from, long to) {
+		this.separations.add(new long[] { from, to });
+	}
+
+	void forgotten(SimulatedJob job, long time) {
+		this.forgotten.computeIfAbsent(job, (key) -> new ArrayList<>()).add(new long[] { time, time });
+	}
+
+	List<SimulatedInstance.Run> runs() {
+		return this.instances.stream()
+			.flatMap((instance) -> instance.runs.stream())
+			.sorted(Comparator.comparingLong((run) -> run.begin))
+			.toList();
+	}
+
+	/**
+	 * Check all runs, and the cron times up to a time.
+	 */
+	void check(long until) {
+		List<SimulatedInstance.Run> runs = runs();
+		for (int i = 0; i < runs.size(); i++) {
+			SimulatedInstance.Run run = runs.get(i);
+			require(run.onLeader, "Ran on a follower: %s", run);
+			runs.subList(0, i)
+				.stream()
+				.filter((earlier) -> earlier.job.work().equals(run.job.work()))
+				.forEach((earlier) -> checkPair(earlier, run));
+		}
+		Set<SimulatedJob> checked = new HashSet<>();
+		for (SimulatedInstance instance : this.instances) {
+			instance.jobs.keySet()
+				.stream()
+				.filter((job) -> job.kind() == SimulatedJob.Kind.CRON && checked.add(job))
+				.forEach((job) -> checkCronTimes(job, runs.stream().filter((run) -> run.job.equals(job)).toList(),
+						instance.startedAt, until));
+		}
+	}
+
+	private void checkPair(SimulatedInstance.Run first, SimulatedInstance.Run second) {
+		SimulatedJob job = first.job;
+		boolean local = first.instance == second.instance;
+		require(!local || job.kind() != SimulatedJob.Kind.START_UP, "Start-up task repeated: %s and %s", first, second);
+		if (!local && !isOrderly(first.begin, second.begin)) {
+			return;
+		}
+		boolean renamed = !job.equals(second.job);
+		require(first.end <= second.begin || (renamed && second.begin - first.begin >= 19_000),
+				"Ran beside itself: %s and %s", first, second);
+		require(renamed || job.kind() != SimulatedJob.Kind.CRON || job.dueAt(first.begin) != job.dueAt(second.begin),
+				"Ran twice: %s and %s", first, second);
+	}
+
+	private void checkCronTimes(SimulatedJob job, List<SimulatedInstance.Run> runs, long from, long until) {
+		Map<Long, Boolean> reported = reported(job);
+		for (long time = job.dueAt(from) + job.period(); time <= until; time += job.period()) {
+			long due = time;
+			// Plain Spring skips the times from a late call to the end of its run
+			boolean covered = runs.stream().anyMatch((run) -> run.due <= due && due <= run.end);
+			// A previous leader that is lost counts as running until it is detected as
+			// down
+			covered |= !isOrderly(due, due)
+					&& runs.stream().anyMatch((run) -> run.outlastedTerm && run.due <= due && due - 7_000 <= run.end);
+			long next = runs.stream()
+				.mapToLong((run) -> run.begin)
+				.filter((begin) -> begin >= due)
+				.findFirst()
+				.orElse(Long.MAX_VALUE);
+			require(covered || reported.containsKey(due) || aLeaderLacked(job, due, next)
+					|| overlaps(this.separations, due, next)
+					|| overlaps(this.forgotten.getOrDefault(job, List.of()), due, next),
+					"Neither ran nor reported: %s at %d", job, due);
+			require(!reported.getOrDefault(due, false) || job.dueAt(next) != due || !isOrderly(due, next),
+					"Ran, but reported as missed: %s at %d", job, due);
+		}
+	}
+
+	/**
+	 * Return the cron times in the logs, each with whether it is called certainly missed.
+	 */
+	Map<Long, Boolean> reported(SimulatedJob job) {
+		Map<Long, Boolean> times = new HashMap<>();
+		this.instances.stream()
+			.flatMap((instance) -> instance.node.log.stream())
+			.flatMap((line) -> MISSED.matcher(line).results())
+			.filter((match) -> match.group(1).equals(job.name()))
+			.forEach((match) -> {
+				long last = Instant.parse(Objects.requireNonNullElse(match.group(3), match.group(2))).toEpochMilli();
+				for (long time = Instant.parse(match.group(2)).toEpochMilli(); time <= last; time += job.period()) {
+					times.merge(time, !match.group(4).startsWith("may"), Boolean::logicalOr);
+				}
+			});
+		return times;
+	}
+
+	/**
+	 * Such a job is reported as a whole. The others learn within 2 s that a term has
+	 * ended.
+	 */
+	private boolean aLeaderLacked(SimulatedJob job, long from, long to) {
+		for (Term term : this.terms) {
+			if (term.until() + 2_000 >= from && !term.leader().jobs.containsKey(job)) {
+				return true;
+			}
+			if (term.until() >= to) {
+				break;
+			}
+		}
+		return false;
+	}
+
+	private boolean isOrderly(long from, long to) {
+		return !overlaps(this.faults, from, to);
+	}
+
+	private static boolean overlaps(List<long[]> times, long from, long to) {
+		return times.stream().anyMatch((time) -> from <= time[1] && to >= time[0]);
+	}
+
+	private static void require(boolean condition, String format, Object... arguments) {
+		if (!condition) {
+			throw new AssertionError(format.formatted(arguments));
+		}
+	}
+
+	private record Term(SimulatedInstance leader, long until) {
+	}
+
+}

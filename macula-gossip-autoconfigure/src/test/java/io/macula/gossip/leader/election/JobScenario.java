@@ -1,0 +1,201 @@
+package io.macula.gossip.leader.election;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+
+/**
+ * One seeded history of deployments and handovers. Every second seed also has faults.
+ */
+final class JobScenario {
+
+	private static final int MAX_INSTANCES = 5;
+
+	/** Longer than failure detection, and than the listening after a pause. */
+	private static final int RECOVERY = 9_000;
+
+	private final Random random;
+
+	private final boolean faulty;
+
+	private final int minimum;
+
+	private final SimulatedApplication application;
+
+	private final SimulatedElection cluster;
+
+	private final List<SimulatedJob> version = new ArrayList<>();
+
+	private int jobs;
+
+	JobScenario(int seed) {
+		this.random = new Random(new SplittableRandom(seed).nextLong());
+		this.faulty = seed % 2 != 0;
+		this.minimum = (this.random.nextInt(6) != 0) ? 1 : MAX_INSTANCES / 2 + 1;
+		this.application = new SimulatedApplication(this.random, this.minimum);
+		this.cluster = this.application.cluster;
+		this.cluster.delaySteps = 1 + this.random.nextInt(8);
+	}
+
+	JobHistory run() {
+		addJob(SimulatedJob.Kind.CRON);
+		for (int i = this.random.nextInt(4); i > 0; i--) {
+			addJob(any(List.of(SimulatedJob.Kind.values())));
+		}
+		for (int i = this.minimum + this.random.nextInt(3); i > 0; i--) {
+			start();
+			this.application.run(this.random.nextInt(2_000));
+		}
+		for (int i = 0; i < 12; i++) {
+			if (this.random.nextBoolean()) {
+				any(active()).keepBusy(this.random.nextInt(8_000));
+			}
+			change();
+			this.application.run(this.random.nextInt(this.random.nextBoolean() ? 1_000 : 8_000));
+		}
+		long end = this.cluster.millis();
+		this.application.runUntil(() -> active().stream()
+			.anyMatch((instance) -> instance.node.isLeader() && hasRunItsJobs(instance, end)));
+		this.application.history.check(end);
+		return this.application.history;
+	}
+
+	private static boolean hasRunItsJobs(SimulatedInstance leader, long since) {
+		return leader.jobs.keySet()
+			.stream()
+			.allMatch((job) -> leader.runs.stream()
+				.anyMatch((run) -> run.job.equals(job)
+						&& (run.begin > since || job.kind() == SimulatedJob.Kind.START_UP)));
+	}
+
+	private void change() {
+		SimulatedInstance instance = active().stream()
+			.filter((each) -> each.node.isLeader() && this.random.nextInt(3) != 0)
+			.findFirst()
+			.orElseGet(() -> any(active()));
+		switch (this.random.nextInt(this.faulty ? 10 : 8)) {
+			case 0, 1 -> start();
+			case 2, 3 -> stop(instance);
+			case 4, 5 -> this.cluster.leaders().forEach(SimulatedElection.Node::yield);
+			case 6 -> deploy();
+			case 7 -> renameFollower();
+			default -> fault(instance);
+		}
+	}
+
+	private void start() {
+		if (this.application.running.size() < MAX_INSTANCES) {
+			this.application.start(this.version, this.random.nextBoolean() ? 1 : 2 + this.random.nextInt(3));
+		}
+	}
+
+	/**
+	 * Instances that were never linked share nothing, so a deployment waits for the
+	 * links.
+	 */
+	private void stop(SimulatedInstance instance) {
+		if (active().size() > this.minimum) {
+			this.application.runUntil(this.cluster::isFullyLinked);
+			leaving(instance);
+			instance.node.stop();
+		}
+	}
+
+	/**
+	 * Instances store nothing, so one that leaves only newcomers behind may take its
+	 * state with it.
+	 */
+	private void leaving(SimulatedInstance instance) {
+		long now = this.cluster.millis();
+		for (SimulatedJob job : instance.jobs.keySet()) {
+			if (active().stream()
+				.noneMatch(
+						(other) -> other != instance && other.jobs.containsKey(job) && now - other.startedAt > 3_000)) {
+				this.application.history.forgotten(job, now);
+			}
+		}
+	}
+
+	private void deploy() {
+		int change = this.version.isEmpty() ? 0 : this.random.nextInt(4);
+		if (change == 0) {
+			addJob(any(List.of(SimulatedJob.Kind.values())));
+		}
+		else {
+			SimulatedJob removed = this.version.remove(this.random.nextInt(this.version.size()));
+			if (change > 1) {
+				this.version.add(removed.renamed());
+			}
+		}
+		start();
+	}
+
+	private void addJob(SimulatedJob.Kind kind) {
+		SimulatedJob job = SimulatedJob.draw("job" + this.jobs++ + "v", kind, this.random);
+		// At a fixed rate, a longer job would starve the others for ever
+		this.version.add((kind != SimulatedJob.Kind.FIXED_RATE) ? job
+				: new SimulatedJob(job.name(), kind, Math.max(job.period(), 2 * job.duration()), job.duration()));
+	}
+
+	private void renameFollower() {
+		SimulatedElection.Node node = any(active()).node;
+		if (!node.isLeader() && node.jobs.running().isEmpty() && !this.cluster.leaders().isEmpty()) {
+			int granted = node.timesGranted;
+			node.rename(2 + this.random.nextInt(8));
+			this.application.run(4_000);
+			assertThat(node.timesGranted).as("Terms of a renamed follower").isEqualTo(granted);
+		}
+	}
+
+	private void fault(SimulatedInstance instance) {
+		long from = this.cluster.millis();
+		int kind = this.random.nextInt(4);
+		switch (kind) {
+			case 0 -> {
+				leaving(instance);
+				this.application.kill(instance);
+				start();
+			}
+			case 1 -> {
+				instance.node.pause(this.random.nextInt(200));
+				this.application.runUntil(() -> !instance.node.isPaused());
+			}
+			case 2 -> instance.node.rename(2 + this.random.nextInt(8));
+			default -> partition();
+		}
+		this.application.run(RECOVERY);
+		assertThat(this.cluster.leaders()).hasSizeLessThan(2);
+		if (kind != 0) {
+			this.application.history.separated(from, this.cluster.millis());
+		}
+		// The report of a run may still have been on its way
+		this.application.history.fault(from - 2_000, this.cluster.millis());
+	}
+
+	/**
+	 * Each side that has the minimum gets one leader, and a smaller one has none.
+	 */
+	private void partition() {
+		this.cluster.nodes().forEach((node) -> node.side = this.random.nextInt(2));
+		this.application.run(RECOVERY);
+		this.application.runUntil(() -> active().stream()
+			.allMatch((instance) -> this.cluster.leaders()
+				.stream()
+				.filter((leader) -> leader.side == instance.node.side)
+				.count() == ((this.cluster.reach(instance.node) >= this.minimum) ? 1 : 0)));
+		this.cluster.nodes().forEach((node) -> node.side = 0);
+	}
+
+	private List<SimulatedInstance> active() {
+		return this.application.running.stream().filter((instance) -> instance.node.active).toList();
+	}
+
+	private <T> T any(List<T> values) {
+		return values.get(this.random.nextInt(values.size()));
+	}
+
+}

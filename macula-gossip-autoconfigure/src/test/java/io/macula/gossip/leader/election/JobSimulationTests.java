@@ -1,0 +1,140 @@
+package io.macula.gossip.leader.election;
+
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the job rules on a virtual clock. {@code -Dgossip.test.seeds} sets the number
+ * of random histories.
+ */
+class JobSimulationTests {
+
+	private static final SimulatedJob CRON = new SimulatedJob("report", SimulatedJob.Kind.CRON, 20_000, 100);
+
+	private static final SimulatedJob TASK = new SimulatedJob("migrate", SimulatedJob.Kind.START_UP, 0, 100);
+
+	private final SimulatedApplication application = new SimulatedApplication(new Random(0), 1);
+
+	@Test
+	@Timeout(value = 2, unit = TimeUnit.HOURS)
+	void randomHistoriesShouldKeepTheRules() {
+		int first = Integer.getInteger("gossip.test.seed", 0);
+		int seeds = Integer.getInteger("gossip.test.seeds", 150);
+		long runs = 0;
+		for (int seed = first; seed < first + seeds; seed++) {
+			try {
+				runs += new JobScenario(seed).run().runs().size();
+			}
+			catch (AssertionError ex) {
+				throw new AssertionError("Seed " + seed + ": " + ex.getMessage(), ex);
+			}
+		}
+		assertThat(runs).isGreaterThan(seeds);
+	}
+
+	@Test
+	void whenABusyFollowerTakesOverShouldSkipItsLateCallButNotADirectOne() {
+		SimulatedInstance leader = start(CRON);
+		SimulatedInstance follower = start(CRON);
+		this.application.run(9_000);
+		follower.keepBusy(5_000);
+		this.application.run(2_000);
+		leader.node.stop();
+		this.application.runUntil(follower.node::isLeader);
+		assertThat(follower.callDirectly(CRON)).isTrue();
+		this.application.run(20_000);
+		assertThat(this.application.history.runs()).extracting((run) -> run.instance).containsExactly(leader, follower);
+		assertThat(follower.node.log).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "20000,23000,0", "60000,33000,1" })
+	void whenAJobIsRenamedShouldWaitForItUpToTheTimeout(long duration, long begin, int warnings) {
+		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.FIXED_DELAY, 100_000, duration);
+		SimulatedInstance old = start(export);
+		SimulatedInstance renamed = start(export.renamed());
+		this.application.run(3_000);
+		old.node.toggleReadiness();
+		this.application.run(30_000);
+		assertThat(renamed.runs.get(0).begin - old.startedAt).isBetween(begin, begin + 2_000);
+		assertThat(renamed.node.log).hasSize(warnings);
+	}
+
+	@Test
+	void whenADirectCallWasSkippedShouldStillMakeTheLateCronRun() {
+		SimulatedInstance only = start(CRON);
+		this.application.run(30_000);
+		only.keepBusy(12_000);
+		only.node.toggleReadiness();
+		this.application.run(7_000);
+		assertThat(only.callDirectly(CRON)).isFalse();
+		only.node.toggleReadiness();
+		this.application.run(7_000);
+		assertThat(only.runs).hasSize(2);
+		assertThat(only.node.log).noneMatch((line) -> line.contains("missed"));
+	}
+
+	@Test
+	void whenAFollowerGetsANewNameShouldStayAFollower() {
+		SimulatedInstance leader = start(TASK);
+		SimulatedInstance follower = start(TASK);
+		follower.node.rename(4);
+		this.application.run(20_000);
+		assertThat(follower.runs).isEmpty();
+		assertThat(this.application.cluster.leaderAt(follower.node)).isEqualTo(leader.node.name());
+	}
+
+	@Test
+	void whenTheLeadersSchedulerWasBusyShouldReportTheRunWithoutACause() {
+		SimulatedInstance leader = start(CRON);
+		SimulatedInstance follower = start(CRON);
+		leader.keepBusy(15_000);
+		this.application.run(12_000);
+		leader.node.stop();
+		this.application.run(3_000);
+		assertThat(follower.node.log).singleElement()
+			.asString()
+			.matches("WARN The run of report, due at \\S+, was missed\\. .*");
+	}
+
+	@Test
+	void whenTheLeaderLacksAJobShouldInformAfter25SecondsAndWarnAfterTenMinutes() {
+		SimulatedInstance old = start();
+		SimulatedElection.Node added = start(CRON).node;
+		this.application.run(19_000);
+		assertThat(added.candidate.warnings()).isEmpty();
+		this.application.run(3_000);
+		String message = added.candidate.warnings().get(0);
+		assertThat(message).contains("[report]", old.node.name().value(), "leader.candidate=false");
+		this.application.run(570_000);
+		assertThat(added.log).containsExactly("INFO " + message);
+		this.application.run(60_000);
+		old.node.stop();
+		this.application.runUntil(added::isLeader);
+		assertThat(added.log).containsExactly("INFO " + message, "WARN " + message);
+		assertThat(added.candidate.warnings()).isEmpty();
+	}
+
+	@Test
+	void whenADeploymentThatAddsATaskIsRolledBackShouldNotWarn() {
+		start();
+		SimulatedInstance added = start(TASK);
+		added.node.stop();
+		assertThat(added.node.log).isEmpty();
+	}
+
+	private SimulatedInstance start(SimulatedJob... jobs) {
+		SimulatedInstance instance = this.application.start(List.of(jobs), 1);
+		this.application.run(5_000);
+		return instance;
+	}
+
+}

@@ -1,0 +1,151 @@
+package io.macula.gossip.leader.election;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+import io.macula.gossip.NodeName;
+import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.job.Job;
+import io.macula.gossip.leader.job.LeaderJobs;
+
+/**
+ * An application on a simulated node. It calls its jobs as Spring does, and leaves every
+ * decision to {@link LeaderJobs}.
+ */
+final class SimulatedInstance {
+
+	final SimulatedElection.Node node;
+
+	final Map<SimulatedJob, Job> jobs = new LinkedHashMap<>();
+
+	final List<Run> runs = new ArrayList<>();
+
+	final long startedAt;
+
+	private final LongSupplier clock;
+
+	private final SimulatedScheduler scheduler;
+
+	private final SimulatedScheduler startUpThread = new SimulatedScheduler(1);
+
+	private final LeaderJobs rules;
+
+	SimulatedInstance(SimulatedElection cluster, List<SimulatedJob> version, int threads) {
+		this.node = cluster.join(0);
+		this.clock = cluster::millis;
+		this.startedAt = now();
+		this.scheduler = new SimulatedScheduler(threads);
+		this.rules = new LeaderJobs((makeUp) -> {
+			this.node.whileLeading = makeUp;
+			return this.node;
+		}, (firstRun, task) -> (firstRun.scheduled() ? this.scheduler : this.startUpThread).schedule(now(), task));
+		for (SimulatedJob job : version) {
+			this.jobs.put(job, job.toJob());
+			this.rules.declare(job.declaration());
+			schedule(job, (job.kind() != SimulatedJob.Kind.CRON) ? now() : job.dueAt(now()) + job.period());
+		}
+	}
+
+	void step() {
+		if (!this.node.jobs.running().isEmpty() && !this.node.isLeader()) {
+			this.runs.forEach((run) -> run.outlastedTerm |= run.end > now());
+		}
+		if (!this.node.isPaused()) {
+			this.scheduler.step(now(), this.node.active);
+			this.startUpThread.step(now(), true);
+		}
+	}
+
+	/**
+	 * Run a job that is not {@link LeaderOnly}.
+	 */
+	void keepBusy(long millis) {
+		this.scheduler.schedule(now(), () -> this.scheduler.occupy(now() + millis, this::ignore));
+	}
+
+	/**
+	 * Call a method as a controller would, and return whether it ran.
+	 */
+	boolean callDirectly(SimulatedJob job) {
+		boolean runs = this.rules.begin(this.jobs.get(job), false, this, this::ignore);
+		if (runs) {
+			this.rules.end(this.jobs.get(job));
+		}
+		return runs;
+	}
+
+	void exited() {
+		this.runs.forEach((run) -> run.end = Math.min(run.end, now()));
+	}
+
+	private void schedule(SimulatedJob job, long due) {
+		threadsOf(job).schedule(due, () -> call(job, due, () -> schedule(job, switch (job.kind()) {
+			case CRON -> job.dueAt(now()) + job.period();
+			case FIXED_RATE -> due + job.period();
+			case FIXED_DELAY -> now() + job.period();
+			case START_UP -> Long.MAX_VALUE;
+		})));
+	}
+
+	private void call(SimulatedJob job, long due, Runnable then) {
+		if (!this.rules.begin(this.jobs.get(job), job.kind() == SimulatedJob.Kind.CRON, this,
+				() -> call(job, due, this::ignore))) {
+			then.run();
+			return;
+		}
+		Run run = new Run(job, due);
+		this.runs.add(run);
+		threadsOf(job).occupy(now() + job.duration(), () -> {
+			run.end = now();
+			this.rules.end(this.jobs.get(job));
+			then.run();
+		});
+	}
+
+	private SimulatedScheduler threadsOf(SimulatedJob job) {
+		return (job.kind() != SimulatedJob.Kind.START_UP) ? this.scheduler : this.startUpThread;
+	}
+
+	private long now() {
+		return this.clock.getAsLong();
+	}
+
+	private void ignore() {
+	}
+
+	final class Run {
+
+		final SimulatedInstance instance = SimulatedInstance.this;
+
+		final NodeName node = this.instance.node.name();
+
+		final boolean onLeader = this.instance.node.isLeader();
+
+		final SimulatedJob job;
+
+		/** When the scheduler should have made the call. */
+		final long due;
+
+		final long begin = now();
+
+		long end = Long.MAX_VALUE;
+
+		boolean outlastedTerm;
+
+		Run(SimulatedJob job, long due) {
+			this.job = job;
+			this.due = due;
+		}
+
+		@Override
+		public String toString() {
+			return "%s on %s, due at %d, from %d to %d".formatted(this.job.name(), this.node, this.due, this.begin,
+					this.end);
+		}
+
+	}
+
+}

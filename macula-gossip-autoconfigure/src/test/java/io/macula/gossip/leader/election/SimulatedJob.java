@@ -1,0 +1,59 @@
+package io.macula.gossip.leader.election;
+
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Random;
+
+import io.macula.gossip.leader.job.CronSchedule;
+import io.macula.gossip.leader.job.DeclaredJob;
+import io.macula.gossip.leader.job.FirstRun;
+import io.macula.gossip.leader.job.Job;
+
+import org.springframework.scheduling.support.CronExpression;
+
+/**
+ * A method that Spring calls. Times are in milliseconds.
+ *
+ * @param work what it does, which stays the same when a deployment renames it
+ * @param period the time between runs; for a cron job, seconds that divide a minute
+ */
+record SimulatedJob(String name, String work, Kind kind, long period, long duration) {
+
+	SimulatedJob(String name, Kind kind, long period, long duration) {
+		this(name, name, kind, period, duration);
+	}
+
+	static SimulatedJob draw(String name, Kind kind, Random random) {
+		return new SimulatedJob(name, kind, 1000L * List.of(2, 5, 10, 20).get(random.nextInt(4)),
+				1 + random.nextInt(List.of(200, 200, 3_000, 12_000, 25_000).get(random.nextInt(5))));
+	}
+
+	SimulatedJob renamed() {
+		return new SimulatedJob(this.name + "2", this.work, this.kind, this.period, this.duration);
+	}
+
+	/**
+	 * Return the last cron time that is not after a time.
+	 */
+	long dueAt(long time) {
+		return time - time % this.period;
+	}
+
+	Job toJob() {
+		boolean recurring = this.kind != Kind.START_UP;
+		return new Job(this.name, (this.kind != Kind.CRON) ? new FirstRun(recurring, "", recurring) : null, null);
+	}
+
+	DeclaredJob declaration() {
+		return new DeclaredJob(this.name, this.kind == Kind.START_UP,
+				(this.kind != Kind.CRON) ? List.of() : List.of(new CronSchedule(this.name,
+						CronExpression.parse("*/" + this.period / 1000 + " * * * * *"), ZoneOffset.UTC)));
+	}
+
+	enum Kind {
+
+		CRON, FIXED_RATE, FIXED_DELAY, START_UP
+
+	}
+
+}
