@@ -12,8 +12,10 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the runs that happen on no instance. It is updated under the election's lock,
- * and read on any thread.
+ * Reports the runs that happen on no instance. It also updates {@link CronRuns} when a
+ * call is skipped or a job is taken over, and that state prevents repeated cron runs. So
+ * its calls are needed even where nothing is logged. It is updated under the election's
+ * lock, and read on any thread.
  */
 final class JobWarnings {
 
@@ -200,7 +202,7 @@ final class JobWarnings {
 				? "%d runs of %s, due from %s to %s, %s".formatted(missed.count(), job, missed.first(), missed.last(),
 						certain ? "were" : "may have been")
 				: "The run of %s, due at %s, %s".formatted(job, missed.first(), certain ? "was" : "may have been");
-		return runs + " missed. A cron run is not made up: start it yourself if it is needed.";
+		return runs + " missed. A cron job gets no catch-up run: start it yourself if it is needed.";
 	}
 
 	/**

@@ -14,8 +14,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ClassUtils;
 
 /**
- * Marks a method that Spring runs at every start, so that its first run is made up on the
- * leader.
+ * Marks a method that Spring runs at every start, so that its first run is caught up on
+ * the leader.
  *
  * @param scheduled whether it is a {@code @Scheduled} job, rather than a start-up task
  * @param scheduler the qualifier of its scheduler, or empty for the default one

@@ -21,7 +21,7 @@ public final class Job {
 
 	private final @Nullable ReactiveMethod reactive;
 
-	private MakingUp makingUp = MakingUp.NO;
+	private CatchingUp catchingUp = CatchingUp.NO;
 
 	Job(String bean, Method method) {
 		this(Stream.of(method.getParameterTypes())
@@ -49,7 +49,7 @@ public final class Job {
 	}
 
 	/**
-	 * Return how its first run is made up, or {@code null} if it is not.
+	 * Return how its first run is caught up, or {@code null} if it is not.
 	 */
 	@Nullable FirstRun firstRun() {
 		return this.firstRun;
@@ -62,30 +62,30 @@ public final class Job {
 	/**
 	 * The next call stands for the first run.
 	 */
-	synchronized void beginMakingUp() {
-		this.makingUp = MakingUp.CALLING;
+	synchronized void beginCatchingUp() {
+		this.catchingUp = CatchingUp.CALLING;
 	}
 
 	/**
-	 * Return whether a call may proceed. None does beside a made-up one.
+	 * Return whether a call may proceed. None does beside a catch-up run.
 	 */
 	synchronized boolean admit() {
-		if (this.makingUp == MakingUp.CALLING) {
-			this.makingUp = MakingUp.RUNNING;
+		if (this.catchingUp == CatchingUp.CALLING) {
+			this.catchingUp = CatchingUp.RUNNING;
 			return true;
 		}
-		return this.makingUp == MakingUp.NO;
+		return this.catchingUp == CatchingUp.NO;
 	}
 
-	synchronized boolean isMakingUp() {
-		return this.makingUp == MakingUp.RUNNING;
+	synchronized boolean isCatchingUp() {
+		return this.catchingUp == CatchingUp.RUNNING;
 	}
 
-	synchronized void endMakingUp() {
-		this.makingUp = MakingUp.NO;
+	synchronized void endCatchingUp() {
+		this.catchingUp = CatchingUp.NO;
 	}
 
-	private enum MakingUp {
+	private enum CatchingUp {
 
 		NO, CALLING, RUNNING
 

@@ -51,7 +51,7 @@ public final class JobCalls {
 		this.defaultScheduling = new JobScheduling(beans);
 		this.scheduling = SingletonSupplier
 			.of(() -> beans.getBeanProvider(JobScheduling.class).getIfUnique(() -> this.defaultScheduling));
-		this.jobs = new LeaderJobs((makeUp) -> JobGate.of(beans.getBean(Leadership.class), makeUp), this::submit);
+		this.jobs = new LeaderJobs((catchUp) -> JobGate.of(beans.getBean(Leadership.class), catchUp), this::submit);
 	}
 
 	LeaderJobs jobs() {
@@ -88,7 +88,7 @@ public final class JobCalls {
 			return result;
 		}
 		catch (Exception ex) {
-			if (!job.isMakingUp() || !isCutOff(job, ex)) {
+			if (!job.isCatchingUp() || !isCutOff(job, ex)) {
 				throw ex;
 			}
 			return null;
@@ -167,7 +167,7 @@ public final class JobCalls {
 			}
 		}
 		catch (RejectedExecutionException ex) {
-			logger.debug("Not making up a run, because the application is stopping", ex);
+			logger.debug("Not starting a catch-up run, because the application is stopping", ex);
 		}
 	}
 

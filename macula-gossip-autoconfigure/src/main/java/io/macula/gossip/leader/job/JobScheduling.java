@@ -15,8 +15,8 @@ import org.springframework.scheduling.config.TaskSchedulerRouter;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /**
- * Makes up calls of {@code @Scheduled} methods with the scheduler, error handler and
- * observations that Spring uses for them. Thread-safe.
+ * Makes the catch-up calls of {@code @Scheduled} methods with the scheduler, error
+ * handler and observations that Spring uses for them. Thread-safe.
  */
 @Internal
 public final class JobScheduling implements SchedulingConfigurer, DisposableBean {

@@ -39,7 +39,7 @@ public final class LeaderJobs {
 	private final LongAdder skipped = new LongAdder();
 
 	public LeaderJobs(Function<Runnable, JobGate> gate, BiConsumer<FirstRun, Runnable> executor) {
-		this.gate = SingletonSupplier.of(() -> gate.apply(this::makeUp));
+		this.gate = SingletonSupplier.of(() -> gate.apply(this::catchUp));
 		this.executor = executor;
 	}
 
@@ -69,14 +69,14 @@ public final class LeaderJobs {
 			if (!admitted) {
 				return false;
 			}
-			job.endMakingUp();
+			job.endCatchingUp();
 		}
 		if (job.firstRun() != null && !isSettled(job)) {
 			synchronized (this.owed) {
 				this.owed.put(job, new SkippedCall(bean, repeat, new AtomicBoolean()));
 			}
 			// Leadership may have come meanwhile
-			makeUp();
+			catchUp();
 		}
 		else if (!cron) {
 			gate.dropped(job.name());
@@ -86,13 +86,13 @@ public final class LeaderJobs {
 
 	public void end(Job job) {
 		this.gate.get().end(job.name());
-		FirstRun firstRun = job.isMakingUp() ? job.firstRun() : null;
+		FirstRun firstRun = job.isCatchingUp() ? job.firstRun() : null;
 		if (firstRun != null && firstRun.scheduled()) {
 			// Behind the regular calls that became due meanwhile, which are skipped
-			this.executor.accept(firstRun, job::endMakingUp);
+			this.executor.accept(firstRun, job::endCatchingUp);
 		}
 		else if (firstRun != null) {
-			job.endMakingUp();
+			job.endCatchingUp();
 		}
 	}
 
@@ -104,7 +104,7 @@ public final class LeaderJobs {
 	/**
 	 * Submit the owed runs that this instance may start now.
 	 */
-	void makeUp() {
+	void catchUp() {
 		Map<Job, SkippedCall> calls;
 		synchronized (this.owed) {
 			calls = new LinkedHashMap<>(this.owed);
@@ -121,7 +121,7 @@ public final class LeaderJobs {
 			}
 			else if (!(startUpTaskWaits && job.isStartUpTask())
 					&& call.getValue().submitted().compareAndSet(false, true)) {
-				this.executor.accept(Objects.requireNonNull(job.firstRun()), () -> makeUp(job));
+				this.executor.accept(Objects.requireNonNull(job.firstRun()), () -> catchUp(job));
 			}
 		}
 	}
@@ -132,13 +132,13 @@ public final class LeaderJobs {
 		}
 	}
 
-	private void makeUp(Job job) {
+	private void catchUp(Job job) {
 		SkippedCall call = take(job);
 		synchronized (job) {
 			if (call == null || isSettled(job)) {
 				return;
 			}
-			job.beginMakingUp();
+			job.beginCatchingUp();
 		}
 		call.repeat().run();
 	}

@@ -121,7 +121,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	public void onApplicationEvent(LeadershipGrantedEvent event) {
 		JobCalls calls = this.calls;
 		if (calls != null) {
-			calls.jobs().makeUp();
+			calls.jobs().catchUp();
 		}
 	}
 

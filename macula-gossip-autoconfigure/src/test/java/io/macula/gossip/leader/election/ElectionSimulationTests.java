@@ -196,29 +196,29 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenAllInstancesAreReplacedShouldMakeUpAJobOnceOnANewInstance() {
+	void whenAllInstancesAreReplacedShouldCatchUpAJobOnceOnANewInstance() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, 2 + random.nextInt(3), 1);
 			List<SimulatedElection.Node> runs = new ArrayList<>();
-			Runnable makeUp = () -> cluster.leaders()
+			Runnable catchUp = () -> cluster.leaders()
 				.stream()
 				.filter((node) -> !runs.contains(node) && !node.jobs.wasStartedElsewhere(JOB) && node.begin(JOB, false))
 				.forEach((node) -> {
 					runs.add(node);
 					node.end(JOB);
 				});
-			cluster.run(SETTLE, makeUp);
+			cluster.run(SETTLE, catchUp);
 			List<SimulatedElection.Node> old = new ArrayList<>(cluster.nodes());
 			Collections.shuffle(old, random);
 			for (SimulatedElection.Node node : old) {
 				cluster.join(0);
-				cluster.run(Duration.ofSeconds(6), makeUp);
+				cluster.run(Duration.ofSeconds(6), catchUp);
 				cluster.nodes().remove(node);
-				cluster.run(Duration.ofMillis(random.nextInt(3000)), makeUp);
+				cluster.run(Duration.ofMillis(random.nextInt(3000)), catchUp);
 			}
-			cluster.run(SETTLE, makeUp);
+			cluster.run(SETTLE, catchUp);
 			cluster.nodes().removeAll(cluster.leaders());
-			cluster.run(SETTLE, makeUp);
+			cluster.run(SETTLE, catchUp);
 			assertThat(runs).hasSize(2);
 			assertThat(old).contains(runs.get(0)).doesNotContain(runs.get(1));
 		});

@@ -38,8 +38,8 @@ final class SimulatedInstance {
 		this.clock = cluster::millis;
 		this.startedAt = now();
 		this.scheduler = new SimulatedScheduler(threads);
-		this.rules = new LeaderJobs((makeUp) -> {
-			this.node.whileLeading = makeUp;
+		this.rules = new LeaderJobs((catchUp) -> {
+			this.node.whileLeading = catchUp;
 			return this.node;
 		}, (firstRun, task) -> (firstRun.scheduled() ? this.scheduler : this.startUpThread).schedule(now(), task));
 		for (SimulatedJob job : version) {

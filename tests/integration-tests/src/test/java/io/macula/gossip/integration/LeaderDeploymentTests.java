@@ -100,7 +100,7 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void whenABeanWasRefreshedShouldMakeUpOneRunOnTheLiveBeanAndReleaseTheOthers() {
+	void whenABeanWasRefreshedShouldCatchUpOneRunOnTheLiveBeanAndReleaseTheOthers() {
 		ConfigurableApplicationContext first = start(RefreshedJob.class, "first");
 		Awaitility.await().until(() -> runs.size() == 1);
 		ApplicationContext second = start(RefreshedJob.class, "second");
@@ -121,7 +121,7 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void whenARegularRunIsDueDuringAMadeUpOneOnOneThreadShouldSkipIt() {
+	void whenARegularRunIsDueDuringACatchUpRunOnOneThreadShouldSkipIt() {
 		ApplicationContext context = start(DelayedJob.class, "only");
 		Awaitility.await().until(() -> runs.size() == 1);
 		double skipped = skipped(context);
@@ -144,7 +144,7 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void whenARunIsMadeUpShouldUseSpringsSchedulerErrorHandlerObservationAndAdvice() {
+	void whenARunIsCaughtUpShouldUseSpringsSchedulerErrorHandlerObservationAndAdvice() {
 		ApplicationContext context = start(ConfiguredScheduling.class, "only");
 		awaitRuns("async on task-1", "failing on custom-1", "handled broken");
 		assertThat(context.getBean(MeterRegistry.class)

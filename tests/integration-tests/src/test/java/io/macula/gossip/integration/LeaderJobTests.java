@@ -47,7 +47,7 @@ class LeaderJobTests {
 	}
 
 	@Test
-	void whenAnInstanceBecomesTheLeaderShouldMakeUpEachFirstRunOnce(CapturedOutput output) {
+	void whenAnInstanceBecomesTheLeaderShouldCatchUpEachFirstRunOnce(CapturedOutput output) {
 		ApplicationContext first = this.cluster.start("orders", Jobs.class, LEADER);
 		awaitRuns(first, "construct", "daily on scheduling-1", "ready", "runner");
 		assertThat(first.getBean(MeterRegistry.class).get("macula.gossip.leader.skipped").functionCounter().count())
@@ -64,7 +64,7 @@ class LeaderJobTests {
 	}
 
 	@Test
-	void whenTheNextRunIsDueWhileOneIsMadeUpShouldNotOverlap() {
+	void whenTheNextRunIsDueWhileOneIsCaughtUpShouldNotOverlap() {
 		SlowJob job = this.cluster.start("orders", SlowJob.class, LEADER, "spring.task.scheduling.pool.size=4")
 			.getBean(SlowJob.class);
 		Awaitility.await().until(() -> job.log().size() >= 4);
