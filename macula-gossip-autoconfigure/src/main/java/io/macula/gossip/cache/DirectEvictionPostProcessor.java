@@ -43,15 +43,11 @@ public final class DirectEvictionPostProcessor extends AbstractAutoProxyCreator 
 		setProxyTargetClass(true);
 	}
 
-	/**
-	 * A scoped proxy is wrapped in place of its targets.
-	 */
 	@Override
 	protected Object @Nullable [] getAdvicesAndAdvisorsForBean(Class<?> type, String bean,
 			@Nullable TargetSource source) {
 		if (!CacheManager.class.isAssignableFrom(type) || type.isInterface() || type == NoOpCacheManager.class
-				|| CacheStore.isSharedClass(type) || ManagedCaches.isLoadBalancers(type)
-				|| ScopedProxyUtils.isScopedTarget(bean)) {
+				|| CacheStore.isSharedClass(type) || ManagedCaches.isLoadBalancers(type)) {
 			return DO_NOT_PROXY;
 		}
 		try {
@@ -88,9 +84,12 @@ public final class DirectEvictionPostProcessor extends AbstractAutoProxyCreator 
 		BroadcastCaches caches = this.beans.getBean(BroadcastCaches.class);
 		this.evictions.open(caches);
 		caches.onCoveredManager((manager) -> {
-			if (!this.proxied.contains(manager)) {
+			// A scoped manager is wrapped whenever its scope creates it
+			String target = ScopedProxyUtils.getTargetBeanName(manager);
+			boolean scoped = this.beans.containsBean(target);
+			if (scoped ? this.obstacles.containsKey(target) : !this.proxied.contains(manager)) {
 				this.evictions.notWrapped("the cache manager '%s'".formatted(manager), this.obstacles.getOrDefault(
-						manager,
+						scoped ? target : manager,
 						"it is a registered object, belongs to a parent context, or a BeanPostProcessor depends on it"));
 			}
 		});

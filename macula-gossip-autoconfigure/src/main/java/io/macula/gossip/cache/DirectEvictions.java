@@ -46,7 +46,7 @@ final class DirectEvictions {
 	 */
 	void notWrapped(String subject, @Nullable String reason) {
 		whenOpen((caches) -> caches.limitation(
-				"Direct evictions from %s do not reach other instances, because it cannot be wrapped: %s. Evict with ClusterCaches or @CacheEvict."
+				"Direct evictions from %s may not reach other instances, because it cannot be wrapped: %s. Evict with ClusterCaches or @CacheEvict."
 					.formatted(subject, reason)));
 	}
 

@@ -59,8 +59,7 @@ final class WrappingAdvice implements MethodInterceptor {
 		List<Cache> dropped = droppedBy(call);
 		Object result = call.proceed();
 		dropped.forEach((cache) -> this.evictions.evicted(cache, null));
-		return (result instanceof Cache cache && isCovered(cache)) ? CacheWrappers.insideTransactions(cache, this::wrap)
-				: result;
+		return (result instanceof Cache cache && isCovered(cache)) ? wrap(cache) : result;
 	}
 
 	/**
@@ -84,12 +83,19 @@ final class WrappingAdvice implements MethodInterceptor {
 	 * A mock has neither a name nor a native cache.
 	 */
 	private boolean isCovered(Cache cache) {
-		return cache.getName() != null && this.names.includes(cache.getName()) && cache.getNativeCache() != null
-				&& this.names.whySkipped(cache) == null;
+		try {
+			return cache.getName() != null && this.names.includes(cache.getName()) && cache.getNativeCache() != null
+					&& this.names.whySkipped(cache) == null;
+		}
+		catch (UnsupportedOperationException ex) {
+			// It has no native cache, which ManagedCaches reports
+			return false;
+		}
 	}
 
 	private Cache wrap(Cache cache) {
-		if (cache instanceof CacheWrapper || this.unwrappable.contains(cache.getClass())) {
+		Cache inner = CacheWrappers.withoutTransactions(cache);
+		if (inner instanceof CacheWrapper || this.unwrappable.contains(inner.getClass())) {
 			return cache;
 		}
 		Cache known = known(cache);
@@ -99,17 +105,21 @@ final class WrappingAdvice implements MethodInterceptor {
 	private @Nullable Cache known(Cache cache) {
 		WeakReference<Cache> reference = this.wrappers.get(new StoreKey(cache));
 		Cache wrapper = (reference != null) ? reference.get() : null;
-		return (wrapper != null && CacheWrappers.unwrap(wrapper) == cache) ? wrapper : null;
+		return (wrapper != null && cache.getClass().isInstance(wrapper) && CacheWrappers
+			.unwrap(CacheWrappers.withoutTransactions(wrapper)) == CacheWrappers.withoutTransactions(cache)) ? wrapper
+					: null;
 	}
 
 	private Cache create(Cache cache) {
 		try {
-			return remember(cache, CacheWrappers.wrap(cache, this.evictions::viewOf));
+			return remember(cache, CacheWrappers.insideTransactions(cache,
+					(inner) -> CacheWrappers.wrap(inner, this.evictions::viewOf)));
 		}
 		catch (AopConfigException ex) {
-			if (this.unwrappable.add(cache.getClass())) {
-				this.evictions.notWrapped("a cache of the class %s, such as '%s' of '%s',".formatted(
-						cache.getClass().getName(), Statistics.quote(cache.getName()), this.manager), ex.getMessage());
+			Class<?> type = CacheWrappers.withoutTransactions(cache).getClass();
+			if (this.unwrappable.add(type)) {
+				this.evictions.notWrapped("a cache of the class %s, such as '%s' of '%s',".formatted(type.getName(),
+						Statistics.quote(cache.getName()), this.manager), ex.getMessage());
 			}
 			return cache;
 		}

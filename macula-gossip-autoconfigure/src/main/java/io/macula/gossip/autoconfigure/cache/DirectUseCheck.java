@@ -20,6 +20,7 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -117,13 +118,14 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 	}
 
 	/**
-	 * Return the types of the fields and constructor parameters, with their type
-	 * arguments. One with a qualifier may be another bean than the primary one.
+	 * Return the types of the autowired fields and constructor parameters, with their
+	 * type arguments. One with a qualifier may be another bean than the primary one.
 	 */
 	private static Stream<Class<?>> declared(Class<?> type) {
 		Class<?> own = ClassUtils.getUserClass(type);
 		Map<AnnotatedElement, Type> members = new HashMap<>();
-		ReflectionUtils.doWithFields(own, (field) -> members.put(field, field.getGenericType()));
+		ReflectionUtils.doWithFields(own, (field) -> members.put(field, field.getGenericType()),
+				(field) -> field.isAnnotationPresent(Autowired.class));
 		Stream.of(own.getDeclaredConstructors())
 			.flatMap((constructor) -> Stream.of(constructor.getParameters()))
 			.forEach((parameter) -> members.put(parameter, parameter.getParameterizedType()));

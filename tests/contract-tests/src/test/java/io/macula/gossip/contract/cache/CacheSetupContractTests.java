@@ -38,8 +38,10 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -120,7 +122,9 @@ class CacheSetupContractTests {
 
 	static Stream<Arguments> unwrappable() {
 		return Stream.of(Arguments.of(new FinalManager(), "manager 'own'", "class is final"),
-				Arguments.of(Store.CACHE2K.create("prices", Option.PLAIN, new SideEffects(), null), "manager 'own'", "addCaches is final"), Arguments.of(new OpenFieldManager(), "manager 'own'", "field tenant"),
+				Arguments.of(Store.CACHE2K.create("prices", Option.PLAIN, new SideEffects(), null), "manager 'own'",
+						"addCaches is final"),
+				Arguments.of(new OpenFieldManager(), "manager 'own'", "field tenant"),
 				Arguments.of(managerOf(new ConcurrentMapCache("prices") {
 				}), "'prices' of 'own'", "is final"));
 	}
@@ -131,7 +135,10 @@ class CacheSetupContractTests {
 			CapturedOutput output) {
 		ApplicationContext context = start(manager, PRICES, DIRECT);
 		assertThat(prices(context)).isSameAs(manager.getCache("prices"));
-		assertThat(Warnings.in(output)).filteredOn((line) -> !line.contains("Assuming")).singleElement().asString().contains(subject, reason, "ClusterCaches");
+		assertThat(Warnings.in(output)).filteredOn((line) -> !line.contains("Assuming"))
+			.singleElement()
+			.asString()
+			.contains(subject, reason, "ClusterCaches");
 	}
 
 	@Test
@@ -140,6 +147,14 @@ class CacheSetupContractTests {
 				(beans) -> beans.registerBean(InitializingBean.class, () -> () -> prices(beans).evict("a")), ALL,
 				DIRECT);
 		assertThat(Changes.sent(context)).isOne();
+	}
+
+	@Test
+	void whenAManagerIsScopedShouldSendItsDirectEvictions(CapturedOutput output) {
+		ApplicationContext context = this.cluster.start(Refreshable.class, this.cluster::control, ALL, DIRECT);
+		prices(context).evict("a");
+		assertThat(Changes.sent(context)).isOne();
+		assertThat(Warnings.in(output)).isEmpty();
 	}
 
 	@Test
@@ -179,11 +194,10 @@ class CacheSetupContractTests {
 	}
 
 	private ApplicationContext start(CacheManager manager, String... properties) {
-		return this.cluster.start(Changes.class,
-				(beans) -> {
-this.cluster.control(beans);
-beans.registerBean("own", CacheManager.class, () -> manager);
-}, properties);
+		return this.cluster.start(Changes.class, (beans) -> {
+			this.cluster.control(beans);
+			beans.registerBean("own", CacheManager.class, () -> manager);
+		}, properties);
 	}
 
 	private static Cache prices(ApplicationContext context) {
@@ -222,6 +236,23 @@ beans.registerBean("own", CacheManager.class, () -> manager);
 
 	}
 
+	@Import(Changes.class)
+	static class Refreshable {
+
+		@Bean
+		@RefreshScope
+		CaffeineCacheManager cacheManager() {
+			return new CaffeineCacheManager("prices");
+		}
+
+	}
+
+	static class Uninjected {
+
+		final CacheManager own = new ConcurrentMapCacheManager();
+
+	}
+
 	record Injected(CacheManager manager) {
 	}
 
@@ -233,6 +264,7 @@ beans.registerBean("own", CacheManager.class, () -> manager);
 
 	@EnableAutoConfiguration
 	@EnableCaching
+	@Import(Uninjected.class)
 	static class Users {
 
 		@Bean

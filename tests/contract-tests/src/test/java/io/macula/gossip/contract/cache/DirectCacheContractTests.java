@@ -29,7 +29,7 @@ class DirectCacheContractTests extends AbstractCacheContract {
 		assertThat(this.sender.context.getBean(subject.toString())).isInstanceOf(manager.getClass());
 		assertThat(cache).isInstanceOf(own.getClass());
 		assertThat(cache.getNativeCache()).isSameAs(own.getNativeCache());
-		assertThat(cache == this.sender.cache(subject)).isEqualTo(own == manager.getCache(subject.toString()));
+		assertThat(this.sender.cache(subject)).isSameAs(cache);
 	}
 
 	@ParameterizedTest
