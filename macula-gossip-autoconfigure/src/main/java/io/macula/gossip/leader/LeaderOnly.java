@@ -22,6 +22,10 @@ import org.springframework.aot.hint.annotation.Reflective;
  * {@code cron} run is reported, and not caught up. The annotation has no effect on
  * {@code @PostConstruct} methods.
  * <p>
+ * A new leader's listener gets the {@code NodeDownEvent} of its predecessor, and those
+ * that came while there was no leader. No other call is passed on, so do not annotate a
+ * queue listener, a request mapping or a {@code @GossipHandler}.
+ * <p>
  * A leader that stops waits up to 20 seconds for running methods. Its successor starts at
  * once, but skips a method while its connected predecessor still runs it. Start-up fails
  * unless {@code macula.gossip.leader.enabled} is set.

@@ -88,6 +88,13 @@ public record ReactiveMethod(Method method, boolean suspending) {
 	}
 
 	/**
+	 * Subscribe to an interceptor's result.
+	 */
+	public static CompletableFuture<?> subscribe(@Nullable Object result) {
+		return Publishers.start(result);
+	}
+
+	/**
 	 * Return an interceptor's result that makes the call for each subscription.
 	 * @param begin returns whether to make the call; if not, the result is empty
 	 * @param call proceeds with the invocation

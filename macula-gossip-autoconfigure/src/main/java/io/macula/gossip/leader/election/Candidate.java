@@ -34,6 +34,8 @@ final class Candidate {
 
 	private final JobState jobs = new JobState();
 
+	private final LeaderConfirmations confirmations = new LeaderConfirmations();
+
 	private final ElectionWarnings warnings;
 
 	private final JobWarnings jobWarnings;
@@ -85,6 +87,9 @@ final class Candidate {
 	void step(@Nullable View view, boolean active, long now) {
 		Election election = (view != null) ? elect(view, active, now) : null;
 		this.election = election;
+		if (election != null) {
+			this.confirmations.check(election, now);
+		}
 		if (election != null && active) {
 			this.warnings.check(election, now);
 			this.jobWarnings.check(election, now);
@@ -134,6 +139,10 @@ final class Candidate {
 	boolean mayLeave(long now) {
 		return this.handover == null && (this.election == null || this.election.isReported()
 				|| this.handedOverAt == null || now - this.handedOverAt >= CONFIRMATION_TIMEOUT.toNanos());
+	}
+
+	CompletableFuture<Boolean> awaitOtherLeader(long now) {
+		return this.confirmations.request(this.election, now);
 	}
 
 	boolean runsElsewhere(String job) {

@@ -148,6 +148,25 @@ final class Election {
 	}
 
 	/**
+	 * Return another leader that has confirmed a version of this node's claim, and is not
+	 * stepping down.
+	 */
+	Optional<NodeName> confirmedLeader(long version) {
+		return linkedLeaders()
+			.filter((entry) -> entry.getValue().hasTicket() && entry.getValue().concerns(ownVote().environment()))
+			.map(Map.Entry::getKey)
+			.filter((node) -> Objects.requireNonNull(this.peers.get(node)).confirmed >= version)
+			.findFirst();
+	}
+
+	/**
+	 * Return whether a peer has led ever since this node received its first claim.
+	 */
+	boolean hasJoinedALeader() {
+		return this.peers.values().stream().anyMatch((peer) -> peer.claim != null && !peer.hasFollowed);
+	}
+
+	/**
 	 * Explain why this node sees no leader.
 	 */
 	String whyNoLeader() {
@@ -454,6 +473,7 @@ final class Election {
 			if (peer.claim == null || peer.claim.jobs().running().isEmpty()) {
 				peer.runningSince = this.steppedAt;
 			}
+			peer.hasFollowed |= !claim.leading();
 			peer.claim = claim;
 		}
 		this.jobs.received(claim.jobs());
@@ -565,6 +585,8 @@ final class Election {
 
 		/** Since when it has reported running jobs. */
 		private long runningSince;
+
+		private boolean hasFollowed;
 
 		private boolean calling;
 

@@ -1,8 +1,11 @@
 package io.macula.gossip.leader.election;
 
+import java.util.concurrent.CompletableFuture;
+
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.job.DeclaredJob;
 import io.macula.gossip.leader.job.JobGate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a job begin by the state of the election, and tells the other candidates of its
@@ -54,10 +57,27 @@ final class ElectionJobGate implements JobGate {
 	}
 
 	@Override
-	public void dropped(String job) {
+	public boolean runsElsewhere(String job) {
+		synchronized (this.runner) {
+			return this.candidate.runsElsewhere(job);
+		}
+	}
+
+	@Override
+	public @Nullable CompletableFuture<Boolean> awaitOtherLeader() {
+		CompletableFuture<Boolean> confirmation;
+		synchronized (this.runner) {
+			confirmation = this.runner.mayComeToLead() ? this.candidate.awaitOtherLeader(System.nanoTime()) : null;
+		}
+		this.runner.sendClaims();
+		return confirmation;
+	}
+
+	@Override
+	public void dropped(String job, boolean shared) {
 		synchronized (this.runner) {
 			if (this.runner.isElecting()) {
-				this.candidate.jobWarnings().lost(job, System.nanoTime());
+				this.candidate.jobWarnings().lost(job, shared, System.nanoTime());
 			}
 		}
 	}

@@ -177,8 +177,12 @@ final class ElectionRunner {
 	 * stopping.
 	 */
 	synchronized boolean isElecting() {
+		return mayComeToLead() && getLeader().isEmpty();
+	}
+
+	synchronized boolean mayComeToLead() {
 		boolean stopping = this.started && !this.running;
-		return this.override == null && this.settings.candidate() && !isNodeOff() && !stopping && getLeader().isEmpty();
+		return this.override == null && this.settings.candidate() && !isNodeOff() && !stopping;
 	}
 
 	List<String> warnings(GossipClusterService cluster) {

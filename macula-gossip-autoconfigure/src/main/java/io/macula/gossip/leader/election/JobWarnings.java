@@ -89,8 +89,8 @@ final class JobWarnings {
 		}
 	}
 
-	void lost(String job, long now) {
-		this.lostCalls.add(job, now);
+	void lost(String job, boolean shared, long now) {
+		this.lostCalls.add(job, shared, now);
 	}
 
 	void skipped(String job, @Nullable Election election, long now, long wallTime) {
@@ -114,6 +114,9 @@ final class JobWarnings {
 	 * Report it if the leader keeps lacking jobs that this instance has.
 	 */
 	void check(Election election, long now) {
+		if (election.hasJoinedALeader()) {
+			this.lostCalls.forgetShared();
+		}
 		this.lostCalls.reportDue(now);
 		NodeName leader = election.leader(now);
 		this.starting &= (leader == null || leader.equals(election.self())) && !election.lacksCandidates();

@@ -28,15 +28,31 @@ final class LostCalls {
 
 	private final Map<String, Long> unreported = new TreeMap<>();
 
+	/** The unreported jobs whose skipped calls a leader would all have got too. */
+	private final Set<String> shared = new HashSet<>();
+
 	LostCalls(JobState jobs, Log logger) {
 		this.jobs = jobs;
 		this.logger = logger;
 	}
 
-	void add(String job, long now) {
+	void add(String job, boolean shared, long now) {
 		if (this.lost.add(job)) {
 			this.unreported.put(job, now);
+			this.shared.add(job);
 		}
+		if (!shared) {
+			this.shared.remove(job);
+		}
+	}
+
+	/**
+	 * There was a leader, although this instance did not know it yet.
+	 */
+	void forgetShared() {
+		this.lost.removeAll(this.shared);
+		this.unreported.keySet().removeAll(this.shared);
+		this.shared.clear();
 	}
 
 	void started(String job) {
@@ -57,6 +73,7 @@ final class LostCalls {
 
 	private void report(String job) {
 		this.unreported.remove(job);
+		this.shared.remove(job);
 		String message = "A call of %s was skipped while this instance knew of no leader, and will not be repeated. "
 			.formatted(job);
 		if (this.jobs.declared().containsKey(job) || this.startedHere.contains(job)

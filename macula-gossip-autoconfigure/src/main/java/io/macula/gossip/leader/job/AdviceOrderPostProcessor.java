@@ -41,7 +41,7 @@ public final class AdviceOrderPostProcessor implements BeanPostProcessor, Ordere
 				}
 				if (i > 0 && advice instanceof LeaderOnlyInterceptor && advisors[i] instanceof PointcutAdvisor jobs) {
 					advised.addAdvisor(0,
-							new DefaultPointcutAdvisor(jobs.getPointcut(), (MethodInterceptor) CronTriggers::mark));
+							new DefaultPointcutAdvisor(jobs.getPointcut(), (MethodInterceptor) Caller::mark));
 				}
 			}
 		}

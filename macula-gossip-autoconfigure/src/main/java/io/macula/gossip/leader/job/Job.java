@@ -21,6 +21,8 @@ public final class Job {
 
 	private final @Nullable ReactiveMethod reactive;
 
+	private final boolean impliesNodeDown;
+
 	private CatchingUp catchingUp = CatchingUp.NO;
 
 	Job(String bean, Method method) {
@@ -28,10 +30,11 @@ public final class Job {
 			.limit(ReactiveMethod.parameterCount(method))
 			.map(Class::getSimpleName)
 			.collect(Collectors.joining(",", bean + "." + method.getName() + "(", ")")),
-				FirstRun.of(method).orElse(null), ReactiveMethod.of(method).orElse(null));
+				FirstRun.of(method).orElse(null), ReactiveMethod.of(method).orElse(null), NodeDown.isImpliedBy(method));
 	}
 
-	public Job(String name, @Nullable FirstRun firstRun, @Nullable ReactiveMethod reactive) {
+	public Job(String name, @Nullable FirstRun firstRun, @Nullable ReactiveMethod reactive, boolean impliesNodeDown) {
+		this.impliesNodeDown = impliesNodeDown;
 		this.name = name;
 		this.firstRun = firstRun;
 		this.reactive = reactive;
@@ -55,6 +58,10 @@ public final class Job {
 		return this.firstRun;
 	}
 
+	boolean impliesNodeDown() {
+		return this.impliesNodeDown;
+	}
+
 	boolean isStartUpTask() {
 		return this.firstRun != null && !this.firstRun.recurring();
 	}
@@ -67,7 +74,7 @@ public final class Job {
 	}
 
 	/**
-	 * Return whether a call may proceed. None does beside a catch-up run.
+	 * Return whether a regular call may proceed. None does beside a catch-up run.
 	 */
 	synchronized boolean admit() {
 		if (this.catchingUp == CatchingUp.CALLING) {

@@ -3,6 +3,7 @@ package io.macula.gossip.leader.job;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -38,6 +39,11 @@ public final class JobCalls {
 
 	private final ExecutorService startUpTasks = this.threads.pool("gossip-leader-start-up-", 1, Integer.MAX_VALUE);
 
+	private final OwnedThreads listenerThread = new OwnedThreads();
+
+	private final ThreadPoolExecutor listeners = this.listenerThread.pool("gossip-leader-listeners-", 1,
+			Integer.MAX_VALUE);
+
 	private final LeaderJobs jobs;
 
 	private final ConfigurableApplicationContext context;
@@ -51,7 +57,10 @@ public final class JobCalls {
 		this.defaultScheduling = new JobScheduling(beans);
 		this.scheduling = SingletonSupplier
 			.of(() -> beans.getBeanProvider(JobScheduling.class).getIfUnique(() -> this.defaultScheduling));
-		this.jobs = new LeaderJobs((catchUp) -> JobGate.of(beans.getBean(Leadership.class), catchUp), this::submit);
+		this.jobs = new LeaderJobs((catchUp) -> JobGate.of(beans.getBean(Leadership.class), catchUp), this::submit,
+				this.listeners, logger);
+		// Calls that remain at shutdown are reported
+		this.listeners.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 	}
 
 	LeaderJobs jobs() {
@@ -59,15 +68,23 @@ public final class JobCalls {
 	}
 
 	@Nullable Object invoke(Job job, ProxyMethodInvocation call) throws Throwable {
-		// A method with a period as well has triggers that cannot be told apart
-		FirstRun firstRun = job.firstRun();
-		boolean cron = (firstRun == null || !firstRun.scheduled()) && CronTriggers.made(call);
-		BooleanSupplier begin = () -> this.jobs.begin(job, cron,
-				ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())), () -> repeat(job, call));
+		Caller caller = Caller.of(call);
+		// An asynchronous multicaster's call looks like the application's
+		boolean listening = caller == Caller.CLUSTER || (caller == Caller.APPLICATION && job.firstRun() == null);
+		NodeDown down = (listening && job.impliesNodeDown()) ? NodeDown.UNKNOWN : NodeDown.in(call.getArguments());
+		if (down != null) {
+			return invoke(job, caller, call, () -> this.jobs.begin(job, down, () -> resume(job, caller, call)));
+		}
+		return invoke(job, caller, call, () -> this.jobs.begin(job, caller,
+				ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())), () -> repeat(job, call)));
+	}
+
+	private @Nullable Object invoke(Job job, Caller caller, ProxyMethodInvocation call, BooleanSupplier begin)
+			throws Throwable {
 		JobRuns runs = this.statistics.of(job);
 		Runnable end = () -> {
 			runs.ended();
-			this.jobs.end(job);
+			this.jobs.end(job, caller);
 		};
 		ReactiveMethod reactive = job.reactive();
 		if (reactive != null) {
@@ -88,7 +105,7 @@ public final class JobCalls {
 			return result;
 		}
 		catch (Exception ex) {
-			if (!job.isCatchingUp() || !isCutOff(job, ex)) {
+			if (caller.isDirect() || !job.isCatchingUp() || !isCutOff(job, ex)) {
 				throw ex;
 			}
 			return null;
@@ -104,8 +121,30 @@ public final class JobCalls {
 	 * subscribed to a job is outside it.
 	 */
 	public static boolean isClosingInAJob(@Nullable Thread thread) {
-		return thread != null && OwnedThreads.isClosing(thread) && Stream.of(thread.getStackTrace())
-			.anyMatch((frame) -> frame.getClassName().equals(LeaderOnlyInterceptor.class.getName()));
+		return thread != null && OwnedThreads.isClosing(thread)
+				&& Stream.of(thread.getStackTrace())
+					.anyMatch((frame) -> frame.getClassName().equals(JobCalls.class.getName())
+							&& frame.getMethodName().equals("invoke"));
+	}
+
+	static boolean isCatchUp(StackWalker.StackFrame frame) {
+		return frame.getClassName().equals(JobCalls.class.getName()) && frame.getMethodName().equals("repeat");
+	}
+
+	/**
+	 * Continue a held call with the advice inside this one. A second pass through
+	 * {@code @Async} would lose the order.
+	 */
+	private void resume(Job job, Caller caller, ProxyMethodInvocation call) {
+		try {
+			Object result = invoke(job, caller, (ProxyMethodInvocation) call.invocableClone(), () -> true);
+			if (job.reactive() != null) {
+				ReactiveMethod.subscribe(result).whenComplete((value, failure) -> failed(job, failure));
+			}
+		}
+		catch (Throwable ex) {
+			failed(job, ex);
+		}
 	}
 
 	/**
@@ -172,6 +211,8 @@ public final class JobCalls {
 	}
 
 	void close() {
+		this.jobs.close();
+		this.listenerThread.shutDown(this.listeners);
 		this.threads.shutDown(this.startUpTasks);
 		this.defaultScheduling.destroy();
 	}

@@ -1,6 +1,9 @@
 package io.macula.gossip.leader.job;
 
+import java.util.concurrent.CompletableFuture;
+
 import io.macula.gossip.leader.Leadership;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a job may run on this instance. Jobs are identified by
@@ -28,8 +31,25 @@ public interface JobGate {
 
 	/**
 	 * A call that no cron trigger made was skipped, and will not be repeated.
+	 * @param shared whether a leader would have got the same call
 	 */
-	default void dropped(String job) {
+	default void dropped(String job, boolean shared) {
+	}
+
+	/**
+	 * Return whether a previous leader is still running a job.
+	 */
+	default boolean runsElsewhere(String job) {
+		return false;
+	}
+
+	/**
+	 * Wait for another instance to confirm, after this call, that it leads.
+	 * @return completes with whether that instance can be relied on for what has just
+	 * happened; {@code null} if this instance will not come to lead
+	 */
+	default @Nullable CompletableFuture<Boolean> awaitOtherLeader() {
+		return null;
 	}
 
 	/**

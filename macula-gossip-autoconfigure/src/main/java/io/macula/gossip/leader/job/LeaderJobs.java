@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.macula.gossip.leader.LeaderOnly;
+import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;
@@ -38,9 +40,18 @@ public final class LeaderJobs {
 
 	private final LongAdder skipped = new LongAdder();
 
-	public LeaderJobs(Function<Runnable, JobGate> gate, BiConsumer<FirstRun, Runnable> executor) {
+	private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+	private final NodeDownCalls nodeDowns;
+
+	private final Log logger;
+
+	public LeaderJobs(Function<Runnable, JobGate> gate, BiConsumer<FirstRun, Runnable> executor, Executor listeners,
+			Log logger) {
 		this.gate = SingletonSupplier.of(() -> gate.apply(this::catchUp));
 		this.executor = executor;
+		this.logger = logger;
+		this.nodeDowns = new NodeDownCalls(this.gate, listeners, logger);
 	}
 
 	public void declare(DeclaredJob job) {
@@ -53,13 +64,15 @@ public final class LeaderJobs {
 
 	/**
 	 * Return whether a call may proceed. If so, {@link #end} must follow.
-	 * @param cron whether it comes from a cron trigger
 	 * @param repeat makes the call again
 	 */
-	public boolean begin(Job job, boolean cron, Object bean, Runnable repeat) {
+	public boolean begin(Job job, Caller caller, Object bean, Runnable repeat) {
+		// A method with a period as well has triggers that cannot be told apart
+		FirstRun firstRun = job.firstRun();
+		boolean cron = caller == Caller.TRIGGER && (firstRun == null || !firstRun.scheduled());
 		JobGate gate = this.gate.get();
 		synchronized (job) {
-			boolean admitted = job.admit();
+			boolean admitted = caller.isDirect() || job.admit();
 			if (admitted && gate.begin(job.name(), cron)) {
 				this.startedHere.add(job.name());
 				take(job);
@@ -67,11 +80,22 @@ public final class LeaderJobs {
 			}
 			this.skipped.increment();
 			if (!admitted) {
+				if (caller == Caller.NESTED && this.logged.add(job.name())) {
+					this.logger.warn(
+							"Skipped a call of %s from a job, because its catch-up run is in progress. Move the shared work to a method without @LeaderOnly."
+								.formatted(job.name()));
+				}
 				return false;
 			}
-			job.endCatchingUp();
+			if (!caller.isDirect()) {
+				job.endCatchingUp();
+			}
 		}
-		if (job.firstRun() != null && !isSettled(job)) {
+		boolean owed = firstRun != null && !isSettled(job);
+		if (!owed || !job.isStartUpTask()) {
+			reportSkipped(job, caller);
+		}
+		if (owed) {
 			synchronized (this.owed) {
 				this.owed.put(job, new SkippedCall(bean, repeat, new AtomicBoolean()));
 			}
@@ -79,14 +103,50 @@ public final class LeaderJobs {
 			catchUp();
 		}
 		else if (!cron) {
-			gate.dropped(job.name());
+			gate.dropped(job.name(), caller == Caller.CLUSTER);
 		}
 		return false;
 	}
 
-	public void end(Job job) {
+	/**
+	 * Only the application knows whether every instance makes such a call.
+	 */
+	private void reportSkipped(Job job, Caller caller) {
+		if (caller == Caller.TRIGGER || caller == Caller.CATCH_UP) {
+			return;
+		}
+		if (this.gate.get().runsElsewhere(job.name())) {
+			informOnce(job, "a previous leader is still running that method. The call is not repeated.");
+		}
+		else if (caller != Caller.CLUSTER) {
+			informOnce(job,
+					"this instance is not the leader. The call is not passed on: remove @LeaderOnly unless the leader gets the same calls.");
+		}
+	}
+
+	private void informOnce(Job job, String reason) {
+		if (this.logged.add(job.name() + reason)) {
+			this.logger.info("Skipped a call of %s, because %s".formatted(job.name(), reason));
+		}
+	}
+
+	/**
+	 * Return whether a listener's call for a node that is down may proceed. If not, it is
+	 * held in case this instance comes to lead.
+	 * @param later makes the call without asking again, and then calls {@link #end}
+	 */
+	public boolean begin(Job job, NodeDown down, Runnable later) {
+		if (this.nodeDowns.isIdle() && this.gate.get().begin(job.name(), false)) {
+			return true;
+		}
+		this.skipped.increment();
+		this.nodeDowns.hold(job.name(), down, later);
+		return false;
+	}
+
+	public void end(Job job, Caller caller) {
 		this.gate.get().end(job.name());
-		FirstRun firstRun = job.isCatchingUp() ? job.firstRun() : null;
+		FirstRun firstRun = (!caller.isDirect() && job.isCatchingUp()) ? job.firstRun() : null;
 		if (firstRun != null && firstRun.scheduled()) {
 			// Behind the regular calls that became due meanwhile, which are skipped
 			this.executor.accept(firstRun, job::endCatchingUp);
@@ -105,6 +165,7 @@ public final class LeaderJobs {
 	 * Submit the owed runs that this instance may start now.
 	 */
 	void catchUp() {
+		this.nodeDowns.deliverSoon();
 		Map<Job, SkippedCall> calls;
 		synchronized (this.owed) {
 			calls = new LinkedHashMap<>(this.owed);
@@ -151,6 +212,10 @@ public final class LeaderJobs {
 		synchronized (this.owed) {
 			this.owed.values().removeIf((call) -> call.bean() == bean);
 		}
+	}
+
+	public void close() {
+		this.nodeDowns.close();
 	}
 
 	private record SkippedCall(Object bean, Runnable repeat, AtomicBoolean submitted) {

@@ -2,21 +2,27 @@ package io.macula.gossip.leader.job;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.GossipEvent;
+import io.macula.gossip.GossipListener;
 import io.macula.gossip.Internal;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.reactive.ReactiveMethod;
 import io.macula.gossip.support.MethodAnnotations;
+import io.macula.gossip.support.WarningSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +56,7 @@ import org.springframework.util.ReflectionUtils;
 @Internal
 public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
 		implements DestructionAwareBeanPostProcessor, SmartInitializingSingleton,
-		ApplicationListener<LeadershipGrantedEvent>, DisposableBean {
+		ApplicationListener<LeadershipGrantedEvent>, DisposableBean, WarningSource {
 
 	private static final Log logger = LogFactory.getLog(Leadership.class);
 
@@ -66,6 +72,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	/** The jobs that were found before the leadership could be looked up. */
 	private final Queue<DeclaredJob> found = new ConcurrentLinkedQueue<>();
+
+	private final Set<String> warnings = new ConcurrentSkipListSet<>();
 
 	private volatile boolean instantiated;
 
@@ -115,6 +123,11 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	 */
 	public void observeRuns(Consumer<JobRuns> observer) {
 		this.statistics.observe(observer);
+	}
+
+	@Override
+	public List<String> warnings(GossipClusterService cluster) {
+		return List.copyOf(this.warnings);
 	}
 
 	@Override
@@ -173,8 +186,10 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 			ReflectionUtils.doWithMethods(type, (method) -> {
 				check(type, method);
 				Method specific = AopUtils.getMostSpecificMethod(method, type);
+				Job job = new Job(beanName, specific);
+				RoutedMethods.warningFor(job.name(), specific).filter(this.warnings::add).ifPresent(logger::warn);
 				// A meter that exists from the start shows a job that never succeeds
-				this.statistics.of(new Job(beanName, specific));
+				this.statistics.of(job);
 				DeclaredJob.of(beanName, specific, this.context.getBeanFactory()).ifPresent(this.found::add);
 			}, (method) -> !method.isSynthetic() && AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));
 			if (this.scanned.add(type)) {
@@ -206,6 +221,11 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 					"@LeaderOnly has no effect on the lifecycle callback %s, which runs on every instance. For a start-up task, use @EventListener(ApplicationReadyEvent.class) instead."
 						.formatted(name));
 		}
+		if (isCalledByOnEvent(type, method)) {
+			logger.warn(
+					"@LeaderOnly has no effect on %s, because GossipListener.onEvent calls it without the proxy. Use an @EventListener method instead."
+						.formatted(name));
+		}
 		int modifiers = method.getModifiers();
 		Optional<ReactiveMethod> reactive = ReactiveMethod.of(method);
 		Assert.state(reactive.isPresent() || !KotlinDetector.isSuspendingFunction(method),
@@ -219,6 +239,12 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 						&& !Modifier.isFinal(modifiers | type.getModifiers()),
 				() -> "The @LeaderOnly method %s cannot be intercepted. It must not be private, static or final, nor in a final class."
 					.formatted(name));
+	}
+
+	private static boolean isCalledByOnEvent(Class<?> type, Method method) {
+		return GossipListener.class.isAssignableFrom(type)
+				&& Set.of("onNodeDiscovered", "onNodeUp", "onNodeDown", "onNodeMetadata").contains(method.getName())
+				&& ClassUtils.getMethod(type, "onEvent", GossipEvent.class).getDeclaringClass() == GossipListener.class;
 	}
 
 	/**

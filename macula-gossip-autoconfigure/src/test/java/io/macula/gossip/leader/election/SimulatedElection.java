@@ -12,10 +12,12 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.job.DeclaredJob;
 import io.macula.gossip.leader.job.JobGate;
+import org.apache.commons.logging.Log;
 import org.apache.commons.logging.impl.NoOpLog;
 
 /**
@@ -185,8 +187,8 @@ final class SimulatedElection {
 			node.silence.put(other, silence);
 			boolean closed = !this.nodes.contains(other) || !other.name.equals(node.links.get(other).getKey());
 			if (silence > SILENT_STEPS || (closed && this.random.nextBoolean())) {
-				node.links.remove(other);
-				other.links.remove(node);
+				node.unlink(other);
+				other.unlink(node);
 				node.changed = true;
 				other.changed = true;
 			}
@@ -230,7 +232,9 @@ final class SimulatedElection {
 
 		final List<String> log = new ArrayList<>();
 
-		final Candidate candidate = new Candidate(SimulatedElection.this.settings, this, new RecordingLog(this.log),
+		final Log logger = new RecordingLog(this.log);
+
+		final Candidate candidate = new Candidate(SimulatedElection.this.settings, this, this.logger,
 				SimulatedElection.this::millis);
 
 		final JobState jobs = this.candidate.jobs();
@@ -262,6 +266,9 @@ final class SimulatedElection {
 		Runnable whileLeading = () -> {
 		};
 
+		Consumer<NodeName> downListener = (node) -> {
+		};
+
 		Node(int side, String environment) {
 			this.environment = environment;
 			this.side = side;
@@ -277,6 +284,26 @@ final class SimulatedElection {
 
 		boolean mayLeave() {
 			return !this.active && this.candidate.mayLeave(SimulatedElection.this.now);
+		}
+
+		boolean isLinked(NodeName name) {
+			return this.links.values().stream().anyMatch((link) -> link.getKey().equals(name));
+		}
+
+		/**
+		 * The listener is called before the election sees the change.
+		 */
+		private void unlink(Node other) {
+			Map.Entry<NodeName, Long> link = this.links.remove(other);
+			if (link != null && SimulatedElection.this.nodes.contains(this)) {
+				this.downListener.accept(link.getKey());
+			}
+		}
+
+		@Override
+		public CompletableFuture<Boolean> awaitOtherLeader() {
+			this.changed = true;
+			return this.active ? this.candidate.awaitOtherLeader(SimulatedElection.this.now) : null;
 		}
 
 		boolean isPaused() {

@@ -8,8 +8,12 @@ import java.util.function.LongSupplier;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.job.Caller;
 import io.macula.gossip.leader.job.Job;
 import io.macula.gossip.leader.job.LeaderJobs;
+import io.macula.gossip.leader.job.NodeDown;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * An application on a simulated node. It calls its jobs as Spring does, and leaves every
@@ -23,6 +27,9 @@ final class SimulatedInstance {
 
 	final List<Run> runs = new ArrayList<>();
 
+	/** The nodes for which its {@link LeaderOnly} listener has run. */
+	final List<NodeName> released = new ArrayList<>();
+
 	final long startedAt;
 
 	private final LongSupplier clock;
@@ -30,6 +37,10 @@ final class SimulatedInstance {
 	private final SimulatedScheduler scheduler;
 
 	private final SimulatedScheduler startUpThread = new SimulatedScheduler(1);
+
+	private final SimulatedScheduler listenerThread = new SimulatedScheduler(1);
+
+	private final Job listener = new Job("release", null, null, false);
 
 	private final LeaderJobs rules;
 
@@ -41,7 +52,9 @@ final class SimulatedInstance {
 		this.rules = new LeaderJobs((catchUp) -> {
 			this.node.whileLeading = catchUp;
 			return this.node;
-		}, (firstRun, task) -> (firstRun.scheduled() ? this.scheduler : this.startUpThread).schedule(now(), task));
+		}, (firstRun, task) -> (firstRun.scheduled() ? this.scheduler : this.startUpThread).schedule(now(), task),
+				(task) -> this.listenerThread.schedule(now(), task), this.node.logger);
+		this.node.downListener = this::nodeDown;
 		for (SimulatedJob job : version) {
 			this.jobs.put(job, job.toJob());
 			this.rules.declare(job.declaration());
@@ -56,6 +69,19 @@ final class SimulatedInstance {
 		if (!this.node.isPaused()) {
 			this.scheduler.step(now(), this.node.active);
 			this.startUpThread.step(now(), true);
+			this.listenerThread.step(now(), true);
+		}
+	}
+
+	void nodeDown(NodeName name) {
+		Runnable run = () -> {
+			assertThat(this.node.isLeader() && !this.node.isLinked(name)).as("%s may release %s", this.node, name)
+				.isTrue();
+			this.released.add(name);
+			this.rules.end(this.listener, Caller.CLUSTER);
+		};
+		if (this.rules.begin(this.listener, new NodeDown(name.value(), false, () -> this.node.isLinked(name)), run)) {
+			run.run();
 		}
 	}
 
@@ -70,14 +96,15 @@ final class SimulatedInstance {
 	 * Call a method as a controller would, and return whether it ran.
 	 */
 	boolean callDirectly(SimulatedJob job) {
-		boolean runs = this.rules.begin(this.jobs.get(job), false, this, this::ignore);
+		boolean runs = this.rules.begin(this.jobs.get(job), Caller.APPLICATION, this, this::ignore);
 		if (runs) {
-			this.rules.end(this.jobs.get(job));
+			this.rules.end(this.jobs.get(job), Caller.APPLICATION);
 		}
 		return runs;
 	}
 
 	void exited() {
+		this.rules.close();
 		this.runs.forEach((run) -> run.end = Math.min(run.end, now()));
 	}
 
@@ -91,8 +118,8 @@ final class SimulatedInstance {
 	}
 
 	private void call(SimulatedJob job, long due, Runnable then) {
-		if (!this.rules.begin(this.jobs.get(job), job.kind() == SimulatedJob.Kind.CRON, this,
-				() -> call(job, due, this::ignore))) {
+		Caller caller = (job.kind() != SimulatedJob.Kind.START_UP) ? Caller.TRIGGER : Caller.CATCH_UP;
+		if (!this.rules.begin(this.jobs.get(job), caller, this, () -> call(job, due, this::ignore))) {
 			then.run();
 			return;
 		}
@@ -100,7 +127,7 @@ final class SimulatedInstance {
 		this.runs.add(run);
 		threadsOf(job).occupy(now() + job.duration(), () -> {
 			run.end = now();
-			this.rules.end(this.jobs.get(job));
+			this.rules.end(this.jobs.get(job), caller);
 			then.run();
 		});
 	}

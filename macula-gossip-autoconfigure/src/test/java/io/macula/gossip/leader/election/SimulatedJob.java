@@ -41,7 +41,8 @@ record SimulatedJob(String name, String work, Kind kind, long period, long durat
 
 	Job toJob() {
 		boolean recurring = this.kind != Kind.START_UP;
-		return new Job(this.name, (this.kind != Kind.CRON) ? new FirstRun(recurring, "", recurring) : null, null);
+		return new Job(this.name, (this.kind != Kind.CRON) ? new FirstRun(recurring, "", recurring) : null, null,
+				false);
 	}
 
 	DeclaredJob declaration() {

@@ -44,6 +44,7 @@ class DocumentedSnippetsTests {
 			import io.macula.gossip.leader.*;
 			import io.macula.gossip.service.*;
 			import io.macula.gossip.test.*;
+			import io.micrometer.core.instrument.Meter;
 			import io.micrometer.core.instrument.config.MeterFilter;
 			import java.net.URI;
 			import java.io.IOException;
@@ -65,6 +66,9 @@ class DocumentedSnippetsTests {
 			import org.springframework.context.event.*;
 			import org.springframework.core.annotation.Order;
 			import org.springframework.cache.annotation.*;
+			import org.springframework.jms.annotation.JmsListener;
+			import org.springframework.jms.config.JmsListenerEndpointRegistry;
+			import org.springframework.jms.listener.DefaultMessageListenerContainer;
 			import org.springframework.messaging.simp.SimpMessagingTemplate;
 			import org.springframework.scheduling.annotation.*;
 			import org.springframework.scheduling.concurrent.*;

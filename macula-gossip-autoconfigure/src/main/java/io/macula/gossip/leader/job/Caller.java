@@ -1,0 +1,99 @@
+package io.macula.gossip.leader.job;
+
+import java.util.Iterator;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.macula.gossip.GossipEvent;
+import io.macula.gossip.leader.LeaderOnly;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.ProxyMethodInvocation;
+
+/**
+ * Who has called a {@link LeaderOnly} method. Spring does not mark its calls, so that is
+ * read from the stack.
+ */
+public enum Caller {
+
+	/** The trigger of the method's own {@code @Scheduled}. */
+	TRIGGER,
+
+	/** The starter, for a catch-up run. */
+	CATCH_UP,
+
+	/**
+	 * Code inside one of those two. It may be another job, or only an application's proxy
+	 * around this one.
+	 */
+	NESTED,
+
+	/** A listener of a membership or cluster event, which the leader gets too. */
+	CLUSTER,
+
+	/** Anything else, such as a controller. */
+	APPLICATION;
+
+	private static final String ATTRIBUTE = Caller.class.getName();
+
+	private static final Map<String, Caller> ORIGINS = Map.of(
+			"org.springframework.scheduling.support.ScheduledMethodRunnable", TRIGGER,
+			"org.springframework.scheduling.annotation.ScheduledAnnotationReactiveSupport", TRIGGER,
+			"io.macula.gossip.service.dispatch.EventDispatcher", CLUSTER, "io.macula.gossip.event.", CLUSTER);
+
+	/** The classes that pass a call on. */
+	private static final Pattern BETWEEN = Pattern.compile(
+			"(io\\.macula\\.gossip\\.(leader|reactive)|org\\.springframework|java|jdk|kotlinx?|reactor)\\..*|.*\\$(\\$SpringCGLIB|Proxy\\d).*");
+
+	/**
+	 * Return whether the call is plainly neither a regular run nor a catch-up run.
+	 */
+	boolean isDirect() {
+		return this == CLUSTER || this == APPLICATION;
+	}
+
+	/**
+	 * Return who made a call. The first answer is kept, because {@code @Async} continues
+	 * on another thread.
+	 */
+	static Caller of(ProxyMethodInvocation call) {
+		if (call.getUserAttribute(ATTRIBUTE) instanceof Caller known) {
+			return known;
+		}
+		// An asynchronous multicaster leaves no trace on the stack
+		Caller caller = Stream.of(call.getArguments()).anyMatch(GossipEvent.class::isInstance) ? CLUSTER
+				: StackWalker.getInstance().walk((frames) -> read(frames.iterator()));
+		call.setUserAttribute(ATTRIBUTE, caller);
+		return caller;
+	}
+
+	private static Caller read(Iterator<StackWalker.StackFrame> frames) {
+		boolean passedOn = true;
+		while (frames.hasNext()) {
+			StackWalker.StackFrame frame = frames.next();
+			Caller origin = originOf(frame);
+			if (origin != null) {
+				return (passedOn || origin == CLUSTER) ? origin : NESTED;
+			}
+			passedOn = passedOn && BETWEEN.matcher(frame.getClassName()).matches();
+		}
+		return APPLICATION;
+	}
+
+	private static @Nullable Caller originOf(StackWalker.StackFrame frame) {
+		for (Map.Entry<String, Caller> origin : ORIGINS.entrySet()) {
+			if (frame.getClassName().startsWith(origin.getKey())) {
+				return origin.getValue();
+			}
+		}
+		return JobCalls.isCatchUp(frame) ? CATCH_UP : null;
+	}
+
+	static @Nullable Object mark(MethodInvocation call) throws Throwable {
+		of((ProxyMethodInvocation) call);
+		return call.proceed();
+	}
+
+}

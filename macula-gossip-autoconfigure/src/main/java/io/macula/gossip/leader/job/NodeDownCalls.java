@@ -1,0 +1,151 @@
+package io.macula.gossip.leader.job;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+import io.macula.gossip.NodeDownEvent;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the calls for a {@link NodeDownEvent} that this instance may not make yet. The
+ * leader may be the node that is down, or have failed with it. So a call waits until this
+ * instance leads, or another one has confirmed that it does. Thread-safe; it never calls
+ * the gate under its own lock.
+ */
+final class NodeDownCalls {
+
+	private static final int MAX_HELD = 1024;
+
+	private final Supplier<JobGate> gate;
+
+	private final Executor executor;
+
+	private final Log logger;
+
+	private final Deque<Held> held = new ArrayDeque<>();
+
+	private final AtomicBoolean overflowed = new AtomicBoolean();
+
+	private boolean delivering;
+
+	NodeDownCalls(Supplier<JobGate> gate, Executor executor, Log logger) {
+		this.gate = gate;
+		this.executor = executor;
+		this.logger = logger;
+	}
+
+	synchronized boolean isIdle() {
+		return this.held.isEmpty() && !this.delivering;
+	}
+
+	/**
+	 * Hold a call, if this instance may come to lead.
+	 * @param run makes the call, and ends the job that has been begun for it
+	 */
+	void hold(String job, NodeDown down, Runnable run) {
+		CompletableFuture<Boolean> otherLeader = this.gate.get().awaitOtherLeader();
+		if (otherLeader == null) {
+			return;
+		}
+		Held call = new Held(job, down, run, otherLeader);
+		Held oldest;
+		synchronized (this) {
+			this.held.add(call);
+			oldest = (this.held.size() > MAX_HELD) ? this.held.peek() : null;
+		}
+		if (oldest != null && remove(oldest) && this.overflowed.compareAndSet(false, true)) {
+			this.logger.warn(
+					"More than %d calls for a NodeDownEvent wait for a leader, so the oldest are dropped, starting with %s for %s. Look for lost nodes' work on a LeadershipGrantedEvent too."
+						.formatted(MAX_HELD, oldest.job(), oldest.down().subject()));
+		}
+		otherLeader.thenAccept((sawIt) -> {
+			if (remove(call) && !sawIt) {
+				reportLost(call);
+			}
+		});
+		deliverSoon();
+	}
+
+	/**
+	 * Make the calls that this instance may make now.
+	 */
+	void deliverSoon() {
+		Held first = first();
+		if (first == null || !this.gate.get().mayBegin(first.job())) {
+			return;
+		}
+		synchronized (this) {
+			if (this.delivering) {
+				return;
+			}
+			this.delivering = true;
+		}
+		this.executor.execute(this::deliver);
+	}
+
+	private void deliver() {
+		try {
+			for (Held call = first(); call != null; call = first()) {
+				if (call.down().upAgain().getAsBoolean()) {
+					remove(call);
+				}
+				else if (this.gate.get().begin(call.job(), false)) {
+					remove(call);
+					call.run().run();
+				}
+				else {
+					return;
+				}
+			}
+		}
+		finally {
+			synchronized (this) {
+				this.delivering = false;
+			}
+		}
+	}
+
+	/**
+	 * This instance is stopping.
+	 */
+	void close() {
+		for (Held call = first(); call != null; call = first()) {
+			if (remove(call)) {
+				reportLost(call);
+			}
+		}
+	}
+
+	private void reportLost(Held call) {
+		if (call.down().upAgain().getAsBoolean()) {
+			return;
+		}
+		String message = "No leader may have called %s for %s, which is down. Look for lost nodes' work on a LeadershipGrantedEvent too."
+			.formatted(call.job(), call.down().subject());
+		// That is normal when all instances stop together
+		if (call.down().orderly()) {
+			this.logger.info(message);
+		}
+		else {
+			this.logger.warn(message);
+		}
+	}
+
+	private synchronized @Nullable Held first() {
+		return this.held.peek();
+	}
+
+	private synchronized boolean remove(Held call) {
+		call.otherLeader().cancel(false);
+		return this.held.remove(call);
+	}
+
+	private record Held(String job, NodeDown down, Runnable run, CompletableFuture<Boolean> otherLeader) {
+	}
+
+}

@@ -1,0 +1,58 @@
+package io.macula.gossip.leader.job;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Optional;
+
+import io.macula.gossip.GossipHandler;
+import io.macula.gossip.leader.LeaderOnly;
+
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Finds the {@link LeaderOnly} methods whose caller may pick one instance. If that is a
+ * follower, the call runs nowhere.
+ */
+final class RoutedMethods {
+
+	/** It marks the listeners of JMS, Kafka, RabbitMQ and Pulsar. */
+	private static final String MESSAGE_MAPPING = "org.springframework.messaging.handler.annotation.MessageMapping";
+
+	private static final List<String> REQUEST_MAPPINGS = List.of(
+			"org.springframework.web.bind.annotation.RequestMapping",
+			"org.springframework.web.service.annotation.HttpExchange");
+
+	private RoutedMethods() {
+	}
+
+	static Optional<String> warningFor(String job, Method method) {
+		MergedAnnotations annotations = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
+		if (annotations.isPresent(MESSAGE_MAPPING) || implementsMessageListener(method)) {
+			return warning(job, "consumes its messages and drops them",
+					"For a queue, start and stop the listener's container on the leadership events. If every instance gets each message, test Leadership.isLeader() in the method.");
+		}
+		if (REQUEST_MAPPINGS.stream().anyMatch(annotations::isPresent)) {
+			return warning(job, "answers its requests as successful without running it",
+					"If only the leader may serve them, test Leadership.isLeader() in the method and return an error.");
+		}
+		if (annotations.isPresent(GossipHandler.class)) {
+			return warning(job, "accepts its messages and drops them",
+					"Send them to Leadership.getLeader(), or test Leadership.isLeader() in the method.");
+		}
+		return Optional.empty();
+	}
+
+	private static boolean implementsMessageListener(Method method) {
+		return method.getName().equals("onMessage")
+				&& ClassUtils.getAllInterfacesForClassAsSet(method.getDeclaringClass())
+					.stream()
+					.anyMatch((type) -> type.getName().matches("(jakarta|org\\.springframework)\\..*MessageListener"));
+	}
+
+	private static Optional<String> warning(String job, String loss, String fix) {
+		return Optional
+			.of("The method %s is @LeaderOnly, so a follower %s. Remove the annotation. %s".formatted(job, loss, fix));
+	}
+
+}

@@ -1,0 +1,109 @@
+package io.macula.gossip.leader.election;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.leader.LeaderOnly;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link LeaderOnly} listeners of {@link NodeDownEvent}, on a virtual clock.
+ */
+class NodeDownSimulationTests {
+
+	private SimulatedApplication application;
+
+	@Test
+	void whenInstancesCrashOrStopShouldReleaseEachOnce() {
+		for (int seed = 0; seed < Integer.getInteger("gossip.test.seeds", 150); seed++) {
+			Random random = new Random(new SplittableRandom(seed).nextLong());
+			List<SimulatedInstance> all = start(random, 1, 3 + random.nextInt(3));
+			List<NodeName> gone = new ArrayList<>();
+			while (this.application.running.size() > 1) {
+				List<SimulatedInstance> victims = new ArrayList<>(this.application.running);
+				Collections.shuffle(victims, random);
+				for (SimulatedInstance victim : victims.subList(0, 1 + random.nextInt(victims.size() - 1))) {
+					gone.add(victim.node.name());
+					if (random.nextInt(4) == 0) {
+						victim.node.stop();
+					}
+					else {
+						this.application.kill(victim);
+					}
+				}
+				this.application.run(9_000);
+			}
+			assertThat(all).as("Seed %d", seed)
+				.flatMap((instance) -> instance.released)
+				.containsExactlyInAnyOrderElementsOf(gone);
+			assertThat(all).as("Seed %d", seed).flatMap((instance) -> instance.node.log).isEmpty();
+		}
+	}
+
+	@Test
+	void whenThereWasNoLeaderShouldReleaseInOrderExceptANodeThatIsUpAgain() {
+		List<SimulatedInstance> all = start(new Random(0), 3, 4);
+		all.get(3).node.side = 1;
+		this.application.kill(all.get(0));
+		this.application.run(9_000);
+		this.application.kill(all.get(2));
+		all.get(3).node.side = 0;
+		this.application.run(3_000);
+		this.application.start(List.of(), 1);
+		this.application.run(9_000);
+		assertThat(all).flatMap((instance) -> instance.released)
+			.containsExactly(all.get(0).node.name(), all.get(2).node.name());
+	}
+
+	@Test
+	void whenTheSuccessorNeverKnewTheNodeShouldWarn() {
+		List<SimulatedInstance> all = start(new Random(0), 1, 2);
+		all.get(1).node.toggleReadiness();
+		this.application.kill(all.get(0));
+		this.application.run(3_000);
+		this.application.start(List.of(), 1);
+		this.application.run(9_000);
+		assertThat(all.get(1).node.log).singleElement().asString().contains("WARN", all.get(0).node.name().value());
+	}
+
+	@Test
+	void whenTheInstanceStopsWithoutALeaderShouldWarn() {
+		List<SimulatedInstance> all = start(new Random(0), 2, 2);
+		this.application.kill(all.get(0));
+		this.application.run(3_000);
+		all.get(1).node.stop();
+		this.application.run(3_000);
+		assertThat(all.get(1).node.log).singleElement().asString().contains("WARN", all.get(0).node.name().value());
+	}
+
+	@Test
+	void whenTooManyCallsWaitShouldDropTheOldestAndWarnOnce() {
+		SimulatedInstance only = start(new Random(0), 2, 1).get(0);
+		List<NodeName> nodes = IntStream.range(0, 1030)
+			.mapToObj((index) -> NodeName.of("n" + index + "@host"))
+			.toList();
+		nodes.forEach(only::nodeDown);
+		this.application.start(List.of(), 1);
+		this.application.run(9_000);
+		assertThat(only.released).isEqualTo(nodes.subList(6, 1030));
+		assertThat(only.node.log).singleElement().asString().startsWith("WARN More than 1024");
+	}
+
+	private List<SimulatedInstance> start(Random random, int minimum, int instances) {
+		this.application = new SimulatedApplication(random, minimum);
+		for (int i = 0; i < instances; i++) {
+			this.application.start(List.of(), 1);
+			this.application.run(5_000);
+		}
+		return List.copyOf(this.application.running);
+	}
+
+}

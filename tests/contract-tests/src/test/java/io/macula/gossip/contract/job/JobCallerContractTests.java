@@ -1,0 +1,288 @@
+package io.macula.gossip.contract.job;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.macula.gossip.GossipEvent;
+import io.macula.gossip.GossipHandler;
+import io.macula.gossip.GossipListener;
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.actuate.GossipEndpoint;
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.Warnings;
+import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.Leadership;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import reactor.core.publisher.Mono;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.EventListener;
+import org.springframework.messaging.handler.annotation.MessageMapping;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.service.annotation.PostExchange;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Whoever calls a {@link LeaderOnly} method, a call that runs on no instance is never
+ * silent.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class JobCallerContractTests {
+
+	private final Cluster cluster = Cluster.inMemory();
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@Test
+	void whenTheLeaderIsDownOnlyItsSuccessorShouldGetTheEvent(CapturedOutput output) {
+		List<ApplicationContext> instances = Stream.generate(() -> start(Departures.class))
+			.limit(3)
+			.collect(Collectors.toList());
+		while (instances.size() > 1) {
+			ApplicationContext leader = leaderOf(instances);
+			instances.remove(leader);
+			NodeName name = Cluster.service(leader).getNodeName();
+			// The node leaves without a handover
+			Cluster.service(leader).stop();
+			ApplicationContext successor = leaderOf(instances);
+			Awaitility.await()
+				.untilAsserted(() -> assertThat(runs(successor)).containsExactlyInAnyOrder("typed " + name,
+						"general " + name, "async " + name, "mono " + name, "interface " + name, "bare"));
+			Awaitility.await()
+				.during(Duration.ofSeconds(1))
+				.until(() -> instances.stream().allMatch((other) -> other == successor || runs(other).isEmpty()));
+		}
+		this.cluster.close();
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@Test
+	void whenAnInstanceGetsAnEventBeforeItKnowsTheLeaderShouldNotWarn(CapturedOutput output) {
+		ApplicationContext leader = start(Application.class);
+		NodeUpEvent event = new NodeUpEvent(Cluster.service(leader),
+				Cluster.service(leader).getTrustedNodes().iterator().next());
+		this.cluster.startCandidate(Arrivals.class,
+				(beans) -> beans.registerBean(SmartInitializingSingleton.class, () -> () -> beans.publishEvent(event)));
+		this.cluster.close();
+		assertThat(output).doesNotContain("knew of no leader");
+	}
+
+	@Test
+	void whenTheCallerMayPickOneInstanceShouldWarnAtStartUpAndAtTheEndpoint(CapturedOutput output) {
+		ApplicationContext context = this.cluster.startCandidate(Application.class,
+				(beans) -> beans.registerBean("routed", Routed.class),
+				"management.endpoints.web.exposure.include=gossip");
+		assertThat(List.of(Warnings.in(output), context.getBean(GossipEndpoint.class).cluster("default").warnings()))
+			.allSatisfy((warnings) -> assertThat(warnings).allMatch((line) -> line.contains("isLeader()"))
+				.map((line) -> line.replaceFirst(".* routed\\.(\\w+).*", "$1"))
+				.containsExactlyInAnyOrder("message", "request", "exchange", "handler"));
+	}
+
+	@Test
+	void whenAJobIsCalledDuringItsCatchUpRunShouldRunOrSaySo(CapturedOutput output) throws Exception {
+		ApplicationContext leader = start(Slow.class);
+		Slow job = leader.getBean(Slow.class);
+		try {
+			Awaitility.await().until(() -> runs(leader).size() == 1);
+			job.refresh();
+			assertThat(runs(leader)).hasSize(2);
+
+			new ScheduledMethodRunnable(job, "refresh").run();
+			assertThat(Warnings.in(output)).isEmpty();
+			Runnable anotherJob = () -> job.refresh();
+			new ScheduledMethodRunnable(anotherJob, Runnable.class.getMethod("run")).run();
+			assertThat(runs(leader)).hasSize(2);
+			assertThat(Warnings.in(output)).singleElement().asString().contains("refresh()", "catch-up run");
+		}
+		finally {
+			job.release();
+		}
+	}
+
+	@Test
+	void whenAListenerInterfaceBypassesTheProxyShouldWarn(CapturedOutput output) {
+		start(Bypassed.class);
+		assertThat(Warnings.in(output)).singleElement().asString().contains("onNodeDown", "@EventListener");
+	}
+
+	@Test
+	void whenOnlyAFollowerGetsACallShouldSaySoOnce(CapturedOutput output) {
+		start(Local.class);
+		ApplicationContext follower = start(Local.class);
+		follower.publishEvent("first");
+		follower.publishEvent("second");
+		assertThat(runs(follower)).isEmpty();
+		assertThat(output).containsOnlyOnce("saved(String), because this instance is not the leader");
+	}
+
+	private ApplicationContext start(Class<?> source) {
+		return this.cluster.startCandidate(source, Scheduler.ONE_THREAD::register);
+	}
+
+	private ApplicationContext leaderOf(List<ApplicationContext> instances) {
+		return Awaitility.await().until(() -> {
+			this.cluster.awaitLinks();
+			return instances.stream().filter((each) -> each.getBean(Leadership.class).isLeader()).findFirst();
+		}, Optional::isPresent).orElseThrow();
+	}
+
+	private static List<String> runs(ApplicationContext context) {
+		return context.getBean(Application.class).runs();
+	}
+
+	@EnableAutoConfiguration
+	@EnableScheduling
+	@EnableAsync(proxyTargetClass = true)
+	static class Application {
+
+		private final List<String> runs = new CopyOnWriteArrayList<>();
+
+		List<String> runs() {
+			return this.runs;
+		}
+
+	}
+
+	static class Departures extends Application implements GossipListener {
+
+		@LeaderOnly
+		@EventListener
+		void typed(NodeDownEvent event) {
+			runs().add("typed " + event.getNode().name());
+		}
+
+		@LeaderOnly
+		@EventListener(NodeDownEvent.class)
+		void general(GossipEvent event) {
+			runs().add("general " + event.getNode().name());
+		}
+
+		@LeaderOnly
+		@EventListener(NodeDownEvent.class)
+		void bare() {
+			runs().add("bare");
+		}
+
+		@Async
+		@LeaderOnly
+		@EventListener
+		void async(NodeDownEvent event) {
+			runs().add("async " + event.getNode().name());
+		}
+
+		@LeaderOnly
+		@EventListener
+		Mono<Void> mono(NodeDownEvent event) {
+			return Mono.fromRunnable(() -> runs().add("mono " + event.getNode().name()));
+		}
+
+		@Override
+		@LeaderOnly
+		public void onEvent(GossipEvent event) {
+			if (event instanceof NodeDownEvent) {
+				runs().add("interface " + event.getNode().name());
+			}
+		}
+
+	}
+
+	static class Arrivals extends Application {
+
+		@LeaderOnly
+		@EventListener
+		void up(NodeUpEvent event) {
+		}
+
+	}
+
+	static class Bypassed extends Application implements GossipListener {
+
+		@Override
+		@LeaderOnly
+		public void onNodeDown(NodeDownEvent event) {
+		}
+
+	}
+
+	static class Local extends Application {
+
+		@LeaderOnly
+		@EventListener
+		void saved(String order) {
+			runs().add(order);
+		}
+
+	}
+
+	static class Slow extends Application {
+
+		private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+		@LeaderOnly
+		@Scheduled(fixedRateString = "P1D")
+		public void refresh() {
+			boolean first = runs().isEmpty();
+			runs().add("refresh");
+			if (first) {
+				this.released.join();
+			}
+		}
+
+		void release() {
+			this.released.complete(null);
+		}
+
+	}
+
+	static class Routed {
+
+		@LeaderOnly
+		@MessageMapping("orders")
+		void message() {
+		}
+
+		@LeaderOnly
+		@PostMapping
+		void request() {
+		}
+
+		@LeaderOnly
+		@PostExchange
+		void exchange() {
+		}
+
+		@LeaderOnly
+		@GossipHandler("orders")
+		void handler(String order) {
+		}
+
+		@LeaderOnly
+		void unrouted() {
+		}
+
+	}
+
+}
