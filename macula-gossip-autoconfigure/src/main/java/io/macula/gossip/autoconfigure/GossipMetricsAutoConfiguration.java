@@ -81,7 +81,9 @@ public final class GossipMetricsAutoConfiguration {
 		return (registry) -> jobs.ifUnique((found) -> cluster.ifUnique((service) -> found.observeRuns((runs) -> outcomes
 			.forEach((outcome, count) -> FunctionCounter.builder("macula.gossip.leader.runs", runs, count)
 				.description("Runs of @LeaderOnly methods on this instance")
-				.tags("cluster", String.valueOf(service.getCluster()), "job", runs.job(), "outcome", outcome)
+				.tags("cluster", String.valueOf(service.getCluster()), "method", runs.job(), "outcome", outcome)
+				// Deprecated, because Prometheus has a label of that name
+				.tag("job", runs.job())
 				.register(registry)))));
 	}
 

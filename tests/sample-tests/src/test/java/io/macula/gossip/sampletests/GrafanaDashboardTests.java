@@ -101,6 +101,13 @@ class GrafanaDashboardTests {
 	}
 
 	@Test
+	void onlyTheDeprecatedTagShouldCollideWithALabelOfPrometheus() {
+		assertThat(this.served).allSatisfy((meter, labels) -> assertThat(labels.keySet()).filteredOn(SCRAPED::contains)
+			.as(meter)
+			.isSubsetOf(meter.equals("macula_gossip_leader_runs_total") ? Set.of("job") : Set.of()));
+	}
+
+	@Test
 	void everyMeterShouldBeShown() {
 		Set<String> shown = new TreeSet<>();
 		this.dashboard.<List<String>>read("$..expr")

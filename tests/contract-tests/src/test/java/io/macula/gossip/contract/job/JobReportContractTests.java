@@ -125,7 +125,7 @@ class JobReportContractTests {
 		return Stream.of("success", "failure")
 			.map((outcome) -> context.getBean(MeterRegistry.class)
 				.get("macula.gossip.leader.runs")
-				.tags("job", job, "outcome", outcome)
+				.tags("method", job, "job", job, "outcome", outcome)
 				.functionCounter()
 				.count());
 	}
