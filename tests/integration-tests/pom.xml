@@ -154,6 +154,12 @@
 			<artifactId>activemq-broker</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>io.projectreactor.tools</groupId>
+			<artifactId>blockhound</artifactId>
+			<version>1.0.17.RELEASE</version>
+			<scope>test</scope>
+		</dependency>
 		<!-- Only for the application that uses every feature -->
 		<dependency>
 			<groupId>org.cache2k</groupId>

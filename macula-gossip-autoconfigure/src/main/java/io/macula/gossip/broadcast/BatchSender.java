@@ -2,6 +2,7 @@ package io.macula.gossip.broadcast;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
@@ -26,6 +27,8 @@ final class BatchSender {
 
 	private final BatchFormat format;
 
+	private final AtomicBoolean errorLogged = new AtomicBoolean();
+
 	BatchSender(GossipClusterService cluster, String process, BatchFormat format) {
 		this.cluster = cluster;
 		this.process = process;
@@ -39,8 +42,8 @@ final class BatchSender {
 		try {
 			this.cluster.getMessenger().send(node, this.process, this.format.write(batch, ReceiverKind.STREAMING));
 		}
-		catch (RuntimeException ex) {
-			logger.debug("Failed to send a batch to " + node, ex);
+		catch (Throwable ex) {
+			report(ex);
 		}
 	}
 
@@ -60,13 +63,36 @@ final class BatchSender {
 				.call(node, this.process, this.format.write(batch, kind), Term.class,
 						RESPONSE_TIMEOUT.plus(Inbox.ROOM_TIMEOUT.multipliedBy(unconfirmed)));
 		}
-		catch (RuntimeException ex) {
+		catch (Throwable ex) {
+			report(ex);
 			return CompletableFuture.failedFuture(ex);
 		}
 	}
 
 	int clusterSize() {
-		return this.cluster.getTrustedNodes().size();
+		try {
+			return this.cluster.getTrustedNodes().size();
+		}
+		catch (Throwable ex) {
+			report(ex);
+			// The smallest window suits any cluster
+			return Integer.MAX_VALUE;
+		}
+	}
+
+	private void report(Throwable failure) {
+		String message = "Failed to send a batch to '%s'; continuing with the next".formatted(this.process);
+		try {
+			if (failure instanceof Error && this.errorLogged.compareAndSet(false, true)) {
+				logger.warn(message, failure);
+			}
+			else {
+				logger.debug(message, failure);
+			}
+		}
+		catch (Throwable ex) {
+			// What has failed the batch, such as a ban on I/O, can fail the log too
+		}
 	}
 
 }

@@ -92,8 +92,8 @@ final class CallbackQueue implements Executor {
 		try {
 			this.pool.execute(this::work);
 		}
-		catch (RejectedExecutionException ex) {
-			// After shutdown, every future still completes
+		catch (RejectedExecutionException | Error ex) {
+			// After shutdown or without a thread, every future still completes
 			work();
 		}
 	}

@@ -22,14 +22,14 @@ class ChannelTimer {
 
 	/**
 	 * Run a task after a delay.
-	 * @return {@code false} if this timer is closed
+	 * @return {@code false} if this timer is closed or has failed
 	 */
 	boolean schedule(Runnable task, long nanos) {
 		try {
 			this.timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
 			return true;
 		}
-		catch (RejectedExecutionException ex) {
+		catch (RejectedExecutionException | Error ex) {
 			return false;
 		}
 	}

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.macula.gossip.CallException;
+import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.broadcast.SimulatedChannel.InTransit;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
 
 /**
  * Tests for {@link Outbox} and {@link SendWindow}.
@@ -31,6 +33,25 @@ class OutboxTests {
 		this.channel.settle();
 		this.channel.pass(SendWindow.CALL_INTERVAL_NANOS);
 		this.channel.received.clear();
+	}
+
+	@Test
+	void whenOneSendThrowsAnErrorShouldFailItsItemAndSendTheNext() throws Exception {
+		GossipMessenger messenger = this.channel.cluster.getMessenger();
+		given(this.channel.cluster.getMessenger()).willThrow(new Error("blocking call")).willReturn(messenger);
+		assertThat(isDelivered(this.channel.publish(1))).isFalse();
+		CompletableFuture<Receipt> next = this.channel.publish(1);
+		this.channel.settle();
+		assertThat(isDelivered(next)).isTrue();
+		assertThat(this.channel.missed).isOne();
+	}
+
+	@Test
+	void whenListingTheNodesThrowsAnErrorShouldStillSend() throws Exception {
+		given(this.channel.cluster.getTrustedNodes()).willThrow(new Error("blocking call"));
+		CompletableFuture<Receipt> receipt = this.channel.publish(1);
+		this.channel.settle();
+		assertThat(isDelivered(receipt)).isTrue();
 	}
 
 	@Test

@@ -46,7 +46,7 @@ final class SimulatedChannel implements Receiver {
 
 	private final PriorityQueue<Timeout> timeouts = new PriorityQueue<>(Comparator.comparingLong(Timeout::at));
 
-	private final GossipClusterService cluster = mock(GossipClusterService.class);
+	final GossipClusterService cluster = mock(GossipClusterService.class);
 
 	private final List<Runnable> work = new ArrayList<>();
 

@@ -1,5 +1,8 @@
 package io.macula.gossip.distribution.frame;
 
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,7 +22,11 @@ public final class Identifiers {
 	 */
 	private static final int FIRST_BITS = 18;
 
-	private static final SecureRandom RANDOM = new SecureRandom();
+	private final byte[] seed = new byte[32];
+
+	private final MessageDigest digest;
+
+	private long references;
 
 	private final AtomTerm node;
 
@@ -30,6 +37,13 @@ public final class Identifiers {
 	public Identifiers(NodeName node, long incarnation) {
 		this.node = AtomTerm.of(node.value());
 		this.incarnation = incarnation;
+		new SecureRandom().nextBytes(this.seed);
+		try {
+			this.digest = MessageDigest.getInstance("SHA-256");
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("Every JVM has SHA-256", ex);
+		}
 	}
 
 	/**
@@ -50,11 +64,15 @@ public final class Identifiers {
 
 	/**
 	 * Create an unguessable reference. Anyone who knows a call's reference can reply in
-	 * place of the called process.
+	 * place of the called process. It is the hash of a secret seed and a counter, because
+	 * {@link SecureRandom} may read a device on the caller's thread.
 	 */
-	public ReferenceTerm reference() {
-		return new ReferenceTerm(this.node, this.incarnation, List.of((long) RANDOM.nextInt() & ((1 << FIRST_BITS) - 1),
-				Integer.toUnsignedLong(RANDOM.nextInt()), Integer.toUnsignedLong(RANDOM.nextInt())));
+	public synchronized ReferenceTerm reference() {
+		this.digest.update(this.seed);
+		ByteBuffer hash = ByteBuffer
+			.wrap(this.digest.digest(ByteBuffer.allocate(Long.BYTES).putLong(this.references++).array()));
+		return new ReferenceTerm(this.node, this.incarnation, List.of((long) hash.getInt() & ((1 << FIRST_BITS) - 1),
+				Integer.toUnsignedLong(hash.getInt()), Integer.toUnsignedLong(hash.getInt())));
 	}
 
 }

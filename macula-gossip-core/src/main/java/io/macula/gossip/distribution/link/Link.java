@@ -410,7 +410,7 @@ public final class Link {
 			try {
 				writers.execute(this.writeTask);
 			}
-			catch (RuntimeException | OutOfMemoryError ex) {
+			catch (RuntimeException | Error ex) {
 				this.writerUnavailable = true;
 				this.writer.release();
 				ThreadFaults.recordIfError(ex);

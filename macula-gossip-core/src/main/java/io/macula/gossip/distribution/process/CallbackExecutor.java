@@ -50,7 +50,7 @@ public final class CallbackExecutor {
 		try {
 			this.pool.execute(task);
 		}
-		catch (RejectedExecutionException | OutOfMemoryError ex) {
+		catch (RejectedExecutionException | Error ex) {
 			ThreadFaults.recordIfError(ex);
 			runInReserve(fallback);
 		}
