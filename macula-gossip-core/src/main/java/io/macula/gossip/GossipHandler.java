@@ -13,6 +13,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * name, equivalent to {@link GossipMessenger#register}. Messages for a name are handled
  * one at a time, in arrival order.
  * <p>
+ * Every connected node can call the handler, trusted or not. Without a secret or cookie,
+ * that is any host on the network.
+ * <p>
  * The method may declare a payload parameter, to whose type the payload is converted, and
  * a {@link NodeName} parameter for the sender. Alternatively, it may declare a single
  * {@link GossipMessage} parameter.

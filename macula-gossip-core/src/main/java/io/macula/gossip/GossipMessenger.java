@@ -164,7 +164,9 @@ public interface GossipMessenger {
 
 	/**
 	 * Register a handler for messages that other nodes send to the given name. The
-	 * registration is retained when the service is stopped and restarted.
+	 * registration is retained when the service is stopped and restarted. Every connected
+	 * node can call the handler. Without a secret or cookie, that is any host on the
+	 * network.
 	 * @param process the name, 1 to 255 characters; some names, such as {@code
 	 * macula_gossip} and {@code net_kernel}, are reserved
 	 * @param handler the handler

@@ -11,6 +11,7 @@ import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.support.ChecksSenders;
 import io.macula.gossip.support.InlineMessageHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * subscriptions. Phoenix forwards every topic, so they are filtered on the link's reader
  * thread, before they take room in a queue. Thread-safe.
  */
-final class Subscriptions implements InlineMessageHandler {
+final class Subscriptions implements InlineMessageHandler, ChecksSenders {
 
 	static final AtomTerm FORWARD = AtomTerm.of("forward_to_local");
 

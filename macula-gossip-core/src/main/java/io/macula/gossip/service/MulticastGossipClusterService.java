@@ -32,6 +32,7 @@ import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.dispatch.EventDispatchers;
 import io.macula.gossip.service.dispatch.Messenger;
+import io.macula.gossip.service.dispatch.OpenHandlers;
 import io.macula.gossip.service.dispatch.RegisteredHandler;
 import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.LocalNodeName;
@@ -102,11 +103,16 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 		this.warnings = new RateLimitedLog(this.logger, System::nanoTime);
 		this.dispatchers = new EventDispatchers(settings, this.logger, this.warnings);
 		this.local = new LocalState(settings);
+		// No other host reaches a test's network, which needs no challenge
+		OpenHandlers openHandlers = new OpenHandlers(settings.cluster(),
+				settings.open() && !settings.trustOpenCluster() && settings.transport().requiresChallenge(),
+				this.logger);
 		this.messenger = new Messenger(settings.cluster(), settings.collaborators().codec(),
 				settings.callbacks().observer(),
 				settings.membership().limits().suspectAfter().plus(settings.membership().limits().probeTimeout()),
-				new MulticastServiceInternals(this.dispatchers, settings, this.local,
-						() -> this.source.get().session()));
+				new MulticastServiceInternals(this.dispatchers, settings, this.local, () -> this.source.get().session(),
+						openHandlers),
+				openHandlers);
 		this.name = new LocalNodeName(settings);
 		this.reporting = new Reporting(this.counters, this.connectTimes, this.logger, this.warnings,
 				(event) -> this.dispatchers.dispatch(event.apply(this.source.get())), this.dispatchers::check);

@@ -6,11 +6,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.dispatch.EventDispatchers;
+import io.macula.gossip.service.dispatch.OpenHandlers;
 import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.SessionQueries;
 import io.macula.gossip.support.ListenerWatch;
@@ -31,10 +33,13 @@ final class MulticastServiceInternals implements ServiceInternals {
 
 	private final LocalState local;
 
+	private final OpenHandlers openHandlers;
+
 	private final Supplier<@Nullable GossipSession> session;
 
 	MulticastServiceInternals(EventDispatchers dispatchers, GossipSettings settings, LocalState local,
-			Supplier<@Nullable GossipSession> session) {
+			Supplier<@Nullable GossipSession> session, OpenHandlers openHandlers) {
+		this.openHandlers = openHandlers;
 		this.dispatchers = dispatchers;
 		this.settings = settings;
 		this.local = local;
@@ -86,7 +91,9 @@ final class MulticastServiceInternals implements ServiceInternals {
 	public List<String> limitations() {
 		LinkEncryption encryption = this.settings.collaborators().encryption();
 		String problem = encryption.problem();
-		return (problem != null && !encryption.isRequired()) ? List.of(problem) : List.of();
+		return Stream
+			.concat(Stream.ofNullable(encryption.isRequired() ? null : problem), this.openHandlers.warnings().stream())
+			.toList();
 	}
 
 	private boolean query(Predicate<SessionQueries> query) {

@@ -42,6 +42,8 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 
 	private final ServiceInternals internals;
 
+	private final OpenHandlers openHandlers;
+
 	private final Map<String, RegisteredHandler> handlers = new HashMap<>();
 
 	private volatile @Nullable LinkLayer links;
@@ -55,7 +57,8 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 	private long droppedBefore;
 
 	public Messenger(String cluster, MessageCodec codec, MessageObserver observer, Duration failureDetectionTime,
-			ServiceInternals internals) {
+			ServiceInternals internals, OpenHandlers openHandlers) {
+		this.openHandlers = openHandlers;
 		this.internals = internals;
 		this.failureDetectionTime = failureDetectionTime;
 		this.cluster = cluster;
@@ -153,6 +156,7 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 			throw new IllegalArgumentException(
 					"The name '" + process + "' is already registered; unregister it first or use another");
 		}
+		this.openHandlers.add(process, handler);
 		LinkLayer links = this.links;
 		if (links != null) {
 			links.register(process, registered);
@@ -165,6 +169,7 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 		if (removed == null) {
 			return;
 		}
+		this.openHandlers.remove(process);
 		LinkLayer links = this.links;
 		if (links != null) {
 			links.unregister(process);
@@ -181,6 +186,7 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 		this.last = links;
 		this.links = links;
 		this.handlers.forEach(links::register);
+		this.openHandlers.started();
 	}
 
 	/**

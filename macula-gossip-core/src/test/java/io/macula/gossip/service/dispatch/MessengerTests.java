@@ -43,7 +43,7 @@ class MessengerTests {
 	private final CompletableFuture<Term> answer = new CompletableFuture<>();
 
 	private final Messenger messenger = new Messenger("default", new MessageCodec(null), MessageObserver.NONE,
-			Duration.ZERO, null);
+			Duration.ZERO, null, mock());
 
 	private final LinkLayer links = mock();
 
@@ -214,10 +214,9 @@ class MessengerTests {
 
 	@Test
 	void droppedMessageCountShouldIncludeEarlierLinks() {
-		assertThat(
-				new Messenger("default", new MessageCodec(null), MessageObserver.NONE, Duration.ZERO, null).statistics()
-					.dropped())
-			.isZero();
+		assertThat(new Messenger("default", new MessageCodec(null), MessageObserver.NONE, Duration.ZERO, null, mock())
+			.statistics()
+			.dropped()).isZero();
 		given(this.links.droppedMessages()).willReturn(3L);
 		this.messenger.detach();
 		given(this.links.droppedMessages()).willReturn(4L);
