@@ -54,7 +54,8 @@ public class GossipServiceRegistry implements ServiceRegistry<Registration>, Aut
 
 	/**
 	 * Accept the statuses of Eureka. Any but {@code UP} takes the instance out of
-	 * rotation, and {@code CANCEL_OVERRIDE} puts it back.
+	 * rotation, and {@code CANCEL_OVERRIDE} undoes that. {@code UP} also registers an
+	 * instance that is not registered.
 	 */
 	@Override
 	public synchronized void setStatus(Registration registration, String status) {
@@ -65,6 +66,9 @@ public class GossipServiceRegistry implements ServiceRegistry<Registration>, Aut
 		}
 		this.status = name;
 		this.rotation.set(Rotation.Reason.OUT_OF_SERVICE, !name.equals(UP));
+		if (status.strip().equalsIgnoreCase(UP)) {
+			this.rotation.set(Rotation.Reason.UNREGISTERED, false);
+		}
 	}
 
 	@Override

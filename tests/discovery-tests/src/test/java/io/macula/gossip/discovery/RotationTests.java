@@ -1,5 +1,6 @@
 package io.macula.gossip.discovery;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -96,11 +97,36 @@ class RotationTests {
 	}
 
 	@Test
+	void whenRegistrationIsOffOnlyAnExplicitUpShouldPutTheInstanceIn() {
+		try (ConfigurableApplicationContext green = start(WithDatabase.class, "macula.gossip.discovery.register=false",
+				"management.endpoints.web.exposure.include=*", "management.endpoints.access.default=unrestricted",
+				"macula.gossip.discovery.health-group=readiness", "macula.gossip.discovery.health-interval=100ms",
+				"management.endpoint.health.group.readiness.include=database")) {
+			for (boolean up : List.of(false, true)) {
+				green.getBean(WithDatabase.class).up = up;
+				Awaitility.await().until(() -> status(green).contains(up ? "OUT_OF_SERVICE" : "DOWN"));
+			}
+			assertThat(Applications.post(green, "/actuator/pause", "{}")).isEqualTo(200);
+			assertThat(Applications.post(green, "/actuator/resume", "{}")).isEqualTo(200);
+			Applications.post(green, "/actuator/serviceregistry", "{\"status\":\"CANCEL_OVERRIDE\"}");
+			assertThat(status(green)).contains("OUT_OF_SERVICE");
+			Applications.awaitAnswersFrom(caller, "steady");
+
+			Applications.post(green, "/actuator/serviceregistry", "{\"status\":\"UP\"}");
+			Applications.awaitAnswersFrom(caller, "steady", "changing");
+		}
+	}
+
+	@Test
 	void whenTheHealthGroupDoesNotExistShouldNameTheProperty() {
 		assertThatException()
 			.isThrownBy(() -> start(OrdersApplication.class, "macula.gossip.discovery.health-group=redy"))
 			.havingRootCause()
 			.withMessageContainingAll("discovery.health-group", "redy");
+	}
+
+	private static String status(ConfigurableApplicationContext instance) {
+		return Applications.get(Applications.port(instance), "/actuator/serviceregistry");
 	}
 
 	private static ConfigurableApplicationContext start(Class<?> source, String... properties) {
