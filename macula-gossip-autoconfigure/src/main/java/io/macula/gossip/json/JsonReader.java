@@ -72,7 +72,13 @@ public final class JsonReader {
 	 * sets final fields.
 	 */
 	public CheckingConverter newCheck() {
-		return new TypeCheck(new TypeDescriptions(this.mappers.get(this.mappers.size() - 2))::of);
+		return typeCheck();
+	}
+
+	private TypeCheck typeCheck() {
+		int last = this.mappers.size() - 1;
+		return new TypeCheck(new TypeDescriptions(this.mappers.get(last - 1),
+				!this.mappers.get(last).isEnabled(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS))::of);
 	}
 
 	/**
@@ -93,9 +99,15 @@ public final class JsonReader {
 		T value = read.apply(this.mappers.get(last));
 		String type = String.valueOf(ClassUtils.getDescriptiveType(value));
 		if (this.reported.add(type)) {
-			logger.warn(
-					"The final fields in a received %s keep this instance's own values, because one of them cannot be read. Mark a field that need not travel with @JsonIgnore, or give it a type that Jackson can read. The cause is logged at level DEBUG."
-						.formatted(type));
+			String message = "The final fields in a received %s keep this instance's own values, because one of them cannot be read. Mark a field that need not travel with @JsonIgnore, or give it a type that Jackson can read. The cause is logged at level DEBUG."
+				.formatted(type);
+			// A sender that has the same class has warned already
+			if (value != null && typeCheck().warnsOfFinalFields(value.getClass())) {
+				logger.info(message);
+			}
+			else {
+				logger.warn(message);
+			}
 			logger.debug("Failed to read the final fields of " + type, failure);
 		}
 		return value;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JacksonInject;
@@ -66,9 +67,9 @@ final class TypeCheck implements CheckingConverter {
 	private void check(Use use) {
 		try {
 			if (this.checked.add(use)) {
-				List<String> problems = problems(use.type(), "", use, new HashSet<>());
+				List<Problem> problems = problems(use.type(), "", false, use, new HashSet<>());
 				if (!problems.isEmpty() && this.reported.add(use.type())) {
-					logger.warn(String.join(" ", problems));
+					logger.warn(problems.stream().map(Problem::text).collect(Collectors.joining(" ")));
 				}
 			}
 		}
@@ -78,10 +79,25 @@ final class TypeCheck implements CheckingConverter {
 	}
 
 	/**
+	 * Return whether the sender of a type is warned that its final fields do not travel.
+	 */
+	boolean warnsOfFinalFields(Class<?> type) {
+		try {
+			return problems(type, "", false, new Use(type, true), new HashSet<>()).stream()
+				.anyMatch(Problem::ofFinalFields);
+		}
+		catch (IOException | RuntimeException | LinkageError | StackOverflowError ex) {
+			return false;
+		}
+	}
+
+	/**
 	 * Return the problems of a type, with at most one for each of its properties.
 	 * @param path the properties that lead from the sent type to this one
+	 * @param skippable whether one of them is a final field that the receiver can skip
 	 */
-	private List<String> problems(Type type, String path, Use use, Set<Type> visited) throws IOException {
+	private List<Problem> problems(Type type, String path, boolean skippable, Use use, Set<Type> visited)
+			throws IOException {
 		TypeDescription description = visited.add(type) ? this.jackson.apply(type) : null;
 		// A declared type may stand for its subtypes
 		if (description == null || ClassUtils.isInnerClass(description.type())
@@ -91,21 +107,30 @@ final class TypeCheck implements CheckingConverter {
 		String sent = use.type().getTypeName();
 		String when = path.isEmpty() ? "" : " if '%s' has a value".formatted(path);
 		if (description.obstacle() != null) {
-			return use.isAffectedBy(description.obstacle(), description.type()) ? List
-				.of("%s cannot be read from its own JSON%s, which affects the nodes that declare this type. %s"
-					.formatted(sent, when, fix(description.obstacle(), description))) : List.of();
+			boolean skipped = skippable && description.obstacle() != TypeDescription.Obstacle.MAP_KEY;
+			String text = skipped
+					? "The final fields of %s keep the receiver's own values%s, because that value cannot be read from its own JSON. That is harmless only for constants. %s"
+					: "%s cannot be read from its own JSON%s, which affects the nodes that declare this type. %s";
+			return use.isAffectedBy(skipped || description.obstacle() == TypeDescription.Obstacle.MAP_KEY,
+					description.type())
+							? List.of(new Problem(text.formatted(sent, when, fix(description.obstacle(), description)),
+									skipped))
+							: List.of();
 		}
-		List<String> problems = new ArrayList<>();
+		List<Problem> problems = new ArrayList<>();
 		List<String> lost = description.lost();
 		if (!lost.isEmpty()) {
-			problems.add(
+			problems.add(new Problem(
 					"%s does not arrive whole on nodes that declare this type%s: its JSON lacks %s. Annotate them with @JsonProperty, use a record, or add Lombok's @Jacksonized. Mark a field that need not travel with @JsonIgnore."
-						.formatted(sent, when, description.qualified(lost)));
+						.formatted(sent, when, description.qualified(lost)),
+					false));
 		}
 		for (TypeDescription.Property property : description.read()) {
 			if (!property.custom() && property.isAmong(description.written())) {
 				String inner = (path.isEmpty() ? "" : path + ".") + property.names().get(0);
-				problems(property.type(), inner, use, visited).stream().findFirst().ifPresent(problems::add);
+				problems(property.type(), inner, skippable || property.skippable(), use, visited).stream()
+					.findFirst()
+					.ifPresent(problems::add);
 			}
 		}
 		return problems;
@@ -113,10 +138,13 @@ final class TypeCheck implements CheckingConverter {
 
 	private static String fix(TypeDescription.Obstacle obstacle, TypeDescription description) {
 		String type = description.type().getSimpleName();
-		return switch (obstacle) {
+		// Jackson takes an interface with a factory method for a class
+		boolean isAbstract = obstacle == TypeDescription.Obstacle.NO_CONSTRUCTOR && description.type().isInterface();
+		return switch (isAbstract ? TypeDescription.Obstacle.ABSTRACT : obstacle) {
 			case NO_CONSTRUCTOR ->
-				"For the fields %s, add a no-argument constructor or a @JsonCreator, use a record, or add Lombok's @Jacksonized."
-					.formatted(description.qualified(description.fields()));
+				"For %s, add a no-argument constructor or a @JsonCreator, use a record, or add Lombok's @Jacksonized."
+					.formatted(description.fields().isEmpty() ? type
+							: "the fields " + description.qualified(description.fields()));
 			case ABSTRACT ->
 				"Add @JsonTypeInfo and @JsonSubTypes to %s, declare a concrete type, or mark the property with @JsonIgnore."
 					.formatted(type);
@@ -139,19 +167,23 @@ final class TypeCheck implements CheckingConverter {
 						&& explicit.access() != JsonProperty.Access.AUTO);
 	}
 
+	private record Problem(String text, boolean ofFinalFields) {
+	}
+
 	/**
 	 * A type that is sent.
 	 */
 	private record Use(Type type, boolean response) {
 
 		/**
-		 * An unreadable response fails its call, but a map key can change in silence. The
-		 * bound of a type variable stands for the argument that the receiver declares.
+		 * An unreadable response fails its call, so only a silent change matters there.
+		 * The bound of a type variable stands for the argument that the receiver
+		 * declares.
 		 */
-		boolean isAffectedBy(TypeDescription.Obstacle obstacle, Class<?> culprit) {
+		boolean isAffectedBy(boolean silent, Class<?> culprit) {
 			boolean bound = this.type instanceof Class<?> raw && Stream.of(raw.getTypeParameters())
 				.anyMatch((variable) -> variable.getBounds()[0].getTypeName().contains(culprit.getName()));
-			return !bound && (!this.response || obstacle == TypeDescription.Obstacle.MAP_KEY);
+			return !bound && (!this.response || silent);
 		}
 
 	}

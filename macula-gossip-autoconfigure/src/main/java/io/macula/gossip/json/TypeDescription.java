@@ -98,8 +98,14 @@ record TypeDescription(Class<?> type, @Nullable Obstacle obstacle, boolean polym
 	 *
 	 * @param names its name, followed by its aliases
 	 * @param custom whether an annotation decides how it travels
+	 * @param skippable whether it is a final field that the receiver skips if it is
+	 * unreadable
 	 */
-	record Property(List<String> names, Type type, boolean parameter, boolean custom) {
+	record Property(List<String> names, Type type, boolean parameter, boolean custom, boolean skippable) {
+
+		Property(List<String> names, Type type, boolean parameter, boolean custom) {
+			this(names, type, parameter, custom, false);
+		}
 
 		boolean isAmong(Collection<String> others) {
 			return others.stream().anyMatch((other) -> this.names.stream().anyMatch(other::equalsIgnoreCase));

@@ -1,5 +1,6 @@
 package io.macula.gossip.json;
 
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -8,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationContext;
@@ -23,6 +25,7 @@ import tools.jackson.databind.deser.CreatorProperty;
 import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializer;
 import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.introspect.AnnotatedField;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
@@ -39,7 +42,10 @@ final class TypeDescriptions {
 
 	private final ObjectMapper mapper;
 
-	TypeDescriptions(ObjectMapper mapper) {
+	private final boolean skipsFinalFields;
+
+	TypeDescriptions(ObjectMapper mapper, boolean skipsFinalFields) {
+		this.skipsFinalFields = skipsFinalFields;
 		this.mapper = mapper;
 	}
 
@@ -97,8 +103,10 @@ final class TypeDescriptions {
 										property.findAliases(reading.getConfig()).stream())
 								.map(PropertyName::getSimpleName)
 								.toList(),
-							property.getType(), property instanceof CreatorProperty, isCustom(property.getMember())
-									|| FinalFields.RawJson.class.isInstance(property.getValueDeserializer()))));
+							property.getType(), property instanceof CreatorProperty,
+							isCustom(property.getMember())
+									|| FinalFields.RawJson.class.isInstance(property.getValueDeserializer()),
+							isSkippable(property.getMember()))));
 		BeanDescription description = reading.introspectBeanDescription(type);
 		// This collects the ignored names
 		description.findProperties();
@@ -113,6 +121,11 @@ final class TypeDescriptions {
 				|| creators.canCreateUsingDelegate();
 		return new TypeDescription(type.getRawClass(), constructible ? null : TypeDescription.Obstacle.NO_CONSTRUCTOR,
 				polymorphic, written, ignored, read);
+	}
+
+	private boolean isSkippable(AnnotatedMember member) {
+		return this.skipsFinalFields && member instanceof AnnotatedField field && Modifier.isFinal(field.getModifiers())
+				&& !field.hasAnnotation(JsonProperty.class);
 	}
 
 	private static boolean isKey(JavaType type, SerializationContext writing, DeserializationContext reading) {

@@ -163,7 +163,10 @@ abstract class AbstractValueContract {
 		List<String> warnings = log.stream()
 			.filter((line) -> line.contains("its own JSON") || line.contains("does not arrive whole"))
 			.toList();
-		assertThat(warnings).noneMatch((line) -> line.contains("confidential"));
+		assertThat(warnings).noneMatch((line) -> line.contains("confidential") || line.contains("fields []"));
+		if (received != null && output.toString().contains("a received " + received.getClass().getName())) {
+			assertThat(log).singleElement().asString().contains("final fields");
+		}
 		if (!warnings.isEmpty()) {
 			return (warnings.size() == 1) ? "warns" : warnings.size() + " warnings";
 		}

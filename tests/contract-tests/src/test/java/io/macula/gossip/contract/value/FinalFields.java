@@ -6,6 +6,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,9 @@ import lombok.AccessLevel;
 import lombok.AllArgsConstructor;
 import lombok.Getter;
 import lombok.NoArgsConstructor;
+
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
 
 /**
  * Classes with final fields that no constructor parameter sets.
@@ -43,6 +47,11 @@ public final class FinalFields {
 		samples.add(Sample.of(new Derived(UUID.randomUUID(), 1_700_000_000_123L)));
 		samples.add(new Sample(new EpochMillis(Instant.ofEpochMilli(1_700_000_000_123L)), new EpochMillis(),
 				"It keeps the value from the receiver's constructor"));
+		samples.add(new Sample(new NestedMillis(Map.of("paid", Instant.ofEpochMilli(1_700_000_000_123L))),
+				new NestedMillis(), "even inside a map"));
+		samples.add(Sample.of(new NestedCounts(), (value) -> value.counts.put("a", new AtomicInteger(7))));
+		samples.add(Sample.of(new ConstantKind()));
+		samples.add(Sample.of(new ConstantStatus()));
 		samples.add(Sample.of(new CachedHash("a")));
 		samples.add(Sample.of(new CatOwner(new Polymorphic.Cat(9))));
 		samples.add(Sample.of(new Payer(new Polymorphic.Card("1"))));
@@ -153,6 +162,56 @@ public final class FinalFields {
 		public long getAt() {
 			return this.at.toEpochMilli();
 		}
+
+	}
+
+	@ClusterEvent("NestedMillis")
+	@NoArgsConstructor(force = true)
+	@AllArgsConstructor(access = AccessLevel.PRIVATE)
+	public static class NestedMillis {
+
+		private final Map<String, Instant> times;
+
+		public Map<String, Long> getTimes() {
+			return Map.of("paid", this.times.get("paid").toEpochMilli());
+		}
+
+	}
+
+	@ClusterEvent("NestedCounts")
+	public static class NestedCounts {
+
+		private final Map<String, AtomicInteger> counts = new HashMap<>();
+
+		public Map<String, Integer> getCounts() {
+			return Map.of("a", this.counts.get("a").get());
+		}
+
+	}
+
+	public interface Kind {
+
+	}
+
+	public enum Kinds implements Kind {
+
+		ORDER
+
+	}
+
+	@ClusterEvent("ConstantKind")
+	@Getter
+	public static class ConstantKind {
+
+		private final Kind kind = Kinds.ORDER;
+
+	}
+
+	@ClusterEvent("ConstantStatus")
+	@Getter
+	public static class ConstantStatus {
+
+		private final HttpStatusCode status = HttpStatus.OK;
 
 	}
 
