@@ -250,6 +250,10 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 		try {
 			return (key != null) ? KeyPattern.encode(key) : EvictionQueues.ALL;
 		}
+		catch (UnreadableKeyException ex) {
+			limitation(ex.warningFor(cache));
+			return EvictionQueues.ALL;
+		}
 		catch (IllegalArgumentException ex) {
 			warnOfClearing(cache, ex);
 			return EvictionQueues.ALL;

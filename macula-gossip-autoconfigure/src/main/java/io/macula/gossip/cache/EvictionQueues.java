@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -53,7 +54,6 @@ final class EvictionQueues {
 	private final LoadingKeys loading;
 
 	EvictionQueues(Statistics statistics, CacheActivity activity) {
-		this.executor.setRejectedExecutionHandler((task, pool) -> task.run());
 		this.activity = activity;
 		this.loading = activity.loading();
 		this.statistics = statistics;
@@ -78,7 +78,13 @@ final class EvictionQueues {
 						.formatted(cache.getName()));
 		}
 		if (idle) {
-			this.executor.execute(() -> LocalChanges.unsent(() -> drain(cache, store)));
+			Runnable task = () -> LocalChanges.unsent(() -> drain(cache, store));
+			try {
+				this.executor.execute(task);
+			}
+			catch (RejectedExecutionException | Error ex) {
+				task.run();
+			}
 		}
 	}
 
@@ -132,8 +138,17 @@ final class EvictionQueues {
 			}
 			if (!search.isEmpty()) {
 				scan(cache, store, search);
+				search.unrecognized()
+					.stream()
+					.filter(UnreadableKeyException::mayExplain)
+					.forEach((type) -> this.statistics
+						.limitation(new UnreadableKeyException(type).warningFor(cache.getName())));
 			}
 			return true;
+		}
+		catch (UnreadableKeyException ex) {
+			this.statistics.limitation(ex.warningFor(cache.getName()));
+			return false;
 		}
 		catch (RuntimeException ex) {
 			this.statistics.warn("unreadable key", cache.getName(),

@@ -17,7 +17,6 @@ import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Sort;
-import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -36,8 +35,9 @@ final class KeyComponents {
 					: Stream.of("params");
 			return names.map((name) -> {
 				Field field = ReflectionUtils.findField(type, name);
-				Assert.isTrue(field != null && field.trySetAccessible(),
-						() -> "the fields of a key of " + type + " cannot be read");
+				if (field == null || !field.trySetAccessible()) {
+					throw new UnreadableKeyException(type);
+				}
 				return field;
 			}).toList();
 		}

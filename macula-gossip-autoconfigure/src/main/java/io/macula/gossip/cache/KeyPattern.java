@@ -121,6 +121,9 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 	private static void write(@Nullable Object key, DataOutputStream out, int depth) throws IOException {
 		Assert.isTrue(depth <= MAX_DEPTH, "a key is nested too deeply");
 		String kind = kindOf(key);
+		if (kind == null && key != null && UnreadableKeyException.mayExplain(key.getClass())) {
+			throw new UnreadableKeyException(key.getClass());
+		}
 		Assert.isTrue(kind != null,
 				() -> "other instances cannot identify a key of " + Objects.requireNonNull(key).getClass());
 		List<?> parts = KeyComponents.of(key);

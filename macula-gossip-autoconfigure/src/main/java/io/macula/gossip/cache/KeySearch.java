@@ -23,8 +23,17 @@ final class KeySearch {
 	 */
 	private final Map<String, Set<Integer>> sizes = new HashMap<>();
 
+	private final Set<Class<?>> unrecognized = new HashSet<>();
+
 	void add(KeyPattern pattern) {
 		this.wanted.add(normalize(pattern));
+	}
+
+	/**
+	 * Return the classes whose keys have matched only by their name.
+	 */
+	Set<Class<?>> unrecognized() {
+		return this.unrecognized;
 	}
 
 	boolean isEmpty() {
@@ -67,6 +76,9 @@ final class KeySearch {
 		boolean named = kind == null || KeyComponents.isNamed(key);
 		Set<Integer> sizes = (key != null && named) ? this.sizes.get(key.getClass().getSimpleName()) : null;
 		if (sizes != null && (kind == null || sizes.size() > 1 || !sizes.contains(components.size()))) {
+			if (kind == null && key != null) {
+				this.unrecognized.add(key.getClass());
+			}
 			return null;
 		}
 		List<KeyPattern> parts = new ArrayList<>(components.size());

@@ -29,6 +29,7 @@ import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.testing.Project;
 import io.macula.gossip.testing.TestTransactions;
+import jdk.net.UnixDomainPrincipal;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -133,6 +134,18 @@ abstract class AbstractCacheContract {
 		assertDrops(subject, "a", subject.hasWriter(),
 				() -> this.sender.context.getBean(ClusterCaches.class).evictOnOthers(subject.toString(), "a"));
 		assertThat(this.sender.cache(subject).get("a", String.class)).isEqualTo("new");
+	}
+
+	@Test
+	void whenAKeysModuleIsClosedEachInstanceShouldNameTheFixOnce(CapturedOutput output) {
+		Subject subject = new Subject(Store.SIMPLE, Option.PLAIN, this.direct);
+		Object closed = new UnixDomainPrincipal(() -> "ann", () -> "staff");
+		int start = output.length();
+		for (Object evicted : List.of(closed, new Sku(1), closed, new Sku(1))) {
+			assertDrops(subject, closed, true, () -> this.sender.changes().evict(this.sender.cache(subject), evicted));
+		}
+		assertThat(Warnings.in(output.toString().substring(start))).hasSize(2)
+			.allMatch((line) -> line.contains("opens jdk.net to io.macula.gossip.autoconfigure;"));
 	}
 
 	@Test
