@@ -6,8 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 import io.macula.gossip.GossipHandler;
 import io.macula.gossip.NodeName;
@@ -72,34 +73,38 @@ class ThreadContractTests {
 		Set<Thread> before = Thread.getAllStackTraces().keySet();
 		try (Cluster cluster = Cluster.onLoopback()) {
 			String[] properties = { "spring.threads.virtual.enabled=" + virtual, "macula.gossip.interval=200ms",
-					"macula.gossip.leader.enabled=true", "macula.gossip.auto-startup=false" };
+					"macula.gossip.failure-detection.probe-timeout=30s", "macula.gossip.leader.enabled=true",
+					"macula.gossip.auto-startup=false" };
 			become("admin", APPLICATION);
 			ApplicationContext first = cluster.start(Observers.class, properties);
 			ApplicationContext second = cluster.start(Observers.class, properties);
 			become("ann", loader("plug-in"));
-			Cluster.service(first).start();
-			first.getBean(ErlangRpc.class)
-				.call(NodeName.of("absent@127.0.0.1"), "erlang", "node", List.of(), String.class, Duration.ofSeconds(1))
-				.whenComplete(callback("RPC"));
+			observeCallback("RPC", () -> {
+				// Only a call during the start waits for its node
+				Cluster.service(first).stop();
+				Cluster.service(first).start();
+				return first.getBean(ErlangRpc.class)
+					.call(NodeName.of("absent@127.0.0.1"), "erlang", "node", List.of(), String.class,
+							Duration.ofSeconds(1));
+			});
 			Cluster.service(second).start();
 			cluster.awaitLinks();
 			ClusterEventPublisher events = first.getBean(ClusterEventPublisher.class);
-			TestTransactions
-				.commit(() -> events.publishAfterCommit(new Saved("after commit")).whenComplete(callback("publish")));
+			TestTransactions.commit(() -> events.publishAfterCommit(new Saved("after commit"))
+				.whenComplete((result, failure) -> observe("publish")));
 			events.publish(new Saved("at once"));
 			for (ApplicationContext target : List.of(first, second)) {
-				Cluster.service(first)
-					.getMessenger()
-					.call(Cluster.service(target).getNodeName(), "prices", "a", Duration.ofSeconds(30))
-					.whenComplete(callback("call"))
-					.join();
+				observeCallback((target == first) ? "local call" : "call",
+						() -> Cluster.service(first)
+							.getMessenger()
+							.call(Cluster.service(target).getNodeName(), "prices", "a", Duration.ofSeconds(30)));
 			}
 			Awaitility.await()
 				.untilAsserted(() -> assertThat(seen).containsKeys("up", "local after commit", "remote after commit",
 						"remote at once", "handler", "granted", "job", "RPC", "publish", "call"));
 			assertThat(seen.remove("local at once")).containsExactly("ann, plug-in");
 			assertThat(seen)
-				.allSatisfy((code, contexts) -> assertThat(contexts).as(code).isSubsetOf("nobody, application"));
+				.allSatisfy((code, contexts) -> assertThat(contexts).as(code).containsExactly("nobody, application"));
 			assertThat(Thread.getAllStackTraces().keySet())
 				.filteredOn(
 						(thread) -> !before.contains(thread) && thread.getName().matches("(gossip|macula)-(?!test).*"))
@@ -109,16 +114,17 @@ class ThreadContractTests {
 	}
 
 	/**
-	 * A future that is complete already runs its callback on the caller's thread.
+	 * A future that is complete already runs its callback on the caller's thread, so the
+	 * call is repeated until one is not.
 	 */
-	private static BiConsumer<Object, Throwable> callback(String name) {
+	private static void observeCallback(String name, Supplier<CompletableFuture<?>> call) {
 		Thread caller = Thread.currentThread();
-		return (result, failure) -> {
+		Awaitility.await().pollInSameThread().until(() -> call.get().handle((result, failure) -> {
 			if (Thread.currentThread() != caller) {
 				observe(name);
 			}
-			seen.putIfAbsent(name, ConcurrentHashMap.newKeySet());
-		};
+			return seen.containsKey(name);
+		}).join());
 	}
 
 	private static ClassLoader loader(String name) {

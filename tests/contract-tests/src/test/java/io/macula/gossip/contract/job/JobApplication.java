@@ -1,7 +1,7 @@
 package io.macula.gossip.contract.job;
 
 import java.time.Duration;
-import java.time.LocalTime;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,13 +44,15 @@ class JobApplication {
 
 	/**
 	 * Make the cron jobs of some instances due at the same second.
+	 * @return whether they were scheduled before that second
 	 */
-	static void scheduleCronJobs(ConfigurableApplicationContext... contexts) {
-		LocalTime due = LocalTime.now().plusSeconds(3);
+	static boolean scheduleCronJobs(int seconds, ConfigurableApplicationContext... contexts) {
+		ZonedDateTime due = ZonedDateTime.now().plusSeconds(seconds).withNano(0);
 		for (ConfigurableApplicationContext context : contexts) {
 			TestPropertyValues.of("cron=%d %d * * * *".formatted(due.getSecond(), due.getMinute())).applyTo(context);
 			context.getBean(CronJobs.class);
 		}
+		return ZonedDateTime.now().isBefore(due);
 	}
 
 	static class Runs {

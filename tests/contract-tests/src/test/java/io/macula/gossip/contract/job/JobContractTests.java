@@ -3,6 +3,7 @@ package io.macula.gossip.contract.job;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 import io.macula.gossip.contract.Cluster;
@@ -46,6 +47,11 @@ class JobContractTests {
 	@ParameterizedTest
 	@EnumSource(Scheduler.class)
 	void clusterShouldRunWhatPlainSpringRuns(Scheduler scheduler, CapturedOutput output) {
+		withEnoughLeadTime((seconds) -> compareWithPlainSpring(scheduler, seconds, output));
+	}
+
+	private boolean compareWithPlainSpring(Scheduler scheduler, int seconds, CapturedOutput output) {
+		int start = output.length();
 		ApplicationContextInitializer<GenericApplicationContext> beans = scheduler::register;
 		try (ConfigurableApplicationContext plain = new SpringApplicationBuilder(JobApplication.class)
 			.initializers(beans)
@@ -53,7 +59,9 @@ class JobContractTests {
 					"--spring.autoconfigure.exclude=io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration")) {
 			ConfigurableApplicationContext leader = start(scheduler);
 			ConfigurableApplicationContext follower = start(scheduler);
-			JobApplication.scheduleCronJobs(plain, leader, follower);
+			if (!JobApplication.scheduleCronJobs(seconds, plain, leader, follower)) {
+				return false;
+			}
 			Stream.of(plain, leader, follower)
 				.forEach((context) -> context.getBean(JobApplication.Runs.class).configuredIsDue.set(true));
 			Awaitility.await()
@@ -62,17 +70,25 @@ class JobContractTests {
 			assertThat(runs(follower)).isEmpty();
 		}
 		this.cluster.close();
-		assertThat(Warnings.in(output)).isEmpty();
+		assertThat(Warnings.in(output.toString().substring(start))).isEmpty();
+		return true;
 	}
 
 	@Test
 	void whenACronCallIsLateInAHandoverShouldSkipItButNotADirectCall() {
+		withEnoughLeadTime(this::handOverWithALateCall);
+	}
+
+	private boolean handOverWithALateCall(int seconds) {
 		ConfigurableApplicationContext first = start(Scheduler.ONE_THREAD);
 		ConfigurableApplicationContext second = start(Scheduler.ONE_THREAD);
 		Awaitility.await().until(() -> skipped(second) == 5);
 		CompletableFuture<Void> release = new CompletableFuture<>();
 		second.getBean(ThreadPoolTaskScheduler.class).submit(() -> release.get(1, TimeUnit.MINUTES));
-		JobApplication.scheduleCronJobs(first, second);
+		if (!JobApplication.scheduleCronJobs(seconds, first, second)) {
+			release.complete(null);
+			return false;
+		}
 		Awaitility.await().until(() -> cronRuns(first).size() == 3);
 		first.close();
 		Awaitility.await().until(second.getBean(Leadership.class)::isLeader);
@@ -83,6 +99,17 @@ class JobContractTests {
 		release.complete(null);
 		Awaitility.await().until(() -> cronRuns(second).size() + skipped(second) == 5 + 6);
 		assertThat(cronRuns(second)).containsExactlyInAnyOrder("cron", "asyncCron", "monoCron");
+		return true;
+	}
+
+	/**
+	 * On a slow machine, the cron time can pass while the jobs are being scheduled. The
+	 * scenario then starts again, before it has asserted anything.
+	 */
+	private void withEnoughLeadTime(IntPredicate scenario) {
+		for (int seconds = 2; !scenario.test(seconds); seconds *= 3) {
+			this.cluster.close();
+		}
 	}
 
 	private ConfigurableApplicationContext start(Scheduler scheduler) {
