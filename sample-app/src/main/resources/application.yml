@@ -33,3 +33,8 @@ management:
       access: unrestricted
     health:
       show-details: always
+
+logging:
+  level:
+    # LoadBalancer advises Caffeine for its cache, which the cluster's instances bypass
+    org.springframework.cloud.loadbalancer.config.LoadBalancerCacheAutoConfiguration: error
