@@ -19,8 +19,8 @@ final class LeaderConfirmations {
 
 	/**
 	 * Ask for a confirmation. The caller cancels one that it no longer needs.
-	 * @return completes with whether the leader was linked at this moment, and this
-	 * instance has not led in between
+	 * @return completes with whether the leader was linked at this moment or led before
+	 * it linked, and this instance has not led in between
 	 */
 	CompletableFuture<Boolean> request(@Nullable Election election, long now) {
 		if (election != null) {
@@ -38,8 +38,8 @@ final class LeaderConfirmations {
 			request.led |= election.isLeader(now);
 			election.confirmedLeader((request.election == election) ? request.version : 0)
 				.filter((leader) -> !election.isLeader(now))
-				.ifPresent((leader) -> request.result
-					.complete(!request.led && (request.election != election || request.linked.contains(leader))));
+				.ifPresent((leader) -> request.result.complete(!request.led && (request.election != election
+						|| request.linked.contains(leader) || election.hasJoinedALeader())));
 		}
 	}
 

@@ -21,7 +21,7 @@ public final class Job {
 
 	private final @Nullable ReactiveMethod reactive;
 
-	private final boolean impliesNodeDown;
+	private final @Nullable ListenerMethod listener;
 
 	private CatchingUp catchingUp = CatchingUp.NO;
 
@@ -30,11 +30,12 @@ public final class Job {
 			.limit(ReactiveMethod.parameterCount(method))
 			.map(Class::getSimpleName)
 			.collect(Collectors.joining(",", bean + "." + method.getName() + "(", ")")),
-				FirstRun.of(method).orElse(null), ReactiveMethod.of(method).orElse(null), NodeDown.isImpliedBy(method));
+				FirstRun.of(method).orElse(null), ReactiveMethod.of(method).orElse(null), ListenerMethod.of(method));
 	}
 
-	public Job(String name, @Nullable FirstRun firstRun, @Nullable ReactiveMethod reactive, boolean impliesNodeDown) {
-		this.impliesNodeDown = impliesNodeDown;
+	public Job(String name, @Nullable FirstRun firstRun, @Nullable ReactiveMethod reactive,
+			@Nullable ListenerMethod listener) {
+		this.listener = listener;
 		this.name = name;
 		this.firstRun = firstRun;
 		this.reactive = reactive;
@@ -58,8 +59,8 @@ public final class Job {
 		return this.firstRun;
 	}
 
-	boolean impliesNodeDown() {
-		return this.impliesNodeDown;
+	@Nullable ListenerMethod listener() {
+		return this.listener;
 	}
 
 	boolean isStartUpTask() {

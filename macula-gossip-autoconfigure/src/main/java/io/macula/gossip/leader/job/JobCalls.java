@@ -39,9 +39,9 @@ public final class JobCalls {
 
 	private final ExecutorService startUpTasks = this.threads.pool("gossip-leader-start-up-", 1, Integer.MAX_VALUE);
 
-	private final OwnedThreads listenerThread = new OwnedThreads();
+	private final OwnedThreads listenerThreads = new OwnedThreads();
 
-	private final ThreadPoolExecutor listeners = this.listenerThread.pool("gossip-leader-listeners-", 1,
+	private final ThreadPoolExecutor listeners = this.listenerThreads.elastic("gossip-leader-listeners-",
 			Integer.MAX_VALUE);
 
 	private final LeaderJobs jobs;
@@ -69,9 +69,9 @@ public final class JobCalls {
 
 	@Nullable Object invoke(Job job, ProxyMethodInvocation call) throws Throwable {
 		Caller caller = Caller.of(call);
-		// An asynchronous multicaster's call looks like the application's
-		boolean listening = caller == Caller.CLUSTER || (caller == Caller.APPLICATION && job.firstRun() == null);
-		NodeDown down = (listening && job.impliesNodeDown()) ? NodeDown.UNKNOWN : NodeDown.in(call.getArguments());
+		ListenerMethod listener = job.listener();
+		NodeDown down = (listener != null && caller == Caller.CLUSTER) ? listener.departureIn(call.getArguments())
+				: null;
 		if (down != null) {
 			return invoke(job, caller, call, () -> this.jobs.begin(job, down, () -> resume(job, caller, call)));
 		}
@@ -212,7 +212,7 @@ public final class JobCalls {
 
 	void close() {
 		this.jobs.close();
-		this.listenerThread.shutDown(this.listeners);
+		this.listenerThreads.shutDown(this.listeners);
 		this.threads.shutDown(this.startUpTasks);
 		this.defaultScheduling.destroy();
 	}

@@ -42,7 +42,10 @@ public final class LeaderJobs {
 
 	private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
-	private final NodeDownCalls nodeDowns;
+	/** One queue for each asynchronous listener, and one for all others. */
+	private final Map<String, NodeDownCalls> nodeDowns = new ConcurrentHashMap<>();
+
+	private final Executor listeners;
 
 	private final Log logger;
 
@@ -51,7 +54,7 @@ public final class LeaderJobs {
 		this.gate = SingletonSupplier.of(() -> gate.apply(this::catchUp));
 		this.executor = executor;
 		this.logger = logger;
-		this.nodeDowns = new NodeDownCalls(this.gate, listeners, logger);
+		this.listeners = listeners;
 	}
 
 	public void declare(DeclaredJob job) {
@@ -118,9 +121,9 @@ public final class LeaderJobs {
 		if (this.gate.get().runsElsewhere(job.name())) {
 			informOnce(job, "a previous leader is still running that method. The call is not repeated.");
 		}
-		else if (caller != Caller.CLUSTER) {
+		else {
 			informOnce(job,
-					"this instance is not the leader. The call is not passed on: remove @LeaderOnly unless the leader gets the same calls.");
+					"this instance is not the leader. That is normal if every instance makes this call. A call that only this instance makes runs nowhere.");
 		}
 	}
 
@@ -136,11 +139,14 @@ public final class LeaderJobs {
 	 * @param later makes the call without asking again, and then calls {@link #end}
 	 */
 	public boolean begin(Job job, NodeDown down, Runnable later) {
-		if (this.nodeDowns.isIdle() && this.gate.get().begin(job.name(), false)) {
+		ListenerMethod listener = job.listener();
+		NodeDownCalls queue = this.nodeDowns.computeIfAbsent((listener != null && listener.async()) ? job.name() : "",
+				(key) -> new NodeDownCalls(this.gate, this.listeners, this.logger));
+		if (queue.isIdle() && this.gate.get().begin(job.name(), false)) {
 			return true;
 		}
 		this.skipped.increment();
-		this.nodeDowns.hold(job.name(), down, later);
+		queue.hold(job.name(), down, later);
 		return false;
 	}
 
@@ -165,7 +171,7 @@ public final class LeaderJobs {
 	 * Submit the owed runs that this instance may start now.
 	 */
 	void catchUp() {
-		this.nodeDowns.deliverSoon();
+		this.nodeDowns.values().forEach(NodeDownCalls::deliverSoon);
 		Map<Job, SkippedCall> calls;
 		synchronized (this.owed) {
 			calls = new LinkedHashMap<>(this.owed);
@@ -215,7 +221,7 @@ public final class LeaderJobs {
 	}
 
 	public void close() {
-		this.nodeDowns.close();
+		this.nodeDowns.values().forEach(NodeDownCalls::close);
 	}
 
 	private record SkippedCall(Object bean, Runnable repeat, AtomicBoolean submitted) {

@@ -61,11 +61,11 @@ final class NodeDownCalls {
 		if (oldest != null && remove(oldest) && this.overflowed.compareAndSet(false, true)) {
 			this.logger.warn(
 					"More than %d calls for a NodeDownEvent wait for a leader, so the oldest are dropped, starting with %s for %s. Look for lost nodes' work on a LeadershipGrantedEvent too."
-						.formatted(MAX_HELD, oldest.job(), oldest.down().subject()));
+						.formatted(MAX_HELD, oldest.job(), oldest.down().describe()));
 		}
 		otherLeader.thenAccept((sawIt) -> {
 			if (remove(call) && !sawIt) {
-				reportLost(call);
+				reportLost(call, call.down().event() != null);
 			}
 		});
 		deliverSoon();
@@ -116,23 +116,23 @@ final class NodeDownCalls {
 	void close() {
 		for (Held call = first(); call != null; call = first()) {
 			if (remove(call)) {
-				reportLost(call);
+				// That is normal when all instances stop together
+				reportLost(call, false);
 			}
 		}
 	}
 
-	private void reportLost(Held call) {
+	private void reportLost(Held call, boolean warn) {
 		if (call.down().upAgain().getAsBoolean()) {
 			return;
 		}
-		String message = "No leader may have called %s for %s, which is down. Look for lost nodes' work on a LeadershipGrantedEvent too."
-			.formatted(call.job(), call.down().subject());
-		// That is normal when all instances stop together
-		if (call.down().orderly()) {
-			this.logger.info(message);
+		String message = "The call of %s for %s may have run on no instance. Look for lost nodes' work on a LeadershipGrantedEvent too."
+			.formatted(call.job(), call.down().describe());
+		if (warn) {
+			this.logger.warn(message);
 		}
 		else {
-			this.logger.warn(message);
+			this.logger.info(message);
 		}
 	}
 

@@ -52,7 +52,8 @@ final class RoutedMethods {
 
 	private static Optional<String> warning(String job, String loss, String fix) {
 		return Optional
-			.of("The method %s is @LeaderOnly, so a follower %s. Remove the annotation. %s".formatted(job, loss, fix));
+			.of("The method %s is @LeaderOnly, so a follower %s. Remove the annotation, and move any @Scheduled to a @LeaderOnly method of its own. %s"
+				.formatted(job, loss, fix));
 	}
 
 }

@@ -75,13 +75,13 @@ class NodeDownSimulationTests {
 	}
 
 	@Test
-	void whenTheInstanceStopsWithoutALeaderShouldWarn() {
+	void whenTheInstanceStopsWithoutALeaderShouldSaySo() {
 		List<SimulatedInstance> all = start(new Random(0), 2, 2);
 		this.application.kill(all.get(0));
 		this.application.run(3_000);
 		all.get(1).node.stop();
 		this.application.run(3_000);
-		assertThat(all.get(1).node.log).singleElement().asString().contains("WARN", all.get(0).node.name().value());
+		assertThat(all.get(1).node.log).singleElement().asString().contains("INFO", all.get(0).node.name().value());
 	}
 
 	@Test

@@ -40,7 +40,7 @@ final class SimulatedInstance {
 
 	private final SimulatedScheduler listenerThread = new SimulatedScheduler(1);
 
-	private final Job listener = new Job("release", null, null, false);
+	private final Job listener = new Job("release", null, null, null);
 
 	private final LeaderJobs rules;
 
@@ -80,7 +80,7 @@ final class SimulatedInstance {
 			this.released.add(name);
 			this.rules.end(this.listener, Caller.CLUSTER);
 		};
-		if (this.rules.begin(this.listener, new NodeDown(name.value(), false, () -> this.node.isLinked(name)), run)) {
+		if (this.rules.begin(this.listener, new NodeDown(name, () -> this.node.isLinked(name)), run)) {
 			run.run();
 		}
 	}

@@ -41,8 +41,7 @@ record SimulatedJob(String name, String work, Kind kind, long period, long durat
 
 	Job toJob() {
 		boolean recurring = this.kind != Kind.START_UP;
-		return new Job(this.name, (this.kind != Kind.CRON) ? new FirstRun(recurring, "", recurring) : null, null,
-				false);
+		return new Job(this.name, (this.kind != Kind.CRON) ? new FirstRun(recurring, "", recurring) : null, null, null);
 	}
 
 	DeclaredJob declaration() {

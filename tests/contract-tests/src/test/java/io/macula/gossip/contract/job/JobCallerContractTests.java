@@ -19,6 +19,7 @@ import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,11 +27,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 import org.springframework.messaging.handler.annotation.MessageMapping;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
@@ -110,7 +115,7 @@ class JobCallerContractTests {
 			job.refresh();
 			assertThat(runs(leader)).hasSize(2);
 
-			new ScheduledMethodRunnable(job, "refresh").run();
+			new ScheduledMethodRunnable(job, Slow.class.getDeclaredMethod("refresh")).run();
 			assertThat(Warnings.in(output)).isEmpty();
 			Runnable anotherJob = () -> job.refresh();
 			new ScheduledMethodRunnable(anotherJob, Runnable.class.getMethod("run")).run();
@@ -126,6 +131,21 @@ class JobCallerContractTests {
 	void whenAListenerInterfaceBypassesTheProxyShouldWarn(CapturedOutput output) {
 		start(Bypassed.class);
 		assertThat(Warnings.in(output)).singleElement().asString().contains("onNodeDown", "@EventListener");
+	}
+
+	@Test
+	void whenAListenerWasHeldItsOwnCallsShouldRunInlineAndOthersShouldNotWait() {
+		ApplicationContext first = start(Application.class);
+		ApplicationContext second = this.cluster.startCandidate(Held.class, (beans) -> beans.registerBean(Work.class));
+		AvailabilityChangeEvent.publish(second, ReadinessState.REFUSING_TRAFFIC);
+		Cluster.service(first).stop();
+		Awaitility.await()
+			.until(() -> second.getBean(MeterRegistry.class)
+				.get("macula.gossip.leader.skipped")
+				.functionCounter()
+				.count() == 2);
+		AvailabilityChangeEvent.publish(second, ReadinessState.ACCEPTING_TRAFFIC);
+		Awaitility.await().untilAsserted(() -> assertThat(runs(second)).containsExactly("inner", "outer", "slow"));
 	}
 
 	@Test
@@ -227,6 +247,38 @@ class JobCallerContractTests {
 
 	}
 
+	static class Held extends Application {
+
+		@Autowired
+		private Work work;
+
+		@Async
+		@Order(0)
+		@LeaderOnly
+		@EventListener
+		void slow(NodeDownEvent event) {
+			Awaitility.await().until(() -> runs().contains("outer"));
+			runs().add("slow");
+		}
+
+		@LeaderOnly
+		@EventListener
+		void outer(NodeDownEvent event) {
+			this.work.inner(event, runs());
+			runs().add("outer");
+		}
+
+	}
+
+	static class Work {
+
+		@LeaderOnly
+		void inner(NodeDownEvent event, List<String> runs) {
+			runs.add("inner");
+		}
+
+	}
+
 	static class Local extends Application {
 
 		@LeaderOnly
@@ -243,7 +295,7 @@ class JobCallerContractTests {
 
 		@LeaderOnly
 		@Scheduled(fixedRateString = "P1D")
-		public void refresh() {
+		void refresh() {
 			boolean first = runs().isEmpty();
 			runs().add("refresh");
 			if (first) {
