@@ -4,11 +4,8 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +23,6 @@ import org.springframework.util.ReflectionUtils;
  */
 record FinalField(Field field, @Nullable Method getter, JacksonFunction<@Nullable Object, String> write,
 		JacksonFunction<String, @Nullable Object> read) {
-
-	private static final Pattern TEXT_OR_NUMBER = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|[-\\d.]+");
 
 	/**
 	 * Return a getter if its type differs from the field's. Collections are alike in JSON
@@ -81,27 +76,22 @@ record FinalField(Field field, @Nullable Method getter, JacksonFunction<@Nullabl
 	}
 
 	/**
-	 * Return whether the getter shows other numbers than were received, at any depth.
-	 * Their order does not count, because a set may have another one here.
+	 * Return whether the getter shows nested times as other numbers than were received.
 	 */
 	private boolean changesNumbers(Object bean, @Nullable Object received) {
 		try {
-			return this.getter != null && !numbersIn(received).equals(numbersIn(this.getter.invoke(bean)));
+			if (this.getter == null) {
+				return false;
+			}
+			String json = this.write.apply(received);
+			return NumericTimes.mayBeIn(this.field, json) && !NumericTimes.numbersIn(json)
+				.equals(NumericTimes.numbersIn(this.write.apply(this.getter.invoke(bean))));
 		}
 		catch (IOException | ReflectiveOperationException | RuntimeException ex) {
 			// The getter may need a field that is read later, but an overflow shows a
 			// wrong unit
 			return ex.getCause() instanceof ArithmeticException;
 		}
-	}
-
-	private List<String> numbersIn(@Nullable Object value) throws IOException {
-		return TEXT_OR_NUMBER.matcher(this.write.apply(value))
-			.results()
-			.map(MatchResult::group)
-			.filter((token) -> !token.startsWith("\""))
-			.sorted()
-			.toList();
 	}
 
 	private boolean wouldSend(Object bean, @Nullable Object value, boolean ifUnknown) {

@@ -6,6 +6,7 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -96,9 +97,9 @@ final class TypeCheck implements CheckingConverter {
 	 * @param path the properties that lead from the sent type to this one
 	 * @param skippable whether one of them is a final field that the receiver can skip
 	 */
-	private List<Problem> problems(Type type, String path, boolean skippable, Use use, Set<Type> visited)
-			throws IOException {
-		TypeDescription description = visited.add(type) ? this.jackson.apply(type) : null;
+	private List<Problem> problems(Type type, String path, boolean skippable, Use use,
+			Set<Map.Entry<Type, Boolean>> visited) throws IOException {
+		TypeDescription description = visited.add(Map.entry(type, skippable)) ? this.jackson.apply(type) : null;
 		// A declared type may stand for its subtypes
 		if (description == null || ClassUtils.isInnerClass(description.type())
 				|| (description.polymorphic() && description.type() != use.type())) {

@@ -125,7 +125,7 @@ final class TypeDescriptions {
 
 	private boolean isSkippable(AnnotatedMember member) {
 		return this.skipsFinalFields && member instanceof AnnotatedField field && Modifier.isFinal(field.getModifiers())
-				&& !field.hasAnnotation(JsonProperty.class);
+				&& !field.getAnnotated().isAnnotationPresent(JsonProperty.class);
 	}
 
 	private static boolean isKey(JavaType type, SerializationContext writing, DeserializationContext reading) {

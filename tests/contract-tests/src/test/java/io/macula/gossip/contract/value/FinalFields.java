@@ -49,7 +49,10 @@ public final class FinalFields {
 				"It keeps the value from the receiver's constructor"));
 		samples.add(new Sample(new NestedMillis(Map.of("paid", Instant.ofEpochMilli(1_700_000_000_123L))),
 				new NestedMillis(), "even inside a map"));
-		samples.add(Sample.of(new NestedCounts(), (value) -> value.counts.put("a", new AtomicInteger(7))));
+		samples.add(Sample.of(new NestedCounts(), (value) -> {
+			value.counts.put("a", new AtomicInteger(7));
+			value.limit = 9;
+		}));
 		samples.add(Sample.of(new ConstantKind()));
 		samples.add(Sample.of(new ConstantStatus()));
 		samples.add(Sample.of(new CachedHash("a")));
@@ -183,8 +186,10 @@ public final class FinalFields {
 
 		private final Map<String, AtomicInteger> counts = new HashMap<>();
 
+		public int limit;
+
 		public Map<String, Integer> getCounts() {
-			return Map.of("a", this.counts.get("a").get());
+			return Map.of("a", Math.min(this.limit, this.counts.get("a").get()));
 		}
 
 	}
