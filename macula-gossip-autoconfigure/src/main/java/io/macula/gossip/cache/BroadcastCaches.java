@@ -127,11 +127,15 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 		send(cache, null, here, true, null);
 	}
 
-	private static void changeHere(List<Cache> here, @Nullable Object key, Consumer<Cache> change) {
-		here.forEach((cache) -> LocalChanges.make(cache.getName(), key, () -> {
-			change.accept(cache);
-			return true;
-		}));
+	private void changeHere(List<Cache> here, @Nullable Object key, Consumer<Cache> change) {
+		for (Cache cache : here) {
+			Supplier<Boolean> local = () -> {
+				change.accept(cache);
+				return true;
+			};
+			LocalChanges.make(cache.getName(), key,
+					this.caches.resolved(cache).covered() ? () -> this.activity.write(cache, local) : local);
+		}
 	}
 
 	/**

@@ -149,6 +149,13 @@ abstract class AbstractCacheContract {
 	}
 
 	@Test
+	void whenACacheIsClearedDuringADeleteShouldNotKeepTheOldRow() {
+		for (Way way : List.of(Way.CACHE_EVICT, Way.CLUSTER_EVICT)) {
+			assertDropsRowLoadedDuring("delete", (cache) -> way.evict(this.receiver.context, cache, "a"));
+		}
+	}
+
+	@Test
 	void evictionShouldKeepSimilarKeys() {
 		Subject subject = new Subject(Store.CAFFEINE, Option.PLAIN, this.direct);
 		Cache cache = this.receiver.cache(subject);
@@ -252,7 +259,7 @@ abstract class AbstractCacheContract {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void whenACacheIsClearedDuringAWriteShouldNotKeepTheOldRow(boolean transactionAware) {
-		assertDropsRowLoadedDuring((cache) -> TestTransactions.commit(() -> this.receiver.changes()
+		assertDropsRowLoadedDuring("write", (cache) -> TestTransactions.commit(() -> this.receiver.changes()
 			.put(transactionAware ? new TransactionAwareCacheDecorator(cache) : cache, "a")));
 	}
 
@@ -282,12 +289,12 @@ abstract class AbstractCacheContract {
 					store.options.contains(Option.WRITER) ? "The entry; with a writer, all entries" : "The entry"));
 	}
 
-	void assertDropsRowLoadedDuring(Consumer<Cache> write) {
+	void assertDropsRowLoadedDuring(String call, Consumer<Cache> write) {
 		Subject subject = new Subject(Store.JCACHE_EHCACHE, Option.NATIVE_WRITER, this.direct);
 		Cache cache = this.receiver.cache(subject);
 		SideEffects table = this.receiver.effects.get(subject);
 		deliver();
-		table.during("write", () -> CompletableFuture.runAsync(() -> {
+		table.during(call, () -> CompletableFuture.runAsync(() -> {
 			deliver(() -> this.sender.changes().evict(this.sender.cache(subject), "another row"));
 			table.during("load", () -> "old");
 			assertThat(cache.get("a", String.class)).isEqualTo("old");

@@ -41,7 +41,7 @@ class DirectCacheContractTests extends AbstractCacheContract {
 
 	@Test
 	void whenACacheIsClearedDuringADirectWriteShouldNotKeepTheOldRow() {
-		assertDropsRowLoadedDuring((cache) -> cache.put("a", "new"));
+		assertDropsRowLoadedDuring("write", (cache) -> cache.put("a", "new"));
 	}
 
 }
