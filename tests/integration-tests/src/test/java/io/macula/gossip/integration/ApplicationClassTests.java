@@ -24,6 +24,7 @@ import io.macula.gossip.json.Jackson2MessageConverter;
 import io.macula.gossip.json.JacksonMessageConverter;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.TreeConverter;
+import io.macula.gossip.support.CheckingConverter;
 import lombok.AllArgsConstructor;
 import lombok.Builder;
 import lombok.Data;
@@ -93,11 +94,13 @@ class ApplicationClassTests {
 	}
 
 	@Test
-	void whenAFinalFieldCannotBeReadShouldReadTheRestAndWarn(CapturedOutput output) {
+	void whenAFinalFieldCannotBeReadShouldWarnOnceAndReadTheRest(CapturedOutput output) {
+		((CheckingConverter) converters().get(0)).check(WithTask.class);
 		assertThat(converters().get(0)
 			.read("{\"task\":{},\"text\":\"a\"}".getBytes(StandardCharsets.UTF_8), WithTask.class)).extracting("text")
 			.isEqualTo("a");
-		assertThat(output.getOut()).containsPattern("WARN.*final fields.*WithTask");
+		assertThat(output.getOut()).containsPattern("WARN.*final fields of .*WithTask")
+			.containsPattern("INFO.*final fields in a received .*WithTask");
 	}
 
 	@Test
