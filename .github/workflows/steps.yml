@@ -57,7 +57,7 @@ jobs:
             ${{ steps.paths.outputs.cache }}/release-*
           key: ci-${{ inputs.steps }}-${{ hashFiles('pom.xml', 'macula-*/pom.xml', 'sample-app/pom.xml', 'tests/*/pom.xml', '.ci/releases') }}
           restore-keys: ci-${{ inputs.steps }}-
-      - if: contains(inputs.steps, 'verify')
+      - if: contains(inputs.steps, 'verify') || contains(inputs.steps, 'slow')
         run: JAVA_HOME="$JAVA_HOME_17_X64" .ci/baseline
       - run: JAVA_25_HOME="$JAVA_HOME_25_X64" .ci/run ${{ inputs.steps }}
       - if: ${{ !cancelled() }}

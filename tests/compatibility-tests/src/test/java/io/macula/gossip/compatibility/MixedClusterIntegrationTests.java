@@ -7,12 +7,13 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,9 +50,21 @@ class MixedClusterIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@MethodSource("releases")
+	@ValueSource(booleans = { false, true })
 	@Requires(Build.Baseline.class)
-	void whenOneNodeRunsAnEarlierReleaseShouldLinkAndCall(Build release, boolean secured) throws Exception {
+	void whenOneNodeRunsTheBaselineShouldLinkAndCall(boolean secured) throws Exception {
+		assertLinksAndCalls(Build.BASELINE, secured);
+	}
+
+	@ParameterizedTest
+	@MethodSource("olderReleases")
+	@Requires(Build.Baseline.class)
+	@Tag("slow")
+	void whenOneNodeRunsAnOlderReleaseShouldLinkAndCall(Build release) throws Exception {
+		assertLinksAndCalls(release, true);
+	}
+
+	private void assertLinksAndCalls(Build release, boolean secured) throws Exception {
 		Node.Cluster cluster = new Node.Cluster(secured);
 		try (Node baseline = Node.of(release, cluster); Node current = Node.of(Build.CURRENT, cluster)) {
 			baseline.awaitLinkWith(current);
@@ -104,6 +117,7 @@ class MixedClusterIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "true", "false" })
 	@Requires(Build.Baseline.class)
+	@Tag("slow")
 	void whenTheSeedRunsAnotherReleaseShouldLearnTheOtherNodesFromIt(boolean baselineSeed) throws Exception {
 		Node.Cluster seeds = new Node.Cluster(true);
 		String peers = "--macula.gossip.peers=127.0.0.1:" + seeds.port();
@@ -123,6 +137,7 @@ class MixedClusterIntegrationTests {
 
 	@Test
 	@Requires(Build.Baseline.class)
+	@Tag("slow")
 	void whenAnOlderNodeIsAmongThemEventsEvictionAndLeadershipShouldWorkAroundIt() throws Exception {
 		Node.Cluster cluster = new Node.Cluster(true);
 		String[] features = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
@@ -153,9 +168,8 @@ class MixedClusterIntegrationTests {
 		}
 	}
 
-	static Stream<Arguments> releases() {
-		return Stream.concat(Stream.of(Arguments.of(Build.BASELINE, false)),
-				Build.RELEASES.stream().map((release) -> Arguments.of(release, true)));
+	static Stream<Build> olderReleases() {
+		return Build.RELEASES.stream().skip(1);
 	}
 
 }

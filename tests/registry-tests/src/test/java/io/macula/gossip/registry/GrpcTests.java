@@ -33,6 +33,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.cloud.Rotation;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -49,6 +50,7 @@ import org.springframework.grpc.client.GrpcChannelFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+@Tag("slow")
 class GrpcTests {
 
 	private static final String NO_WEB = "spring.main.web-application-type=none";
