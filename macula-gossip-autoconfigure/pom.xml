@@ -477,6 +477,9 @@
 						<exclude>**/beam/GossipErlangRpc.java</exclude>
 						<exclude>**/beam/GossipPhoenixPubSub.java</exclude>
 						<exclude>**/cache/BroadcastCaches.java</exclude>
+						<exclude>**/cache/CacheActivity.java</exclude>
+						<exclude>**/cache/CacheWrapper.java</exclude>
+						<exclude>**/cache/DirectEvictionPostProcessor.java</exclude>
 						<exclude>**/cache/CacheCoverage.java</exclude>
 						<exclude>**/cache/LocalCaches.java</exclude>
 						<exclude>**/cache/NotifyingCacheInterceptor.java</exclude>
