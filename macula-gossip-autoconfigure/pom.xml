@@ -486,13 +486,6 @@
 						<exclude>**/event/BroadcastEventPublisher.java</exclude>
 						<exclude>**/event/EventTypes.java</exclude>
 						<exclude>**/event/ReactiveEventPublisher.java</exclude>
-						<exclude>**/leader/AdviceOrderPostProcessor.java</exclude>
-						<exclude>**/leader/ElectionSettings.java</exclude>
-						<exclude>**/leader/GossipLeadership.java</exclude>
-						<exclude>**/leader/IntegrationLeaderEvents.java</exclude>
-						<exclude>**/leader/JobRuns.java</exclude>
-						<exclude>**/leader/JobScheduling.java</exclude>
-						<exclude>**/leader/LeaderOnlyPostProcessor.java</exclude>
 					</sourceFileExcludes>
 				</configuration>
 			</plugin>
