@@ -111,7 +111,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 				settings.callbacks().observer(),
 				settings.membership().limits().suspectAfter().plus(settings.membership().limits().probeTimeout()),
 				new MulticastServiceInternals(this.dispatchers, settings, this.local, () -> this.source.get().session(),
-						openHandlers),
+						() -> this.source.get().isOpening(), openHandlers),
 				openHandlers);
 		this.name = new LocalNodeName(settings);
 		this.reporting = new Reporting(this.counters, this.connectTimes, this.logger, this.warnings,
@@ -298,6 +298,9 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 
 	@Override
 	public boolean isJoining() {
+		if (isOpening()) {
+			return true;
+		}
 		GossipSession current = session();
 		return current != null && current.queries().isJoining();
 	}
@@ -431,6 +434,11 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 			return Lifecycle.RUNNING;
 		}
 		return this.startedOnce ? Lifecycle.STOPPED : Lifecycle.NOT_STARTED;
+	}
+
+	private boolean isOpening() {
+		RunningService running = this.running;
+		return running != null && running.isOpening();
 	}
 
 	private @Nullable GossipSession session() {

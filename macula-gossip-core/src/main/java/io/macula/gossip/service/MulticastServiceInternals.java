@@ -3,6 +3,7 @@ package io.macula.gossip.service;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -37,13 +38,16 @@ final class MulticastServiceInternals implements ServiceInternals {
 
 	private final Supplier<@Nullable GossipSession> session;
 
+	private final BooleanSupplier opening;
+
 	MulticastServiceInternals(EventDispatchers dispatchers, GossipSettings settings, LocalState local,
-			Supplier<@Nullable GossipSession> session, OpenHandlers openHandlers) {
+			Supplier<@Nullable GossipSession> session, BooleanSupplier opening, OpenHandlers openHandlers) {
 		this.openHandlers = openHandlers;
 		this.dispatchers = dispatchers;
 		this.settings = settings;
 		this.local = local;
 		this.session = session;
+		this.opening = opening;
 	}
 
 	/**
@@ -74,7 +78,7 @@ final class MulticastServiceInternals implements ServiceInternals {
 
 	@Override
 	public boolean isFindingNodes() {
-		return query(SessionQueries::isFindingNodes);
+		return this.opening.getAsBoolean() || query(SessionQueries::isFindingNodes);
 	}
 
 	@Override

@@ -66,6 +66,8 @@ public final class RunningService {
 
 	private volatile @Nullable GossipSession session;
 
+	private volatile boolean hadSession;
+
 	private volatile @Nullable String renameFailure;
 
 	private final Backoff renameBackoff = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30), null);
@@ -202,6 +204,15 @@ public final class RunningService {
 		return this.session;
 	}
 
+	/**
+	 * Return whether the first session has yet to be created. The node already counts as
+	 * joining then, or the features would drop what they hold for the other nodes. Ask
+	 * this before {@link #session()}, which may be created between the two calls.
+	 */
+	public boolean isOpening() {
+		return !this.hadSession;
+	}
+
 	public List<GossipPeer> peers() {
 		return this.peers.list();
 	}
@@ -328,6 +339,7 @@ public final class RunningService {
 			opening.links().attach(this.messenger::attach);
 			opening.links().attach(this.reporting.connectTimes()::attach);
 			this.session = opening;
+			this.hadSession = true;
 			this.channel.activate();
 			opening.open(found.interfaces());
 			this.lastName = self;
