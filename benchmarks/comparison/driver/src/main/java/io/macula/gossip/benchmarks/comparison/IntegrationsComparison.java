@@ -113,7 +113,7 @@ public final class IntegrationsComparison {
 					.toList();
 				for (NodeProcess node : nodes) {
 					node.require("ready");
-					}
+				}
 				for (NodeProcess node : nodes) {
 					node.ask("hits 4000");
 				}
