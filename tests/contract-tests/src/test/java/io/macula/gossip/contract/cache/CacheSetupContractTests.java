@@ -43,8 +43,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * However an application sets up and reaches its caches, the other instance is fresh, or
@@ -162,6 +164,15 @@ class CacheSetupContractTests {
 		ApplicationContext context = start(new CaffeineCacheManager("prices", "rates"), ALL, DIRECT);
 		context.getBean(CaffeineCacheManager.class).removeCache("prices");
 		assertThat(Changes.sent(context)).isOne();
+	}
+
+	@Test
+	void whenAManagerResetsItsCachesShouldSendAnEvictionForEach() {
+		assumeThat(ClassUtils.hasMethod(CaffeineCacheManager.class, "resetCaches")).as("Spring has resetCaches")
+			.isTrue();
+		ApplicationContext context = start(new CaffeineCacheManager("prices", "rates"), ALL, DIRECT);
+		context.getBean(CaffeineCacheManager.class).resetCaches();
+		assertThat(Changes.sent(context)).isEqualTo(2);
 	}
 
 	@ParameterizedTest

@@ -34,8 +34,11 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.messaging.handler.annotation.MessageMapping;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
@@ -82,6 +85,20 @@ class JobCallerContractTests {
 		}
 		this.cluster.close();
 		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@Test
+	void whenTheMulticasterIsAsynchronousShouldHoldACallThatTakesTheEvent(CapturedOutput output) {
+		ApplicationContext first = start(Application.class);
+		ApplicationContext second = start(AsynchronousMulticaster.class);
+		NodeName name = Cluster.service(first).getNodeName();
+		AvailabilityChangeEvent.publish(second, ReadinessState.REFUSING_TRAFFIC);
+		Cluster.service(first).stop();
+		Awaitility.await().until(() -> skipped(second) == 2);
+		AvailabilityChangeEvent.publish(second, ReadinessState.ACCEPTING_TRAFFIC);
+		Awaitility.await().untilAsserted(() -> assertThat(runs(second)).containsExactly("typed " + name));
+		this.cluster.close();
+		assertThat(Warnings.in(output)).anyMatch((line) -> line.contains("bare()"));
 	}
 
 	@Test
@@ -139,11 +156,7 @@ class JobCallerContractTests {
 		ApplicationContext second = this.cluster.startCandidate(Held.class, (beans) -> beans.registerBean(Work.class));
 		AvailabilityChangeEvent.publish(second, ReadinessState.REFUSING_TRAFFIC);
 		Cluster.service(first).stop();
-		Awaitility.await()
-			.until(() -> second.getBean(MeterRegistry.class)
-				.get("macula.gossip.leader.skipped")
-				.functionCounter()
-				.count() == 2);
+		Awaitility.await().until(() -> skipped(second) == 2);
 		AvailabilityChangeEvent.publish(second, ReadinessState.ACCEPTING_TRAFFIC);
 		Awaitility.await().untilAsserted(() -> assertThat(runs(second)).containsExactly("inner", "outer", "slow"));
 	}
@@ -171,6 +184,10 @@ class JobCallerContractTests {
 
 	private static List<String> runs(ApplicationContext context) {
 		return context.getBean(Application.class).runs();
+	}
+
+	private static double skipped(ApplicationContext context) {
+		return context.getBean(MeterRegistry.class).get("macula.gossip.leader.skipped").functionCounter().count();
 	}
 
 	@EnableAutoConfiguration
@@ -225,6 +242,29 @@ class JobCallerContractTests {
 			if (event instanceof NodeDownEvent) {
 				runs().add("interface " + event.getNode().name());
 			}
+		}
+
+	}
+
+	static class AsynchronousMulticaster extends Application {
+
+		@Bean
+		static SimpleApplicationEventMulticaster applicationEventMulticaster() {
+			SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
+			multicaster.setTaskExecutor(new SimpleAsyncTaskExecutor());
+			return multicaster;
+		}
+
+		@LeaderOnly
+		@EventListener
+		void typed(NodeDownEvent event) {
+			runs().add("typed " + event.getNode().name());
+		}
+
+		@LeaderOnly
+		@EventListener(NodeDownEvent.class)
+		void bare() {
+			runs().add("bare");
 		}
 
 	}
