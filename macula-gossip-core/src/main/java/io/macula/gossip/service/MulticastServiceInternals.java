@@ -77,8 +77,13 @@ final class MulticastServiceInternals implements ServiceInternals {
 	}
 
 	@Override
+	public boolean isOpening() {
+		return this.opening.getAsBoolean();
+	}
+
+	@Override
 	public boolean isFindingNodes() {
-		return this.opening.getAsBoolean() || query(SessionQueries::isFindingNodes);
+		return query(SessionQueries::isFindingNodes);
 	}
 
 	@Override

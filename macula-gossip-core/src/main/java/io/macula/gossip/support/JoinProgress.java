@@ -36,12 +36,13 @@ public final class JoinProgress {
 	private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(15);
 
 	/**
-	 * Return whether Spring has yet to start the node. Ask this first, because the node
-	 * may start between two questions.
+	 * Return whether Spring has yet to start the node, or the node is still opening. Ask
+	 * this first, because the node may start between two questions.
 	 */
 	public boolean isBeforeStart() {
-		return this.cluster.isAutoStartup() && !this.cluster.isRunning()
-				&& this.cluster.getStatus().lifecycle() == GossipStatus.Lifecycle.NOT_STARTED;
+		return (this.cluster.isAutoStartup() && !this.cluster.isRunning()
+				&& this.cluster.getStatus().lifecycle() == GossipStatus.Lifecycle.NOT_STARTED)
+				|| ServiceInternals.of(this.cluster).isOpening();
 	}
 
 	public boolean isFindingNodes() {

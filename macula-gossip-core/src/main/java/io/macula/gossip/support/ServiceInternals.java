@@ -36,6 +36,13 @@ public interface ServiceInternals {
 	}
 
 	/**
+	 * Return whether the node is running, but its first intervals have not begun.
+	 */
+	default boolean isOpening() {
+		return false;
+	}
+
+	/**
 	 * Return whether the node is in its first intervals. Unlike
 	 * {@link GossipClusterService#isJoining()}, this excludes the wait for silent peers,
 	 * so a caller may wait for it to end.

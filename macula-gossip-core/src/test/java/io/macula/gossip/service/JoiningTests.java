@@ -28,25 +28,27 @@ class JoiningTests {
 	}
 
 	@Test
-	void whenStartHasNotReturnedShouldAlreadyBeJoining() {
+	void whenStartHasNotReturnedShouldBeJoiningWithoutMakingCallersWait() {
 		InstantSource clock = this::askDuringStart;
 		this.node = this.cluster.linkedNode("a@127.0.0.1", (builder) -> builder.clock(clock.withZone(ZoneOffset.UTC)));
 		for (int start = 0; start < 2; start++) {
 			this.answers.clear();
 			assertThat(this.node.isJoining()).isFalse();
 			this.node.start();
-			assertThat(this.answers).containsOnly(true);
+			assertThat(this.answers).as("joining, starting, finding nodes").containsExactly(true, true, false);
 			Awaitility.await().until(() -> !this.node.isJoining());
 			this.node.stop();
 		}
 	}
 
 	/**
-	 * A starting node reads its clock before it can list any node.
+	 * A starting node reads its clock before it can find any node. A caller that waited
+	 * for the others here would wait for itself.
 	 */
 	private Instant askDuringStart() {
 		if (this.answers.isEmpty() && this.node != null && this.node.isRunning()) {
-			this.answers.addAll(List.of(this.node.isJoining(), new JoinProgress(this.node).isStarting()));
+			JoinProgress progress = new JoinProgress(this.node);
+			this.answers.addAll(List.of(this.node.isJoining(), progress.isStarting(), progress.isFindingNodes()));
 		}
 		return Instant.now();
 	}
