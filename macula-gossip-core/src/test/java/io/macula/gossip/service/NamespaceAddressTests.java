@@ -180,6 +180,9 @@ class NamespaceAddressTests {
 			lan.run("unplug", 1, 2);
 			String far = cluster.names(hosts).get(2);
 			cluster.assertSeen(lost, HostCluster.UNRESPONSIVE_WITHIN, List.of(both), List.of(far), "down UNRESPONSIVE");
+			// Once the cable is back, a probe would find the link closed instead
+			cluster.assertSeen(lost, HostCluster.UNRESPONSIVE_WITHIN, hosts.subList(2, 3), cluster.names(List.of(both)),
+					"down UNRESPONSIVE");
 			assertThat(both.status("wide")).anyMatch((line) -> line.startsWith("problem No active interface"));
 			long back = HostCluster.now();
 			lan.run("plug", 1, 2);
