@@ -223,6 +223,8 @@
 						<!-- otherwise Spring Cloud asks DNS for the name of this machine's address -->
 						<environmentVariables>
 							<SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES>.*</SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES>
+							<!-- Hazelcast's Hibernate module ignores hazelcast.yaml -->
+							<HZ_PHONE_HOME_ENABLED>false</HZ_PHONE_HOME_ENABLED>
 						</environmentVariables>
 						<!-- print failures and totals, not two lines for each class -->
 						<statelessTestsetInfoReporter>
@@ -245,6 +247,8 @@
 						<!-- otherwise Spring Cloud asks DNS for the name of this machine's address -->
 						<environmentVariables>
 							<SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES>.*</SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES>
+							<!-- Hazelcast's Hibernate module ignores hazelcast.yaml -->
+							<HZ_PHONE_HOME_ENABLED>false</HZ_PHONE_HOME_ENABLED>
 						</environmentVariables>
 						<!-- the packaged jar keeps its classes below BOOT-INF -->
 						<classesDirectory>${project.build.outputDirectory}</classesDirectory>

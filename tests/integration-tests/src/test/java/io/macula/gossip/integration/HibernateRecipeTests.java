@@ -48,6 +48,8 @@ class HibernateRecipeTests {
 
 	@BeforeAll
 	void start(@TempDir Path directory) throws IOException {
+		// The Hibernate module has its own phone-home, which ignores hazelcast.yaml
+		System.setProperty("hazelcast.phone.home.enabled", "false");
 		this.here = instance(directory, "here");
 		this.there = instance(directory, "there");
 	}
