@@ -58,6 +58,9 @@ public final class DistinctClusters {
 							second.bean, first.settings.cluster()),
 					"Give each GossipClusterBuilder its own cluster(name).");
 		}
+		if (first.settings.standalone() || second.settings.standalone()) {
+			return;
+		}
 		if (wouldMerge(first.settings, second.settings)) {
 			throw new GossipConfigurationException("port",
 					"The clusters '%s' and '%s' share the group %s, UDP port %d and a key, so they would merge and this application would link to itself."

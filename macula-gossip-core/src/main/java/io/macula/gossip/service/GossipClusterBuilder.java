@@ -87,6 +87,18 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
+	 * Set whether the node is a cluster of one. It then opens no socket, and always
+	 * starts with the application context. Its keys, peers and Erlang nodes are ignored.
+	 * @param standalone {@code false} by default
+	 * @return this builder
+	 * @since 0.5.0
+	 */
+	public GossipClusterBuilder standalone(boolean standalone) {
+		this.options.standalone = standalone;
+		return this;
+	}
+
+	/**
 	 * Set the name of this node.
 	 * @param nodeName the name, in the form {@code name@host}; {@code null} to generate
 	 * one from the application name, the process ID and the address of the selected

@@ -59,6 +59,8 @@ final class GossipOptions {
 
 	boolean autoStartup = true;
 
+	boolean standalone;
+
 	@Nullable String nodeName;
 
 	@Nullable String applicationName;
@@ -136,10 +138,10 @@ final class GossipOptions {
 	GossipSettings check() {
 		SettingChecks.basics(this.cluster, this.port, this.ttl, this.interval, this.maxNodes);
 		SettingChecks.metadata(this.metadata.get());
-		List<Secret> secrets = SettingChecks.secrets(this.secret, this.acceptedSecrets);
-		CookieChoice cookies = SettingChecks.cookies(this.connectionMode, this.links, this.secret,
-				this.acceptedSecrets);
-		if (this.secret == null && !this.acceptedSecrets.isEmpty()) {
+		Transport transport = this.standalone ? Transport.standalone() : this.transport;
+		List<Secret> secrets = this.standalone ? List.of() : SettingChecks.secrets(this.secret, this.acceptedSecrets);
+		CookieChoice cookies = cookies();
+		if (!this.standalone && this.secret == null && !this.acceptedSecrets.isEmpty()) {
 			SettingChecks.acceptedSecretsAlone(this.protocol, cookies);
 		}
 		OwnedThreads threads = new OwnedThreads((this.threads != null) ? this.threads : IsolatedThreads.platform());
@@ -148,25 +150,38 @@ final class GossipOptions {
 		links.useThreads((task) -> threads.add(linkThreads.newThread(task)));
 		String group = (this.addr != null) ? this.addr : this.protocol.defaultAddr();
 		NodeName name = SettingChecks.nodeName(this.nodeName);
-		return new GossipSettings(this.cluster, this.autoStartup, name, this.applicationName,
+		return new GossipSettings(this.cluster, this.autoStartup || this.standalone, name, this.applicationName,
 				SettingChecks.environment(this.environment, this.connectionMode),
 				SettingChecks.group(group, this.port, this.ttl), this.ttl,
 				SettingChecks.interfaces(group, this.interfaces), this.peerExchange,
-				SettingChecks.erlangNodes(this.erlangNodes, this.connectionMode),
+				SettingChecks.erlangNodes(unlessStandalone(this.erlangNodes), this.connectionMode),
 				AdvertisedAddress.of(this.advertisedHost, this.advertisedPort, name), this.protocol, !secrets.isEmpty(),
 				SettingChecks.membership(this.connectionMode, this.interval, this.failureDetection, this.protocol,
 						this.maxNodes, !secrets.isEmpty()),
 				links, cookies, this.ready, this.trustOpenCluster,
-				new Collaborators(this.transport, SettingChecks.format(this.protocol, secrets, 2 * this.maxNodes),
-						SettingChecks.encryption(links, cookies, this.transport.requiresChallenge()),
+				new Collaborators(transport, SettingChecks.format(this.protocol, secrets, 2 * this.maxNodes),
+						SettingChecks.encryption(links, cookies, transport.requiresChallenge()),
 						new MessageCodec(this.messageConverter), this.taskScheduler, threads, this.clock),
 				callbacks());
 	}
 
+	private @Nullable CookieChoice cookies() {
+		if (this.standalone && this.connectionMode == ConnectionMode.DISTRIBUTION) {
+			this.links.check();
+			return CookieChoice.standalone();
+		}
+		return SettingChecks.cookies(this.connectionMode, this.links, this.secret, this.acceptedSecrets);
+	}
+
+	private <T> List<T> unlessStandalone(List<T> values) {
+		return this.standalone ? List.of() : values;
+	}
+
 	private Callbacks callbacks() {
-		return new Callbacks(SettingChecks.peerSources(this.peers, this.port, this.peerSources), this.messageObserver,
-				this.metadata, this.defaultMetadata, this.metadataFilter, this.listeners, this.readinessListeners,
-				this.awaitListeners);
+		return new Callbacks(
+				SettingChecks.peerSources(unlessStandalone(this.peers), this.port, unlessStandalone(this.peerSources)),
+				this.messageObserver, this.metadata, this.defaultMetadata, this.metadataFilter, this.listeners,
+				this.readinessListeners, this.awaitListeners);
 	}
 
 }

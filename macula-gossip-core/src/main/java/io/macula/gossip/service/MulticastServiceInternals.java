@@ -77,6 +77,11 @@ final class MulticastServiceInternals implements ServiceInternals {
 	}
 
 	@Override
+	public boolean isStandalone() {
+		return this.settings.standalone();
+	}
+
+	@Override
 	public boolean isOpening() {
 		return this.opening.getAsBoolean();
 	}

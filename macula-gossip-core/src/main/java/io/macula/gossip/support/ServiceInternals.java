@@ -36,6 +36,13 @@ public interface ServiceInternals {
 	}
 
 	/**
+	 * Return whether the node is a cluster of one by choice.
+	 */
+	default boolean isStandalone() {
+		return false;
+	}
+
+	/**
 	 * Return whether the node is running, but its first intervals have not begun.
 	 */
 	default boolean isOpening() {

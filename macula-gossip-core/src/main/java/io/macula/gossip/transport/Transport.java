@@ -30,6 +30,14 @@ public interface Transport {
 	}
 
 	/**
+	 * Return the transport of a cluster of one, which has no network.
+	 * @return the transport
+	 */
+	static Transport standalone() {
+		return StandaloneTransport.INSTANCE;
+	}
+
+	/**
 	 * Open the channel for announcements.
 	 * @param group the multicast group and port
 	 * @param ttl the number of routers that datagrams may cross, plus one

@@ -63,6 +63,8 @@ public final class DistributionNode implements LinkLayer {
 
 	private final DistributionSettings settings;
 
+	private final boolean acceptsLinks;
+
 	private final OwnedThreads threads;
 
 	private final ScheduledThreadPoolExecutor timer;
@@ -118,6 +120,11 @@ public final class DistributionNode implements LinkLayer {
 	 * @param listener receives link events
 	 */
 	public DistributionNode(DistributionSettings settings, DistributionListener listener) {
+		this(settings, listener, true);
+	}
+
+	private DistributionNode(DistributionSettings settings, DistributionListener listener, boolean acceptsLinks) {
+		this.acceptsLinks = acceptsLinks;
 		this.settings = settings;
 		this.threads = settings.threads();
 		this.timer = this.threads.timer("gossip-timer-" + settings.name());
@@ -145,6 +152,14 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	/**
+	 * Create a node that has only its link to itself. It does not listen, and does not
+	 * register with EPMD.
+	 */
+	public static DistributionNode localOnly(DistributionSettings settings, DistributionListener listener) {
+		return new DistributionNode(settings, listener, false);
+	}
+
+	/**
 	 * Start listening and begin to register with EPMD. Returns as soon as the port is
 	 * bound.
 	 * @throws IOException if the port cannot be bound
@@ -156,11 +171,15 @@ public final class DistributionNode implements LinkLayer {
 			throw new IllegalStateException(
 					"Node '%s' was already started or closed; create a new instance".formatted(this.settings.name()));
 		}
-		LinkAcceptor acceptor = LinkAcceptor.open(this.settings, this.threads, this.admission::admit);
+		LinkAcceptor acceptor = this.acceptsLinks
+				? LinkAcceptor.open(this.settings, this.threads, this.admission::admit) : null;
 		this.acceptor = acceptor;
 		this.callbacks.start();
 		this.writers.prestartCoreThread();
 		this.listener.start(this.threads, "gossip-links-" + this.settings.name());
+		if (acceptor == null) {
+			return;
+		}
 		register(advertised(acceptor));
 		acceptor.start();
 		long quarter = this.settings.links().getTickTime().toNanos() / IdleTimeoutInput.QUARTERS;

@@ -108,6 +108,13 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 	}
 
 	/**
+	 * Return the choice for a node that links only with itself, and so needs no key.
+	 */
+	public static CookieChoice standalone() {
+		return new CookieChoice(new Cookies(List.of(Cookie.WELL_KNOWN), List.of()), NONE, false, List.of());
+	}
+
+	/**
 	 * Return the secrets that sign challenges and responses. An open cluster uses a
 	 * well-known one, so a response there shows only that a node is present.
 	 * @return the secrets of the keys, or the well-known one

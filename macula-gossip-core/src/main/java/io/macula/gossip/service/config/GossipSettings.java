@@ -32,6 +32,10 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 		return this.collaborators.transport();
 	}
 
+	public boolean standalone() {
+		return transport() == Transport.standalone();
+	}
+
 	public OwnedThreads threads() {
 		return this.collaborators.threads();
 	}
@@ -44,6 +48,9 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 	 * Return whether a node without a key can become a member.
 	 */
 	public boolean open() {
+		if (standalone()) {
+			return false;
+		}
 		return (this.cookies != null) ? this.cookies.open() || this.cookies.acceptsWellKnownCookie()
 				: !this.authenticated;
 	}

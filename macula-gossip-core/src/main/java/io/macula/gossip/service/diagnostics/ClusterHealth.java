@@ -11,6 +11,7 @@ import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipStatus;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
+import io.macula.gossip.support.Standalone;
 
 /**
  * The health of one cluster, independent of the Spring Boot version. It is {@code UP}
@@ -52,13 +53,17 @@ public final class ClusterHealth {
 		}
 		int connected = this.service.getConnected().size();
 		List<String> problems = new ArrayList<>(status.problems());
-		if (connected < this.minimumNodes) {
+		boolean standalone = Standalone.isActive(this.service);
+		if (!standalone && connected < this.minimumNodes) {
 			problems.add("%d other nodes are up, but macula.gossip.health.minimum-nodes requires %d."
 				.formatted(connected, this.minimumNodes));
 		}
 		Map<String, Object> details = new LinkedHashMap<>();
 		details.put("cluster", this.service.getCluster());
 		details.put("connected", connected);
+		if (standalone) {
+			details.put("standalone", true);
+		}
 		if (!problems.isEmpty()) {
 			details.put("problems", problems);
 		}

@@ -152,7 +152,7 @@ public final class Diagnosis {
 	 */
 	public List<String> failures(long now) {
 		List<String> problems = new ArrayList<>();
-		if (now - this.lastTickAt > this.tolerance) {
+		if (!this.settings.standalone() && now - this.lastTickAt > this.tolerance) {
 			problems
 				.add("The gossip loop has not run for %d ms: the TaskScheduler that it uses is blocked or shut down."
 					.formatted(Duration.ofNanos(now - this.lastTickAt).toMillis()));

@@ -84,8 +84,10 @@ public final class GossipSession {
 	void open(List<InterfaceBinding> interfaces) {
 		networkChanged(interfaces);
 		this.links.open();
-		this.receiver.start();
-		this.loop.open();
+		if (!this.state.settings().standalone()) {
+			this.receiver.start();
+			this.loop.open();
+		}
 	}
 
 	/**

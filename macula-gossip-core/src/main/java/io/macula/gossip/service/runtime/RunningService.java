@@ -390,6 +390,12 @@ public final class RunningService {
 	}
 
 	private void logStart() {
+		if (this.settings.standalone()) {
+			this.reporting.logger()
+				.info("Cluster '%s': %s is standalone. It joins no cluster, and runs every job itself unless macula.gossip.leader.candidate is false."
+					.formatted(this.settings.cluster(), this.name.get()));
+			return;
+		}
 		CookieChoice cookies = this.settings.cookies();
 		if (cookies != null && cookies.open()) {
 			this.reporting.logger()

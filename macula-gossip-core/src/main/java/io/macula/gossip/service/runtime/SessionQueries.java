@@ -77,6 +77,10 @@ public final class SessionQueries {
 	 * Explain why a node is up or missing.
 	 */
 	public List<String> explain(NodeName name, NodeName self, GossipStatus status) {
+		if (this.state.settings().standalone() && !name.equals(self)) {
+			return List
+				.of("This node is standalone, so it links with no other. Remove macula.gossip.standalone to join a cluster.");
+		}
 		Member member = this.loop.view().member(name);
 		String departure = this.state.departures().explain(name, member);
 		if (departure != null) {
@@ -114,7 +118,7 @@ public final class SessionQueries {
 	 * on a test network, because callers wait for it to pass.
 	 */
 	public boolean isJoining() {
-		return this.joinWindow.isOpen(System.nanoTime());
+		return !this.state.settings().standalone() && this.joinWindow.isOpen(System.nanoTime());
 	}
 
 	public boolean isFindingNodes() {
