@@ -21,6 +21,7 @@ import io.macula.gossip.NodeState;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.cloud.Rotation;
 import io.macula.gossip.service.diagnostics.Departures;
+import io.macula.gossip.support.Standalone;
 import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +82,7 @@ final class DashboardData {
 					.map((refusal) -> Map.of("node", refusal.source().getHostAddress(), "why",
 							"Its datagrams are refused: " + refusal.explanation()))
 					.toList(),
-				"problems", problems(service, status));
+				"problems", problems(service, status), "standalone", Standalone.isActive(service));
 	}
 
 	private static Map<String, String> describeAbsent(GossipNode node, String why) {

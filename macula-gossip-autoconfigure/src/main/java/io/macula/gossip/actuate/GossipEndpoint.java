@@ -20,6 +20,7 @@ import io.macula.gossip.GossipStatus;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.cache.CacheCoverage;
 import io.macula.gossip.support.Mocks;
+import io.macula.gossip.support.Standalone;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -192,13 +193,23 @@ public class GossipEndpoint {
 	 * @param caches the application's caches, if cache eviction is enabled
 	 * @param warnings what the features cannot cover, and the fixes; they do not affect
 	 * health
+	 * @param standalone whether the node is a cluster of one by choice
 	 */
 	public record ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 			boolean running, String lifecycle, boolean authenticated, boolean open,
 			List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
 			List<String> problems, List<MemberDescriptor> members, boolean ready, List<PeerDescriptor> learnedPeers,
-			@Nullable String leader, List<CacheDescriptor> caches,
-			List<String> warnings) implements OperationResponseBody {
+			@Nullable String leader, List<CacheDescriptor> caches, List<String> warnings,
+			boolean standalone) implements OperationResponseBody {
+
+		public ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
+				boolean running, String lifecycle, boolean authenticated, boolean open,
+				List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
+				List<String> problems, List<MemberDescriptor> members, boolean ready, List<PeerDescriptor> learnedPeers,
+				@Nullable String leader, List<CacheDescriptor> caches, List<String> warnings) {
+			this(node, group, protocol, connectionMode, running, lifecycle, authenticated, open, interfaces, peers,
+					refused, problems, members, ready, learnedPeers, leader, caches, warnings, false);
+		}
 
 		public ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 				boolean running, String lifecycle, boolean authenticated, boolean open,
@@ -229,7 +240,7 @@ public class GossipEndpoint {
 					status.refusals().stream().map(RefusalDescriptor::of).toList(), status.problems(),
 					service.getNodes().stream().map((member) -> MemberDescriptor.of(service, member)).toList(),
 					service.isReady(), service.getLearnedPeers().stream().map(PeerDescriptor::of).toList(), leader,
-					caches.stream().map(CacheDescriptor::of).toList(), warnings);
+					caches.stream().map(CacheDescriptor::of).toList(), warnings, Standalone.isActive(service));
 		}
 
 	}

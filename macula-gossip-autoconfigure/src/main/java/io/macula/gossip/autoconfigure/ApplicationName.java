@@ -1,6 +1,7 @@
 package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.Internal;
+import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,7 @@ public final class ApplicationName {
 	 */
 	public static @Nullable String expected(Environment environment, String consequence) {
 		String name = of(environment);
-		if (name == null) {
+		if (name == null && !Standalone.isRequested(environment)) {
 			logger.warn("This application has no name, so %s. Set spring.application.name.".formatted(consequence));
 		}
 		return name;

@@ -8,6 +8,7 @@ import javax.lang.model.element.Modifier;
 
 import io.macula.gossip.Internal;
 import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
+import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,11 @@ public final class BuildTimeSwitches implements BeanFactoryInitializationAotProc
 		}
 		for (FeatureSwitch feature : FeatureSwitch.values()) {
 			boolean built = enabled.contains(feature.name());
-			if (built != feature.isOn(environment) && !(built && feature.turnsOffAtRunTime())) {
+			if (feature == FeatureSwitch.LEADER && !built && Standalone.isRequested(environment)) {
+				logger.info(
+						"AOT processing fixed macula.gossip.leader.enabled as off, so this standalone instance has no Leadership bean and gets no LeadershipGrantedEvent. If it needs them, set that property at build time.");
+			}
+			else if (built != feature.isOn(environment) && !(built && feature.turnsOffAtRunTime())) {
 				logger.warn(
 						"AOT processing fixed %s as %s, so it cannot be turned %s at run time. Set it at build time too, as in application.properties."
 							.formatted(feature.setting(), built ? "on" : "off", built ? "off" : "on"));

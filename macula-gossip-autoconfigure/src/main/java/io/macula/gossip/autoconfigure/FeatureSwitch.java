@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.macula.gossip.Internal;
+import io.macula.gossip.support.Standalone;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -26,7 +27,8 @@ public enum FeatureSwitch {
 
 	DIRECT_EVICTIONS("macula.gossip.cache.direct-evictions", false),
 
-	LEADER("macula.gossip.leader.enabled", false),
+	LEADER("macula.gossip.leader.enabled",
+			(binder, name) -> flag(binder, name, false) || flag(binder, Standalone.PROPERTY, false)),
 
 	HAZELCAST("macula.gossip.hazelcast.enabled", false),
 

@@ -93,6 +93,7 @@ public final class GossipAutoConfiguration {
 				taskScheduler.getIfAvailable(() -> loopScheduler.getObject().taskScheduler()))
 			.applicationName(ApplicationName.of(environment))
 			.autoStartup(properties.isAutoStartup())
+			.standalone(properties.isStandalone())
 			.addr(properties.getAddr())
 			.port(properties.getPort())
 			.interval(properties.getInterval())
@@ -124,7 +125,7 @@ public final class GossipAutoConfiguration {
 		ServiceHooks.install(builder, rotation::filter, contextTree::awaitListeners);
 		messageObserver.ifUnique((observer) -> ObservedMessages.by(observer, builder));
 		DistributionProperties.Ssl ssl = properties.getDistribution().getSsl();
-		if (ssl.getBundle() != null) {
+		if (ssl.getBundle() != null && !properties.isStandalone()) {
 			BundleTls tls = new BundleTls(ssl.getBundle(), sslBundles.getIfAvailable(), ssl.isVerifyHost());
 			builder.links((links) -> links.followTls(tls));
 		}
@@ -133,7 +134,7 @@ public final class GossipAutoConfiguration {
 		}
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
 		// With AOT, the condition was evaluated at build time
-		return FeatureSwitch.GOSSIP.isOn(environment) ? builder : builder.autoStartup(false);
+		return FeatureSwitch.GOSSIP.isOn(environment) ? builder : builder.standalone(false).autoStartup(false);
 	}
 
 	private static Supplier<Map<String, String>> defaultMetadata(ApplicationContext context, WebServerMetadata web) {
@@ -170,8 +171,13 @@ public final class GossipAutoConfiguration {
 	 * were created.
 	 */
 	@Bean
-	static SmartInitializingSingleton gossipClustersCheck(ListableBeanFactory beans) {
-		return () -> DistinctClusters.check(beans.getBeansOfType(GossipClusterService.class));
+	static SmartInitializingSingleton gossipClustersCheck(ListableBeanFactory beans,
+			ConfigurableEnvironment environment) {
+		return () -> {
+			Map<String, GossipClusterService> services = beans.getBeansOfType(GossipClusterService.class);
+			DistinctClusters.check(services);
+			StandaloneCheck.run(services, environment);
+		};
 	}
 
 	@Bean

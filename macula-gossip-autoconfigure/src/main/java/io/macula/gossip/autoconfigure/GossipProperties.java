@@ -35,6 +35,12 @@ public class GossipProperties {
 	private boolean autoStartup = true;
 
 	/**
+	 * Whether the application runs as a cluster of one, as in tests or on a laptop. It
+	 * then opens no socket, needs no secret and runs every job itself.
+	 */
+	private boolean standalone;
+
+	/**
 	 * Multicast group for announcements, or 255.255.255.255 to broadcast. Must be the
 	 * same on every node. If not set and the protocol is libcluster, 233.252.1.32 is
 	 * used.
@@ -187,6 +193,14 @@ public class GossipProperties {
 
 	public void setAutoStartup(boolean autoStartup) {
 		this.autoStartup = autoStartup;
+	}
+
+	public boolean isStandalone() {
+		return this.standalone;
+	}
+
+	public void setStandalone(boolean standalone) {
+		this.standalone = standalone;
 	}
 
 	public @Nullable String getAddr() {

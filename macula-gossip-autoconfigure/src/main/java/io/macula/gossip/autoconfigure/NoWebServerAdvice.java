@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.ServiceMetadata;
+import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -29,7 +30,8 @@ class NoWebServerAdvice implements ApplicationListener<ApplicationReadyEvent> {
 	public void onApplicationEvent(ApplicationReadyEvent event) {
 		ConfigurableEnvironment environment = event.getApplicationContext().getEnvironment();
 		// A test keeps its context running, and its servlet context may be a mock
-		if (environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME)) {
+		if (environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME)
+				|| Standalone.isRequested(environment)) {
 			return;
 		}
 		if (WebServerMetadata.isInContainer(event.getApplicationContext())) {

@@ -10,6 +10,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.support.JoinProgress;
+import io.macula.gossip.support.Standalone;
 
 /**
  * Sends broadcasts to the members of a PubSub's group. Until this node has had time to
@@ -168,7 +169,7 @@ final class BroadcastSender {
 	}
 
 	private void dropped(long count, String reason) {
-		if (count > 0) {
+		if (count > 0 && !Standalone.isActive(this.cluster)) {
 			this.statistics.count(Statistics.Result.UNREACHABLE, count);
 			this.statistics.warn("dropped", reason, "Dropping Phoenix broadcasts, because " + reason);
 		}

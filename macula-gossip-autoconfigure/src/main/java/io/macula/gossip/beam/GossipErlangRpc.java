@@ -26,6 +26,7 @@ import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.support.JoinProgress;
+import io.macula.gossip.support.Standalone;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ParameterizedTypeReference;
@@ -124,6 +125,9 @@ public final class GossipErlangRpc implements ErlangRpc {
 	}
 
 	private String whyUnreachable(NodeName node) {
+		if (Standalone.isActive(this.cluster)) {
+			return "this node is standalone; remove macula.gossip.standalone to link with other nodes";
+		}
 		if (this.cluster.getConnected().contains(node)) {
 			return "the node is not trusted, because no secret or cookie is set";
 		}

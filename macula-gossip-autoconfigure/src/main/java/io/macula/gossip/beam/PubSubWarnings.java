@@ -20,6 +20,7 @@ import io.macula.gossip.etf.PidTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.support.ProcessDirectory;
+import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +93,7 @@ final class PubSubWarnings {
 			warnings.add(
 					"Phoenix.PubSub cannot join through the messenger of this GossipClusterService bean. Let getMessenger() return that of the service which the builder has built.");
 		}
-		else if (remote.isEmpty() && this.cluster.isRunning()) {
+		else if (remote.isEmpty() && this.cluster.isRunning() && !Standalone.isActive(this.cluster)) {
 			warnings.add("macula.gossip.phoenix.pubsub is set, but no Elixir node is linked. " + (this.nodesListed
 					? "Check that the listed nodes are running; the log says why they do not link."
 					: "Name one in macula.gossip.erlang-nodes, and set macula.gossip.distribution.cookie to its cookie."));

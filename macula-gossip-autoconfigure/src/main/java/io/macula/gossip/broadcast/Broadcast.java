@@ -18,6 +18,7 @@ import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
+import io.macula.gossip.support.Standalone;
 import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
@@ -174,9 +175,10 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 	}
 
 	private boolean hasLeft() {
-		return !this.cluster.isRunning() && Mocks.statusOf(this.cluster)
-			.filter((status) -> status.lifecycle() == GossipStatus.Lifecycle.STOPPED)
-			.isPresent();
+		return !this.cluster.isRunning() && !isStandalone()
+				&& Mocks.statusOf(this.cluster)
+					.filter((status) -> status.lifecycle() == GossipStatus.Lifecycle.STOPPED)
+					.isPresent();
 	}
 
 	private String describe(Item item) {
@@ -220,6 +222,10 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 
 	public Statistics statistics() {
 		return this.statistics;
+	}
+
+	public boolean isStandalone() {
+		return Standalone.isActive(this.cluster);
 	}
 
 	public boolean isOpenCluster() {

@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.support.JoinProgress;
 import io.macula.gossip.support.ServiceInternals;
+import io.macula.gossip.support.Standalone;
 
 /**
  * Decides for how long a channel holds its items for nodes that are not connected yet,
@@ -28,6 +29,7 @@ final class Joining {
 
 	Joining(GossipClusterService cluster, Destinations destinations, ChannelTimer timer, Runnable noPeerResponded) {
 		this.progress = new JoinProgress(cluster);
+		this.ended = Standalone.isActive(cluster);
 		this.noPeerResponded = noPeerResponded;
 
 		this.destinations = destinations;

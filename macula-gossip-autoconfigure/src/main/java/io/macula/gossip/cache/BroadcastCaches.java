@@ -90,7 +90,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	public void afterSingletonsInstantiated() {
 		// Logs the caches that are skipped
 		this.caches.find((name) -> true);
-		this.caches.limitations().forEach(this.broadcast.statistics()::limitation);
+		this.caches.limitations().forEach(this::limitation);
 		this.broadcast.open(this);
 	}
 
@@ -150,7 +150,9 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	 * @param message what is not covered, and the fix
 	 */
 	public void limitation(String message) {
-		this.broadcast.statistics().limitation(message);
+		if (!this.broadcast.isStandalone()) {
+			this.broadcast.statistics().limitation(message);
+		}
 	}
 
 	/**
@@ -189,10 +191,9 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 				declared.stream()
 					.filter(this.caches::includes)
 					.filter(this.renamed::add)
-					.forEach((name) -> this.broadcast.statistics()
-						.limitation(
-								"The cache '%s' is not covered, so other instances keep stale entries: its manager or resolver calls it '%s'. Put the tenant in the key instead, or set macula.gossip.cache.names to \"*\"."
-									.formatted(name, Statistics.quote(cache.getName()))));
+					.forEach((name) -> limitation(
+							"The cache '%s' is not covered, so other instances keep stale entries: its manager or resolver calls it '%s'. Put the tenant in the key instead, or set macula.gossip.cache.names to \"*\"."
+								.formatted(name, Statistics.quote(cache.getName()))));
 			}
 		}
 	}
@@ -231,10 +232,9 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 			reactive.execute(() -> Transactions.afterCompletion(send));
 		}
 		else if (!Transactions.afterCompletion(send) && this.reactiveTransactions.get()) {
-			this.broadcast.statistics()
-				.limitation(
-						"An eviction from the cache '%s' was sent at once. If it is part of a reactive transaction, that is before the commit: put @CacheEvict on a method that returns a Mono or Flux, or is a suspend function."
-							.formatted(cache));
+			limitation(
+					"An eviction from the cache '%s' was sent at once. If it is part of a reactive transaction, that is before the commit: put @CacheEvict on a method that returns a Mono or Flux, or is a suspend function."
+						.formatted(cache));
 		}
 	}
 
@@ -272,9 +272,8 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	}
 
 	private void warnOfClearing(String cache, IllegalArgumentException cause) {
-		this.broadcast.statistics()
-			.limitation("Evictions clear the whole cache '%s' on other instances, because %s. %s".formatted(cache,
-					cause.getMessage(), KeyPattern.ADVICE));
+		limitation("Evictions clear the whole cache '%s' on other instances, because %s. %s".formatted(cache,
+				cause.getMessage(), KeyPattern.ADVICE));
 	}
 
 	@Override

@@ -17,7 +17,6 @@ import java.util.function.Supplier;
 import io.macula.gossip.Internal;
 import io.macula.gossip.broadcast.Statistics;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -31,9 +30,9 @@ import org.springframework.util.function.SingletonSupplier;
 @Internal
 public final class LocalCaches {
 
-	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
-
 	private static final String REGION = "Hibernate keeps such a second-level cache region itself, so other instances read old entities after a change. Use Hazelcast's Hibernate module (com.hazelcast:hazelcast-hibernate53), or do not cache entities that change.";
+
+	private final Log logger;
 
 	private final CacheNames names;
 
@@ -63,9 +62,11 @@ public final class LocalCaches {
 	 * @param regions returns the names of Hibernate's regions in this JVM
 	 * @param bypassed returns the caches that annotations change without an eviction,
 	 * each with an explanation
+	 * @param logger receives what is not covered
 	 */
 	public LocalCaches(Collection<String> names, Supplier<Map<String, CacheManager>> managers,
-			Supplier<Set<String>> regions, Supplier<Map<String, String>> bypassed) {
+			Supplier<Set<String>> regions, Supplier<Map<String, String>> bypassed, Log logger) {
+		this.logger = logger;
 		this.bypassed = SingletonSupplier.of(bypassed);
 		this.regions = SingletonSupplier.of(regions);
 		this.names = new CacheNames(Set.copyOf(names));
@@ -247,7 +248,7 @@ public final class LocalCaches {
 						.formatted(cache));
 		}
 		else if (skipped != null && this.logged.add(cache)) {
-			logger.info("Skipping %s. %s".formatted(cache, skipped));
+			this.logger.info("Skipping %s. %s".formatted(cache, skipped));
 		}
 		if (skipped == null && CacheStore.memoryOf(found.cache()).hasWriter()) {
 			reportWriter(found.cache(), cache);
@@ -266,7 +267,7 @@ public final class LocalCaches {
 	private void reportOwnClass(Cache cache, String description) {
 		String type = CacheWrappers.withoutTransactions(cache).getClass().getName();
 		if (!type.startsWith("org.springframework.") && this.logged.add(type)) {
-			logger.warn(
+			this.logger.warn(
 					"\"*\" covers the caches of the class %s, such as %s, because their native cache is local. If that class also uses a shared store, another instance's crash clears that store. List the local caches by name in macula.gossip.cache.names, and remove \"*\" if any is shared."
 						.formatted(type, description));
 		}
@@ -274,7 +275,7 @@ public final class LocalCaches {
 
 	private void reportWriter(Cache cache, String description) {
 		if (this.logged.add(description)) {
-			logger.info(
+			this.logger.info(
 					"Each eviction from another instance clears %s, because removing one entry would call its writer. Instances before version 0.3.0 ignore this cache's evictions."
 						.formatted(description));
 		}
@@ -288,7 +289,7 @@ public final class LocalCaches {
 
 	private void warnOnce(String message) {
 		if (this.logged.add(message)) {
-			logger.warn(message);
+			this.logger.warn(message);
 		}
 	}
 

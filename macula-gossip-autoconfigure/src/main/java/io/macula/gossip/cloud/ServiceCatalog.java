@@ -14,6 +14,7 @@ import io.macula.gossip.GossipNode;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.support.JoinProgress;
 import io.macula.gossip.support.JoinWindow;
+import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -77,7 +78,8 @@ public final class ServiceCatalog {
 			return true;
 		}
 		startNode();
-		return !this.cluster.isRunning() || !this.window.get().isOpen(System.nanoTime());
+		return !this.cluster.isRunning() || Standalone.isActive(this.cluster)
+				|| !this.window.get().isOpen(System.nanoTime());
 	}
 
 	<T> List<T> await(Supplier<List<T>> lookUp) {

@@ -103,7 +103,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 	}
 
 	private Audience instances() {
-		if (this.application == null) {
+		if (this.application == null && !this.broadcast.isStandalone()) {
 			this.broadcast.statistics()
 				.warn("unnamed", "",
 						"This application has no name, so its events reach every other unnamed application. Set spring.application.name.");
@@ -132,7 +132,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 			type = generic.getType();
 		}
 		this.broadcast.checkSize(item);
-		if (this.converter instanceof CheckingConverter checking) {
+		if (this.converter instanceof CheckingConverter checking && !this.broadcast.isStandalone()) {
 			checking.check(type);
 		}
 		return item;

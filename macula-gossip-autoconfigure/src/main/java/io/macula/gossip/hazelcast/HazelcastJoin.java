@@ -17,6 +17,7 @@ import com.hazelcast.spi.discovery.DiscoveryStrategy;
 import com.hazelcast.spi.discovery.DiscoveryStrategyFactory;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.support.Standalone;
 
 /**
  * Makes a Hazelcast configuration join through the cluster. Hazelcast properties that the
@@ -71,7 +72,7 @@ public final class HazelcastJoin {
 		setDefault(config, "hazelcast.merge.next.run.delay.seconds", "15");
 
 		this.startCluster.run();
-		if (!this.cluster.isRunning()) {
+		if (!this.cluster.isRunning() || Standalone.isActive(this.cluster)) {
 			// As in a test, which sends no packet
 			setDefault(config, "hazelcast.phone.home.enabled", "false");
 		}

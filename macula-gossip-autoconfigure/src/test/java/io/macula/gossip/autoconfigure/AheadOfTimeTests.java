@@ -93,6 +93,9 @@ class AheadOfTimeTests {
 				"--macula.gossip.ttl=0"))
 			.contains("The node does not start")
 			.doesNotContain("joined as");
+		assertThat(startUpLog("--macula.gossip.standalone=true", "--macula.gossip.interfaces=127.0.0.1"))
+			.contains("joins no cluster", "has no Leadership bean")
+			.doesNotContain("joined as", "WARN");
 	}
 
 	private String startUpLog(String... arguments) throws InterruptedException {

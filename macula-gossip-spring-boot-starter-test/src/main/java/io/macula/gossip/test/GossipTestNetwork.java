@@ -132,7 +132,10 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	 */
 	@Override
 	public void customize(GossipClusterBuilder builder) {
-		builder.transport(this.transport).autoStartup(true).listener(GossipListener.of(this::recordService));
+		builder.transport(this.transport)
+			.standalone(false)
+			.autoStartup(true)
+			.listener(GossipListener.of(this::recordService));
 	}
 
 	/**

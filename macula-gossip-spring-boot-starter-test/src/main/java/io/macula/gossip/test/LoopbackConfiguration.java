@@ -41,6 +41,7 @@ class LoopbackConfiguration {
 				links.setPort(0);
 				links.setListenOn(ListenOn.CHOSEN);
 			})
+			.standalone(false)
 			.autoStartup(true);
 	}
 

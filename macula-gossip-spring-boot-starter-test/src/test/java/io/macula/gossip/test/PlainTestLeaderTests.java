@@ -22,7 +22,9 @@ class PlainTestLeaderTests {
 			CapturedOutput output) {
 		application.report();
 		application.report();
-		assertThat(output.getOut()).containsOnlyOnce("@AutoConfigureTestGossip").contains("grantLeadership()");
+		assertThat(output.getOut()).containsOnlyOnce("@AutoConfigureTestGossip")
+			.containsOnlyOnce("macula.gossip.standalone=true")
+			.contains("grantLeadership()");
 	}
 
 	@Configuration(proxyBeanMethods = false)

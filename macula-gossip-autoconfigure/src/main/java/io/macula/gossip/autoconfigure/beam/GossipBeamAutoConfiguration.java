@@ -11,6 +11,7 @@ import io.macula.gossip.beam.ErlangRpc;
 import io.macula.gossip.beam.GossipErlangRpc;
 import io.macula.gossip.beam.GossipPhoenixPubSub;
 import io.macula.gossip.beam.PhoenixPubSub;
+import io.macula.gossip.support.Standalone;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -42,8 +43,8 @@ public final class GossipBeamAutoConfiguration {
 	@ConditionalOnMissingBean
 	ErlangRpc gossipErlangRpc(GossipClusterService cluster, GossipProperties properties,
 			ObjectProvider<GossipMessageConverter> converter, ConfigurableListableBeanFactory beans) {
-		return new GossipErlangRpc(cluster, !properties.getErlangNodes().isEmpty(), converter.getIfUnique(),
-				beans.getBeanClassLoader());
+		return new GossipErlangRpc(cluster, !properties.getErlangNodes().isEmpty() && !Standalone.isActive(cluster),
+				converter.getIfUnique(), beans.getBeanClassLoader());
 	}
 
 	@Bean

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.env.Environment;
@@ -60,6 +62,8 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 
 		private boolean gossipProperties;
 
+		private boolean standalone;
+
 		private Handler(BindHandler parent) {
 			super(parent);
 		}
@@ -70,6 +74,9 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 			if (context.getDepth() == 0) {
 				this.gossipProperties = name.equals(Setting.PREFIX)
 						&& PropertyChecks.this.propertiesType.isAssignableFrom(target.getType().toClass());
+				this.standalone = this.gossipProperties && Binder.get(PropertyChecks.this.environment)
+					.bind(Standalone.PROPERTY, Boolean.class)
+					.orElseGet(() -> false);
 			}
 			return super.onStart(name, target, context);
 		}
@@ -81,6 +88,10 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 				return super.onSuccess(name, target, context, result);
 			}
 			Setting setting = Setting.of(name, target, context);
+			if (setting != null && countsAsUnset(setting)) {
+				// A list must have no gap, and its blank entries are removed later
+				return name.isLastElementIndexed() ? "" : null;
+			}
 			if (setting != null) {
 				checkPlaceholders(setting);
 				warn(setting);
@@ -103,6 +114,9 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 				if (!setting.text().equals(hidden)) {
 					return hidden;
 				}
+			}
+			if (setting != null && countsAsUnset(setting)) {
+				return null;
 			}
 			if (setting != null) {
 				checkPlaceholders(setting);
@@ -128,7 +142,19 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 			super.onFinish(name, target, context, result);
 		}
 
+		/**
+		 * A standalone instance lacks the variables of production. It needs them only for
+		 * the settings that decide what it does by itself.
+		 */
+		private boolean countsAsUnset(Setting setting) {
+			return this.standalone && !setting.shortName().matches("leader\\.(candidate|role)|(cache|phoenix)\\..*")
+					&& this.placeholders.findUnresolved(setting) != null;
+		}
+
 		private void warn(Setting setting) {
+			if (this.standalone && setting.isKey()) {
+				return;
+			}
 			ValueWarnings.of(setting).forEach((problem) -> logger.warn(setting.describe() + " " + problem));
 		}
 

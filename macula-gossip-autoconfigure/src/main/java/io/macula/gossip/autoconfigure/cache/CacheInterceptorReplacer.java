@@ -3,10 +3,8 @@ package io.macula.gossip.autoconfigure.cache;
 import java.util.Optional;
 
 import io.macula.gossip.cache.BroadcastCaches;
-import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.NotifyingCacheInterceptor;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -22,11 +20,12 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class CacheInterceptorReplacer implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
 
-	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
+	private final Log logger;
 
 	private final BeanFactory beans;
 
-	CacheInterceptorReplacer(BeanFactory beans) {
+	CacheInterceptorReplacer(BeanFactory beans, Log logger) {
+		this.logger = logger;
 		this.beans = beans;
 	}
 
@@ -45,7 +44,7 @@ final class CacheInterceptorReplacer implements BeanPostProcessor, PriorityOrder
 		if (this.beans.getBeanProvider(CacheInterceptor.class)
 			.stream()
 			.noneMatch(NotifyingCacheInterceptor.class::isInstance)) {
-			logger.warn(
+			this.logger.warn(
 					"macula.gossip.cache.names is set, but @CacheEvict and @CachePut will not reach other instances. Add @EnableCaching in its default proxy mode, or call ClusterCaches.");
 		}
 	}

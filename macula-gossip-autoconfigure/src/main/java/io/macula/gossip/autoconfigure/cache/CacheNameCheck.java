@@ -11,9 +11,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.autoconfigure.binding.EditDistance;
 import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.cache.BroadcastCaches;
-import io.macula.gossip.cache.ClusterCaches;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -25,13 +23,14 @@ import org.springframework.cache.interceptor.CacheOperationSource;
  */
 final class CacheNameCheck implements SmartInitializingSingleton {
 
-	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
+	private final Log logger;
 
 	private final List<String> configured;
 
 	private final ConfigurableListableBeanFactory beans;
 
-	CacheNameCheck(List<String> configured, ConfigurableListableBeanFactory beans) {
+	CacheNameCheck(List<String> configured, ConfigurableListableBeanFactory beans, Log logger) {
+		this.logger = logger;
 		this.configured = configured;
 		this.beans = beans;
 	}
@@ -58,12 +57,12 @@ final class CacheNameCheck implements SmartInitializingSingleton {
 					.forEach((operation) -> names.addAll(operation.getCacheNames())));
 	}
 
-	private static void warn(String name, Set<String> real) {
+	private void warn(String name, Set<String> real) {
 		String advice = real.stream()
 			.min(Comparator.comparingInt((candidate) -> EditDistance.between(name, candidate)))
 			.map("Did you mean '%s'?"::formatted)
 			.orElse("Check the name.");
-		logger.warn(
+		this.logger.warn(
 				"macula.gossip.cache.names includes '%s', but no cache manager or annotation has a cache of that name yet. %s"
 					.formatted(name, advice));
 	}

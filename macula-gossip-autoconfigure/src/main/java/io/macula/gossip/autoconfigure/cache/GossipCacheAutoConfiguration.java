@@ -19,6 +19,10 @@ import io.macula.gossip.cache.CacheActivity;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.DirectEvictionPostProcessor;
 import io.macula.gossip.cache.LocalCaches;
+import io.macula.gossip.support.Standalone;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.apache.commons.logging.impl.NoOpLog;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -79,7 +83,8 @@ public final class GossipCacheAutoConfiguration {
 			Environment environment) {
 		return new BroadcastCaches(broadcast,
 				new LocalCaches(properties.getCache().getNames(), () -> cacheManagers(beans),
-						() -> HibernateRegions.local(beans), () -> JCacheAnnotations.changed(beans)),
+						() -> HibernateRegions.local(beans), () -> JCacheAnnotations.changed(beans),
+						coverageLog(environment)),
 				activity,
 				ApplicationName.expected(environment, "it shares cache evictions with every other unnamed application"),
 				Transactions.areReactive(beans));
@@ -109,13 +114,14 @@ public final class GossipCacheAutoConfiguration {
 	 */
 	@Bean
 	@ConditionalOnProperty(name = EnableAutoConfiguration.ENABLED_OVERRIDE_PROPERTY, matchIfMissing = true)
-	CacheNameCheck gossipCacheNameCheck(GossipProperties properties, ConfigurableListableBeanFactory beans) {
-		return new CacheNameCheck(properties.getCache().getNames(), beans);
+	CacheNameCheck gossipCacheNameCheck(GossipProperties properties, ConfigurableListableBeanFactory beans,
+			Environment environment) {
+		return new CacheNameCheck(properties.getCache().getNames(), beans, coverageLog(environment));
 	}
 
 	@Bean
-	static CacheInterceptorReplacer gossipCacheInterceptorReplacer(BeanFactory beans) {
-		return new CacheInterceptorReplacer(beans);
+	static CacheInterceptorReplacer gossipCacheInterceptorReplacer(BeanFactory beans, Environment environment) {
+		return new CacheInterceptorReplacer(beans, coverageLog(environment));
 	}
 
 	@Bean
@@ -131,6 +137,13 @@ public final class GossipCacheAutoConfiguration {
 	@ConditionalOnMissingBean(DirectEvictionPostProcessor.class)
 	DirectUseCheck gossipDirectUseCheck(GossipProperties properties, ConfigurableListableBeanFactory beans) {
 		return new DirectUseCheck(properties.getCache(), beans);
+	}
+
+	/**
+	 * What evictions do not cover matters only to a second instance.
+	 */
+	private static Log coverageLog(Environment environment) {
+		return Standalone.isRequested(environment) ? new NoOpLog() : LogFactory.getLog(ClusterCaches.class);
 	}
 
 	static class Hints implements RuntimeHintsRegistrar {

@@ -77,7 +77,9 @@ public final class GossipDiscoveryAutoConfiguration {
 		if (context.containsBean("servletContext") || context.containsBean("httpHandler")) {
 			ApplicationName.expected(context.getEnvironment(), "other applications cannot discover it");
 		}
-		RegistryNameCheck.run(context);
+		if (!properties.isStandalone()) {
+			RegistryNameCheck.run(context);
+		}
 		return new ServiceCatalog(cluster, earlyStart::startCluster, properties.getInterval());
 	}
 

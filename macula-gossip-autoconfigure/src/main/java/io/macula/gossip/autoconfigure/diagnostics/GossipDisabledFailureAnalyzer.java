@@ -5,10 +5,14 @@ import java.util.Map;
 import java.util.Set;
 
 import io.macula.gossip.autoconfigure.FeatureSwitch;
+import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.support.Standalone;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -19,8 +23,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * Reports a bean that is missing because a property switches it off. Runs before Spring
- * Boot's own analyzer, which would suggest defining the bean.
+ * Reports a bean that is missing because a property switches it off, or a test slice
+ * leaves it out. Runs before Spring Boot's own analyzer, which would suggest defining the
+ * bean.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class GossipDisabledFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoSuchBeanDefinitionException> {
@@ -34,7 +39,8 @@ class GossipDisabledFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoS
 			OWN + "service.GossipClusterBuilder", OWN + "autoconfigure.GossipProperties",
 			OWN + "event.ClusterEventPublisher", OWN + "event.ReactiveClusterEventPublisher", OWN + "beam.ErlangRpc",
 			OWN + "actuate.GossipEndpoint", OWN + "actuate.GossipDashboardEndpoint",
-			OWN + "actuate.GossipHealthIndicator", OWN + "actuate.GossipMetrics");
+			OWN + "actuate.GossipHealthIndicator", OWN + "actuate.GossipMetrics",
+			OWN + "actuate.GossipTargetsEndpoint");
 
 	private static final Feature DISCOVERY = new Feature("discovery.enabled", "true", true);
 
@@ -49,7 +55,10 @@ class GossipDisabledFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoS
 
 	private final Environment environment;
 
-	GossipDisabledFailureAnalyzer(Environment environment) {
+	private final @Nullable BeanFactory beans;
+
+	GossipDisabledFailureAnalyzer(Environment environment, @Nullable BeanFactory beans) {
+		this.beans = beans;
 		this.environment = environment;
 	}
 
@@ -64,17 +73,37 @@ class GossipDisabledFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoS
 		String needs = "%s needs a %s, but ".formatted((description != null) ? description : "The application",
 				wanted.getSimpleName());
 		String optional = " To make the bean optional, inject an ObjectProvider<%s>.".formatted(wanted.getSimpleName());
-		boolean off = feature != null && !feature.isOn(Binder.get(this.environment));
+		boolean off = feature != null && !feature.isOn(Binder.get(this.environment))
+				&& !(wanted == Leadership.class && Standalone.isRequested(this.environment));
 		if ((feature != null || CORE.contains(wanted.getName())) && !FeatureSwitch.GOSSIP.isOn(this.environment)) {
 			return new FailureAnalysis(needs + "macula.gossip.enabled=false removes that bean.",
-					"Set macula.gossip.auto-startup=false instead, which creates all beans but starts nothing."
+					"Set macula.gossip.standalone=true instead to run without a cluster, or macula.gossip.auto-startup=false to create all beans but start nothing."
 							+ ((feature != null && off) ? " " + feature.remedy() : "") + optional,
 					cause);
+		}
+		if (wanted.getName().startsWith(OWN) && (feature != null || CORE.contains(wanted.getName()))
+				&& isSliceWithoutStarter()) {
+			return new FailureAnalysis(needs + "a test slice does not load the starter.",
+					sliceRemedy(wanted, off ? feature : null), cause);
 		}
 		return (feature != null && off)
 				? new FailureAnalysis(needs + "that bean depends on %s.".formatted(feature.property()),
 						feature.remedy() + optional, cause)
 				: null;
+	}
+
+	private boolean isSliceWithoutStarter() {
+		return !this.environment.getProperty(EnableAutoConfiguration.ENABLED_OVERRIDE_PROPERTY, Boolean.class, true)
+				&& (this.beans == null || !this.beans.containsBean("gossipPropertyChecks"));
+	}
+
+	private static String sliceRemedy(Class<?> wanted, @Nullable Feature off) {
+		String mock = "Declare a @MockitoBean %s in the test".formatted(wanted.getSimpleName());
+		if (wanted.getName().matches(".*\\.(actuate\\..*|GossipRegistration|GossipServiceRegistry)")) {
+			return mock + ". @AutoConfigureTestGossip provides this bean only in a @SpringBootTest.";
+		}
+		return mock + ", or add @AutoConfigureTestGossip from macula-gossip-spring-boot-starter-test"
+				+ ((off != null) ? " and set %s=%s.".formatted(off.property(), off.example()) : ".");
 	}
 
 	/**

@@ -1,5 +1,7 @@
 package io.macula.gossip.autoconfigure.hazelcast;
 
+import java.time.Duration;
+
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
@@ -11,6 +13,7 @@ import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.hazelcast.HazelcastJoin;
+import io.macula.gossip.support.Standalone;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -74,7 +77,8 @@ public final class GossipHazelcastAutoConfiguration {
 		HazelcastJoin gossipHazelcastJoin(GossipClusterService cluster, EarlyStart earlyStart,
 				GossipProperties properties) {
 			properties.requireLinks("hazelcast.enabled");
-			return new HazelcastJoin(cluster, earlyStart::startCluster, properties.getInterval().multipliedBy(2));
+			return new HazelcastJoin(cluster, earlyStart::startCluster,
+					Standalone.isActive(cluster) ? Duration.ZERO : properties.getInterval().multipliedBy(2));
 		}
 
 		/**

@@ -22,6 +22,8 @@ import io.macula.gossip.leader.job.AdviceOrderPostProcessor;
 import io.macula.gossip.leader.job.JobScheduling;
 import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
 import io.macula.gossip.membership.FailureDetection;
+import io.macula.gossip.support.Mocks;
+import io.macula.gossip.support.Standalone;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -54,7 +56,14 @@ public final class GossipLeaderAutoConfiguration {
 		@ConditionalOnMissingBean(Leadership.class)
 		GossipLeadership gossipLeadership(GossipClusterService cluster, GossipProperties properties,
 				ApplicationContext context) {
-			properties.requireLinks("leader.enabled");
+			// A mocked service has no mode of its own
+			if (Standalone.isActive(cluster) || (properties.isStandalone() && Mocks.messengerOf(cluster).isEmpty())) {
+				return GossipLeadership.standalone(cluster, properties.getLeader().isCandidate(),
+						ContextTree.synchronousPublisherOf(context));
+			}
+			if (properties.getLeader().isEnabled() || !properties.isStandalone()) {
+				properties.requireLinks("leader.enabled");
+			}
 			int minimum = properties.getLeader().getMinimumNodes();
 			if (minimum < 1) {
 				throw new GossipConfigurationException("leader.minimum-nodes",

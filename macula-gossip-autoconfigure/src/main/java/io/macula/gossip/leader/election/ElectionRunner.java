@@ -44,7 +44,7 @@ import org.springframework.context.ApplicationEventPublisher;
  * Runs the {@link Election} over the cluster's trusted nodes, and publishes its outcome.
  * Thread-safe.
  */
-final class ElectionRunner {
+final class ElectionRunner implements LeadershipRunner {
 
 	private static final String PROCESS = "macula_gossip_leader";
 
@@ -99,13 +99,15 @@ final class ElectionRunner {
 				System::currentTimeMillis);
 	}
 
-	boolean isLeader() {
+	@Override
+	public boolean isLeader() {
 		Boolean override = this.override;
 		Outcome outcome = this.outcome;
 		return (override != null) ? override : outcome.self() && isFresh(outcome);
 	}
 
-	Optional<NodeName> getLeader() {
+	@Override
+	public Optional<NodeName> getLeader() {
 		Boolean override = this.override;
 		if (override != null) {
 			return Optional.ofNullable(override ? this.cluster.getNodeName() : null);
@@ -118,7 +120,8 @@ final class ElectionRunner {
 		return System.nanoTime() - outcome.at() <= this.settings.maxPause().toNanos();
 	}
 
-	void stepDown(Leadership source) {
+	@Override
+	public void stepDown(Leadership source) {
 		synchronized (this) {
 			Election election = this.candidate.election();
 			if (election != null && isLeader()) {
@@ -153,7 +156,8 @@ final class ElectionRunner {
 		this.publisher.publishEvent(event);
 	}
 
-	JobGate jobGate(Leadership leadership, Runnable whileLeading) {
+	@Override
+	public JobGate jobGate(Leadership leadership, Runnable whileLeading) {
 		this.whileLeading = whileLeading;
 		return new ElectionJobGate(this, this.candidate, leadership);
 	}
@@ -196,7 +200,8 @@ final class ElectionRunner {
 		return this.candidate.jobWarnings().missedRuns();
 	}
 
-	synchronized void start() {
+	@Override
+	public synchronized void start() {
 		Mocks.messengerOf(this.cluster).ifPresent(this::start);
 	}
 
@@ -216,7 +221,8 @@ final class ElectionRunner {
 	 * Step down. The election continues until the node leaves, so that the successor
 	 * knows which jobs are still running.
 	 */
-	void stop() {
+	@Override
+	public void stop() {
 		synchronized (this) {
 			this.running = false;
 		}
@@ -256,19 +262,13 @@ final class ElectionRunner {
 				&& jobs.stream().map(this.jobThreads::get).allMatch(JobCalls::isClosingInAJob);
 	}
 
-	synchronized boolean isRunning() {
+	@Override
+	public synchronized boolean isRunning() {
 		return this.running;
 	}
 
-	/**
-	 * Stop before the node leaves, and before what the revoked listeners publish is
-	 * flushed.
-	 */
-	int getPhase() {
-		return this.cluster.getPhase() + 2;
-	}
-
-	void close() {
+	@Override
+	public void close() {
 		this.timerThread.shutDown(this.timer);
 		this.events.close();
 		synchronized (this) {

@@ -18,18 +18,38 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * The {@link Leadership} bean. Its state is in the {@link ElectionRunner}, because a
+ * The {@link Leadership} bean. Its state is in a {@link LeadershipRunner}, because a
  * test's spy is a copy of the bean. Thread-safe.
  */
 @Internal
 public final class GossipLeadership
 		implements Leadership, JobGate.Source, WarningSource, ApplicationContextAware, SmartLifecycle, DisposableBean {
 
-	private final ElectionRunner runner;
+	private final GossipClusterService cluster;
+
+	private final LeadershipRunner runner;
 
 	public GossipLeadership(GossipClusterService cluster, ElectionSettings settings, @Nullable String application,
 			ApplicationEventPublisher publisher) {
+		this.cluster = cluster;
 		this.runner = new ElectionRunner(this, cluster, settings, application, publisher);
+	}
+
+	private GossipLeadership(GossipClusterService cluster, boolean candidate, ApplicationEventPublisher publisher) {
+		this.cluster = cluster;
+		this.runner = new StandaloneRunner(this, cluster, candidate, publisher);
+	}
+
+	/**
+	 * Create the leadership of a cluster of one, which holds no election.
+	 * @param cluster the cluster
+	 * @param candidate whether this instance leads
+	 * @param publisher publishes the leadership events
+	 * @return the leadership
+	 */
+	public static GossipLeadership standalone(GossipClusterService cluster, boolean candidate,
+			ApplicationEventPublisher publisher) {
+		return new GossipLeadership(cluster, candidate, publisher);
 	}
 
 	@Override
@@ -52,11 +72,13 @@ public final class GossipLeadership
 	 * @param leader whether this instance is the leader
 	 */
 	public void override(boolean leader) {
-		this.runner.override(this, leader);
+		if (this.runner instanceof ElectionRunner election) {
+			election.override(this, leader);
+		}
 	}
 
 	public long missedRuns() {
-		return this.runner.missedRuns();
+		return (this.runner instanceof ElectionRunner election) ? election.missedRuns() : 0;
 	}
 
 	@Override
@@ -66,12 +88,14 @@ public final class GossipLeadership
 
 	@Override
 	public List<String> warnings(GossipClusterService cluster) {
-		return this.runner.warnings(cluster);
+		return (this.runner instanceof ElectionRunner election) ? election.warnings(cluster) : List.of();
 	}
 
 	@Override
 	public void setApplicationContext(ApplicationContext context) {
-		this.runner.observe(context);
+		if (this.runner instanceof ElectionRunner election) {
+			election.observe(context);
+		}
 	}
 
 	@Override
@@ -89,9 +113,13 @@ public final class GossipLeadership
 		return this.runner.isRunning();
 	}
 
+	/**
+	 * Stop before the node leaves, and before what the revoked listeners publish is
+	 * flushed.
+	 */
 	@Override
 	public int getPhase() {
-		return this.runner.getPhase();
+		return this.cluster.getPhase() + 2;
 	}
 
 	@Override

@@ -84,7 +84,7 @@ final class JobWarnings {
 		if (!this.notStartedLogged) {
 			this.notStartedLogged = true;
 			this.logger.info(
-					"Skipping %s and other @LeaderOnly methods, because the node is not started. In a test, add @AutoConfigureTestGossip and call GossipTestNetwork.grantLeadership()."
+					"Skipping %s and other @LeaderOnly methods, because the node is not started. To run them in a test, set macula.gossip.standalone=true, or add @AutoConfigureTestGossip and call GossipTestNetwork.grantLeadership()."
 						.formatted(job));
 		}
 	}

@@ -61,6 +61,10 @@ public final class LeaderJobs {
 		this.gate.get().declare(job);
 	}
 
+	void findGate() {
+		this.gate.get();
+	}
+
 	long skipped() {
 		return this.skipped.sum();
 	}

@@ -22,6 +22,7 @@ import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.reactive.ReactiveMethod;
 import io.macula.gossip.support.MethodAnnotations;
+import io.macula.gossip.support.Standalone;
 import io.macula.gossip.support.WarningSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -36,6 +37,7 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
@@ -46,6 +48,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -77,6 +80,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	private volatile boolean instantiated;
 
+	private volatile boolean hasJobs;
+
 	/** Created only if there is a job. */
 	private volatile @Nullable JobCalls calls;
 
@@ -99,6 +104,10 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.instantiated = true;
+		if (this.hasJobs && Standalone.isRequested(this.context.getEnvironment())) {
+			// The first call may be in a destroy method, which can look up no bean
+			calls().jobs().findGate();
+		}
 		declareJobs();
 	}
 
@@ -182,17 +191,22 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
 		String beanName = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
 		if (isEligible(type)) {
+			this.hasJobs = true;
+			boolean standalone = Standalone.isRequested(this.context.getEnvironment());
 			// Kotlin copies the annotation to a synthetic static method
 			ReflectionUtils.doWithMethods(type, (method) -> {
 				check(type, method);
 				Method specific = AopUtils.getMostSpecificMethod(method, type);
 				Job job = new Job(beanName, specific);
-				RoutedMethods.warningFor(job.name(), specific).filter(this.warnings::add).ifPresent(logger::warn);
+				if (!standalone) {
+					warnIfBypassed(type, method);
+					RoutedMethods.warningFor(job.name(), specific).filter(this.warnings::add).ifPresent(logger::warn);
+				}
 				// A meter that exists from the start shows a job that never succeeds
 				this.statistics.of(job);
 				DeclaredJob.of(beanName, specific, this.context.getBeanFactory()).ifPresent(this.found::add);
 			}, (method) -> !method.isSynthetic() && AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));
-			if (this.scanned.add(type)) {
+			if (!standalone && this.scanned.add(type)) {
 				SelfCalls.warnAbout(ClassUtils.getUserClass(type));
 			}
 			if (this.instantiated) {
@@ -212,19 +226,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 		String name = ClassUtils.getQualifiedMethodName(method, type);
 		if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.context, Leadership.class, true,
 				false).length == 0) {
-			throw new GossipConfigurationException("leader.enabled",
-					"The method %s is @LeaderOnly, but leadership is disabled.".formatted(name),
-					"Set macula.gossip.leader.enabled=true and leave macula.gossip.enabled on, or remove the annotation.");
-		}
-		if (isLifecycleCallback(type, method)) {
-			logger.warn(
-					"@LeaderOnly has no effect on the lifecycle callback %s, which runs on every instance. For a start-up task, use @EventListener(ApplicationReadyEvent.class) instead."
-						.formatted(name));
-		}
-		if (isCalledByOnEvent(type, method)) {
-			logger.warn(
-					"@LeaderOnly has no effect on %s, because GossipListener.onEvent calls it without the proxy. Use an @EventListener method instead."
-						.formatted(name));
+			throw noLeadership(name);
 		}
 		int modifiers = method.getModifiers();
 		Optional<ReactiveMethod> reactive = ReactiveMethod.of(method);
@@ -239,6 +241,40 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 						&& !Modifier.isFinal(modifiers | type.getModifiers()),
 				() -> "The @LeaderOnly method %s cannot be intercepted. It must not be private, static or final, nor in a final class."
 					.formatted(name));
+	}
+
+	private GossipConfigurationException noLeadership(String method) {
+		Environment environment = this.context.getEnvironment();
+		String problem = "The method %s is @LeaderOnly, but ".formatted(method);
+		if (environment.containsProperty("macula.gossip.enabled")
+				&& !environment.getProperty("macula.gossip.enabled", Boolean.class, false)) {
+			return new GossipConfigurationException("enabled",
+					problem + "macula.gossip.enabled=false turns leadership off.",
+					"Remove macula.gossip.enabled=false. Then set macula.gossip.standalone=true to run the method without a cluster, or macula.gossip.leader.enabled=true to elect a leader.");
+		}
+		if (Standalone.isRequested(environment)
+				|| environment.getProperty("macula.gossip.leader.enabled", Boolean.class, false)) {
+			return new GossipConfigurationException("leader.enabled", problem + "there is no Leadership bean.",
+					AotDetector.useGeneratedArtifacts()
+							? "Set macula.gossip.leader.enabled=true for AOT processing too, as in application.properties."
+							: "Leadership needs one GossipClusterService bean. Do not exclude GossipAutoConfiguration, and mark one of several services @Primary.");
+		}
+		return new GossipConfigurationException("leader.enabled", problem + "leadership is disabled.",
+				"Set macula.gossip.leader.enabled=true to elect a leader, or macula.gossip.standalone=true to run the method without a cluster, as in tests.");
+	}
+
+	private static void warnIfBypassed(Class<?> type, Method method) {
+		String name = ClassUtils.getQualifiedMethodName(method, type);
+		if (isLifecycleCallback(type, method)) {
+			logger.warn(
+					"@LeaderOnly has no effect on the lifecycle callback %s, which runs on every instance. For a start-up task, use @EventListener(ApplicationReadyEvent.class) instead."
+						.formatted(name));
+		}
+		if (isCalledByOnEvent(type, method)) {
+			logger.warn(
+					"@LeaderOnly has no effect on %s, because GossipListener.onEvent calls it without the proxy. Use an @EventListener method instead."
+						.formatted(name));
+		}
 	}
 
 	private static boolean isCalledByOnEvent(Class<?> type, Method method) {

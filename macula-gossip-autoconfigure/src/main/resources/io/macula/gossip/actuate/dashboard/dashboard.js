@@ -138,6 +138,7 @@ function render() {
 	const cluster = clusters.find((each) => each.name === byId('cluster').value);
 	if (cluster) {
 		setText(byId('self'), `as seen by ${cluster.node || 'this node'}`);
+		byId('standalone-section').hidden = !cluster.standalone;
 		byId('problems-section').hidden = !cluster.problems?.length;
 		show(byId('problems'), cluster.problems ?? [], (problem) => element('li', problem));
 		renderInstances(cluster);

@@ -76,7 +76,9 @@ class LeaderTests {
 		runner(Job.class).withPropertyValues(property)
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
-				.hasMessageContainingAll("Job.run", "macula.gossip.leader.enabled=true"));
+				.hasMessageStartingWith(property.replace("macula.gossip.", "").replace("=false", ":"))
+				.hasMessageContainingAll("Job.run", "macula.gossip.leader.enabled=true",
+						"macula.gossip.standalone=true"));
 	}
 
 	@ParameterizedTest

@@ -72,6 +72,14 @@ class DashboardTests {
 	}
 
 	@Test
+	void whenTheInstanceIsStandaloneShouldSaySo() {
+		open(this.nodes.start("page", 0, "--macula.gossip.standalone=true"));
+		awaitText("#standalone-section", "joins no cluster");
+		awaitText(row("page@127.0.0.1"), "leader");
+		assertThat(this.browser.errors()).isEmpty();
+	}
+
+	@Test
 	void whenAPodStopsNormallyShouldShowItApartWithItsNameAndAge() {
 		open(this.nodes.start("page", 0));
 		String name = "orders@127.0.0.1";

@@ -17,20 +17,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A healthy cluster runs a job as one instance of plain Spring would: as often, and on
- * the same scheduler.
+ * A healthy cluster or a standalone instance runs a job as one instance of plain Spring
+ * would: as often, and on the same scheduler.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JobContractTests {
@@ -52,11 +49,7 @@ class JobContractTests {
 
 	private boolean compareWithPlainSpring(Scheduler scheduler, int seconds, CapturedOutput output) {
 		int start = output.length();
-		ApplicationContextInitializer<GenericApplicationContext> beans = scheduler::register;
-		try (ConfigurableApplicationContext plain = new SpringApplicationBuilder(JobApplication.class)
-			.initializers(beans)
-			.run("--" + scheduler.property, "--macula.gossip.enabled=false",
-					"--spring.autoconfigure.exclude=io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration")) {
+		try (ConfigurableApplicationContext plain = Alone.PLAIN_SPRING.start(JobApplication.class, scheduler)) {
 			ConfigurableApplicationContext leader = start(scheduler);
 			ConfigurableApplicationContext follower = start(scheduler);
 			if (!JobApplication.scheduleCronJobs(seconds, plain, leader, follower)) {
@@ -72,6 +65,27 @@ class JobContractTests {
 		this.cluster.close();
 		assertThat(Warnings.in(output.toString().substring(start))).isEmpty();
 		return true;
+	}
+
+	@ParameterizedTest
+	@EnumSource(Scheduler.class)
+	void standaloneInstanceShouldRunWhatPlainSpringRuns(Scheduler scheduler, CapturedOutput output) {
+		withEnoughLeadTime((seconds) -> {
+			try (ConfigurableApplicationContext plain = Alone.PLAIN_SPRING.start(JobApplication.class, scheduler);
+					ConfigurableApplicationContext standalone = Alone.STANDALONE.start(JobApplication.class,
+							scheduler)) {
+				if (!JobApplication.scheduleCronJobs(seconds, plain, standalone)) {
+					return false;
+				}
+				Stream.of(plain, standalone)
+					.forEach((context) -> context.getBean(JobApplication.Runs.class).configuredIsDue.set(true));
+				Awaitility.await().until(() -> runs(plain).size() >= JOBS && runs(standalone).size() >= JOBS);
+				assertThat(runs(standalone)).containsExactlyInAnyOrderElementsOf(runs(plain)).hasSize(JOBS);
+				assertThat(skipped(standalone)).isZero();
+				return true;
+			}
+		});
+		assertThat(Warnings.in(output)).isEmpty();
 	}
 
 	@Test

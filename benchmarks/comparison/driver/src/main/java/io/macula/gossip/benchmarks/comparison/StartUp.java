@@ -26,6 +26,8 @@ final class StartUp {
 			.withJvmOptions("-Dmacula.gossip.interfaces=127.0.0.1", "-Dserver.port=0");
 		Table table = new Table("Spring MVC on Tomcat", "without", "with", "added, median of " + pairs + " pairs");
 		compare(table, "the starter", with.withoutStarter(), with, pairs);
+		compare(table, "the starter, standalone", with.withoutStarter(), JavaProgram.of("boot-web", "boot.Application")
+			.withJvmOptions("-Dmacula.gossip.standalone=true", "-Dserver.port=0"), pairs);
 		compare(table, "encryption", withSecret("off"), withSecret("preferred"), pairs);
 		compareAllocation(Math.min(pairs, 3));
 	}

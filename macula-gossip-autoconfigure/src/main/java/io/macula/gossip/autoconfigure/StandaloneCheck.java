@@ -1,0 +1,38 @@
+package io.macula.gossip.autoconfigure;
+
+import java.util.Map;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.support.Standalone;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * Warns about the services that {@code macula.gossip.standalone} does not reach.
+ */
+final class StandaloneCheck {
+
+	private static final Log logger = LogFactory.getLog(StandaloneCheck.class);
+
+	private StandaloneCheck() {
+	}
+
+	static void run(Map<String, GossipClusterService> services, ConfigurableEnvironment environment) {
+		// A test overrides the mode on purpose
+		if (!Standalone.isRequested(environment)
+				|| environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME)
+				|| !FeatureSwitch.GOSSIP.isOn(environment)) {
+			return;
+		}
+		services.forEach((bean, service) -> {
+			if (!Standalone.isActive(service)) {
+				logger.warn(
+						"macula.gossip.standalone has no effect on the bean '%s', which joins its cluster. Build it with the injected GossipClusterBuilder, or call standalone(true) on your own."
+							.formatted(bean));
+			}
+		});
+	}
+
+}

@@ -1,0 +1,133 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.leader.job.JobGate;
+import io.macula.gossip.support.ListenerWatch;
+import io.macula.gossip.support.ServiceInternals;
+
+import org.springframework.context.ApplicationEventPublisher;
+
+/**
+ * Lets a standalone instance lead from its creation until it stops. Thread-safe.
+ */
+final class StandaloneRunner implements LeadershipRunner {
+
+	/** A listener that blocks does not prevent a start-up in a cluster either. */
+	private static final Duration START_TIMEOUT = Duration.ofSeconds(2);
+
+	private final GossipClusterService cluster;
+
+	private final boolean candidate;
+
+	private final LeadershipEvents events;
+
+	private volatile boolean leading;
+
+	private boolean running;
+
+	StandaloneRunner(Leadership source, GossipClusterService cluster, boolean candidate,
+			ApplicationEventPublisher publisher) {
+		this.cluster = cluster;
+		this.candidate = candidate;
+		this.leading = candidate;
+		ListenerWatch watch = ServiceInternals.of(cluster).watchListeners("leadership events");
+		this.events = new LeadershipEvents(source, (event) -> watch.run(() -> publisher.publishEvent(event)),
+				this::delivered);
+	}
+
+	@Override
+	public boolean isLeader() {
+		return this.leading;
+	}
+
+	@Override
+	public Optional<NodeName> getLeader() {
+		return Optional.ofNullable(this.leading ? this.cluster.getNodeName() : null);
+	}
+
+	@Override
+	public synchronized void stepDown(Leadership source) {
+		if (this.running && this.leading) {
+			change(false).thenRun(this::leadAgain);
+		}
+	}
+
+	private synchronized void leadAgain() {
+		if (this.running && !this.leading) {
+			change(true);
+		}
+	}
+
+	/**
+	 * A call also runs while this instance yields or stops, because no other would make
+	 * it. A test may have stubbed the bean's answer.
+	 */
+	@Override
+	public JobGate jobGate(Leadership leadership, Runnable whileLeading) {
+		return (job) -> {
+			synchronized (this) {
+				return leadership.isLeader() || (this.candidate && !this.leading);
+			}
+		};
+	}
+
+	@Override
+	public synchronized void start() {
+		boolean starts = !this.running;
+		this.running = true;
+		if (starts && this.candidate) {
+			change(true);
+			awaitListeners(START_TIMEOUT);
+		}
+	}
+
+	@Override
+	public synchronized void stop() {
+		if (this.running && this.leading) {
+			change(false);
+		}
+		this.running = false;
+		if (!this.events.isListenerThread()) {
+			awaitListeners(Handover.TIMEOUT);
+		}
+	}
+
+	private CompletableFuture<?> change(boolean leading) {
+		this.leading = leading;
+		return this.events.publish(leading);
+	}
+
+	private void awaitListeners(Duration timeout) {
+		long deadline = System.nanoTime() + timeout.toNanos();
+		try {
+			while (this.events.mayReturn() && deadline - System.nanoTime() > 0) {
+				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	private synchronized void delivered() {
+		notifyAll();
+	}
+
+	@Override
+	public synchronized boolean isRunning() {
+		return this.running;
+	}
+
+	@Override
+	public void close() {
+		this.events.close();
+	}
+
+}

@@ -1,0 +1,36 @@
+package io.macula.gossip.contract.job;
+
+import java.util.stream.Stream;
+
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+
+/**
+ * The ways to run an application without a cluster.
+ */
+enum Alone {
+
+	PLAIN_SPRING("macula.gossip.enabled=false",
+			"spring.autoconfigure.exclude=io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration"),
+
+	/** A release that lacks the property must stay on this machine. */
+	STANDALONE("macula.gossip.standalone=true", "macula.gossip.interfaces=127.0.0.1");
+
+	private final String[] properties;
+
+	Alone(String... properties) {
+		this.properties = properties;
+	}
+
+	ConfigurableApplicationContext start(Class<?> source, Scheduler scheduler, String... further) {
+		ApplicationContextInitializer<GenericApplicationContext> beans = scheduler::register;
+		return new SpringApplicationBuilder(source).initializers(beans)
+			.run(Stream.of(this.properties, further, new String[] { scheduler.property })
+				.flatMap(Stream::of)
+				.map("--"::concat)
+				.toArray(String[]::new));
+	}
+
+}
