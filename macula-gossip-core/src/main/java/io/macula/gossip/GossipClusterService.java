@@ -46,6 +46,16 @@ public interface GossipClusterService extends SmartLifecycle {
 	}
 
 	/**
+	 * Return whether this node is a cluster of one, because
+	 * {@code macula.gossip.standalone} is set.
+	 * @return whether it joins no cluster
+	 * @since 0.5.0
+	 */
+	default boolean isStandalone() {
+		return false;
+	}
+
+	/**
 	 * Return the name that this node announces. A default name contains the address of a
 	 * network interface, and changes if other nodes can reach this node only at a
 	 * different address.

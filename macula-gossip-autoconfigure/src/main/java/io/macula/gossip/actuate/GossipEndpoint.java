@@ -193,14 +193,15 @@ public class GossipEndpoint {
 	 * @param caches the application's caches, if cache eviction is enabled
 	 * @param warnings what the features cannot cover, and the fixes; they do not affect
 	 * health
-	 * @param standalone whether the node is a cluster of one by choice
+	 * @param standalone whether the node is a cluster of one by choice; {@code null} if
+	 * this was read from the response of an earlier release
 	 */
 	public record ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 			boolean running, String lifecycle, boolean authenticated, boolean open,
 			List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
 			List<String> problems, List<MemberDescriptor> members, boolean ready, List<PeerDescriptor> learnedPeers,
 			@Nullable String leader, List<CacheDescriptor> caches, List<String> warnings,
-			boolean standalone) implements OperationResponseBody {
+			@Nullable Boolean standalone) implements OperationResponseBody {
 
 		public ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 				boolean running, String lifecycle, boolean authenticated, boolean open,

@@ -29,7 +29,7 @@ final class StandaloneCheck {
 		services.forEach((bean, service) -> {
 			if (!Standalone.isActive(service)) {
 				logger.warn(
-						"macula.gossip.standalone has no effect on the bean '%s', which joins its cluster. Build it with the injected GossipClusterBuilder, or call standalone(true) on your own."
+						"macula.gossip.standalone is set, but the bean '%s' is not standalone. Build it with the injected GossipClusterBuilder, or call standalone(true) on your own. In a decorator, delegate isStandalone()."
 							.formatted(bean));
 			}
 		});

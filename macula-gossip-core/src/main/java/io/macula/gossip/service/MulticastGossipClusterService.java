@@ -145,6 +145,11 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	}
 
 	@Override
+	public boolean isStandalone() {
+		return this.settings.standalone();
+	}
+
+	@Override
 	public @Nullable NodeName getNodeName() {
 		return this.name.get();
 	}

@@ -41,6 +41,11 @@ final class OwnServiceInternals implements ServiceInternals {
 	}
 
 	@Override
+	public boolean isStandalone() {
+		return this.service.isStandalone();
+	}
+
+	@Override
 	public boolean isFindingNodes() {
 		return this.service.isJoining();
 	}

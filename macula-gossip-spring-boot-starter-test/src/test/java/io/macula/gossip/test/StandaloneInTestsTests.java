@@ -53,6 +53,8 @@ class StandaloneInTestsTests {
 
 		@Test
 		void serviceShouldUseSockets(@Autowired GossipClusterService cluster) {
+			assertThat(cluster.isStandalone()).isFalse();
+			assertThat(cluster.getStatus().open()).isFalse();
 			assertThat(cluster.getStatus().interfaces()).singleElement()
 				.matches((used) -> used.address().isLoopbackAddress());
 		}

@@ -90,7 +90,10 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 			Setting setting = Setting.of(name, target, context);
 			if (setting != null && countsAsUnset(setting)) {
 				// A list must have no gap, and its blank entries are removed later
-				return name.isLastElementIndexed() ? "" : null;
+				Object unset = name.isLastElementIndexed() ? "" : null;
+				// A test can override the mode, and its cluster must not become an open
+				// one
+				return (setting.isKey() && !PropertyChecks.this.placeholdersRequired) ? result : unset;
 			}
 			if (setting != null) {
 				checkPlaceholders(setting);

@@ -135,7 +135,7 @@ class StandaloneTests {
 	void whenAServiceIgnoresThePropertyShouldWarnAndNotLeadAlone(CapturedOutput output) {
 		ApplicationContext context = this.cluster.startUnconnected("orders", OwnBuilder.class,
 				"macula.gossip.standalone=true");
-		assertThat(output).contains("has no effect on the bean 'own'");
+		assertThat(output).contains("the bean 'own' is not standalone");
 		assertThat(context.getBean(Leadership.class).isLeader()).isFalse();
 	}
 
