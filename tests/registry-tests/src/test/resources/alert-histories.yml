@@ -136,3 +136,25 @@ tests:
       - expr: count(count_over_time(ALERTS{alertname="Inline", alertstate="firing"}[3h]))
         eval_time: 3h
         exp_samples: [{labels: "{}", value: 1}]
+  - name: A deployment stops two nodes, and restarts one that had seen a crash
+    interval: 1m
+    input_series:
+      - series: 'macula_gossip_departures_total{cluster="default", instance="a", graceful="true"}'
+        values: 0x29 1 2 0x150
+      - series: 'macula_gossip_departures_total{cluster="default", instance="a", graceful="false"}'
+        values: 1x31 0x150
+    promql_expr_test:
+      - expr: count(count_over_time(ALERTS{alertname="NodeCrashed", alertstate="firing"}[3h]))
+        eval_time: 3h
+        exp_samples: []
+  - name: The first node crashes
+    interval: 1m
+    input_series:
+      - series: 'macula_gossip_departures_total{cluster="default", instance="a", graceful="true"}'
+        values: 0x180
+      - series: 'macula_gossip_departures_total{cluster="default", instance="a", graceful="false"}'
+        values: 0x29 1x150
+    promql_expr_test:
+      - expr: count(count_over_time(ALERTS{alertname="NodeCrashed", alertstate="firing"}[3h]))
+        eval_time: 3h
+        exp_samples: [{labels: '{}', value: 1}]

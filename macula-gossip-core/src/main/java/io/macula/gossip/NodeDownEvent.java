@@ -7,15 +7,30 @@ public final class NodeDownEvent extends GossipEvent {
 
 	private final NodeDownReason reason;
 
+	private final boolean graceful;
+
 	/**
-	 * Create an event.
+	 * Create an event that is graceful only for {@link NodeDownReason#LEFT}.
 	 * @param source the service that published the event
 	 * @param node a snapshot of the node at the time of the event
 	 * @param reason the reason why the node is down
 	 */
 	public NodeDownEvent(GossipClusterService source, GossipNode node, NodeDownReason reason) {
+		this(source, node, reason, reason == NodeDownReason.LEFT);
+	}
+
+	/**
+	 * Create an event.
+	 * @param source the service that published the event
+	 * @param node a snapshot of the node at the time of the event
+	 * @param reason the reason why the node is down
+	 * @param graceful whether the node said that it was leaving
+	 * @since 0.5.0
+	 */
+	public NodeDownEvent(GossipClusterService source, GossipNode node, NodeDownReason reason, boolean graceful) {
 		super(source, node);
 		this.reason = reason;
+		this.graceful = graceful;
 	}
 
 	/**
@@ -24,6 +39,17 @@ public final class NodeDownEvent extends GossipEvent {
 	 */
 	public NodeDownReason getReason() {
 		return this.reason;
+	}
+
+	/**
+	 * Return whether the node said that it was leaving, as it does in a normal shutdown.
+	 * Erlang and Elixir nodes never say so. It is also {@code false} for
+	 * {@link NodeDownReason#STOPPED}, where the local node is the one that left.
+	 * @return whether the node's leave message arrived
+	 * @since 0.5.0
+	 */
+	public boolean isGraceful() {
+		return this.graceful;
 	}
 
 	@Override

@@ -20,7 +20,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.cloud.Rotation;
-import io.macula.gossip.service.diagnostics.Departures;
+import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.Standalone;
 import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +61,7 @@ final class DashboardData {
 			.collect(Collectors.partitioningBy(GossipNode::isConnected));
 		Map<Boolean, List<GossipNode>> absent = nodes.getOrDefault(false, List.of())
 			.stream()
-			.collect(Collectors.partitioningBy((node) -> Departures.LEFT.equals(node.lastError())));
+			.collect(Collectors.partitioningBy((node) -> ServiceInternals.of(service).hasLeft(node.name())));
 		List<GossipNode> missing = absent.getOrDefault(false, List.of());
 		return Map.of("name", service.getCluster(), "node", Objects.toString(service.getNodeName(), ""), "instances",
 				instances(service, nodes.getOrDefault(true, List.of())), "missingCount", missing.size(), "missing",

@@ -14,6 +14,8 @@ import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipEvent;
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.support.Mocks;
@@ -51,6 +53,8 @@ public class GossipMetrics implements MeterBinder, ApplicationListener<GossipEve
 
 	private final Map<EventKey, LongAdder> events = new ConcurrentHashMap<>();
 
+	private final Map<DepartureKey, LongAdder> departures = new ConcurrentHashMap<>();
+
 	/**
 	 * Create a binder.
 	 * @param services the services to measure
@@ -67,6 +71,10 @@ public class GossipMetrics implements MeterBinder, ApplicationListener<GossipEve
 	@Override
 	public void onApplicationEvent(GossipEvent event) {
 		counter(event.getCluster(), event.getKind()).increment();
+		// With STOPPED, this node is the one that has left
+		if (event instanceof NodeDownEvent down && down.getReason() != NodeDownReason.STOPPED) {
+			departures(down.getCluster(), down.isGraceful()).increment();
+		}
 	}
 
 	@Override
@@ -142,6 +150,13 @@ public class GossipMetrics implements MeterBinder, ApplicationListener<GossipEve
 			.description("Messages dropped because of a handler's queue limits")
 			.tags(tags)
 			.register(registry);
+		for (boolean graceful : List.of(true, false)) {
+			FunctionCounter
+				.builder("macula.gossip.departures", departures(service.getCluster(), graceful), LongAdder::sum)
+				.description("Other nodes that went down, by whether they said that they were leaving")
+				.tags(tags.and("graceful", String.valueOf(graceful)))
+				.register(registry);
+		}
 		for (GossipEvent.Kind kind : GossipEvent.Kind.values()) {
 			FunctionCounter.builder("macula.gossip.events", counter(service.getCluster(), kind), LongAdder::sum)
 				.description("Events delivered to listeners")
@@ -159,12 +174,20 @@ public class GossipMetrics implements MeterBinder, ApplicationListener<GossipEve
 		return this.events.computeIfAbsent(new EventKey(cluster, kind), (key) -> new LongAdder());
 	}
 
+	private LongAdder departures(String cluster, boolean graceful) {
+		return this.departures.computeIfAbsent(new DepartureKey(cluster, graceful), (key) -> new LongAdder());
+	}
+
 	private static double count(GossipClusterService service, NodeState state) {
 		return service.getNodes().stream().filter((node) -> node.state() == state).count();
 	}
 
 	private static String lowerCase(Enum<?> value) {
 		return value.name().toLowerCase(Locale.ROOT);
+	}
+
+	private record DepartureKey(String cluster, boolean graceful) {
+
 	}
 
 	private record EventKey(String cluster, GossipEvent.Kind kind) {

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.ConnectRefusal;
@@ -25,6 +26,7 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.NodeUpEvent;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -94,6 +96,21 @@ class GossipMetricsTests {
 		assertThat(events("up")).isEqualTo(2);
 		assertThat(events("down")).isEqualTo(1);
 		assertThat(events("discovered")).isZero();
+	}
+
+	@Test
+	void departuresShouldBeCountedUnlessThisNodeHasStopped() {
+		List<FunctionCounter> series = Stream.of("true", "false")
+			.map((graceful) -> this.registry.get("macula.gossip.departures")
+				.tag("graceful", graceful)
+				.functionCounter())
+			.toList();
+		GossipNode node = this.service.getNodes().get(0);
+		this.metrics.onApplicationEvent(new NodeDownEvent(this.service, node, NodeDownReason.LINK_CLOSED, true));
+		for (NodeDownReason reason : NodeDownReason.values()) {
+			this.metrics.onApplicationEvent(new NodeDownEvent(this.service, node, reason));
+		}
+		assertThat(series).extracting(FunctionCounter::count).containsExactly(2.0, 3.0);
 	}
 
 	@Test

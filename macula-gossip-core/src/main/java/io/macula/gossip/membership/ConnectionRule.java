@@ -3,6 +3,8 @@ package io.macula.gossip.membership;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
+import io.macula.gossip.NodeDownReason;
+
 /**
  * Decides when a node counts as up and when it is down. A rule receives every input about
  * a node in the table, including inputs that it ignores.
@@ -33,7 +35,7 @@ interface ConnectionRule {
 	 * Handle a closed link.
 	 * @param cause the human-readable reason
 	 */
-	void linkDown(MemberEntry entry, String cause, long now);
+	void linkDown(MemberEntry entry, NodeDownReason reason, String cause, long now);
 
 	/**
 	 * Handle a failed connection attempt.

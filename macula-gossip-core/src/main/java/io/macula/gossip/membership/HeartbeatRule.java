@@ -167,7 +167,7 @@ final class HeartbeatRule implements ConnectionRule {
 	}
 
 	@Override
-	public void linkDown(MemberEntry entry, String cause, long now) {
+	public void linkDown(MemberEntry entry, NodeDownReason reason, String cause, long now) {
 	}
 
 	@Override

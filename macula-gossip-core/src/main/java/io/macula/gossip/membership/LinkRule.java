@@ -165,6 +165,7 @@ final class LinkRule implements ConnectionRule {
 		}
 		if (sendsMetadata && !entry.isUp()) {
 			entry.upEventPending = true;
+			entry.metadataOverdue = false;
 			entry.metadataDeadline = now + METADATA_TIMEOUT;
 		}
 		this.transitions.up(entry, now);
@@ -183,11 +184,11 @@ final class LinkRule implements ConnectionRule {
 	}
 
 	@Override
-	public void linkDown(MemberEntry entry, String cause, long now) {
+	public void linkDown(MemberEntry entry, NodeDownReason reason, String cause, long now) {
 		if (entry.isUp()) {
 			lost(entry, now);
 		}
-		this.transitions.down(entry, NodeDownReason.LINK_CLOSED, cause);
+		this.transitions.down(entry, reason, cause);
 	}
 
 	/**
@@ -246,7 +247,10 @@ final class LinkRule implements ConnectionRule {
 		entry.lastAliveAt = now;
 		if (entry.isUp()) {
 			this.transitions.up(entry, now);
-			this.transitions.emitPendingUp(entry, now);
+			// With a short interval, silence causes a probe before the metadata is due
+			if (entry.metadataOverdue) {
+				this.transitions.emitPendingUp(entry, now);
+			}
 		}
 	}
 
@@ -258,9 +262,12 @@ final class LinkRule implements ConnectionRule {
 		}
 		long silence = now - entry.lastAliveAt;
 		boolean metadataOverdue = entry.upEventPending && now - metadataDeadline(entry) >= 0;
+		if (metadataOverdue) {
+			entry.metadataOverdue = true;
+			entry.metadataDeadline = now + METADATA_TIMEOUT;
+		}
 		if (metadataOverdue || (silence >= this.probeAfter && !entry.isProbed())) {
 			entry.probedAt = now;
-			entry.metadataDeadline = now + METADATA_TIMEOUT;
 			this.transitions.probe(entry, false);
 		}
 		if (entry.state() == NodeState.CONNECTED) {

@@ -111,6 +111,11 @@ final class MemberEntry {
 	long metadataDeadline;
 
 	/**
+	 * Whether that time has passed, so that a probe response releases the up event.
+	 */
+	boolean metadataOverdue;
+
+	/**
 	 * Whether its link was lost and has not been re-established.
 	 */
 	boolean lost;

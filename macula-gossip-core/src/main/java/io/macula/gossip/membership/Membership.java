@@ -209,7 +209,17 @@ public final class Membership {
 	 * @param now the current time
 	 */
 	public void linkDown(NodeName node, String cause, long now) {
-		ifKnown(node, now, (entry) -> this.rule.linkDown(entry, cause, now));
+		ifKnown(node, now, (entry) -> this.rule.linkDown(entry, NodeDownReason.LINK_CLOSED, cause, now));
+	}
+
+	/**
+	 * Handle a link that has closed after the node's leave message.
+	 * @param node the node
+	 * @param cause the human-readable reason
+	 * @param now the current time
+	 */
+	public void linkLeft(NodeName node, String cause, long now) {
+		ifKnown(node, now, (entry) -> this.rule.linkDown(entry, NodeDownReason.LEFT, cause, now));
 	}
 
 	/**

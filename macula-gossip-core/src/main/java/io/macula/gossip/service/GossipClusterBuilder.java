@@ -169,7 +169,8 @@ public final class GossipClusterBuilder {
 
 	/**
 	 * Set the multicast time-to-live (TTL) of announcements.
-	 * @param ttl from 0 to 255, where 0 is this machine and 1 is this subnet
+	 * @param ttl from 0 to 255, where 0 keeps them on this machine and 1 on this subnet;
+	 * it does not limit what the node receives or dials
 	 * @return this builder
 	 */
 	public GossipClusterBuilder ttl(int ttl) {

@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
@@ -18,6 +20,7 @@ import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.SessionQueries;
 import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.ServiceInternals;
+import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;
@@ -99,6 +102,21 @@ final class MulticastServiceInternals implements ServiceInternals {
 	@Override
 	public boolean canKeepLinks() {
 		return query(SessionQueries::canKeepLinks);
+	}
+
+	@Override
+	public boolean hasLeft(NodeName node) {
+		return query((queries) -> queries.hasLeft(node));
+	}
+
+	@Override
+	public boolean hasRestarted(NodeDownEvent event) {
+		return query((queries) -> queries.hasRestarted(event));
+	}
+
+	@Override
+	public boolean choosesInterface() {
+		return this.settings.interfaces().isEmpty() && this.settings.transport() == Transport.sockets();
 	}
 
 	@Override

@@ -5,6 +5,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.NodeName;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
@@ -72,6 +74,27 @@ public interface ServiceInternals {
 	 * Return whether the node's problems, if any, only hinder finding new nodes.
 	 */
 	default boolean canKeepLinks() {
+		return false;
+	}
+
+	/**
+	 * Return whether a node is down after its leave message.
+	 */
+	default boolean hasLeft(NodeName node) {
+		return false;
+	}
+
+	/**
+	 * Return whether the node of an event is linked again, and is another process.
+	 */
+	default boolean hasRestarted(NodeDownEvent event) {
+		return false;
+	}
+
+	/**
+	 * Return whether the node chooses its network interface automatically.
+	 */
+	default boolean choosesInterface() {
 		return false;
 	}
 

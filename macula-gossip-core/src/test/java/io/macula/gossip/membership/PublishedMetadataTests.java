@@ -172,13 +172,17 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenIntervalIsShortShouldProbeBeforeSuspecting() {
+	void whenIntervalIsShortShouldProbeButWaitForMetadataAsLong() {
 		Membership fast = membership(Duration.ofMillis(100));
 		fast.linkUp(A, ADDRESS, true, false, 0);
 		assertThat(fast.nextDeadline()).isEqualTo(nanos(120));
 		fast.tick(nanos(120));
-		fast.probeAnswered(A, nanos(121));
-		assertThat(this.effects).containsExactly("discovered a@host {}", "probe a@host {}", "up a@host {}");
+		assertThat(this.effects).containsExactly("discovered a@host {}", "probe a@host {}");
+		for (int now = 120; now <= 500; now += 190) {
+			fast.tick(nanos(now));
+			fast.probeAnswered(A, nanos(now + 1));
+			assertThat(this.effects.contains("up a@host {}")).as("after %d ms", now).isEqualTo(now == 500);
+		}
 	}
 
 	@Test

@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 import io.macula.gossip.AnnouncementResult;
+import io.macula.gossip.ConnectTo;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
@@ -233,6 +234,17 @@ class LinkedClusterTests {
 		await().until(() -> first.getConnected().isEmpty());
 		second.start();
 		await().until(() -> first.getConnected().size() == 1 && second.getConnected().size() == 1);
+	}
+
+	@Test
+	void whenNodesNeedEpmdToLinkItsAbsenceShouldBeAProblem() {
+		GossipClusterService node = this.cluster.linkedNode("first@127.0.0.1", (builder) -> builder.links((links) -> {
+			links.setEmbeddedEpmd(false);
+			links.setConnectTo(ConnectTo.ANNOUNCED);
+		}));
+		node.start();
+		await().untilAsserted(() -> assertThat(node.getStatus().problems())
+			.anyMatch((problem) -> problem.contains("not registered with EPMD")));
 	}
 
 	@Test

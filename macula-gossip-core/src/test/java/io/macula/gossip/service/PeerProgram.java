@@ -172,6 +172,7 @@ public final class PeerProgram implements GossipListener {
 
 	private void apply(GossipClusterBuilder builder, String key, String value) {
 		switch (key) {
+			case "shutdown-hook" -> Runtime.getRuntime().addShutdownHook(new Thread(() -> this.service.stop()));
 			case "cluster" -> builder.cluster(value);
 			case "app" -> builder.applicationName(value);
 			case "name" -> builder.nodeName(value);

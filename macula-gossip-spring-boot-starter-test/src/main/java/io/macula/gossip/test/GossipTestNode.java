@@ -88,10 +88,14 @@ public final class GossipTestNode implements Endpoint {
 	}
 
 	/**
-	 * Simulate a graceful shutdown. The node's links are closed, and in heartbeat mode it
-	 * sends a leave message. It can join again.
+	 * Simulate a graceful shutdown. The node sends its leave message, and closes its
+	 * links. It can join again.
 	 */
 	public void leave() {
+		this.network.table()
+			.peers(this)
+			.forEach((other) -> other.receive(ReservedNames.METADATA,
+					new Message(this.name, Message.Kind.PLAIN, Metadata.LEAVING, true)));
 		this.alive = false;
 		this.silent = true;
 		this.network.leave(this);

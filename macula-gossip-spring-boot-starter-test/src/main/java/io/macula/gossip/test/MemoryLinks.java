@@ -219,8 +219,8 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 	}
 
 	private NodeLink link(Endpoint peer, InetAddress address) {
-		return new NodeLink(peer.name(), 1, address, true, true, peer instanceof MemoryLinks,
-				this.settings.cookies().proven().get(0),
+		return new NodeLink(peer.name(), System.identityHashCode(peer), address, true, true,
+				peer instanceof MemoryLinks, this.settings.cookies().proven().get(0),
 				(peer instanceof MemoryLinks jvm) ? jvm.settings.environment() : null, false);
 	}
 

@@ -101,6 +101,14 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
+	void onlyANodeThatLeavesShouldBeGraceful() {
+		this.network.join("billing").leave();
+		assertThat(this.events.down.isGraceful()).isTrue();
+		this.network.join("billing").vanish();
+		assertThat(this.events.down.isGraceful()).isFalse();
+	}
+
+	@Test
 	void aNodeThatVanishesIsProbedAndThenDown() {
 		GossipTestNode billing = this.network.join("billing@db1.example");
 		GossipTestNode stock = this.network.join("stock@db1.example");
@@ -280,8 +288,13 @@ class GossipTestNetworkTests {
 
 		private volatile GossipNode up;
 
+		private volatile NodeDownEvent down;
+
 		@EventListener
 		void on(GossipEvent event) {
+			if (event instanceof NodeDownEvent departure) {
+				this.down = departure;
+			}
 			if (event.getKind() == GossipEvent.Kind.UP) {
 				this.up = event.getNode();
 			}

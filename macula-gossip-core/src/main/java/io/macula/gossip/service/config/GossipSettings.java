@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
+import io.macula.gossip.ConnectTo;
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
@@ -53,6 +54,19 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 		}
 		return (this.cookies != null) ? this.cookies.open() || this.cookies.acceptsWellKnownCookie()
 				: !this.authenticated;
+	}
+
+	/**
+	 * Return whether the user has chosen to serve no EPMD, and nodes with these settings
+	 * learn each other's ports without one: from a response to a challenge, or from an
+	 * announcement.
+	 */
+	public boolean epmdIsOptional() {
+		if (this.cookies == null || this.links.isEmbeddedEpmd()) {
+			return false;
+		}
+		return this.cookies.keys().isEmpty() ? this.protocol == Protocol.MACULA
+				: this.links.getConnectTo() != ConnectTo.ANNOUNCED;
 	}
 
 }

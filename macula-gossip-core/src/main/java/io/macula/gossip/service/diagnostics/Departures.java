@@ -42,9 +42,9 @@ public final class Departures {
 		this.departures.remove(node);
 	}
 
-	public synchronized void down(Member member, NodeDownReason reason, long now) {
-		String cause = (reason == NodeDownReason.LEFT) ? LEFT : String.valueOf(member.downCause());
-		this.departures.put(member.name(), new Departure(reason, cause, now));
+	public synchronized void down(Member member, NodeDownReason reason, boolean graceful, long now) {
+		String cause = graceful ? LEFT : String.valueOf(member.downCause());
+		this.departures.put(member.name(), new Departure(reason, graceful, cause, now));
 		if (this.departures.size() > MAX_REMEMBERED) {
 			this.departures.remove(this.departures.keySet().iterator().next());
 		}
@@ -59,6 +59,17 @@ public final class Departures {
 	}
 
 	/**
+	 * Return whether a node went down after its leave message, and has not announced
+	 * itself since.
+	 * @param node the node
+	 * @param member its entry in the table, if it still has one
+	 */
+	public boolean hasLeft(NodeName node, @Nullable Member member) {
+		Departure departure = find(node, member);
+		return departure != null && departure.graceful();
+	}
+
+	/**
 	 * Explain why a node went down, or return {@code null} if it has announced itself
 	 * since.
 	 * @param node the node
@@ -70,7 +81,7 @@ public final class Departures {
 			return null;
 		}
 		Instant at = this.wallClock.toInstant(departure.at());
-		if (departure.cause().equals(LEFT)) {
+		if (departure.graceful()) {
 			return "It was stopped normally at %s, and has not announced itself since.".formatted(at);
 		}
 		String causes = (departure.reason() == NodeDownReason.LINK_CLOSED)
@@ -87,7 +98,7 @@ public final class Departures {
 		return back ? null : departure;
 	}
 
-	private record Departure(NodeDownReason reason, String cause, long at) {
+	private record Departure(NodeDownReason reason, boolean graceful, String cause, long at) {
 	}
 
 }

@@ -60,10 +60,17 @@ public final class Registration {
 	 */
 	public synchronized boolean registered() {
 		boolean wasReported = this.reported;
+		clearProblem();
+		return wasReported;
+	}
+
+	/**
+	 * Forget any problem, because this node is registered or does not need to be.
+	 */
+	public synchronized void clearProblem() {
 		this.failure = null;
 		this.reported = false;
 		this.nameRefused = false;
-		return wasReported;
 	}
 
 	/**

@@ -251,6 +251,12 @@ public final class DistributionLinks implements Links {
 	}
 
 	@Override
+	public long incarnation(NodeName node) {
+		NodeLink link = this.node.link(node);
+		return (link != null) ? link.incarnation() : 0;
+	}
+
+	@Override
 	public void close() {
 		Teardown.run(this.erlangNodes::close, this.state::close, this.node::close, this.rule::close, () -> {
 			if (this.challenges != null) {

@@ -109,6 +109,11 @@ public interface Links {
 
 	boolean isEncrypted(NodeName node);
 
+	/**
+	 * Return the number that identifies a node's process, or 0 if there is no link.
+	 */
+	long incarnation(NodeName node);
+
 	void close();
 
 }

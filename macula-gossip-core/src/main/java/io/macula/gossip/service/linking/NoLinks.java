@@ -107,6 +107,11 @@ public final class NoLinks implements Links {
 	}
 
 	@Override
+	public long incarnation(NodeName node) {
+		return 0;
+	}
+
+	@Override
 	public void close() {
 	}
 

@@ -38,6 +38,9 @@ final class StateExchange {
 
 	private final Object sending = new Object();
 
+	/** Guarded by {@link #sending}. */
+	private boolean leaving;
+
 	StateExchange(GossipSettings settings, NodeName self, LinkLayer node, LocalState local, Reporting reporting) {
 		this.self = self;
 		this.environment = settings.environment();
@@ -62,6 +65,10 @@ final class StateExchange {
 	private void sendMetadata(NodeName to, PublishedMetadata metadata) {
 		// Read and queue the readiness in one step, or an older value could be sent last
 		synchronized (this.sending) {
+			if (this.leaving) {
+				// It would replace the queued leave message
+				return;
+			}
 			this.node.sendState(to, ReservedNames.METADATA,
 					this.acknowledgements.takesReadiness(to)
 							? Metadata.message(this.self, metadata, this.local.readiness())
@@ -111,6 +118,9 @@ final class StateExchange {
 	}
 
 	private void sendLeaveMessage() {
+		synchronized (this.sending) {
+			this.leaving = true;
+		}
 		this.acknowledgements.nodes()
 			.forEach((node) -> this.node.sendState(node, ReservedNames.METADATA, Metadata.LEAVING));
 	}

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.ConnectFailure;
@@ -35,6 +36,8 @@ final class LinkInputs implements DistributionListener {
 	 * Linked nodes that have sent their leave message.
 	 */
 	private final Set<NodeName> leaving = ConcurrentHashMap.newKeySet();
+
+	private final AtomicBoolean missingEpmdLogged = new AtomicBoolean();
 
 	LinkInputs(GossipSession session, SessionState state) {
 		this.session = session;
@@ -80,8 +83,12 @@ final class LinkInputs implements DistributionListener {
 		this.state.trusted().unlinked(node);
 		this.environments.unlinked(node);
 		this.session.links().unlinked(node);
-		String cause = this.leaving.remove(node) ? Departures.LEFT : reason;
-		this.session.loop().input((membership, now) -> membership.linkDown(node, cause, now));
+		if (this.leaving.remove(node)) {
+			this.session.loop().input((membership, now) -> membership.linkLeft(node, Departures.LEFT, now));
+		}
+		else {
+			this.session.loop().input((membership, now) -> membership.linkDown(node, reason, now));
+		}
 	}
 
 	@Override
@@ -138,9 +145,25 @@ final class LinkInputs implements DistributionListener {
 
 	@Override
 	public void notRegistered(String reason, boolean nameRefused) {
+		if (!nameRefused && this.state.settings().epmdIsOptional()) {
+			continueWithoutEpmd();
+			return;
+		}
 		this.state.diagnosis()
 			.registration()
 			.unregistered(reason, nameRefused, this.state.settings().transport().nanoTime());
+	}
+
+	private void continueWithoutEpmd() {
+		this.state.diagnosis().registration().clearProblem();
+		if (this.missingEpmdLogged.compareAndSet(false, true)) {
+			this.state.reporting()
+				.logger()
+				.info("Cluster '%s': this host has no EPMD, so Erlang and Elixir nodes cannot dial this node, nor can JVM nodes with macula.gossip.distribution.connect-to=announced. If they must, run epmd or set macula.gossip.distribution.embedded-epmd=true."
+					.formatted(this.state.settings().cluster()));
+			// The first announcement waits for the registration
+			this.session.loop().announceAtOnce();
+		}
 	}
 
 }

@@ -3,6 +3,7 @@ package io.macula.gossip.service.runtime;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.NodeDiscoveredEvent;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
@@ -66,6 +67,7 @@ final class SessionEffects implements GossipLoop.Owner {
 	@Override
 	public void up(Member member) {
 		this.state.departures().up(member.name());
+		this.state.incarnations().up(member.name(), this.session.links().incarnation(member.name()));
 		this.session.queries().nodeUp();
 		this.state.trusted().put(this.state.toNode(member));
 		this.session.links().up(member, this.session.loop().view());
@@ -74,11 +76,20 @@ final class SessionEffects implements GossipLoop.Owner {
 	}
 
 	@Override
-	public void down(Member member, NodeDownReason reason) {
+	public void down(Member member, NodeDownReason cause) {
+		boolean graceful = cause == NodeDownReason.LEFT;
+		// In the API, a closed link has one reason, whether or not the node has left
+		NodeDownReason reason = (graceful && this.state.settings().membership().mode() == ConnectionMode.DISTRIBUTION)
+				? NodeDownReason.LINK_CLOSED : cause;
+		// First, so that a feature that misses the node can ask why
+		this.state.departures().down(member, reason, graceful, this.state.settings().transport().nanoTime());
 		this.state.trusted().remove(member.name());
-		this.state.departures().down(member, reason, this.state.settings().transport().nanoTime());
 		this.session.links().down(member.name(), reason);
-		this.state.reporting().publish((service) -> new NodeDownEvent(service, this.state.toNode(member), reason));
+		this.state.reporting().publish((service) -> {
+			NodeDownEvent event = new NodeDownEvent(service, this.state.toNode(member), reason, graceful);
+			this.state.incarnations().down(event);
+			return event;
+		});
 	}
 
 	@Override

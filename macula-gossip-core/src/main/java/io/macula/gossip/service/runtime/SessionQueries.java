@@ -11,6 +11,7 @@ import io.macula.gossip.GossipInterface;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.GossipRefusal;
 import io.macula.gossip.GossipStatus;
+import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.membership.Member;
@@ -131,6 +132,16 @@ public final class SessionQueries {
 
 	public boolean canKeepLinks() {
 		return this.state.diagnosis().failures(this.state.settings().transport().nanoTime()).isEmpty();
+	}
+
+	public boolean hasLeft(NodeName node) {
+		return this.state.departures().hasLeft(node, this.loop.view().member(node));
+	}
+
+	public boolean hasRestarted(NodeDownEvent event) {
+		long before = this.state.incarnations().of(event);
+		long now = this.links.incarnation(event.getNode().name());
+		return before != 0 && now != 0 && before != now;
 	}
 
 	void nodeUp() {

@@ -19,19 +19,20 @@ import io.macula.gossip.service.diagnostics.WallClock;
  * @param wallClock converts monotonic times
  * @param trusted the trusted nodes
  * @param departures why nodes went down
+ * @param incarnations which processes went down
  * @param refusals the refused announcements
  * @param diagnosis the problems of this node
  */
 record SessionState(GossipSettings settings, Reporting reporting, WallClock wallClock, TrustedNodes trusted,
-		Departures departures, Refusals refusals, Diagnosis diagnosis) {
+		Departures departures, Incarnations incarnations, Refusals refusals, Diagnosis diagnosis) {
 
 	static SessionState create(GossipSettings settings, NodeName self, Reporting reporting, LocalState local,
 			long now) {
 		WallClock wallClock = new WallClock(settings.collaborators().clock(), settings.transport()::nanoTime);
 		Refusals refusals = new Refusals(reporting.warnings(), wallClock);
 		return new SessionState(settings, reporting, wallClock,
-				new TrustedNodes(settings, self, local, reporting.logger()), new Departures(wallClock), refusals,
-				new Diagnosis(settings, refusals, now));
+				new TrustedNodes(settings, self, local, reporting.logger()), new Departures(wallClock),
+				new Incarnations(), refusals, new Diagnosis(settings, refusals, now));
 	}
 
 	GossipNode toNode(Member member) {
