@@ -52,6 +52,9 @@ public final class GossipLeaderAutoConfiguration {
 	@EnableConfigurationProperties(GossipProperties.class)
 	static class ElectionConfiguration {
 
+		/** The election makes a step at least every 100 ms. */
+		private static final Duration MIN_PAUSE = Duration.ofMillis(250);
+
 		@Bean
 		@ConditionalOnMissingBean(Leadership.class)
 		GossipLeadership gossipLeadership(GossipClusterService cluster, GossipProperties properties,
@@ -71,7 +74,7 @@ public final class GossipLeaderAutoConfiguration {
 			}
 			return new GossipLeadership(cluster,
 					new ElectionSettings(properties.getLeader().isCandidate(), minimum,
-							properties.getInterval().multipliedBy(2), maxPause(properties)),
+							properties.getInterval().multipliedBy(2), maxPause(properties), MIN_PAUSE),
 					ApplicationName.expected(context.getEnvironment(),
 							"it shares its leader with every other unnamed application, and may never run its jobs"),
 					ContextTree.synchronousPublisherOf(context));

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
@@ -36,6 +37,8 @@ final class Candidate {
 
 	private final LeaderConfirmations confirmations = new LeaderConfirmations();
 
+	private final PauseCheck pauseCheck;
+
 	private final ElectionWarnings warnings;
 
 	private final JobWarnings jobWarnings;
@@ -59,6 +62,7 @@ final class Candidate {
 		this.listeners = listeners;
 		this.logger = logger;
 		this.wallClock = wallClock;
+		this.pauseCheck = new PauseCheck(settings.minPause());
 		this.warnings = new ElectionWarnings(logger);
 		this.jobWarnings = new JobWarnings(this.jobs, logger);
 	}
@@ -108,6 +112,7 @@ final class Candidate {
 			this.upSince = upSince;
 			election = new Election(view.self(), view.environment(), this.settings, this.jobs, now);
 		}
+		this.pauseCheck.step(election, links, view.left(), now);
 		election.step(links, active && view.ready(), !election.claim().hasTicket() && view.connecting().getAsBoolean(),
 				view.joining(), now);
 		return election;
@@ -143,6 +148,14 @@ final class Candidate {
 
 	CompletableFuture<Boolean> awaitOtherLeader(long now) {
 		return this.confirmations.request(this.election, now);
+	}
+
+	/**
+	 * Return whether this instance led before a pause, and does not know yet if it still
+	 * does.
+	 */
+	boolean isLeadInDoubt(long now) {
+		return this.election != null && this.election.isLeader(now) && this.pauseCheck.isPending(now);
 	}
 
 	boolean runsElsewhere(String job) {
@@ -197,9 +210,10 @@ final class Candidate {
 	 *
 	 * @param instances this instance and the connected ones, each with the time at which
 	 * it came up
+	 * @param left tells whether a node that is down has sent its leave message
 	 */
 	record View(NodeName self, String environment, Map<NodeName, ?> instances, boolean ready,
-			BooleanSupplier connecting, boolean joining) {
+			BooleanSupplier connecting, boolean joining, Predicate<NodeName> left) {
 	}
 
 	/**

@@ -288,9 +288,7 @@ final class Election {
 	 */
 	void step(Map<NodeName, ?> links, boolean ready, boolean connecting, boolean joining, long now) {
 		if (wasPaused(now)) {
-			this.listeningSince = now;
-			this.listened = false;
-			dropTicket();
+			listenAgain(now);
 		}
 		this.steppedAt = now;
 		this.peers.entrySet().removeIf((peer) -> !peer.getValue().link.equals(links.get(peer.getKey())));
@@ -393,6 +391,23 @@ final class Election {
 
 	private long reach() {
 		return claims().count() + 1;
+	}
+
+	/**
+	 * The others may have taken this node down, so it must find them before it leads.
+	 */
+	void listenAgain(long now) {
+		this.listeningSince = now;
+		this.listened = false;
+		dropTicket();
+	}
+
+	/**
+	 * Return whether a peer has confirmed a version of the claim, or is no candidate.
+	 */
+	boolean hasConfirmed(NodeName node, long version) {
+		Peer peer = this.peers.get(node);
+		return peer == null || peer.absent || peer.confirmed >= version;
 	}
 
 	/**

@@ -36,6 +36,7 @@ final class ElectionJobGate implements JobGate {
 	@Override
 	public boolean begin(String job, boolean cron) {
 		synchronized (this.runner) {
+			this.runner.awaitPauseCheck();
 			if (!this.candidate.begin(job, this.leadership.isLeader(), cron, System.nanoTime())) {
 				if (this.runner.isNodeOff()) {
 					this.candidate.jobWarnings().notStarted(job);

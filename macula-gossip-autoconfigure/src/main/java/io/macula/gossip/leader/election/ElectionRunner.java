@@ -163,6 +163,23 @@ final class ElectionRunner implements LeadershipRunner {
 	}
 
 	/**
+	 * Wait until a leader that was paused knows whether it still leads. The calls that
+	 * became due meanwhile would otherwise run before it notices a closed link.
+	 */
+	synchronized void awaitPauseCheck() {
+		long deadline = System.nanoTime() + PauseCheck.TIMEOUT.toNanos();
+		try {
+			while (this.override == null && this.candidate.isLeadInDoubt(System.nanoTime())
+					&& deadline - System.nanoTime() > 0) {
+				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	/**
 	 * Note the thread of a job, which may start the shutdown.
 	 */
 	synchronized void jobBegun(String job) {
@@ -309,16 +326,18 @@ final class ElectionRunner implements LeadershipRunner {
 
 	private synchronized @Nullable Election decide() {
 		NodeName self = (this.override == null && this.cluster.isRunning()) ? this.cluster.getNodeName() : null;
+		Map<NodeName, Instant> instances = (self != null) ? instances() : Map.of();
+		// After the links, so that a pause cannot close one without showing in the time
 		long now = System.nanoTime();
 		if (self != null && !this.settings.candidate()) {
-			this.observer.poll(instances().keySet().stream().filter((node) -> !node.equals(self)).toList(), now);
+			this.observer.poll(instances.keySet().stream().filter((node) -> !node.equals(self)).toList(), now);
 			this.outcome = new Outcome(this.observer.leader(), false, now);
 			return null;
 		}
 		this.candidate
 			.step((self != null) ? new Candidate.View(self, Objects.toString(this.cluster.getEnvironment(), ""),
-					instances(), this.cluster.isReady(), this.cluster::isConnecting, this.cluster.isJoining()) : null,
-					this.running, now);
+					instances, this.cluster.isReady(), this.cluster::isConnecting, this.cluster.isJoining(),
+					(node) -> ServiceInternals.of(this.cluster).hasLeft(node)) : null, this.running, now);
 		Election election = this.candidate.election();
 		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
 				election != null && election.isLeader(now), now);

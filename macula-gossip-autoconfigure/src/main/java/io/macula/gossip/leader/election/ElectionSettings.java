@@ -11,8 +11,10 @@ import io.macula.gossip.Internal;
  * @param minimumNodes how many candidates, including this one, must support a leader
  * @param initialDelay how long a node listens for the others before it takes a ticket
  * @param maxPause the longest pause after which the others cannot have taken this node
- * down
+ * down, if they have its timeouts
+ * @param minPause the shortest time between two steps that counts as a pause
  */
 @Internal
-public record ElectionSettings(boolean candidate, int minimumNodes, Duration initialDelay, Duration maxPause) {
+public record ElectionSettings(boolean candidate, int minimumNodes, Duration initialDelay, Duration maxPause,
+		Duration minPause) {
 }

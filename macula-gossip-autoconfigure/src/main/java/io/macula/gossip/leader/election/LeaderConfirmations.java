@@ -1,6 +1,7 @@
 package io.macula.gossip.leader.election;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,8 @@ final class LeaderConfirmations {
 		this.requests.removeIf((each) -> each.result.isDone());
 		for (Request request : this.requests) {
 			request.led |= election.isLeader(now);
+			// A node that links again under its name has not seen the event
+			request.linked.retainAll(election.peers());
 			election.confirmedLeader((request.election == election) ? request.version : 0)
 				.filter((leader) -> !election.isLeader(now))
 				.ifPresent((leader) -> request.result.complete(!request.led && (request.election != election
@@ -58,7 +61,7 @@ final class LeaderConfirmations {
 		Request(@Nullable Election election, long now) {
 			this.election = election;
 			this.version = (election != null) ? election.claim().version() : 0;
-			this.linked = (election != null) ? election.peers() : Set.of();
+			this.linked = new HashSet<>((election != null) ? election.peers() : Set.of());
 			this.led = election != null && election.isLeader(now);
 		}
 

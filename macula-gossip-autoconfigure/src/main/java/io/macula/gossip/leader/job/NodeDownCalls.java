@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.support.ServiceInternals;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +93,9 @@ final class NodeDownCalls {
 		try {
 			for (Held call = first(); call != null; call = first()) {
 				if (call.down().upAgain().getAsBoolean()) {
-					remove(call);
+					if (remove(call)) {
+						reportIfRestarted(call);
+					}
 				}
 				else if (this.gate.get().begin(call.job(), false)) {
 					remove(call);
@@ -124,10 +127,27 @@ final class NodeDownCalls {
 
 	private void reportLost(Held call, boolean warn) {
 		if (call.down().upAgain().getAsBoolean()) {
+			reportIfRestarted(call);
 			return;
 		}
 		String message = "The call of %s for %s may have run on no instance. Look for lost nodes' work on a LeadershipGrantedEvent too."
 			.formatted(call.job(), call.down().describe());
+		log(message, warn);
+	}
+
+	/**
+	 * A node that was only out of reach still has its work. A new process under its name
+	 * does not, but the call could release what that process has begun.
+	 */
+	private void reportIfRestarted(Held call) {
+		if (call.down().event() instanceof NodeDownEvent event
+				&& ServiceInternals.of(event.getSource()).hasRestarted(event)) {
+			log("Skipped the call of %s for %s, because a new process has that name now. The work of the old process has not been released. Look for it when an instance starts, or remove macula.gossip.node-name so that each process has its own name."
+				.formatted(call.job(), event.getNode().name()), !event.isGraceful());
+		}
+	}
+
+	private void log(String message, boolean warn) {
 		if (warn) {
 			this.logger.warn(message);
 		}

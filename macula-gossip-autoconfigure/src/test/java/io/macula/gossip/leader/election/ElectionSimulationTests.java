@@ -113,6 +113,39 @@ class ElectionSimulationTests {
 	}
 
 	@Test
+	void whenTimeoutsAndIntervalsDifferAPauseShouldNotGiveTwoLeaders() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			for (int size = 2 + random.nextInt(3); size > 0; size--) {
+				cluster.interval = Duration.ofMillis(1000 + random.nextInt(4000));
+				cluster.timeout = cluster.interval.multipliedBy(3).plusSeconds(random.nextInt(2) * 30);
+				cluster.join(0);
+				cluster.run(SETTLE, NOTHING);
+			}
+			for (int pause = 0; pause < 5; pause++) {
+				any(cluster, random).pause(random.nextInt(800));
+				cluster.run(SETTLE.multipliedBy(4), () -> assertThat(cluster.acting()).hasSizeLessThan(2));
+				assertSettled(cluster, 1);
+			}
+		});
+	}
+
+	@Test
+	void whenARaisedTimeoutKeepsTheLinksAPausedLeaderShouldKeepTheLead() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			cluster.timeout = Duration.ofSeconds(30);
+			IntStream.range(0, 3).forEach((i) -> cluster.join(0));
+			cluster.run(SETTLE, NOTHING);
+			SimulatedElection.Node leader = cluster.leaders().get(0);
+			leader.pause(200);
+			cluster.run(Duration.ofSeconds(11), NOTHING);
+			cluster.nodes().retainAll(List.of(leader));
+			cluster.run(SETTLE, () -> assertThat(cluster.leaders()).containsExactly(leader));
+		});
+	}
+
+	@Test
 	void whenConnectivityIsArbitraryAMajorityShouldHaveOneLeaderIfAnyNodeReachesIt() {
 		forSeeds((random) -> {
 			int size = 3 + random.nextInt(5);

@@ -28,8 +28,6 @@ final class SimulatedElection {
 
 	static final Duration STEP = Duration.ofMillis(50);
 
-	private static final int SILENT_STEPS = 100;
-
 	private static final int TIMER_STEPS = 10;
 
 	private final List<Node> nodes = new ArrayList<>();
@@ -40,7 +38,7 @@ final class SimulatedElection {
 
 	private final Random random;
 
-	private final ElectionSettings settings;
+	private final int minimumNodes;
 
 	private long now;
 
@@ -56,9 +54,24 @@ final class SimulatedElection {
 	 */
 	int delaySteps = 4;
 
+	/**
+	 * The interval of the nodes that join from now on.
+	 */
+	Duration interval = Duration.ofMillis(1500);
+
+	/**
+	 * After how much silence they close a link.
+	 */
+	Duration timeout = Duration.ofSeconds(5);
+
 	SimulatedElection(Random random, int minimumNodes) {
 		this.random = random;
-		this.settings = new ElectionSettings(true, minimumNodes, Duration.ofSeconds(3), Duration.ofSeconds(3));
+		this.minimumNodes = minimumNodes;
+	}
+
+	private ElectionSettings settings() {
+		return new ElectionSettings(true, this.minimumNodes, this.interval.multipliedBy(2),
+				this.timeout.minus(this.interval.multipliedBy(4).dividedBy(3)), STEP.multipliedBy(TIMER_STEPS));
 	}
 
 	List<Node> nodes() {
@@ -67,6 +80,13 @@ final class SimulatedElection {
 
 	List<Node> leaders() {
 		return this.nodes.stream().filter((node) -> node.pausedSteps == 0 && node.election.isLeader(this.now)).toList();
+	}
+
+	/**
+	 * Return the leaders that would start a job now. One that has just resumed waits.
+	 */
+	List<Node> acting() {
+		return leaders().stream().filter((node) -> !node.candidate.isLeadInDoubt(this.now)).toList();
 	}
 
 	/**
@@ -162,8 +182,8 @@ final class SimulatedElection {
 		if (node.renamingSteps == 0) {
 			instances.put(node.name, 0L);
 		}
-		node.candidate.step(new Candidate.View(node.name, node.environment, instances, node.ready, () -> false, false),
-				node.active, this.now);
+		node.candidate.step(new Candidate.View(node.name, node.environment, instances, node.ready, () -> false, false,
+				(other) -> false), node.active, this.now);
 		Election election = node.candidate.election();
 		node.election = election;
 		List<Election.Call> calls = election.takeCalls();
@@ -186,7 +206,7 @@ final class SimulatedElection {
 			int silence = reaches(node, other) ? 0 : node.silence.getOrDefault(other, 0) + 1;
 			node.silence.put(other, silence);
 			boolean closed = !this.nodes.contains(other) || !other.name.equals(node.links.get(other).getKey());
-			if (silence > SILENT_STEPS || (closed && this.random.nextBoolean())) {
+			if (silence > node.silentSteps || (closed && this.random.nextBoolean())) {
 				node.unlink(other);
 				other.unlink(node);
 				node.changed = true;
@@ -234,12 +254,13 @@ final class SimulatedElection {
 
 		final Log logger = new RecordingLog(this.log);
 
-		final Candidate candidate = new Candidate(SimulatedElection.this.settings, this, this.logger,
-				SimulatedElection.this::millis);
+		final Candidate candidate = new Candidate(settings(), this, this.logger, SimulatedElection.this::millis);
 
 		final JobState jobs = this.candidate.jobs();
 
 		final String environment;
+
+		private final long silentSteps = SimulatedElection.this.timeout.dividedBy(STEP);
 
 		private final Map<Node, Map.Entry<NodeName, Long>> links = new LinkedHashMap<>();
 

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
@@ -177,6 +178,12 @@ public class InstanceApplication {
 			long start = System.nanoTime();
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
 			print("job " + start + " " + System.nanoTime());
+		}
+
+		@LeaderOnly
+		@EventListener
+		void release(NodeDownEvent event) {
+			print("released " + event.getNode().name());
 		}
 
 	}

@@ -1,5 +1,7 @@
 package io.macula.gossip.integration;
 
+import java.util.Arrays;
+
 import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
@@ -9,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Leadership when a process exits by itself, or gets a new address.
+ * Leadership when a process exits by itself, restarts, or gets a new address.
  */
 @Tag("slow")
 class LeaderProcessIntegrationTests {
@@ -27,6 +29,27 @@ class LeaderProcessIntegrationTests {
 			first.awaitExit();
 			second.awaitAnswer("leader", second.name());
 			assertThat(first.log()).contains("has left").doesNotContain("has not returned");
+		}
+	}
+
+	@Test
+	void whenTheLeaderRestartsUnderItsNameShouldReportTheSkippedListener() throws Exception {
+		String[] settings = { LEADER, "macula.gossip.leader.minimum-nodes=2",
+				"macula.gossip.node-name=orders-0@127.0.0.1" };
+		try (Cluster cluster = new Cluster()) {
+			Instance first = cluster.launch(settings);
+			first.name();
+			Instance second = cluster.launch(Arrays.copyOf(settings, 2));
+			second.awaitAnswer("members", 2);
+			second.awaitAnswer("leader", first.name());
+			// Without a supporter, the second instance must hold the call
+			first.kill();
+			second.awaitAnswer("leader", "none");
+			cluster.launch(settings).awaitAnswer("members", 2);
+			Awaitility.await()
+				.untilAsserted(() -> assertThat(second.log())
+					.containsPattern("WARN.*release\\(NodeDownEvent\\) for orders-0@127.0.0.1, because a new process"));
+			assertThat(second.printed("released")).isEmpty();
 		}
 	}
 

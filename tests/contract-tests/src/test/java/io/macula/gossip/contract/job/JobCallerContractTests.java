@@ -24,6 +24,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -99,6 +101,26 @@ class JobCallerContractTests {
 		Awaitility.await().untilAsserted(() -> assertThat(runs(second)).containsExactly("typed " + name));
 		this.cluster.close();
 		assertThat(Warnings.in(output)).anyMatch((line) -> line.contains("bare()"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void whenTheLeaderRestartsUnderItsNameShouldSaySoInsteadOfCalling(boolean survivorLeads, CapturedOutput output) {
+		ApplicationContext first = start(Application.class);
+		ApplicationContext second = start(Departures.class);
+		NodeName name = Cluster.service(first).getNodeName();
+		AvailabilityChangeEvent.publish(second, ReadinessState.REFUSING_TRAFFIC);
+		Cluster.service(first).stop();
+		Awaitility.await().until(() -> Cluster.service(second).getConnected().isEmpty());
+		Awaitility.await().until(() -> output.getOut().contains("no longer the leader"));
+		AvailabilityChangeEvent.publish(first, ReadinessState.REFUSING_TRAFFIC);
+		Cluster.service(first).start();
+		this.cluster.awaitLinks();
+		AvailabilityChangeEvent.publish(survivorLeads ? second : first, ReadinessState.ACCEPTING_TRAFFIC);
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(output)
+				.containsPattern("INFO.*typed\\(NodeDownEvent\\) for " + name + ", because a new process"));
+		assertThat(runs(second)).doesNotContain("typed " + name);
 	}
 
 	@Test

@@ -1,0 +1,82 @@
+package io.macula.gossip.integration;
+
+import java.time.Duration;
+
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Pauses processes whose timeouts have been raised.
+ */
+@Tag("slow")
+@Requires(Unix.class)
+class LeaderPauseIntegrationTests {
+
+	private static final String LEADER = "macula.gossip.leader.enabled=true";
+
+	private static final String RAISED = "macula.gossip.failure-detection.probe-timeout=5m";
+
+	private final Cluster cluster = new Cluster();
+
+	private Instance leader;
+
+	private Instance follower;
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { LEADER, LEADER + " " + RAISED + " macula.gossip.distribution.tick-time=6s" })
+	void whenAFollowerFindsItsLinkClosedShouldNotLead(String settingsOfLeader) {
+		start(settingsOfLeader.split(" "), LEADER, RAISED);
+		this.follower.signal("STOP");
+		this.leader.awaitAnswer("members", 1);
+		this.follower.signal("CONT");
+		this.leader.awaitAnswer("members", 2);
+		this.follower.awaitAnswer("leader", this.leader.name());
+		assertThat(this.follower.log()).doesNotContain("is now the leader", "a new process");
+		assertThat(this.follower.printed("released")).isEmpty();
+	}
+
+	@Test
+	void whenALeaderFindsItsLinkClosedShouldStartNothing() {
+		start(new String[] { LEADER, RAISED }, LEADER);
+		this.leader.signal("STOP");
+		this.follower.awaitAnswer("leader", this.follower.name());
+		int runs = this.leader.printed("job").size();
+		this.leader.signal("CONT");
+		this.leader.awaitAnswer("leader", this.follower.name());
+		assertThat(this.leader.printed("released")).isEmpty();
+		// The run that was paused continues
+		Awaitility.await().during(Duration.ofSeconds(1)).until(() -> this.leader.printed("job").size() <= runs + 1);
+	}
+
+	@Test
+	void whenALeadersLinkSurvivesShouldKeepTheLead() {
+		start(new String[] { LEADER, RAISED }, LEADER, RAISED);
+		this.leader.signal("STOP");
+		Awaitility.await().during(Duration.ofSeconds(7)).until(() -> this.follower.ask("members").equals("2"));
+		int runs = this.leader.printed("job").size();
+		this.leader.signal("CONT");
+		Awaitility.await().until(() -> this.leader.printed("job").size() > runs + 3);
+		assertThat(this.leader.log()).doesNotContain("no longer the leader");
+	}
+
+	private void start(String[] settingsOfLeader, String... settingsOfFollower) {
+		this.leader = this.cluster.launch(settingsOfLeader);
+		this.leader.awaitAnswer("leader", this.leader.name());
+		this.follower = this.cluster.launch(settingsOfFollower);
+		this.follower.awaitAnswer("leader", this.leader.name());
+	}
+
+}
