@@ -158,14 +158,14 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void discoveryUsesOnlyThePublicApiAndAddressParsing() {
+	void discoveryUsesOnlyThePublicApiAndSharedPieces() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAPackage(ROOT + ".cloud..")
 			.should()
 			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(ROOT + ".*..")
 				.and(JavaClass.Predicates.resideOutsideOfPackages(ROOT + ".cloud..", ROOT + ".net..",
-						ROOT + ".support"))));
+						ROOT + ".concurrent", ROOT + ".support"))));
 	}
 
 	@Test

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
@@ -34,6 +33,8 @@ import org.springframework.core.ResolvableTypeProvider;
  */
 public class DiscoveryEventPublisher implements SmartApplicationListener {
 
+	private static final String GATEWAY_LISTENER = "routeRefreshListener";
+
 	private final ApplicationContext context;
 
 	private final GossipClusterService cluster;
@@ -42,9 +43,11 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 
 	private final AtomicBoolean registered = new AtomicBoolean();
 
-	private final AtomicReference<Map<String, List<ServiceInstance>>> published = new AtomicReference<>(Map.of());
+	private final HeartbeatRepeater repeater = new HeartbeatRepeater(this::publishHeartbeat);
 
 	private final AtomicLong version = new AtomicLong();
+
+	private Map<String, List<ServiceInstance>> published = Map.of();
 
 	private volatile boolean closed;
 
@@ -83,6 +86,7 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 	private void update(ApplicationEvent event) {
 		if (event instanceof ContextClosedEvent closing && closing.getApplicationContext() == this.context) {
 			this.closed = true;
+			this.repeater.close();
 		}
 		if (this.closed || this.cluster.isReady()) {
 			this.catalog.started();
@@ -90,19 +94,35 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 		if (this.closed) {
 			return;
 		}
-		if (this.cluster.isReady() && this.registered.compareAndSet(false, true)) {
+		boolean registers = this.cluster.isReady() && this.registered.compareAndSet(false, true);
+		if (registers) {
 			// From now on, membership changes do not wait for the application's listeners
 			ServiceInternals.of(this.cluster).observe(this.context, this::update);
 			if (!hasAnotherRegistry()) {
 				this.context.publishEvent(new NodeRegisteredEvent(this, this.cluster));
 			}
 		}
-		if (this.registered.get()) {
-			Map<String, List<ServiceInstance>> instances = this.catalog.all();
-			if (!instances.equals(this.published.getAndSet(instances))) {
-				this.context.publishEvent(new HeartbeatEvent(this, this.version.incrementAndGet()));
-			}
+		boolean changed = this.registered.get() && takeChange();
+		if (changed) {
+			publishHeartbeat();
 		}
+		if ((registers || changed) && this.context.containsBean(GATEWAY_LISTENER)) {
+			this.repeater.restart();
+		}
+	}
+
+	/**
+	 * Read and compare in one step, or an older list could replace a newer one and hide
+	 * the next change.
+	 */
+	private synchronized boolean takeChange() {
+		Map<String, List<ServiceInstance>> before = this.published;
+		this.published = this.catalog.all();
+		return !this.published.equals(before);
+	}
+
+	private void publishHeartbeat() {
+		this.context.publishEvent(new HeartbeatEvent(this, this.version.incrementAndGet()));
 	}
 
 	private boolean hasAnotherRegistry() {

@@ -1,6 +1,8 @@
 package io.macula.gossip.discovery;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 
 import com.jayway.jsonpath.JsonPath;
 import de.codecentric.boot.admin.server.config.EnableAdminServer;
@@ -8,12 +10,16 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.gateway.event.RefreshRoutesEvent;
+import org.springframework.cloud.gateway.route.Route;
+import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.cloud.openfeign.EnableFeignClients;
 import org.springframework.cloud.openfeign.FeignClient;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -88,6 +94,26 @@ class ClientLibraryTests {
 				AvailabilityChangeEvent.publish(orders, ReadinessState.ACCEPTING_TRAFFIC);
 			}
 			awaitAnswer(gateway, "/orders/label", "200 orders");
+		}
+	}
+
+	@Test
+	void whenAnOlderRouteRefreshEndsLastShouldStillRoute() {
+		try (ConfigurableApplicationContext gateway = applications.start("gateway", SlowGateway.class,
+				"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
+				"spring.cloud.gateway.server.webflux.discovery.locator.enabled=true");
+				ConfigurableApplicationContext stock = applications.start("stock", OrdersApplication.class)) {
+			awaitAnswer(gateway, "/stock/label", "200");
+			AvailabilityChangeEvent.publish(stock, ReadinessState.REFUSING_TRAFFIC);
+			awaitAnswer(gateway, "/stock/label", "404");
+			CompletableFuture<Route> older = new CompletableFuture<>();
+			gateway.getBean(SlowGateway.class).nextRefresh.set(Mono.fromFuture(older));
+			gateway.publishEvent(new RefreshRoutesEvent(this));
+			AvailabilityChangeEvent.publish(stock, ReadinessState.ACCEPTING_TRAFFIC);
+			awaitAnswer(gateway, "/stock/label", "200");
+			assertThat(older.getNumberOfDependents()).as("waiting refreshes").isOne();
+			older.complete(null);
+			awaitAnswer(gateway, "/stock/label", "200");
 		}
 	}
 
@@ -173,6 +199,17 @@ class ClientLibraryTests {
 
 	@EnableAutoConfiguration
 	static class Gateway {
+
+	}
+
+	static class SlowGateway extends Gateway {
+
+		private final AtomicReference<Mono<Route>> nextRefresh = new AtomicReference<>(Mono.empty());
+
+		@Bean
+		RouteLocator slowRoutes() {
+			return () -> this.nextRefresh.getAndSet(Mono.empty()).flux();
+		}
 
 	}
 

@@ -1,0 +1,69 @@
+package io.macula.gossip.cloud;
+
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+import io.macula.gossip.concurrent.OwnedThreads;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats the heartbeat a few times after the last change, for Spring Cloud Gateway. Its
+ * route refreshes can overlap, and the one that ends last wins even if it has read older
+ * instances. Only another refresh corrects that. Thread-safe.
+ */
+final class HeartbeatRepeater {
+
+	private static final List<Integer> GAP_SECONDS = List.of(1, 2, 2, 5, 20);
+
+	private final OwnedThreads threads = new OwnedThreads();
+
+	private final ScheduledExecutorService timer = this.threads.timer("gossip-heartbeat-");
+
+	private final Runnable heartbeat;
+
+	private @Nullable Future<?> next;
+
+	private int repeats;
+
+	private boolean closed;
+
+	HeartbeatRepeater(Runnable heartbeat) {
+		this.heartbeat = heartbeat;
+	}
+
+	synchronized void restart() {
+		this.repeats = 0;
+		scheduleNext();
+	}
+
+	private synchronized void scheduleNext() {
+		if (this.next != null) {
+			this.next.cancel(false);
+		}
+		if (!this.closed && this.repeats < GAP_SECONDS.size()) {
+			this.next = this.timer.schedule(this::repeat, GAP_SECONDS.get(this.repeats++), TimeUnit.SECONDS);
+		}
+	}
+
+	private void repeat() {
+		try {
+			this.heartbeat.run();
+		}
+		finally {
+			scheduleNext();
+		}
+	}
+
+	void close() {
+		synchronized (this) {
+			this.closed = true;
+			scheduleNext();
+		}
+		// Without an interrupt, which would fail a refresh that is running
+		this.timer.shutdown();
+		this.threads.awaitEnd();
+	}
+
+}
