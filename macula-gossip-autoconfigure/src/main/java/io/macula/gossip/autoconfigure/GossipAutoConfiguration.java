@@ -202,6 +202,12 @@ public final class GossipAutoConfiguration {
 	}
 
 	@Bean
+	PreferredNetworkCheck gossipPreferredNetworkCheck(Environment environment,
+			ObjectProvider<GossipClusterService> service) {
+		return new PreferredNetworkCheck(environment, service);
+	}
+
+	@Bean
 	NoWebServerAdvice gossipNoWebServerAdvice(ObjectProvider<GossipClusterService> services) {
 		return new NoWebServerAdvice(services);
 	}

@@ -58,8 +58,10 @@ public class GossipProperties {
 	private Duration interval = Duration.ofMillis(1500);
 
 	/**
-	 * Multicast time-to-live (TTL) of announcements: 0 is this machine, 1 is this subnet,
-	 * and each increment above 1 crosses one more multicast router.
+	 * Multicast time-to-live (TTL) of announcements: 0 keeps them on this machine, 1 on
+	 * this subnet, and each increment above 1 crosses one more multicast router. It
+	 * limits only what is sent: with 0, the node still receives announcements from other
+	 * hosts, and links with them.
 	 */
 	private int ttl = 1;
 

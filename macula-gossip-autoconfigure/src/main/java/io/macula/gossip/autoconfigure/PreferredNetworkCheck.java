@@ -1,0 +1,112 @@
+package io.macula.gossip.autoconfigure;
+
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipInterface;
+import io.macula.gossip.support.ServiceInternals;
+import io.macula.gossip.support.WarningSource;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationListener;
+import org.springframework.core.env.Environment;
+
+/**
+ * Warns if Spring Cloud's settings for the choice of an address exclude the interface
+ * that the node has chosen. They do not change that choice, because running clusters
+ * depend on it. Thread-safe.
+ */
+final class PreferredNetworkCheck implements ApplicationListener<ApplicationReadyEvent>, WarningSource {
+
+	private static final Log logger = LogFactory.getLog(PreferredNetworkCheck.class);
+
+	private static final String PREFERRED = "spring.cloud.inetutils.preferred-networks";
+
+	private static final String IGNORED = "spring.cloud.inetutils.ignored-interfaces";
+
+	private final Environment environment;
+
+	private final ObjectProvider<GossipClusterService> service;
+
+	private final AtomicBoolean logged = new AtomicBoolean();
+
+	PreferredNetworkCheck(Environment environment, ObjectProvider<GossipClusterService> service) {
+		this.environment = environment;
+		this.service = service;
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationReadyEvent event) {
+		this.service.ifUnique((cluster) -> warnings(cluster).stream()
+			.filter((warning) -> this.logged.compareAndSet(false, true))
+			.forEach(logger::warn));
+	}
+
+	@Override
+	public List<String> warnings(GossipClusterService cluster) {
+		try {
+			List<String> settings = Stream.of(PREFERRED, IGNORED).filter((name) -> !values(name).isEmpty()).toList();
+			return (!settings.isEmpty() && ServiceInternals.of(cluster).choosesInterface()) ? compare(cluster, settings)
+					: List.of();
+		}
+		catch (SocketException | PatternSyntaxException | BindException ex) {
+			logger.debug("Failed to compare the interfaces with spring.cloud.inetutils", ex);
+			return List.of();
+		}
+	}
+
+	private List<String> compare(GossipClusterService cluster, List<String> settings) throws SocketException {
+		List<GossipInterface> used = cluster.getStatus().interfaces();
+		List<String> allowed = allowedInterfaces();
+		if (used.isEmpty() || allowed.isEmpty()
+				|| used.stream().map(GossipInterface::name).anyMatch(allowed::contains)) {
+			return List.of();
+		}
+		return List
+			.of("Cluster '%s' uses the interface '%s' (%s), which is excluded by %s. The starter does not follow spring.cloud.inetutils, so it may not find the other nodes. Set macula.gossip.interfaces=%s, or set it to %2$s to keep this interface."
+				.formatted(cluster.getCluster(), used.get(0).name(), used.get(0).address().getHostAddress(),
+						String.join(" and ", settings), allowed.get(0)));
+	}
+
+	/**
+	 * Return the interfaces that Spring Cloud would consider, its choice first.
+	 */
+	private List<String> allowedInterfaces() throws SocketException {
+		Map<Integer, String> allowed = new TreeMap<>();
+		for (NetworkInterface candidate : NetworkInterface.networkInterfaces().toList()) {
+			if (candidate.isUp()
+					&& values(IGNORED).stream().noneMatch(String.valueOf(candidate.getDisplayName())::matches)
+					&& candidate.inetAddresses().anyMatch(this::isPreferred)) {
+				allowed.put(candidate.getIndex(), candidate.getName());
+			}
+		}
+		return List.copyOf(allowed.values());
+	}
+
+	private boolean isPreferred(InetAddress address) {
+		String text = address.getHostAddress();
+		List<String> networks = values(PREFERRED);
+		return address instanceof Inet4Address && !address.isLoopbackAddress() && (networks.isEmpty()
+				|| networks.stream().anyMatch((network) -> text.startsWith(network) || text.matches(network)));
+	}
+
+	private List<String> values(String name) {
+		return Binder.get(this.environment).bind(name, Bindable.listOf(String.class)).orElseGet(List::of);
+	}
+
+}

@@ -1,0 +1,35 @@
+package io.macula.gossip.contract.settings;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+import org.springframework.core.io.ClassPathResource;
+
+/**
+ * A line of {@code settings.txt}.
+ */
+record Row(String kind, List<String> words) {
+
+	static List<Row> all() throws IOException {
+		return new ClassPathResource("settings.txt").getContentAsString(StandardCharsets.UTF_8)
+			.lines()
+			.filter((line) -> !line.startsWith("#"))
+			.map((line) -> List.of(line.split(" ")))
+			.map((words) -> new Row(words.get(0), words.subList(1, words.size())))
+			.toList();
+	}
+
+	String property() {
+		return this.words.get(0).replaceFirst("=.*", "").replaceFirst("^metadata\\..*", "metadata");
+	}
+
+	boolean has(String word) {
+		return this.words.contains(word);
+	}
+
+	boolean mayLead() {
+		return !has("leader.enabled=false") && !has("leader.candidate=false");
+	}
+
+}

@@ -1,0 +1,115 @@
+package io.macula.gossip.contract.settings;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.testing.Loopback;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.util.ReflectionTestUtils;
+
+/**
+ * The applications of one {@link Row}, on loopback sockets of their own.
+ */
+final class RowCluster implements AutoCloseable {
+
+	private final String port = freePort();
+
+	private final String epmdPort = freePort();
+
+	private final String sharedPort = freePort();
+
+	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+
+	private final Row row;
+
+	private final Path keyStore;
+
+	RowCluster(Row row, Path keyStore) {
+		this.row = row;
+		this.keyStore = keyStore;
+	}
+
+	private static String freePort() {
+		return String.valueOf(Loopback.freePort());
+	}
+
+	void startWithSetting() {
+		String own = freePort();
+		start(this.row.words()
+			.stream()
+			.filter((word) -> word.contains("="))
+			.map((setting) -> "--macula.gossip."
+					+ setting.replace("{own}", own).replace("{shared}", this.sharedPort).replace("{port}", this.port))
+			.toArray(String[]::new));
+	}
+
+	void start(String... arguments) {
+		SpringApplicationBuilder builder = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
+			.registerShutdownHook(false)
+			.properties("spring.config.name=none", "spring.main.keep-alive=true", "spring.main.banner-mode=off",
+					"spring.application.name=orders", "spring.cloud.discovery.enabled=false",
+					"spring.cloud.loadbalancer.enabled=false", "macula.gossip.leader.enabled=true",
+					"macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0", "macula.gossip.port=" + this.port,
+					"macula.gossip.distribution.epmd-port=" + this.epmdPort);
+		if (!this.row.has("open")) {
+			builder.properties("macula.gossip.secret=a long random text");
+		}
+		if (this.row.has("distribution.ssl.bundle=links")) {
+			builder.properties("spring.ssl.bundle.jks.links.key.alias=node");
+			for (String store : List.of("keystore", "truststore")) {
+				String prefix = "spring.ssl.bundle.jks.links." + store;
+				builder.properties(prefix + ".location=" + this.keyStore.toUri(), prefix + ".password=changeit");
+			}
+		}
+		ConfigurableApplicationContext context = builder.run(arguments);
+		this.contexts.add(context);
+		if (this.row.has("auto-startup=false")) {
+			Cluster.service(context).start();
+		}
+	}
+
+	void stopOldest() {
+		this.contexts.remove(0).close();
+	}
+
+	/**
+	 * The type of the indicator differs between Spring Boot 3.5 and 4.
+	 */
+	List<String> health() {
+		return this.contexts.stream()
+			.map((context) -> ReflectionTestUtils.invokeMethod(context.getBean("gossipHealthContributor"), "health")
+				.toString())
+			.toList();
+	}
+
+	List<Integer> links() {
+		return this.contexts.stream().map((context) -> Cluster.service(context).getConnected().size()).toList();
+	}
+
+	List<Leadership> leaderships() {
+		return this.contexts.stream().flatMap((context) -> context.getBeanProvider(Leadership.class).stream()).toList();
+	}
+
+	@Override
+	public String toString() {
+		return this.contexts.stream().map((context) -> Cluster.service(context).getNodes()).toList().toString();
+	}
+
+	@Override
+	public void close() {
+		this.contexts.forEach(ConfigurableApplicationContext::close);
+	}
+
+	@EnableAutoConfiguration(excludeName = "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration")
+	static class Application {
+
+	}
+
+}

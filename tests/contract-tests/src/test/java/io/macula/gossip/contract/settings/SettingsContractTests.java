@@ -1,0 +1,135 @@
+package io.macula.gossip.contract.settings;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import com.jayway.jsonpath.JsonPath;
+import io.macula.gossip.contract.Warnings;
+import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.testing.Project;
+import io.macula.gossip.testing.TestCertificates;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.util.PatternMatchUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * With each setting, a lone node is healthy, and two nodes link and have one leader. That
+ * also holds if only one has it, unless the manual says that all must agree.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class SettingsContractTests {
+
+	/** Longer than a node takes to report a problem of its own. */
+	private static final Duration ALONE = Duration.ofSeconds(7);
+
+	private final Map<Row, RowCluster> clusters = new LinkedHashMap<>();
+
+	@AfterEach
+	void close() {
+		this.clusters.values().forEach(RowCluster::close);
+	}
+
+	@Test
+	void everyPropertyShouldHaveARowOrAnExemption() throws IOException {
+		List<String> properties = new ArrayList<>();
+		for (Resource metadata : new PathMatchingResourcePatternResolver()
+			.getResources("classpath*:META-INF/spring-configuration-metadata.json")) {
+			properties
+				.addAll(JsonPath.read(metadata.getContentAsString(StandardCharsets.UTF_8), "$..properties[*].name"));
+		}
+		String[] covered = Row.all().stream().map((row) -> "macula.gossip." + row.property()).toArray(String[]::new);
+		assertThat(properties).filteredOn((name) -> name.startsWith("macula.gossip."))
+			.hasSizeGreaterThan(40)
+			.allMatch((name) -> PatternMatchUtils.simpleMatch(covered, name));
+	}
+
+	@Test
+	void manualShouldListEachSettingThatNodesMustShare() throws IOException {
+		String sentence = Files.readAllLines(Project.ROOT.resolve("docs/properties.md"))
+			.stream()
+			.filter((line) -> line.startsWith("All nodes must agree on"))
+			.findFirst()
+			.orElseThrow();
+		assertThat(Row.all()).filteredOn((row) -> row.kind().equals("shared"))
+			.allSatisfy((row) -> assertThat(sentence).contains("`" + row.property() + "`"));
+	}
+
+	/**
+	 * The lone nodes of all rows run together, so that they share the waiting.
+	 */
+	@TestFactory
+	@Tag("slow")
+	@Timeout(600)
+	Stream<DynamicTest> nodesShouldWorkWithEachSetting(@TempDir Path directory, CapturedOutput output)
+			throws Exception {
+		Path keyStore = TestCertificates.create(directory).store();
+		Row.all()
+			.stream()
+			.filter((row) -> !row.kind().equals("exempt"))
+			.forEach((row) -> this.clusters.put(row, new RowCluster(row, keyStore)));
+		this.clusters.values().forEach(RowCluster::startWithSetting);
+		return Stream.concat(Stream.of(DynamicTest.dynamicTest("no lone node warns", () -> assertNoWarning(output))),
+				this.clusters.keySet()
+					.stream()
+					.map((row) -> DynamicTest.dynamicTest(row.toString(), () -> check(row))));
+	}
+
+	/**
+	 * The manual states the warnings for an open cluster, and for too few candidates.
+	 */
+	private static void assertNoWarning(CapturedOutput output) {
+		Awaitility.await()
+			.during(ALONE)
+			.untilAsserted(() -> assertThat(Warnings.in(output))
+				.allMatch((line) -> line.contains("is open: any host") || line.contains("leader.minimum-nodes is 2")));
+	}
+
+	private void check(Row row) {
+		try (RowCluster cluster = this.clusters.get(row)) {
+			assertThat(cluster.health().get(0)).as("%s alone", row)
+				.startsWith(row.has("health.minimum-nodes=1") ? "DOWN" : "UP");
+			cluster.startWithSetting();
+			awaitLinked(cluster, row + " on both", row.mayLead() ? 1 : 0);
+			if (row.kind().equals("any")) {
+				cluster.stopOldest();
+				cluster.start();
+				awaitLinked(cluster, row + " on the older", 1);
+				cluster.stopOldest();
+				cluster.startWithSetting();
+				awaitLinked(cluster, row + " on the newer", 1);
+			}
+		}
+	}
+
+	private static void awaitLinked(RowCluster cluster, String description, int leaders) {
+		Awaitility.await(description).untilAsserted(() -> {
+			assertThat(cluster.links()).as("%s", cluster).containsExactly(1, 1);
+			assertThat(cluster.health()).allMatch((health) -> health.startsWith("UP"));
+			assertThat(cluster.leaderships()).filteredOn(Leadership::isLeader).hasSize(leaders);
+			assertThat(cluster.leaderships().stream().map(Leadership::getLeader).distinct()).hasSizeLessThan(2);
+		});
+	}
+
+}
