@@ -1,17 +1,27 @@
 package io.macula.gossip.autoconfigure.cache;
 
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
+import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.cache.NotifyingCacheInterceptor;
+import io.macula.gossip.support.MethodAnnotations;
 import org.apache.commons.logging.Log;
 
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.Caching;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -22,9 +32,9 @@ final class CacheInterceptorReplacer implements BeanPostProcessor, PriorityOrder
 
 	private final Log logger;
 
-	private final BeanFactory beans;
+	private final ListableBeanFactory beans;
 
-	CacheInterceptorReplacer(BeanFactory beans, Log logger) {
+	CacheInterceptorReplacer(ListableBeanFactory beans, Log logger) {
 		this.logger = logger;
 		this.beans = beans;
 	}
@@ -43,10 +53,19 @@ final class CacheInterceptorReplacer implements BeanPostProcessor, PriorityOrder
 	public void afterSingletonsInstantiated() {
 		if (this.beans.getBeanProvider(CacheInterceptor.class)
 			.stream()
-			.noneMatch(NotifyingCacheInterceptor.class::isInstance)) {
+			.noneMatch(NotifyingCacheInterceptor.class::isInstance) && hasAnnotations()) {
 			this.logger.warn(
 					"macula.gossip.cache.names is set, but @CacheEvict and @CachePut will not reach other instances. Add @EnableCaching in its default proxy mode, or call ClusterCaches.");
 		}
+	}
+
+	private boolean hasAnnotations() {
+		Set<Class<?>> types = new HashSet<>();
+		ApplicationMethods.forEach(this.beans, (type, method) -> types.add(type));
+		return Stream.of(Cacheable.class, CacheEvict.class, CachePut.class, Caching.class)
+			.anyMatch((annotation) -> types.stream()
+				.anyMatch((type) -> MethodAnnotations.isPresent(type, annotation)
+						|| AnnotatedElementUtils.hasAnnotation(type, annotation)));
 	}
 
 	@Override

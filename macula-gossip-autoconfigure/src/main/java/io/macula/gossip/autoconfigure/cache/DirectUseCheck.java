@@ -1,39 +1,32 @@
 package io.macula.gossip.autoconfigure.cache;
 
-import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Method;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.macula.gossip.autoconfigure.CacheEvictionProperties;
 import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.cache.ClusterCaches;
+import io.macula.gossip.cache.DirectEvictionPostProcessor;
+import io.macula.gossip.support.OptionalClass;
 
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.BeansException;
-import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.jcache.JCacheCacheManager;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
- * Warns about the application's beans that may evict directly, if
- * {@code macula.gossip.cache.direct-evictions} is not set.
+ * Warns about the application's beans that may evict without reaching the other
+ * instances, unless {@code macula.gossip.cache.direct-evictions} is false.
  */
 final class DirectUseCheck implements SmartInitializingSingleton {
 
@@ -44,11 +37,13 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 	private static final List<Class<?>> INFRASTRUCTURE = List.of(CacheManager.class, CacheResolver.class,
 			CachingConfigurer.class);
 
+	/** The interfaces of beans that only set up or observe a JCache manager. */
+	private static final Pattern CONFIGURATION = Pattern
+		.compile(".*(Customizer|EntityManagerFactory|MeterBinder|HealthIndicator)");
+
 	private final CacheEvictionProperties properties;
 
 	private final ConfigurableListableBeanFactory beans;
-
-	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
 	DirectUseCheck(CacheEvictionProperties properties, ConfigurableListableBeanFactory beans) {
 		this.properties = properties;
@@ -57,33 +52,69 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		if (this.properties.getDirectEvictions() == null) {
+		if (!Boolean.FALSE.equals(this.properties.getDirectEvictions())) {
 			this.beans.getBeanProvider(BroadcastCaches.class)
-				.ifUnique((caches) -> caches.onCoveredManager((manager) -> check(manager, caches)));
+				.ifUnique((caches) -> caches.onCoveredManager((manager) -> {
+					checkUsers(manager, caches);
+					checkJCacheUsers(manager, caches);
+					checkListeners(manager, caches);
+				}));
 		}
 	}
 
-	private void check(String manager, BroadcastCaches caches) {
-		List<String> users = Stream.of(this.beans.getBeanDefinitionNames())
-			.filter((bean) -> mayEvict(bean, manager))
-			.map((bean) -> ScopedProxyUtils.isScopedTarget(bean) ? ScopedProxyUtils.getOriginalBeanName(bean) : bean)
-			.filter(this.reported::add)
-			.sorted()
-			.toList();
+	private void checkUsers(String manager, BroadcastCaches caches) {
+		if (this.properties.getDirectEvictions() != null
+				|| this.beans.getBeanNamesForType(DirectEvictionPostProcessor.class).length > 0) {
+			return;
+		}
+		List<String> users = find((bean) -> !isInfrastructure(bean.type()) && bean.gets(manager, CacheManager.class));
 		if (!users.isEmpty()) {
 			caches.limitation(
-					"The beans %s use the cache manager '%s'. What they evict directly stays cached on the other instances. Set macula.gossip.cache.direct-evictions to true to send those evictions, or to false if they need not be sent."
+					"The beans %s use the cache manager '%s'. What they evict directly stays cached on the other instances. Set macula.gossip.cache.direct-evictions to true to send those evictions, or to false if they need not be sent. Before you set true, remove any relay of evictions through a broker, and leave caches that your code clears and refills out of macula.gossip.cache.names."
 						.formatted(users, manager));
 		}
 	}
 
-	private boolean mayEvict(String bean, String manager) {
+	private void checkJCacheUsers(String manager, BroadcastCaches caches) {
+		if (!OptionalClass.JCACHE.isPresent() || !OptionalClass.CONTEXT_SUPPORT.isPresent()) {
+			return;
+		}
+		List<String> provided = JCacheManagers.behind(manager, this.beans);
+		List<String> users = find(
+				(bean) -> provided.stream().anyMatch((name) -> bean.gets(name, javax.cache.CacheManager.class))
+						&& !isConfiguration(bean.type()));
+		if (!users.isEmpty()) {
+			caches.limitation(
+					"The beans %s use the JCache manager behind '%s'. What they remove or replace there stays cached on the other instances. Inject ClusterCaches into them, and call evictOnOthers after each change."
+						.formatted(users, manager));
+		}
+	}
+
+	private void checkListeners(String manager, BroadcastCaches caches) {
+		if (!find((bean) -> displayName(bean.name()).equals(manager) && LocalListeners.areIn(bean.type())).isEmpty()) {
+			caches.limitation(
+					"The cache manager '%s' has an event listener. What that evicts from the manager's own caches stays cached on the other instances. Inject ClusterCaches into the manager, and evict with it."
+						.formatted(manager));
+		}
+	}
+
+	/**
+	 * Return the application's beans that match, and do not use {@link ClusterCaches}.
+	 */
+	private List<String> find(Predicate<BeanWiring> condition) {
+		return Stream.of(this.beans.getBeanDefinitionNames())
+			.filter((name) -> matches(name, condition))
+			.map(DirectUseCheck::displayName)
+			.distinct()
+			.sorted()
+			.toList();
+	}
+
+	private boolean matches(String name, Predicate<BeanWiring> condition) {
 		try {
-			Class<?> type = this.beans.getType(bean, false);
-			return type != null && INFRASTRUCTURE.stream().noneMatch((other) -> other.isAssignableFrom(type))
-					&& isOwn(bean, type) && getsManager(bean, type, manager)
-					&& dependencies(bean, ClusterCaches.class).isEmpty()
-					&& declared(type).noneMatch(ClusterCaches.class::equals);
+			Class<?> type = this.beans.getType(name, false);
+			BeanWiring bean = (type != null) ? new BeanWiring(this.beans, name, type) : null;
+			return bean != null && bean.isOwn() && condition.test(bean) && !bean.getsAny(ClusterCaches.class);
 		}
 		catch (BeansException | IllegalStateException | TypeNotPresentException | LinkageError ex) {
 			// Its class refers to an optional dependency that is absent
@@ -91,55 +122,36 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 		}
 	}
 
-	private boolean isOwn(String bean, Class<?> type) {
-		Method factory = (this.beans.getMergedBeanDefinition(bean) instanceof RootBeanDefinition definition)
-				? definition.getResolvedFactoryMethod() : null;
-		Class<?> source = ClassUtils.getUserClass((factory != null) ? factory.getDeclaringClass() : type).getNestHost();
-		return !source.getName().startsWith("org.springframework.")
-				&& !source.isAnnotationPresent(AutoConfiguration.class);
+	private static String displayName(String bean) {
+		return ScopedProxyUtils.isScopedTarget(bean) ? ScopedProxyUtils.getOriginalBeanName(bean) : bean;
+	}
+
+	private static boolean isInfrastructure(Class<?> type) {
+		return INFRASTRUCTURE.stream().anyMatch((other) -> other.isAssignableFrom(type));
+	}
+
+	private static boolean isConfiguration(Class<?> type) {
+		return isInfrastructure(type) || type.getName().startsWith("org.springframework.")
+				|| AnnotatedElementUtils.hasAnnotation(type, Configuration.class)
+				|| ClassUtils.getAllInterfacesForClassAsSet(type)
+					.stream()
+					.anyMatch((implemented) -> CONFIGURATION.matcher(implemented.getName()).matches());
 	}
 
 	/**
-	 * Spring knows no dependency of a lazy bean, or through a provider. Then the bean's
-	 * class shows it.
+	 * Lets the outer class load without the optional libraries.
 	 */
-	private boolean getsManager(String bean, Class<?> type, String manager) {
-		List<String> injected = dependencies(bean, CacheManager.class);
-		if (!injected.isEmpty()) {
-			return injected.contains(manager);
-		}
-		return declared(type).filter(CacheManager.class::isAssignableFrom)
-			.anyMatch((wanted) -> this.beans.getBeanProvider(wanted).getIfUnique() == this.beans.getBean(manager));
-	}
+	private static final class JCacheManagers {
 
-	private List<String> dependencies(String bean, Class<?> type) {
-		List<String> candidates = List.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, type));
-		return Stream.of(this.beans.getDependenciesForBean(bean)).filter(candidates::contains).toList();
-	}
-
-	/**
-	 * Return the types of the autowired fields and constructor parameters, with their
-	 * type arguments. One with a qualifier may be another bean than the primary one.
-	 */
-	private static Stream<Class<?>> declared(Class<?> type) {
-		Class<?> own = ClassUtils.getUserClass(type);
-		Map<AnnotatedElement, Type> members = new HashMap<>();
-		ReflectionUtils.doWithFields(own, (field) -> members.put(field, field.getGenericType()),
-				(field) -> field.isAnnotationPresent(Autowired.class));
-		Stream.of(own.getDeclaredConstructors())
-			.flatMap((constructor) -> Stream.of(constructor.getParameters()))
-			.forEach((parameter) -> members.put(parameter, parameter.getParameterizedType()));
-		Set<Type> types = new HashSet<>(members.values());
-		members.forEach((member, declared) -> {
-			if (member.isAnnotationPresent(Qualifier.class)) {
-				types.remove(declared);
+		static List<String> behind(String manager, ConfigurableListableBeanFactory beans) {
+			if (!(beans.getBean(manager) instanceof JCacheCacheManager adapter) || adapter instanceof ScopedObject) {
+				return List.of();
 			}
-		});
-		return types.stream()
-			.flatMap((declared) -> (declared instanceof ParameterizedType generic)
-					? Stream.of(generic.getActualTypeArguments()) : Stream.of(declared))
-			.filter(Class.class::isInstance)
-			.map((declared) -> (Class<?>) declared);
+			return Stream.of(beans.getBeanNamesForType(javax.cache.CacheManager.class, false, false))
+				.filter((name) -> beans.containsSingleton(name) && beans.getBean(name) == adapter.getCacheManager())
+				.toList();
+		}
+
 	}
 
 }

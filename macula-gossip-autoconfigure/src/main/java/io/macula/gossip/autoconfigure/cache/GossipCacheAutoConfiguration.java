@@ -110,7 +110,8 @@ public final class GossipCacheAutoConfiguration {
 	}
 
 	/**
-	 * A test slice lacks the beans that use the caches.
+	 * A test slice lacks the beans that use the caches. The check must come before
+	 * {@link DirectEvictionPostProcessor}, which creates the listed caches.
 	 */
 	@Bean
 	@ConditionalOnProperty(name = EnableAutoConfiguration.ENABLED_OVERRIDE_PROPERTY, matchIfMissing = true)
@@ -120,7 +121,7 @@ public final class GossipCacheAutoConfiguration {
 	}
 
 	@Bean
-	static CacheInterceptorReplacer gossipCacheInterceptorReplacer(BeanFactory beans, Environment environment) {
+	static CacheInterceptorReplacer gossipCacheInterceptorReplacer(ListableBeanFactory beans, Environment environment) {
 		return new CacheInterceptorReplacer(beans, coverageLog(environment));
 	}
 
@@ -134,7 +135,6 @@ public final class GossipCacheAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean(DirectEvictionPostProcessor.class)
 	DirectUseCheck gossipDirectUseCheck(GossipProperties properties, ConfigurableListableBeanFactory beans) {
 		return new DirectUseCheck(properties.getCache(), beans);
 	}
