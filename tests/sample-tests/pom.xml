@@ -60,6 +60,11 @@
 		</dependency>
 		<!-- Only for compiling the manual's snippets -->
 		<dependency>
+			<groupId>com.github.ben-manes.caffeine</groupId>
+			<artifactId>caffeine</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework</groupId>
 			<artifactId>spring-jms</artifactId>
 			<scope>test</scope>

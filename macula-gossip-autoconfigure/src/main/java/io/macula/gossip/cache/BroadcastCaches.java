@@ -76,6 +76,12 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	 */
 	private final Set<NodeName> stopping = new HashSet<>();
 
+	/**
+	 * The instances that have sent an item since they connected. Used only by the
+	 * channel's thread.
+	 */
+	private final Set<NodeName> senders = new HashSet<>();
+
 	public BroadcastCaches(Broadcast broadcast, LocalCaches caches, CacheActivity activity,
 			@Nullable String application, Supplier<Boolean> reactiveTransactions) {
 		this.reactiveTransactions = reactiveTransactions;
@@ -143,6 +149,10 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	 */
 	void evicted(Cache cache, @Nullable Object key) {
 		send(cache.getName(), key, List.of(cache), true, null);
+	}
+
+	LocalCaches local() {
+		return this.caches;
 	}
 
 	/**
@@ -225,7 +235,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 			this.broadcast.send(item, this.instances)
 				.thenAccept((receipt) -> receipt.unreachable().forEach(this::warnOfUnreachable));
 			if (repeat && (reactive != null || Transactions.isCompleted())) {
-				LocalChanges.unsent(() -> memories.forEach((memory) -> repeat(memory, key)));
+				LocalChanges.unsent(() -> memories.forEach((memory) -> repeat(memory, key, item)));
 			}
 		};
 		if (reactive != null) {
@@ -238,12 +248,19 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 		}
 	}
 
-	private void repeat(CacheMemory memory, @Nullable Object key) {
+	/**
+	 * Plain Spring does nothing at this point, so the caller must not wait for a load.
+	 */
+	private void repeat(CacheMemory memory, @Nullable Object key, Item item) {
 		if (memory.hasWriter()) {
 			this.activity.clearWriteThrough(memory);
 		}
+		else if (this.activity.loading().mayHoldALock(memory.cache(), key)) {
+			this.evictions.add(memory.cache(), item.payload());
+		}
 		else if (key != null) {
-			memory.cache().evictIfPresent(key);
+			// Unlike this, evictIfPresent waits for an asynchronous load
+			CacheWrappers.withoutTransactions(memory.cache()).evict(key);
 		}
 		else {
 			memory.clear();
@@ -283,17 +300,21 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 			return;
 		}
 		this.stopping.remove(sender);
+		this.senders.add(sender);
 		this.caches.find((name) -> item.name().equals(name) || item.name().equals(name + WRITE_THROUGH))
 			.forEach((cache) -> this.evictions.add(cache, item.payload()));
 	}
 
 	@Override
 	public void missed(NodeName sender, long count) {
-		clearAll("%d evictions from %s were missed".formatted(count, sender));
+		clearAll(this.senders.contains(sender) ? "%d evictions from %s were missed".formatted(count, sender)
+				: "%s made changes before it connected to this instance. That is normal when an instance joins."
+					.formatted(sender));
 	}
 
 	@Override
 	public void disconnected(GossipNode node) {
+		this.senders.remove(node.name());
 		if (!this.stopping.remove(node.name()) && this.instances.includes(node.application())) {
 			clearAll("the link to %s was lost".formatted(node.name()));
 		}

@@ -79,6 +79,10 @@ enum CacheStore {
 		return isSharedClass(store.getClass());
 	}
 
+	static boolean isCaffeine(Object store) {
+		return CAFFEINE && store instanceof com.github.benmanes.caffeine.cache.Cache;
+	}
+
 	static boolean isLoadingCaffeine(Object store) {
 		return CAFFEINE && store instanceof LoadingCache;
 	}

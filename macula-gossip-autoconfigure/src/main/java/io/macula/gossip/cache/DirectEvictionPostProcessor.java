@@ -83,6 +83,7 @@ public final class DirectEvictionPostProcessor extends AbstractAutoProxyCreator 
 	public void afterSingletonsInstantiated() {
 		BroadcastCaches caches = this.beans.getBean(BroadcastCaches.class);
 		this.evictions.open(caches);
+		this.evictions.createListedCaches();
 		caches.onCoveredManager((manager) -> {
 			// A scoped manager is wrapped whenever its scope creates it
 			String target = ScopedProxyUtils.getTargetBeanName(manager);

@@ -42,6 +42,18 @@ final class DirectEvictions {
 	}
 
 	/**
+	 * A manager has returned a cache, which other instances' evictions must now reach.
+	 * @param keepAlive whether the manager holds only its store, and not this object
+	 */
+	void used(String manager, Cache cache, boolean keepAlive) {
+		whenOpen((caches) -> caches.local().providedBy(manager, cache, keepAlive));
+	}
+
+	void createListedCaches() {
+		whenOpen((caches) -> caches.local().createListed());
+	}
+
+	/**
 	 * Report a manager or a cache that stays as it is.
 	 */
 	void notWrapped(String subject, @Nullable String reason) {

@@ -55,6 +55,7 @@ final class LoadingKeys {
 		Load load = new Load(cache, key);
 		try {
 			return cache.retrieve(key, () -> {
+				load.lockFree = CacheStore.isCaffeine(cache.getNativeCache());
 				begin(load);
 				return loader.get();
 			}).whenComplete((value, failure) -> end(load));
@@ -71,6 +72,14 @@ final class LoadingKeys {
 	 */
 	List<Object> of(StoreKey store) {
 		return loadsOf(store).map((load) -> load.key).toList();
+	}
+
+	/**
+	 * Return whether an eviction could have to wait for a load.
+	 * @param key the key, or {@code null} for all
+	 */
+	boolean mayHoldALock(Cache cache, @Nullable Object key) {
+		return loadsOf(new StoreKey(cache)).anyMatch((load) -> !load.lockFree && (key == null || key.equals(load.key)));
 	}
 
 	/**
@@ -115,6 +124,11 @@ final class LoadingKeys {
 		 * Stays {@code null} for a hit.
 		 */
 		private volatile @Nullable CompletableFuture<Boolean> ended;
+
+		/**
+		 * Whether the store keeps a future instead of a lock. Set before the load begins.
+		 */
+		private boolean lockFree;
 
 		Load(Cache cache, Object key) {
 			this.cache = cache;

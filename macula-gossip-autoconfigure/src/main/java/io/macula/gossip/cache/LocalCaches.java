@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ import io.macula.gossip.broadcast.Statistics;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.util.function.SingletonSupplier;
@@ -51,7 +53,7 @@ public final class LocalCaches {
 
 	private final Set<String> coveredManagers = ConcurrentHashMap.newKeySet();
 
-	private volatile @Nullable Consumer<String> managerListener;
+	private final List<Consumer<String>> managerListeners = new CopyOnWriteArrayList<>();
 
 	private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
@@ -147,7 +149,14 @@ public final class LocalCaches {
 	 * will be covered. Otherwise it is reported when the first such cache is seen.
 	 */
 	void onCoveredManager(Consumer<String> listener) {
-		this.managerListener = listener;
+		Set<String> reported = ConcurrentHashMap.newKeySet();
+		Consumer<String> once = (manager) -> {
+			if (reported.add(manager)) {
+				listener.accept(manager);
+			}
+		};
+		this.managerListeners.add(once);
+		new TreeSet<>(this.coveredManagers).forEach(once);
 		all(this::includes);
 		if (this.names.lists("*") || this.managed.hasOneManager()) {
 			this.managed.emptyLocalManagers().forEach(this::managerCovered);
@@ -155,9 +164,8 @@ public final class LocalCaches {
 	}
 
 	private void managerCovered(String manager) {
-		Consumer<String> listener = this.managerListener;
-		if (listener != null && this.coveredManagers.add(manager)) {
-			listener.accept(manager);
+		if (this.coveredManagers.add(manager)) {
+			this.managerListeners.forEach((listener) -> listener.accept(manager));
 		}
 	}
 
@@ -190,6 +198,30 @@ public final class LocalCaches {
 			}
 		}
 		return use;
+	}
+
+	/**
+	 * Note a cache that a wrapped manager has returned.
+	 * @param keepAlive whether nothing else holds this object
+	 */
+	void providedBy(String bean, Cache cache, boolean keepAlive) {
+		String manager = ScopedProxyUtils.isScopedTarget(bean) ? ScopedProxyUtils.getOriginalBeanName(bean) : bean;
+		if (isCovered(new Found(cache, manager))) {
+			this.used.addManaged(new StoreKey(cache), cache,
+					new UsedCaches.Use(manager, true, CacheStore.memoryOf(cache).hasLoader()), !keepAlive);
+			managerCovered(manager);
+		}
+	}
+
+	/**
+	 * Create the caches that are listed by name, so that code which clears all caches
+	 * also reaches one that only another instance has used.
+	 */
+	void createListed() {
+		this.names.names()
+			.stream()
+			.filter((name) -> !name.equals("*") && !name.isBlank())
+			.forEach(this.managed::createIfAbsent);
 	}
 
 	/**

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
@@ -106,6 +107,23 @@ final class ManagedCaches {
 			.toList();
 	}
 
+	/**
+	 * Create a cache that no manager lists, if it is clear which would create it. A
+	 * subclass may need a tenant for that.
+	 */
+	void createIfAbsent(String name) {
+		List<CacheManager> local = this.managers.get()
+			.values()
+			.stream()
+			.filter(ManagedCaches::createsLocalCaches)
+			.toList();
+		if (local.size() == 1 && !(local.get(0) instanceof ScopedObject)
+				&& ClassUtils.getUserClass(local.get(0)).getName().startsWith("org.springframework.")
+				&& !isListed(name)) {
+			local.get(0).getCache(name);
+		}
+	}
+
 	private static boolean createsLocalCaches(CacheManager manager) {
 		return manager instanceof ConcurrentMapCacheManager
 				|| (CacheWrappers.CONTEXT_SUPPORT && manager instanceof CaffeineCacheManager);
@@ -126,7 +144,7 @@ final class ManagedCaches {
 			}
 			catch (RuntimeException ex) {
 				this.warnings.accept(
-						"The caches of '%s' cannot be listed (%s), so evictions reach only those that annotations use. Make that cache manager a singleton that works on any thread."
+						"The caches of '%s' cannot be listed (%s), so evictions reach only those that annotations or direct-evictions=true have seen in use. Make that cache manager a singleton that works on any thread."
 							.formatted(bean, ex.getClass().getName()));
 			}
 		});
@@ -145,7 +163,7 @@ final class ManagedCaches {
 		if (cache != null && !cache.getName().equals(name) && manager.getCacheNames().contains(cache.getName())) {
 			this.renamingManagers.add(bean);
 			this.warnings.accept(
-					"The cache manager '%s' changes cache names, so evictions reach only the caches that annotations use. Put the tenant in the key instead."
+					"The cache manager '%s' changes cache names, so evictions reach only the caches that annotations or direct-evictions=true have seen in use. Put the tenant in the key instead."
 						.formatted(bean));
 			return null;
 		}

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
 /**
- * Remembers the caches that annotations have used. No manager may list them: a resolver
- * can have its own, and a manager may show a tenant's caches only to that tenant's
- * threads. Thread-safe.
+ * Remembers the caches that annotations have used, or wrapped managers have returned. No
+ * manager may list them: a resolver can have its own, and a manager may show a tenant's
+ * caches only to that tenant's threads. Thread-safe.
  */
 final class UsedCaches {
 

@@ -37,6 +37,9 @@ final class WrappingAdvice implements MethodInterceptor {
 	 */
 	private final Map<StoreKey, WeakReference<Cache>> wrappers = new ConcurrentHashMap<>();
 
+	/** The caches that have been reported as used. */
+	private final Map<StoreKey, WeakReference<Cache>> used = new ConcurrentHashMap<>();
+
 	private final Set<Class<?>> unwrappable = ConcurrentHashMap.newKeySet();
 
 	WrappingAdvice(String manager, CacheNames names, DirectEvictions evictions) {
@@ -56,21 +59,53 @@ final class WrappingAdvice implements MethodInterceptor {
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation call) throws Throwable {
-		List<Cache> dropped = droppedBy(call);
+		CacheManager target = (CacheManager) Objects.requireNonNull(call.getThis());
+		List<Cache> dropped = droppedBy(call, target);
+		// Afterwards no manager lists them, so they would pass for a resolver's
+		dropped.forEach((cache) -> reportUse(target, cache.getName(), cache));
 		Object result = call.proceed();
 		dropped.forEach((cache) -> this.evictions.evicted(cache, null));
-		return (result instanceof Cache cache && isCovered(cache)) ? wrap(cache) : result;
+		String method = call.getMethod().getName();
+		if (method.equals("resetCaches")) {
+			this.evictions.createListedCaches();
+		}
+		if (!(result instanceof Cache cache) || !isCovered(cache)) {
+			return result;
+		}
+		if (method.equals("getCache") && call.getArguments().length == 1
+				&& call.getArguments()[0] instanceof String name) {
+			reportUse(target, name, cache);
+		}
+		return wrap(cache);
+	}
+
+	/**
+	 * A manager may list a cache only to some threads, such as those of one tenant.
+	 */
+	private void reportUse(CacheManager target, String name, Cache returned) {
+		Cache cache = CacheWrappers.withoutTransactions(returned);
+		StoreKey key = new StoreKey(cache);
+		WeakReference<Cache> known = this.used.get(key);
+		if (cache instanceof CacheWrapper || (known != null && !known.refersTo(null))) {
+			return;
+		}
+		// Nothing else holds a decorator that is created for each call
+		Cache again = target.getCache(name);
+		boolean keepAlive = again != null && CacheWrappers.withoutTransactions(again) != cache
+				&& key.equals(new StoreKey(again));
+		this.evictions.used(this.manager, cache, keepAlive);
+		this.used.keySet().removeIf(StoreKey::isCollected);
+		this.used.put(key, new WeakReference<>(cache));
 	}
 
 	/**
 	 * Two methods of Spring's managers drop whole caches without calling a wrapper.
 	 */
-	private List<Cache> droppedBy(MethodInvocation call) {
+	private List<Cache> droppedBy(MethodInvocation call, CacheManager target) {
 		boolean all = call.getMethod().getName().equals("resetCaches");
 		if (!all && !call.getMethod().getName().equals("removeCache")) {
 			return List.of();
 		}
-		CacheManager target = (CacheManager) Objects.requireNonNull(call.getThis());
 		return List.copyOf(target.getCacheNames())
 			.stream()
 			.filter((name) -> all || Arrays.asList(call.getArguments()).contains(name))

@@ -1,6 +1,7 @@
 package io.macula.gossip.integration;
 
 import java.io.FileInputStream;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -10,6 +11,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipHandler;
 import io.macula.gossip.NodeName;
@@ -27,12 +29,16 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.util.FileCopyUtils;
 
@@ -72,8 +78,8 @@ class NonBlockingTests {
 				}
 			}));
 			try (Cluster cluster = new Cluster()) {
-				String[] properties = { "macula.gossip.cache.names=prices", "macula.gossip.cache.direct-evictions=true",
-						"macula.gossip.discovery.port=8080" };
+				String[] properties = { "macula.gossip.cache.names=prices,rates",
+						"macula.gossip.cache.direct-evictions=true", "macula.gossip.discovery.port=8080" };
 				ApplicationContext here = cluster.start("orders", Program.class, properties);
 				NodeName there = Cluster.name(cluster.start("orders", Program.class, properties));
 				GossipClusterService service = here.getBean(GossipClusterService.class);
@@ -86,6 +92,7 @@ class NonBlockingTests {
 				run("annotation", Executors.callable(() -> here.getBean(Program.class).evict(quote)));
 				run("direct eviction", () -> here.getBean(CacheManager.class).getCache("prices").evictIfPresent(quote));
 				run("ClusterCaches", Executors.callable(() -> here.getBean(ClusterCaches.class).clear("prices")));
+				run("eviction during a load", () -> evictDuringLoad(here.getBean(Program.class)));
 				run("members", () -> List.of(service.getNodes(), service.getTrustedNodes(), service.getConnected()));
 				run("look-up", () -> here.getBean(DiscoveryClient.class).getInstances("orders").get(0));
 				run("reactive look-up",
@@ -98,6 +105,16 @@ class NonBlockingTests {
 			}
 			System.out.println("Blocked: " + blocked);
 			System.exit(0);
+		}
+
+		/**
+		 * The load begins after Spring's eviction, and before its repeat.
+		 */
+		private static CompletableFuture<?> evictDuringLoad(Program program) {
+			String currency = String.valueOf(System.nanoTime());
+			Mono<Void> eviction = program.evictRate(currency);
+			program.rate(currency).subscribe();
+			return eviction.toFuture();
 		}
 
 		private static boolean waitsForALock() {
@@ -124,6 +141,21 @@ class NonBlockingTests {
 
 		@EventListener
 		void quoted(Quote quote) {
+		}
+
+		@Bean
+		static CacheManagerCustomizer<CaffeineCacheManager> asynchronousRates() {
+			return (manager) -> manager.registerCustomCache("rates", Caffeine.newBuilder().buildAsync());
+		}
+
+		@Cacheable(cacheNames = "rates", sync = true)
+		Mono<Long> rate(String currency) {
+			return Mono.delay(Duration.ofMillis(200), Schedulers.single());
+		}
+
+		@CacheEvict(cacheNames = "rates", beforeInvocation = true)
+		Mono<Void> evictRate(String currency) {
+			return Mono.empty();
 		}
 
 		@CacheEvict("prices")

@@ -39,6 +39,11 @@ class DocumentedSnippetsTests {
 	private static final String IMPORTS = """
 			import io.macula.gossip.*;
 			import io.macula.gossip.beam.*;
+			import com.github.benmanes.caffeine.cache.*;
+			import io.macula.gossip.cache.ClusterCaches;
+			import org.springframework.cache.caffeine.CaffeineCache;
+			import org.springframework.cache.concurrent.ConcurrentMapCache;
+			import org.springframework.cache.support.SimpleCacheManager;
 			import io.macula.gossip.etf.*;
 			import io.macula.gossip.event.*;
 			import io.macula.gossip.leader.*;

@@ -1,6 +1,8 @@
 package io.macula.gossip.contract.cache;
 
 import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -14,6 +16,7 @@ import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.testing.TestTransactions;
 import lombok.RequiredArgsConstructor;
 import lombok.experimental.Delegate;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -31,6 +34,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
@@ -175,6 +179,53 @@ class CacheSetupContractTests {
 		assertThat(Changes.sent(context)).isEqualTo(2);
 	}
 
+	@Test
+	void whenAManagerRemovesManyCachesShouldFreeThem(CapturedOutput output) {
+		CaffeineCacheManager manager = start(new CaffeineCacheManager(), ALL, DIRECT)
+			.getBean(CaffeineCacheManager.class);
+		List<WeakReference<Object>> stores = IntStream.range(0, 300).mapToObj((index) -> {
+			Cache cache = manager.getCache("report" + index);
+			cache.put("a", "old");
+			manager.removeCache(cache.getName());
+			return new WeakReference<>(cache.getNativeCache());
+		}).toList();
+		System.gc();
+		assertThat(stores.stream().filter((store) -> store.get() != null).count()).isZero();
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void whenOnlyCodeUsesATenantsCacheShouldEvictItOnTheOtherInstance(boolean decorated) {
+		ApplicationContext sender = start(new TenantManager(decorated), PRICES, DIRECT);
+		ApplicationContext receiver = start(new TenantManager(decorated), PRICES, DIRECT);
+		prices(receiver).put("a", "old");
+		System.gc();
+		prices(sender).evict("a");
+		awaitEviction(receiver);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "spring.cache.type=caffeine", "spring.cache.type=simple",
+			"spring.main.lazy-initialization=true" })
+	void whenAnInstanceClearsAllShouldReachAListedCacheThatItHasNotUsed(String property, CapturedOutput output) {
+		String[] properties = { PRICES + ",usres", DIRECT, property };
+		CacheManager manager = this.cluster.start(Annotated.class, this.cluster::control, properties)
+			.getBean("cacheManager", CacheManager.class);
+		ApplicationContext receiver = this.cluster.start(Annotated.class, this.cluster::control, properties);
+		for (boolean reset : List.of(false, true, true, false)) {
+			prices(receiver).put("a", "old");
+			if (reset && ClassUtils.hasMethod(CacheManager.class, "resetCaches")) {
+				manager.resetCaches();
+			}
+			else {
+				manager.getCacheNames().forEach((name) -> manager.getCache(name).clear());
+			}
+			awaitEviction(receiver);
+		}
+		assertThat(Warnings.in(output)).hasSize(2).allMatch((line) -> line.contains("'usres'"));
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "*,1", "'*,prices',0" })
 	void whenTheWildcardCoversAnApplicationsOwnClassShouldWarn(String names, int warnings, CapturedOutput output) {
@@ -211,6 +262,14 @@ class CacheSetupContractTests {
 		}, properties);
 	}
 
+	private void awaitEviction(ApplicationContext receiver) {
+		this.cluster.settle();
+		Awaitility.await()
+			.pollInSameThread()
+			.atMost(Duration.ofSeconds(10))
+			.until(() -> prices(receiver).get("a") == null);
+	}
+
 	private static Cache prices(ApplicationContext context) {
 		return context.getBean(CacheManager.class).getCache("prices");
 	}
@@ -233,6 +292,40 @@ class CacheSetupContractTests {
 
 		FinalManager() {
 			super("prices");
+		}
+
+	}
+
+	/**
+	 * Each thread is a tenant.
+	 */
+	@RequiredArgsConstructor
+	static class TenantManager implements CacheManager {
+
+		private final ThreadLocal<CacheManager> tenant = ThreadLocal.withInitial(ConcurrentMapCacheManager::new);
+
+		private final boolean decorated;
+
+		@Override
+		public Cache getCache(String name) {
+			Cache cache = this.tenant.get().getCache(name);
+			return this.decorated ? new Traced(cache) : cache;
+		}
+
+		@Override
+		public Collection<String> getCacheNames() {
+			return this.tenant.get().getCacheNames();
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	@EnableCaching
+	static class Annotated {
+
+		@Cacheable("prices")
+		String price() {
+			return "old";
 		}
 
 	}

@@ -8,6 +8,7 @@ import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.contract.Cluster;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
+import reactor.core.publisher.Mono;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cache.Cache;
@@ -38,6 +39,11 @@ class Changes {
 	String load(Cache cache, Object key, Runnable meanwhile) {
 		meanwhile.run();
 		return "old";
+	}
+
+	@Cacheable(key = "#key", sync = true)
+	Mono<String> loadLater(Cache cache, Object key, Mono<String> row) {
+		return row;
 	}
 
 	@CacheEvict(key = "#key")

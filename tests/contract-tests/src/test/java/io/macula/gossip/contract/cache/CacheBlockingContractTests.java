@@ -1,0 +1,76 @@
+package io.macula.gossip.contract.cache;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.testing.TestTransactions;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import reactor.core.publisher.Mono;
+
+import org.springframework.cache.Cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A load that begins between an eviction and the end of its transaction does not block
+ * the transaction, as in plain Spring. Its value is dropped all the same.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CacheBlockingContractTests {
+
+	private static final Executor NEW_THREAD = (task) -> new Thread(task).start();
+
+	private final Cluster cluster = Cluster.inMemory();
+
+	private Changes changes;
+
+	@BeforeAll
+	void start() {
+		this.changes = this.cluster.start(Changes.class, this.cluster::control, "macula.gossip.cache.names=*")
+			.getBean(Changes.class);
+	}
+
+	@AfterAll
+	void close() {
+		this.cluster.close();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "CAFFEINE, ASYNC, true, false", "CAFFEINE, ASYNC, false, false", "CAFFEINE, ASYNC, true, true",
+			"CAFFEINE, PLAIN, true, false", "SIMPLE, PLAIN, false, false", "SIMPLE, PLAIN, true, true" })
+	void transactionShouldEndDuringALoad(Store store, Option option, boolean commits, boolean clears) {
+		Cache cache = store.create("prices", option, new SideEffects(), getClass().getClassLoader()).getCache("prices");
+		CompletableFuture<String> row = new CompletableFuture<>();
+		List<CompletableFuture<String>> loads = new ArrayList<>();
+		Consumer<Runnable> transaction = commits ? TestTransactions::commit : TestTransactions::rollBack;
+		try {
+			assertThat(CompletableFuture.runAsync(() -> transaction.accept(() -> {
+				if (clears) {
+					this.changes.clear(cache);
+				}
+				else {
+					this.changes.evict(cache, "a");
+				}
+				loads.add((option == Option.ASYNC) ? this.changes.loadLater(cache, "a", Mono.fromFuture(row)).toFuture()
+						: CompletableFuture.supplyAsync(() -> this.changes.load(cache, "a", row::join), NEW_THREAD));
+				Awaitility.await().until(() -> row.getNumberOfDependents() > 0);
+			}), NEW_THREAD)).succeedsWithin(Duration.ofSeconds(15));
+		}
+		finally {
+			row.complete("old");
+		}
+		assertThat(loads.get(0).join()).isEqualTo("old");
+		Awaitility.await().until(() -> cache.get("a") == null);
+	}
+
+}
