@@ -193,8 +193,8 @@ public class GossipEndpoint {
 	 * @param caches the application's caches, if cache eviction is enabled
 	 * @param warnings what the features cannot cover, and the fixes; they do not affect
 	 * health
-	 * @param standalone whether the node is a cluster of one by choice; {@code null} if
-	 * this was read from the response of an earlier release
+	 * @param standalone whether the node is a cluster of one by choice, since 0.5.0;
+	 * {@code null} if this was read from the response of an earlier release
 	 */
 	public record ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 			boolean running, String lifecycle, boolean authenticated, boolean open,

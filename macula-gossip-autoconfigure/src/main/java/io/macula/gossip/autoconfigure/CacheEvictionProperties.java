@@ -31,10 +31,20 @@ public class CacheEvictionProperties {
 		this.names = names;
 	}
 
+	/**
+	 * Return whether direct evictions are sent.
+	 * @return the value, or {@code null} if it is not set
+	 * @since 0.4.0
+	 */
 	public @Nullable Boolean getDirectEvictions() {
 		return this.directEvictions;
 	}
 
+	/**
+	 * Set whether direct evictions are sent.
+	 * @param directEvictions the value
+	 * @since 0.4.0
+	 */
 	public void setDirectEvictions(@Nullable Boolean directEvictions) {
 		this.directEvictions = directEvictions;
 	}

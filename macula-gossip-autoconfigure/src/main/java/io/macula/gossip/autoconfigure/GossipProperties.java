@@ -197,10 +197,20 @@ public class GossipProperties {
 		this.autoStartup = autoStartup;
 	}
 
+	/**
+	 * Return whether the application runs as a cluster of one.
+	 * @return the value
+	 * @since 0.5.0
+	 */
 	public boolean isStandalone() {
 		return this.standalone;
 	}
 
+	/**
+	 * Set whether the application runs as a cluster of one.
+	 * @param standalone the value
+	 * @since 0.5.0
+	 */
 	public void setStandalone(boolean standalone) {
 		this.standalone = standalone;
 	}

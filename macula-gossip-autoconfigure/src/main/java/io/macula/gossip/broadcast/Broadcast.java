@@ -91,7 +91,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		this.timer = new ChannelTimer(channel);
 		BatchSender sender = new BatchSender(cluster, channel.process(), this.format);
 		this.destinations = new Destinations(cluster, (node) -> new Outbox(node, sender, this.timer, System::nanoTime),
-				policy.countsEarlierItems(),
+				policy.has(ChannelPolicy.Option.COUNTS_EARLIER_ITEMS),
 				() -> this.statistics.warn("early", "",
 						"Too much was published on the channel '%s' while this node is joining. Nodes that connect later miss the rest, and are told so. Wait for a future every few hundred events."
 							.formatted(channel.label())));
@@ -262,7 +262,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		else if (event instanceof NodeDownEvent down) {
 			this.destinations.down(down.getNode(), down.getReason() == NodeDownReason.UNRESPONSIVE);
 			Inbox inbox = this.inbox;
-			if (inbox != null && this.running && this.policy.reportsDisconnects()) {
+			if (inbox != null && this.running && this.policy.has(ChannelPolicy.Option.REPORTS_DISCONNECTS)) {
 				inbox.disconnected(down.getNode());
 			}
 		}
@@ -300,7 +300,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		}
 		this.joining.stop();
 		this.running = false;
-		this.refusing = this.policy.mattersAtShutdown() && this.stopsLate;
+		this.refusing = this.policy.has(ChannelPolicy.Option.MATTERS_AT_SHUTDOWN) && this.stopsLate;
 		Receiver receiver = this.receiver;
 		if (receiver != null && this.cluster.isRunning()) {
 			receiver.stopping();
@@ -343,7 +343,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		if (inbox != null) {
 			this.cluster.getMessenger().unregister(this.channel.process());
 			int dropped = inbox.discard();
-			if (dropped > 0 && this.policy.mattersAtShutdown()) {
+			if (dropped > 0 && this.policy.has(ChannelPolicy.Option.MATTERS_AT_SHUTDOWN)) {
 				this.statistics.warn("dropped", "",
 						"Dropped %d received %s at shutdown, because a listener was still busy. Move slow work out of the listeners."
 							.formatted(dropped, this.policy.items()));

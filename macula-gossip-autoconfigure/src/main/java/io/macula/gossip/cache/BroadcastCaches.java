@@ -39,8 +39,8 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	 * goes down may have had evictions to send. A stopping node's caches no longer
 	 * matter.
 	 */
-	public static final ChannelPolicy POLICY = new ChannelPolicy("An eviction from the cache '%s'", "evictions", true,
-			true, false);
+	public static final ChannelPolicy POLICY = new ChannelPolicy("An eviction from the cache '%s'", "evictions",
+			Set.of(ChannelPolicy.Option.COUNTS_EARLIER_ITEMS, ChannelPolicy.Option.REPORTS_DISCONNECTS));
 
 	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
 
@@ -139,7 +139,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 				change.accept(cache);
 				return true;
 			};
-			LocalChanges.make(cache.getName(), key,
+			LocalChanges.runSentByCaller(cache.getName(), key,
 					this.caches.resolved(cache).covered() ? () -> this.activity.write(cache, local) : local);
 		}
 	}
@@ -235,7 +235,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 			this.broadcast.send(item, this.instances)
 				.thenAccept((receipt) -> receipt.unreachable().forEach(this::warnOfUnreachable));
 			if (repeat && (reactive != null || Transactions.isCompleted())) {
-				LocalChanges.unsent(() -> memories.forEach((memory) -> repeat(memory, key, item)));
+				LocalChanges.runWithoutSending(() -> memories.forEach((memory) -> repeat(memory, key, item)));
 			}
 		};
 		if (reactive != null) {

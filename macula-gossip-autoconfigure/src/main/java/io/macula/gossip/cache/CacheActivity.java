@@ -69,7 +69,7 @@ public final class CacheActivity {
 		Clears clears = clearsOf(memory.cache());
 		clears.started().incrementAndGet();
 		try {
-			LocalChanges.unsent(memory::clear);
+			LocalChanges.runWithoutSending(memory::clear);
 		}
 		finally {
 			clears.finished().incrementAndGet();

@@ -31,12 +31,12 @@ final class DirectEvictions {
 	 */
 	Cache viewOf(Cache cache) {
 		return new NotifyingCache(cache, CacheStore.memoryOf(cache).hasLoader(), (key) -> {
-			// A put may be a fill
+			// Code also calls put after a cache miss, when nothing has changed
 		}, (key) -> evicted(cache, key), this.activity.get());
 	}
 
 	void evicted(Cache cache, @Nullable Object key) {
-		if (!LocalChanges.include(cache.getName(), key)) {
+		if (!LocalChanges.isSendingSuppressed(cache.getName(), key)) {
 			whenOpen((caches) -> caches.evicted(cache, key));
 		}
 	}

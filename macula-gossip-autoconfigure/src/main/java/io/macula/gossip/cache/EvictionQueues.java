@@ -78,7 +78,7 @@ final class EvictionQueues {
 						.formatted(cache.getName()));
 		}
 		if (idle) {
-			Runnable task = () -> LocalChanges.unsent(() -> drain(cache, store));
+			Runnable task = () -> LocalChanges.runWithoutSending(() -> drain(cache, store));
 			try {
 				this.executor.execute(task);
 			}

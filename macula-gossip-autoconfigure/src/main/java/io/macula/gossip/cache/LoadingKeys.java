@@ -88,7 +88,8 @@ final class LoadingKeys {
 	 */
 	void afterEach(StoreKey store, Predicate<Object> key, Runnable action) {
 		loadsOf(store).filter((load) -> key.test(load.key))
-			.forEach((load) -> Objects.requireNonNull(load.ended).thenRun(() -> LocalChanges.unsent(action)));
+			.forEach(
+					(load) -> Objects.requireNonNull(load.ended).thenRun(() -> LocalChanges.runWithoutSending(action)));
 	}
 
 	private Stream<Load> loadsOf(StoreKey store) {

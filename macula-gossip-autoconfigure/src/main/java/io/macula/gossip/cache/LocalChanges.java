@@ -19,8 +19,8 @@ final class LocalChanges {
 	/**
 	 * Apply or repeat an eviction that has been sent. Nothing that it causes is sent.
 	 */
-	static void unsent(Runnable eviction) {
-		make(null, null, () -> {
+	static void runWithoutSending(Runnable eviction) {
+		runSentByCaller(null, null, () -> {
 			eviction.run();
 			return true;
 		});
@@ -31,7 +31,7 @@ final class LocalChanges {
 	 * @param cache the name of the cache, or {@code null} for all
 	 * @param key the key, or {@code null} for all
 	 */
-	static <T> T make(@Nullable String cache, @Nullable Object key, Supplier<T> change) {
+	static <T> T runSentByCaller(@Nullable String cache, @Nullable Object key, Supplier<T> change) {
 		Change outer = current.get();
 		current.set(new Change(cache, key, outer));
 		try {
@@ -42,7 +42,10 @@ final class LocalChanges {
 		}
 	}
 
-	static boolean include(String cache, @Nullable Object key) {
+	/**
+	 * Return whether an eviction is part of a change that this thread has marked.
+	 */
+	static boolean isSendingSuppressed(String cache, @Nullable Object key) {
 		for (Change change = current.get(); change != null; change = change.outer()) {
 			if ((change.cache() == null || cache.equals(change.cache()))
 					&& (change.key() == null || Objects.equals(change.key(), key))) {

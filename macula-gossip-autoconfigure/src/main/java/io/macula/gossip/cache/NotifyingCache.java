@@ -127,7 +127,7 @@ final class NotifyingCache implements Cache {
 	}
 
 	private <T> T changeAndGet(@Nullable Object key, Supplier<T> change) {
-		return LocalChanges.make(getName(), key, () -> this.activity.write(this.target, change));
+		return LocalChanges.runSentByCaller(getName(), key, () -> this.activity.write(this.target, change));
 	}
 
 }

@@ -17,10 +17,13 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * How Jackson writes and reads a class.
+ * The properties that Jackson writes for a class, and those that it reads back, in a form
+ * that suits Jackson 2 and 3. {@link TypeCheck} compares the two to warn about a field
+ * that would not arrive.
  *
  * @param obstacle why it cannot be read, or {@code null}
- * @param ignored the properties that are not written on purpose, among others
+ * @param ignored the names whose absence is no loss, such as those with
+ * {@code @JsonIgnore}
  */
 record TypeDescription(Class<?> type, @Nullable Obstacle obstacle, boolean polymorphic, Set<String> written,
 		Set<String> ignored, List<Property> read) {

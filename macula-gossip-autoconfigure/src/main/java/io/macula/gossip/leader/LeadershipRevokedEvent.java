@@ -4,8 +4,9 @@ import org.springframework.context.ApplicationEvent;
 
 /**
  * Published when this instance has stopped being the leader. A connected successor waits
- * until the listeners have returned, except those that are {@code @Async}. Granted and
- * revoked events alternate, on a thread of their own.
+ * until the listeners have returned, for at most 20 seconds. It does not wait for those
+ * that are {@code @Async}. Granted and revoked events alternate, on a thread of their
+ * own.
  */
 public final class LeadershipRevokedEvent extends ApplicationEvent {
 

@@ -6,8 +6,9 @@ import java.util.Map;
 import io.macula.gossip.NodeName;
 
 /**
- * The table entries that count against the quota of one address, from which they were
- * discovered.
+ * Counts the members that were discovered from one IP address. The node table limits that
+ * number, so that one host cannot fill it with invented names. Only the owner of the
+ * {@link Membership} uses it.
  */
 final class Source {
 

@@ -10,7 +10,9 @@ import io.macula.gossip.Internal;
 import org.springframework.aop.framework.AopProxyUtils;
 
 /**
- * What the auto-configuration sets on a builder or service beyond the API.
+ * Gives the auto-configuration access to options of the builder and the service that are
+ * not public API. They tie a node to its application context: they filter its metadata,
+ * hold its events until the listeners exist, and delay its stop.
  */
 @Internal
 public final class ServiceHooks {

@@ -41,7 +41,7 @@ final class Candidate {
 
 	private final ElectionWarnings warnings;
 
-	private final JobWarnings jobWarnings;
+	private final MissedRunTracker missedRunTracker;
 
 	private @Nullable Election election;
 
@@ -64,7 +64,7 @@ final class Candidate {
 		this.wallClock = wallClock;
 		this.pauseCheck = new PauseCheck(settings.minPause());
 		this.warnings = new ElectionWarnings(logger);
-		this.jobWarnings = new JobWarnings(this.jobs, logger);
+		this.missedRunTracker = new MissedRunTracker(this.jobs, logger);
 	}
 
 	@Nullable Election election() {
@@ -75,12 +75,12 @@ final class Candidate {
 		return this.jobs;
 	}
 
-	JobWarnings jobWarnings() {
-		return this.jobWarnings;
+	MissedRunTracker missedRunTracker() {
+		return this.missedRunTracker;
 	}
 
 	List<String> warnings() {
-		return Stream.concat(this.warnings.current().stream(), this.jobWarnings.current().stream()).toList();
+		return Stream.concat(this.warnings.current().stream(), this.missedRunTracker.current().stream()).toList();
 	}
 
 	/**
@@ -96,7 +96,7 @@ final class Candidate {
 		}
 		if (election != null && active) {
 			this.warnings.check(election, now);
-			this.jobWarnings.check(election, now);
+			this.missedRunTracker.check(election, now);
 		}
 		else {
 			this.warnings.clear();
@@ -125,11 +125,11 @@ final class Candidate {
 			this.handover = new Handover(before, now, this.listeners.publish(false));
 		}
 		if (leading != null && leading != before) {
-			this.jobWarnings.granted(leading);
+			this.missedRunTracker.granted(leading);
 			this.listeners.publish(true);
 		}
 		if (leading != null) {
-			this.jobWarnings.takeOverJobs(leading, this.wallClock.getAsLong());
+			this.missedRunTracker.takeOverJobs(leading, this.wallClock.getAsLong());
 		}
 		if (this.handover != null && this.handover.tryEnd(this.listeners, this.jobs, this.logger, now)) {
 			this.handover = null;
@@ -170,15 +170,15 @@ final class Candidate {
 	boolean begin(String job, boolean leading, boolean cron, long now) {
 		long time = this.wallClock.getAsLong();
 		if (leading && this.granted != null) {
-			this.jobWarnings.takeOverJobs(this.granted, time);
+			this.missedRunTracker.takeOverJobs(this.granted, time);
 		}
 		boolean repetition = cron && this.jobs.cronRuns().triggered(job, time);
 		if (!leading || repetition || runsElsewhere(job)) {
-			this.jobWarnings.skipped(job, this.election, now, time);
+			this.missedRunTracker.skipped(job, this.election, now, time);
 			return false;
 		}
 		this.jobs.begin(job);
-		this.jobWarnings.started(job);
+		this.missedRunTracker.started(job);
 		if (this.election != null) {
 			this.election.jobStarted(job);
 		}

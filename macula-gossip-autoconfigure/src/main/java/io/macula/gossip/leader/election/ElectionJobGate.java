@@ -39,7 +39,7 @@ final class ElectionJobGate implements JobGate {
 			this.runner.awaitPauseCheck();
 			if (!this.candidate.begin(job, this.leadership.isLeader(), cron, System.nanoTime())) {
 				if (this.runner.isNodeOff()) {
-					this.candidate.jobWarnings().notStarted(job);
+					this.candidate.missedRunTracker().notStarted(job);
 				}
 				return false;
 			}
@@ -78,7 +78,7 @@ final class ElectionJobGate implements JobGate {
 	public void dropped(String job, boolean shared) {
 		synchronized (this.runner) {
 			if (this.runner.isElecting()) {
-				this.candidate.jobWarnings().lost(job, shared, System.nanoTime());
+				this.candidate.missedRunTracker().lost(job, shared, System.nanoTime());
 			}
 		}
 	}

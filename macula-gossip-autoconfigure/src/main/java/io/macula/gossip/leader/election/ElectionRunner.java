@@ -214,7 +214,7 @@ final class ElectionRunner implements LeadershipRunner {
 	 * Return how many cron runs this instance has reported as missed.
 	 */
 	long missedRuns() {
-		return this.candidate.jobWarnings().missedRuns();
+		return this.candidate.missedRunTracker().missedRuns();
 	}
 
 	@Override
@@ -246,7 +246,7 @@ final class ElectionRunner implements LeadershipRunner {
 		step();
 		synchronized (this) {
 			if (this.candidate.election() != null) {
-				this.candidate.jobWarnings().stopping();
+				this.candidate.missedRunTracker().stopping();
 			}
 		}
 		// If a listener is closing the context, the successor starts when the node leaves

@@ -398,7 +398,7 @@ final class SimulatedElection {
 		void stop() {
 			this.active = false;
 			decide(this);
-			this.candidate.jobWarnings().stopping();
+			this.candidate.missedRunTracker().stopping();
 		}
 
 		@Override

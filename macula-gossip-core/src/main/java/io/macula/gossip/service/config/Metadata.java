@@ -119,7 +119,7 @@ public final class Metadata {
 	public static Map<String, String> checked(Map<String, String> metadata) {
 		if (metadata.size() > MAX_ENTRIES) {
 			throw new IllegalArgumentException(
-					"The metadata has " + metadata.size() + " entries; the limit is " + MAX_ENTRIES + "");
+					"The metadata has " + metadata.size() + " entries; the limit is " + MAX_ENTRIES);
 		}
 		if (metadata.containsKey(APPLICATION)) {
 			throw new IllegalArgumentException(
@@ -134,7 +134,7 @@ public final class Metadata {
 		int bytes = TermEncoder.encode(Term.of(metadata)).length;
 		if (bytes > MAX_BYTES) {
 			throw new IllegalArgumentException(
-					"The metadata is " + bytes + " bytes in total; the limit is " + MAX_BYTES + "");
+					"The metadata is " + bytes + " bytes in total; the limit is " + MAX_BYTES);
 		}
 		return Map.copyOf(metadata);
 	}

@@ -296,7 +296,7 @@ final class PendingChallenges {
 			if (wasOutstanding) {
 				challenge.callback.timedOut();
 			}
-			this.warnings.defer("Failed to send an authentication challenge to " + challenge.node + "", ex);
+			this.warnings.defer("Failed to send an authentication challenge to " + challenge.node, ex);
 		}
 	}
 

@@ -12,12 +12,11 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the runs that happen on no instance. It also updates {@link CronRuns} when a
- * call is skipped or a job is taken over, and that state prevents repeated cron runs. So
- * its calls are needed even where nothing is logged. It is updated under the election's
- * lock, and read on any thread.
+ * Tracks the starts, skips and takeovers of jobs, and reports the runs that happen on no
+ * instance. It keeps {@link CronRuns} up to date, which also prevents repeated cron runs.
+ * It is updated under the election's lock, and read on any thread.
  */
-final class JobWarnings {
+final class MissedRunTracker {
 
 	private static final Duration LEADER_WITHOUT_JOB = Duration.ofSeconds(25);
 
@@ -61,7 +60,7 @@ final class JobWarnings {
 
 	private volatile List<String> current = List.of();
 
-	JobWarnings(JobState jobs, Log logger) {
+	MissedRunTracker(JobState jobs, Log logger) {
 		this.logger = logger;
 		this.jobs = jobs;
 		this.lostCalls = new LostCalls(jobs, logger);
