@@ -178,9 +178,9 @@ class BeamClusterTests {
 			String before = lastHeard(jvm);
 			await().until(() -> !before.equals(lastHeard(jvm)));
 			beam.signal("STOP");
-			Awaitility.await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
+			assertNoNodeGoesDownFor(Duration.ofSeconds(3));
 			beam.signal("CONT");
-			Awaitility.await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
+			assertNoNodeGoesDownFor(Duration.ofSeconds(2));
 			assertThat(this.recorder.events).containsExactly("NodeDiscoveredEvent " + BEAM, "NodeUpEvent " + BEAM);
 			String heard = lastHeard(jvm);
 			await().until(() -> !heard.equals(lastHeard(jvm)));
@@ -211,12 +211,12 @@ class BeamClusterTests {
 			await().until(() -> !before.equals(lastHeard(jvm)));
 			beam.signal("STOP");
 			ChildProcess.signal("STOP", other.pid());
-			Awaitility.await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
+			assertNoNodeGoesDownFor(Duration.ofSeconds(3));
 			assertThat(both).as("their senders are told")
 				.noneMatch((node) -> jvm.getMessenger().send(node, "nobody", new byte[8_000_000]));
 			beam.signal("CONT");
 			ChildProcess.signal("CONT", other.pid());
-			Awaitility.await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
+			assertNoNodeGoesDownFor(Duration.ofSeconds(3));
 			loaded.set(false);
 			assertThat(senders).as("whether any was refused").allMatch(CompletableFuture::join);
 			assertThat(this.recorder.events).noneMatch((event) -> event.contains("Down"));
@@ -314,6 +314,13 @@ class BeamClusterTests {
 
 	private static ConditionFactory await() {
 		return Awaitility.await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(20));
+	}
+
+	private void assertNoNodeGoesDownFor(Duration time) {
+		Awaitility.await()
+			.pollInterval(Duration.ofMillis(5))
+			.during(time)
+			.untilAsserted(() -> assertThat(this.recorder.events).noneMatch((event) -> event.contains("Down")));
 	}
 
 	record Price(String symbol, int cents) {

@@ -48,9 +48,9 @@ class ReceiveOutageTests {
 		Runnable release = this.network.hold();
 		Instant heardBefore = node.getNodes().get(0).lastHeardAt();
 		Awaitility.await()
-			.pollDelay(TestCluster.INTERVAL.multipliedBy(15))
+			.during(TestCluster.INTERVAL.multipliedBy(15))
 			.atMost(Duration.ofSeconds(10))
-			.until(() -> true);
+			.until(() -> node.getConnected().contains(other.getNodeName()));
 		release.run();
 		Awaitility.await().until(() -> node.getNodes().get(0).lastHeardAt().isAfter(heardBefore.plusSeconds(1)));
 		assertThat(this.recorder.events).noneMatch((event) -> event.contains("Down"));

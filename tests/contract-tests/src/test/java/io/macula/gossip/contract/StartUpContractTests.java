@@ -49,7 +49,7 @@ class StartUpContractTests {
 		Cache prices = receiver.getBean(CacheManager.class).getCache("prices");
 		List.of("changed", "unchanged").forEach((key) -> prices.put(key, 1));
 		this.cluster.start(Sender.class, (beans) -> beans.registerBean(GossipClusterBuilderCustomizer.class,
-				() -> slowStart(Duration.ofMillis(startMillis))), PROPERTIES);
+				() -> slowStart(Duration.ofMillis(startMillis), prices)), PROPERTIES);
 		Awaitility.await().untilAsserted(() -> {
 			assertThat(receiver.getBean(Receiver.class).events).containsExactly(new Imported("prices"));
 			assertThat(prices.get("changed")).isNull();
@@ -61,11 +61,14 @@ class StartUpContractTests {
 	 * A node first reads its clock inside {@code start()}, where a cold JVM loads
 	 * classes.
 	 */
-	private static GossipClusterBuilderCustomizer slowStart(Duration delay) {
+	private static GossipClusterBuilderCustomizer slowStart(Duration delay, Cache remote) {
 		AtomicBoolean first = new AtomicBoolean(true);
 		InstantSource clock = () -> {
 			if (first.getAndSet(false)) {
-				Awaitility.await().pollDelay(delay).until(() -> true);
+				Awaitility.await("no eviction before the node has started")
+					.pollInterval(Duration.ofMillis(1))
+					.during(delay)
+					.until(() -> remote.get("changed") != null);
 			}
 			return Instant.now();
 		};

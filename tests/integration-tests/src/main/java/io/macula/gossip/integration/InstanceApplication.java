@@ -70,6 +70,7 @@ public class InstanceApplication {
 			case "flood" -> flood(context.getBean(ClusterEventPublisher.class), Integer.parseInt(words[1]));
 			case "health" -> new ClusterHealth(context.getBean(GossipClusterService.class), 0).check();
 			case "yield-and-exit" -> yieldAndExit(context.getBean(Leadership.class));
+			case "exit-in-job" -> exitInJob(context.getBean(Job.class));
 			case "block" -> block();
 			case "release" -> release();
 			case "flooded" -> this.received.get();
@@ -103,6 +104,11 @@ public class InstanceApplication {
 		if (this.exitWhenRevoked) {
 			System.exit(0);
 		}
+	}
+
+	private boolean exitInJob(Job job) {
+		job.exit();
+		return true;
 	}
 
 	private boolean block() {
@@ -178,6 +184,11 @@ public class InstanceApplication {
 			long start = System.nanoTime();
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
 			print("job " + start + " " + System.nanoTime());
+		}
+
+		@LeaderOnly
+		void exit() {
+			System.exit(0);
 		}
 
 		@LeaderOnly

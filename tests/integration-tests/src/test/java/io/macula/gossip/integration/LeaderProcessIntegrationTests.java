@@ -1,5 +1,6 @@
 package io.macula.gossip.integration;
 
+import java.time.Duration;
 import java.util.Arrays;
 
 import io.macula.gossip.testing.Lan;
@@ -7,6 +8,8 @@ import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,15 +21,17 @@ class LeaderProcessIntegrationTests {
 
 	private static final String LEADER = "macula.gossip.leader.enabled=true";
 
-	@Test
-	void whenARevokedListenerExitsShouldNotWaitForIt() throws Exception {
+	@ParameterizedTest
+	@ValueSource(strings = { "yield-and-exit", "exit-in-job" })
+	void whenAListenerOrAJobExitsShouldNotWaitForIt(String command) throws Exception {
 		try (Cluster cluster = new Cluster()) {
 			Instance first = cluster.launch(LEADER);
 			first.awaitAnswer("leader", first.name());
 			Instance second = cluster.launch(LEADER);
 			second.awaitAnswer("leader", first.name());
-			first.writeLine("yield-and-exit");
-			first.awaitExit();
+			first.writeLine(command);
+			// A handover would wait 20 s for it
+			Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> !first.isAlive());
 			second.awaitAnswer("leader", second.name());
 			assertThat(first.log()).contains("has left").doesNotContain("has not returned");
 		}

@@ -15,6 +15,7 @@ import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.PublishResult;
+import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
 import org.awaitility.Awaitility;
@@ -95,7 +96,7 @@ class ShutdownTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "event", "handler", "membership", "leader" })
+	@ValueSource(strings = { "event", "handler", "membership", "leader", "job" })
 	void whenClosedOnOneOfOurThreadsShouldNotInterruptIt(String closer) {
 		ApplicationContext other = this.cluster.start("orders", Application.class);
 		ConfigurableApplicationContext context = this.cluster.start("orders", Closer.class,
@@ -109,6 +110,7 @@ class ShutdownTests {
 			case "handler" ->
 				other.getBean(GossipClusterService.class).getMessenger().send(Cluster.name(context), "stop", "now");
 			case "membership" -> other.getBean(GossipClusterService.class).stop();
+			case "job" -> new Thread(() -> context.getBean(Job.class).run(() -> bean.closeOn("job"))).start();
 			default -> leadership.yield();
 		}
 		assertThat(bean.interrupted).succeedsWithin(Duration.ofSeconds(15)).isEqualTo(false);
@@ -203,6 +205,16 @@ class ShutdownTests {
 
 	}
 
+	static class Job {
+
+		@LeaderOnly
+		void run(Runnable work) {
+			work.run();
+		}
+
+	}
+
+	@Import(Job.class)
 	@EnableAutoConfiguration
 	static class Closer {
 

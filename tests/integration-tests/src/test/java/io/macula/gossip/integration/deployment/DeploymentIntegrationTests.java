@@ -223,8 +223,11 @@ class DeploymentIntegrationTests {
 		return Math.max(0, Stream.of(this.shops).map(ShopProcess::name).toList().indexOf(this.shops[0].ask("leader")));
 	}
 
-	private static void hold(Duration time) {
-		Awaitility.await().pollDelay(time).atMost(time.plusMinutes(1)).until(() -> true);
+	private void hold(Duration time) {
+		Awaitility.await("no instance exits")
+			.during(time)
+			.atMost(time.plusMinutes(1))
+			.until(() -> Stream.of(this.shops).allMatch(ShopProcess::isAlive));
 	}
 
 	private enum Change {
