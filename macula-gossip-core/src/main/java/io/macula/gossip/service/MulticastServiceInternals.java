@@ -110,6 +110,11 @@ final class MulticastServiceInternals implements ServiceInternals {
 	}
 
 	@Override
+	public boolean wasUnresponsive(NodeName node) {
+		return query((queries) -> queries.wasUnresponsive(node));
+	}
+
+	@Override
 	public boolean hasRestarted(NodeDownEvent event) {
 		return query((queries) -> queries.hasRestarted(event));
 	}

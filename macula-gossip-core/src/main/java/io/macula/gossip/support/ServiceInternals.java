@@ -85,6 +85,13 @@ public interface ServiceInternals {
 	}
 
 	/**
+	 * Return whether a node is down because it failed a probe.
+	 */
+	default boolean wasUnresponsive(NodeName node) {
+		return false;
+	}
+
+	/**
 	 * Return whether the node of an event is linked again, and is another process.
 	 */
 	default boolean hasRestarted(NodeDownEvent event) {

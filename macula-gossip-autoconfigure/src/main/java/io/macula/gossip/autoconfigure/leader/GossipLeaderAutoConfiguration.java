@@ -52,9 +52,6 @@ public final class GossipLeaderAutoConfiguration {
 	@EnableConfigurationProperties(GossipProperties.class)
 	static class ElectionConfiguration {
 
-		/** The election makes a step at least every 100 ms. */
-		private static final Duration MIN_PAUSE = Duration.ofMillis(250);
-
 		@Bean
 		@ConditionalOnMissingBean(Leadership.class)
 		GossipLeadership gossipLeadership(GossipClusterService cluster, GossipProperties properties,
@@ -72,9 +69,8 @@ public final class GossipLeaderAutoConfiguration {
 				throw new GossipConfigurationException("leader.minimum-nodes",
 						minimum + " is not a number of instances.", "Use 1 or more; this instance counts too.");
 			}
-			return new GossipLeadership(cluster,
-					new ElectionSettings(properties.getLeader().isCandidate(), minimum,
-							properties.getInterval().multipliedBy(2), maxPause(properties), MIN_PAUSE),
+			return new GossipLeadership(cluster, new ElectionSettings(properties.getLeader().isCandidate(), minimum,
+					properties.getInterval().multipliedBy(2), maxPause(properties), minPause(properties.getInterval())),
 					ApplicationName.expected(context.getEnvironment(),
 							"it shares its leader with every other unnamed application, and may never run its jobs"),
 					ContextTree.synchronousPublisherOf(context));
@@ -83,6 +79,15 @@ public final class GossipLeaderAutoConfiguration {
 		@Bean
 		JobScheduling gossipJobScheduling(ApplicationContext context) {
 			return new JobScheduling(context.getAutowireCapableBeanFactory());
+		}
+
+		/**
+		 * Shorter stalls are common on a busy machine, and must not cost the lead when
+		 * another instance happens to fail. The election makes a step at least every 100
+		 * ms.
+		 */
+		private static Duration minPause(Duration interval) {
+			return Duration.ofMillis(Math.max(250, Math.min(1000, interval.toMillis())));
 		}
 
 		/**

@@ -112,7 +112,7 @@ final class Candidate {
 			this.upSince = upSince;
 			election = new Election(view.self(), view.environment(), this.settings, this.jobs, now);
 		}
-		this.pauseCheck.step(election, links, view.left(), now);
+		this.pauseCheck.step(election, links, view.gone(), now);
 		election.step(links, active && view.ready(), !election.claim().hasTicket() && view.connecting().getAsBoolean(),
 				view.joining(), now);
 		return election;
@@ -210,10 +210,11 @@ final class Candidate {
 	 *
 	 * @param instances this instance and the connected ones, each with the time at which
 	 * it came up
-	 * @param left tells whether a node that is down has sent its leave message
+	 * @param gone tells whether a node is down because it has left or fallen silent, and
+	 * so has not closed the link on this one
 	 */
 	record View(NodeName self, String environment, Map<NodeName, ?> instances, boolean ready,
-			BooleanSupplier connecting, boolean joining, Predicate<NodeName> left) {
+			BooleanSupplier connecting, boolean joining, Predicate<NodeName> gone) {
 	}
 
 	/**

@@ -334,15 +334,20 @@ final class ElectionRunner implements LeadershipRunner {
 			this.outcome = new Outcome(this.observer.leader(), false, now);
 			return null;
 		}
-		this.candidate
-			.step((self != null) ? new Candidate.View(self, Objects.toString(this.cluster.getEnvironment(), ""),
-					instances, this.cluster.isReady(), this.cluster::isConnecting, this.cluster.isJoining(),
-					(node) -> ServiceInternals.of(this.cluster).hasLeft(node)) : null, this.running, now);
+		this.candidate.step((self != null)
+				? new Candidate.View(self, Objects.toString(this.cluster.getEnvironment(), ""), instances,
+						this.cluster.isReady(), this.cluster::isConnecting, this.cluster.isJoining(), this::isGone)
+				: null, this.running, now);
 		Election election = this.candidate.election();
 		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
 				election != null && election.isLeader(now), now);
 		notifyAll();
 		return election;
+	}
+
+	private boolean isGone(NodeName node) {
+		ServiceInternals internals = ServiceInternals.of(this.cluster);
+		return internals.hasLeft(node) || internals.wasUnresponsive(node);
 	}
 
 	private Map<NodeName, Instant> instances() {

@@ -37,9 +37,10 @@ final class PauseCheck {
 
 	/**
 	 * Call this before each step of the election.
-	 * @param left tells whether a node has sent its leave message
+	 * @param gone tells whether a node is down because it has left or fallen silent, and
+	 * so has not closed the link on this one
 	 */
-	void step(Election election, Map<NodeName, ?> links, Predicate<NodeName> left, long now) {
+	void step(Election election, Map<NodeName, ?> links, Predicate<NodeName> gone, long now) {
 		if (hasResumed(now)) {
 			election.renew();
 			this.version = election.claim().version();
@@ -50,7 +51,7 @@ final class PauseCheck {
 		this.lastLinks = links;
 		this.unconfirmed.keySet()
 			.removeIf((node) -> now - this.resumedAt > TIMEOUT.toNanos() || election.hasConfirmed(node, this.version)
-					|| left.test(node));
+					|| gone.test(node));
 		if (!links.entrySet().containsAll(this.unconfirmed.entrySet())) {
 			election.listenAgain(now);
 			this.unconfirmed.clear();

@@ -70,6 +70,14 @@ public final class Departures {
 	}
 
 	/**
+	 * Return whether this node has taken another down for its silence.
+	 */
+	public boolean wasUnresponsive(NodeName node) {
+		Departure departure = find(node, null);
+		return departure != null && departure.reason() == NodeDownReason.UNRESPONSIVE;
+	}
+
+	/**
 	 * Explain why a node went down, or return {@code null} if it has announced itself
 	 * since.
 	 * @param node the node

@@ -138,6 +138,10 @@ public final class SessionQueries {
 		return this.state.departures().hasLeft(node, this.loop.view().member(node));
 	}
 
+	public boolean wasUnresponsive(NodeName node) {
+		return this.state.departures().wasUnresponsive(node);
+	}
+
 	public boolean hasRestarted(NodeDownEvent event) {
 		long before = this.state.incarnations().of(event);
 		long now = this.links.incarnation(event.getNode().name());

@@ -72,6 +72,22 @@ class LeaderPauseIntegrationTests {
 		assertThat(this.leader.log()).doesNotContain("no longer the leader");
 	}
 
+	@Test
+	void whenALeaderStallsBeforeItTakesAFrozenFollowerDownShouldKeepTheLead() {
+		start(new String[] { LEADER }, LEADER);
+		this.follower.signal("STOP");
+		Awaitility.await()
+			.during(Duration.ofSeconds(2))
+			.until(() -> this.leader.ask("leader").equals(this.leader.name()));
+		this.leader.signal("STOP");
+		Awaitility.await().during(Duration.ofMillis(1100)).until(this.leader::isAlive);
+		this.leader.signal("CONT");
+		this.leader.awaitAnswer("members", 1);
+		int runs = this.leader.printed("job").size();
+		Awaitility.await().until(() -> this.leader.printed("job").size() > runs + 1);
+		assertThat(this.leader.log()).doesNotContain("no longer the leader");
+	}
+
 	private void start(String[] settingsOfLeader, String... settingsOfFollower) {
 		this.leader = this.cluster.launch(settingsOfLeader);
 		this.leader.awaitAnswer("leader", this.leader.name());
