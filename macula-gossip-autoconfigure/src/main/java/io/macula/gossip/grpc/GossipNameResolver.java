@@ -104,7 +104,7 @@ final class GossipNameResolver extends NameResolver {
 	 * another error would start the next round. Only the stack shows the reason for a
 	 * refresh.
 	 */
-	private static boolean isRetryAfterError() {
+	static boolean isRetryAfterError() {
 		return StackWalker.getInstance()
 			.walk((frames) -> frames.anyMatch((frame) -> frame.getClassName().endsWith("$DelayedNameResolverRefresh")));
 	}

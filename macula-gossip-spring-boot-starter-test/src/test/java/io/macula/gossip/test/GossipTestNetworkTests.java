@@ -103,9 +103,9 @@ class GossipTestNetworkTests {
 	@Test
 	void onlyANodeThatLeavesShouldBeGraceful() {
 		this.network.join("billing").leave();
-		assertThat(this.events.down.isGraceful()).isTrue();
+		assertThat(this.events.lastDown.isGraceful()).isTrue();
 		this.network.join("billing").vanish();
-		assertThat(this.events.down.isGraceful()).isFalse();
+		assertThat(this.events.lastDown.isGraceful()).isFalse();
 	}
 
 	@Test
@@ -288,12 +288,12 @@ class GossipTestNetworkTests {
 
 		private volatile GossipNode up;
 
-		private volatile NodeDownEvent down;
+		private volatile NodeDownEvent lastDown;
 
 		@EventListener
 		void on(GossipEvent event) {
 			if (event instanceof NodeDownEvent departure) {
-				this.down = departure;
+				this.lastDown = departure;
 			}
 			if (event.getKind() == GossipEvent.Kind.UP) {
 				this.up = event.getNode();
