@@ -1,8 +1,10 @@
 package io.macula.gossip.cache;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -256,6 +258,9 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 			this.activity.clearWriteThrough(memory);
 		}
 		else if (this.activity.loading().mayHoldALock(memory.cache(), key)) {
+			if (key == null) {
+				evictLoaded(memory);
+			}
 			this.evictions.add(memory.cache(), item.payload());
 		}
 		else if (key != null) {
@@ -265,6 +270,16 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 		else {
 			memory.clear();
 		}
+	}
+
+	/**
+	 * Drop the entries that are not loading, which the caller may read next.
+	 */
+	private void evictLoaded(CacheMemory memory) {
+		List<Object> keys = new ArrayList<>();
+		Optional.ofNullable(memory.keys()).ifPresent((stored) -> stored.forEach(keys::add));
+		keys.removeAll(this.activity.loading().of(new StoreKey(memory.cache())));
+		keys.forEach(CacheWrappers.withoutTransactions(memory.cache())::evict);
 	}
 
 	private byte[] encode(String cache, @Nullable Object key) {

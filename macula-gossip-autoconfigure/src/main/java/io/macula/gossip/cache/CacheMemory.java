@@ -38,6 +38,13 @@ class CacheMemory {
 		return CacheStore.keysOf(this.cache.getNativeCache());
 	}
 
+	/**
+	 * Return whether the application has destroyed the store.
+	 */
+	boolean isClosed() {
+		return false;
+	}
+
 	void clear() {
 		this.cache.invalidate();
 	}

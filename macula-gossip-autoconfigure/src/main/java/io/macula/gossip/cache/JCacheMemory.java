@@ -29,6 +29,11 @@ final class JCacheMemory extends CacheMemory {
 	}
 
 	@Override
+	boolean isClosed() {
+		return this.store.isClosed();
+	}
+
+	@Override
 	boolean hasWriter() {
 		if (isFrom("org.ehcache.")) {
 			return Ehcaches.hasWriter(this.store, this::isWriteThrough);

@@ -257,7 +257,8 @@ public final class LocalCaches {
 		});
 		this.used.forEach((cache, used) -> {
 			// Another tenant's shared store must not be changed
-			if (name.test(cache.getName()) && (used.covered() || used.manager() == null)) {
+			if (name.test(cache.getName()) && (used.covered() || used.manager() == null)
+					&& !CacheStore.memoryOf(cache).isClosed()) {
 				all.putIfAbsent(new StoreKey(cache), new Found(cache, used.manager()));
 			}
 		});

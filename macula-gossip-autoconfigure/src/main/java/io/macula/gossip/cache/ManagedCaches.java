@@ -12,6 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.scope.ScopedObject;
@@ -29,6 +31,8 @@ import org.springframework.util.function.SingletonSupplier;
  * lists, so such names and managers are left alone. Thread-safe.
  */
 final class ManagedCaches {
+
+	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
 
 	private static final String LOAD_BALANCER = "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager";
 
@@ -108,20 +112,35 @@ final class ManagedCaches {
 	}
 
 	/**
-	 * Create a cache that no manager lists, if it is clear which would create it. A
-	 * subclass may need a tenant for that.
+	 * Create a cache that no manager lists, if it is clear which would create it. An
+	 * application's own manager may have it for each tenant.
 	 */
 	void createIfAbsent(String name) {
-		List<CacheManager> local = this.managers.get()
-			.values()
-			.stream()
-			.filter(ManagedCaches::createsLocalCaches)
-			.toList();
-		if (local.size() == 1 && !(local.get(0) instanceof ScopedObject)
-				&& ClassUtils.getUserClass(local.get(0)).getName().startsWith("org.springframework.")
-				&& !isListed(name)) {
-			local.get(0).getCache(name);
+		Collection<CacheManager> all = this.managers.get().values();
+		List<CacheManager> local = all.stream().filter(ManagedCaches::createsLocalCaches).toList();
+		if (local.size() == 1 && all.stream().allMatch(ManagedCaches::isSprings) && !isListed(name)) {
+			try {
+				local.get(0).getCache(name);
+			}
+			catch (RuntimeException ex) {
+				// The application may finish setting up the manager later
+				logger.info(
+						"Failed to create the cache '%s' in advance, so clearing all caches reaches it only after its first use here: %s"
+							.formatted(name, ex));
+			}
 		}
+	}
+
+	/**
+	 * Return whether a manager is known to keep the very objects that it returns.
+	 */
+	static boolean holdsItsCaches(CacheManager manager) {
+		return createsLocalCaches(manager) && isSprings(manager);
+	}
+
+	private static boolean isSprings(CacheManager manager) {
+		return !(manager instanceof ScopedObject)
+				&& ClassUtils.getUserClass(manager).getName().startsWith("org.springframework.");
 	}
 
 	private static boolean createsLocalCaches(CacheManager manager) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopConfigException;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 
@@ -66,6 +67,9 @@ final class WrappingAdvice implements MethodInterceptor {
 		Object result = call.proceed();
 		dropped.forEach((cache) -> this.evictions.evicted(cache, null));
 		String method = call.getMethod().getName();
+		if (method.equals("removeCache")) {
+			dropped.forEach(this::release);
+		}
 		if (method.equals("resetCaches")) {
 			this.evictions.createListedCaches();
 		}
@@ -89,13 +93,20 @@ final class WrappingAdvice implements MethodInterceptor {
 		if (cache instanceof CacheWrapper || (known != null && !known.refersTo(null))) {
 			return;
 		}
-		// Nothing else holds a decorator that is created for each call
-		Cache again = target.getCache(name);
+		// Nothing else holds a decorator that is created for each call. A scoped
+		// manager's caches must end with their scope.
+		Cache again = (ManagedCaches.holdsItsCaches(target) || ScopedProxyUtils.isScopedTarget(this.manager)) ? cache
+				: target.getCache(name);
 		boolean keepAlive = again != null && CacheWrappers.withoutTransactions(again) != cache
 				&& key.equals(new StoreKey(again));
 		this.evictions.used(this.manager, cache, keepAlive);
 		this.used.keySet().removeIf(StoreKey::isCollected);
 		this.used.put(key, new WeakReference<>(cache));
+	}
+
+	private void release(Cache removed) {
+		this.used.remove(new StoreKey(removed));
+		this.evictions.used(this.manager, CacheWrappers.withoutTransactions(removed), false);
 	}
 
 	/**

@@ -61,7 +61,7 @@ record BeanWiring(ConfigurableListableBeanFactory beans, String name, Class<?> t
 	 * Spring records {@code dependsOn} as a dependency too, so such a bean counts only if
 	 * there is a place for it.
 	 */
-	private List<String> injected(Class<?> kind) {
+	List<String> injected(Class<?> kind) {
 		List<String> candidates = List.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, kind));
 		return Stream.of(this.beans.getDependenciesForBean(this.name))
 			.filter(candidates::contains)

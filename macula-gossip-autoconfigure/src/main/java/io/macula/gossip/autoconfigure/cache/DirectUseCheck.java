@@ -63,8 +63,7 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 	}
 
 	private void checkUsers(String manager, BroadcastCaches caches) {
-		if (this.properties.getDirectEvictions() != null
-				|| this.beans.getBeanNamesForType(DirectEvictionPostProcessor.class).length > 0) {
+		if (this.properties.getDirectEvictions() != null || managersAreWrapped()) {
 			return;
 		}
 		List<String> users = find((bean) -> !isInfrastructure(bean.type()) && bean.gets(manager, CacheManager.class));
@@ -85,15 +84,17 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 						&& !isConfiguration(bean.type()));
 		if (!users.isEmpty()) {
 			caches.limitation(
-					"The beans %s use the JCache manager behind '%s'. What they remove or replace there stays cached on the other instances. Inject ClusterCaches into them, and call evictOnOthers after each change."
+					"The beans %s use the JCache manager behind '%s'. If they remove or replace entries there, the other instances keep the old ones. Inject ClusterCaches into them, and call evictOnOthers after each change."
 						.formatted(users, manager));
 		}
 	}
 
 	private void checkListeners(String manager, BroadcastCaches caches) {
-		if (!find((bean) -> displayName(bean.name()).equals(manager) && LocalListeners.areIn(bean.type())).isEmpty()) {
+		if (!find((bean) -> displayName(bean.name()).equals(manager) && LocalListeners.areIn(bean.type())
+				&& !delegatesToAWrappedManager(bean))
+			.isEmpty()) {
 			caches.limitation(
-					"The cache manager '%s' has an event listener. What that evicts from the manager's own caches stays cached on the other instances. Inject ClusterCaches into the manager, and evict with it."
+					"The cache manager '%s' has an event listener. If that evicts from the manager's own caches, the other instances keep the old entries. Inject ClusterCaches into the manager, and evict with it."
 						.formatted(manager));
 		}
 	}
@@ -120,6 +121,14 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 			// Its class refers to an optional dependency that is absent
 			return false;
 		}
+	}
+
+	private boolean managersAreWrapped() {
+		return this.beans.getBeanNamesForType(DirectEvictionPostProcessor.class).length > 0;
+	}
+
+	private boolean delegatesToAWrappedManager(BeanWiring bean) {
+		return managersAreWrapped() && !bean.injected(CacheManager.class).isEmpty();
 	}
 
 	private static String displayName(String bean) {

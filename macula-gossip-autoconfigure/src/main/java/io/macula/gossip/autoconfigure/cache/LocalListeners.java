@@ -9,6 +9,7 @@ import io.macula.gossip.event.ClusterEvent;
 
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
@@ -27,7 +28,9 @@ final class LocalListeners {
 
 	static boolean areIn(Class<?> type) {
 		List<Class<?>> events = new ArrayList<>();
-		if (ApplicationListener.class.isAssignableFrom(type)) {
+		// Only its code knows the events of a SmartApplicationListener
+		if (ApplicationListener.class.isAssignableFrom(type)
+				&& !SmartApplicationListener.class.isAssignableFrom(type)) {
 			events.add(ResolvableType.forClass(type).as(ApplicationListener.class).getGeneric().toClass());
 		}
 		ReflectionUtils.doWithMethods(type, (method) -> {

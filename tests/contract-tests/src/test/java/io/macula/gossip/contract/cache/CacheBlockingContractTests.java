@@ -61,10 +61,12 @@ class CacheBlockingContractTests {
 				else {
 					this.changes.evict(cache, "a");
 				}
+				cache.put("b", "old");
 				loads.add((option == Option.ASYNC) ? this.changes.loadLater(cache, "a", Mono.fromFuture(row)).toFuture()
 						: CompletableFuture.supplyAsync(() -> this.changes.load(cache, "a", row::join), NEW_THREAD));
 				Awaitility.await().until(() -> row.getNumberOfDependents() > 0);
 			}), NEW_THREAD)).succeedsWithin(Duration.ofSeconds(15));
+			assertThat(cache.get("b", String.class)).isEqualTo(clears ? null : "old");
 		}
 		finally {
 			row.complete("old");

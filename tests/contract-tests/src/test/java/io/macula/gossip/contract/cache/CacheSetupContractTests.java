@@ -1,6 +1,8 @@
 package io.macula.gossip.contract.cache;
 
 import java.lang.ref.WeakReference;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -8,6 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
+import javax.cache.configuration.MutableConfiguration;
 
 import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.cache.ClusterCaches;
@@ -39,6 +43,7 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.jcache.JCacheCacheManager;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
@@ -180,8 +185,31 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenAManagerRemovesManyCachesShouldFreeThem(CapturedOutput output) {
-		CaffeineCacheManager manager = start(new CaffeineCacheManager(), ALL, DIRECT)
+	void whenAListedCacheCannotBeCreatedYetShouldStart() {
+		ApplicationContext context = this.cluster.start(Annotated.class, PRICES, DIRECT, "spring.cache.type=caffeine",
+				"spring.cache.caffeine.spec=refreshAfterWrite=1m");
+		context.getBean(CaffeineCacheManager.class).setCacheLoader((key) -> "loaded");
+		assertThat(prices(context).get("a", String.class)).isEqualTo("loaded");
+	}
+
+	@Test
+	void whenAJCacheIsCreatedAgainShouldEvictFromTheNewOne() {
+		JCacheCacheManager manager = (JCacheCacheManager) Store.JCACHE_EHCACHE.create("prices", Option.PLAIN,
+				new SideEffects(), new URLClassLoader(new URL[0]));
+		ApplicationContext context = start(manager, PRICES, DIRECT);
+		Cache destroyed = prices(context);
+		manager.getCacheManager().destroyCache("prices");
+		manager.getCacheManager().createCache("prices", new MutableConfiguration<>());
+		manager.initializeCaches();
+		prices(context).put("a", "old");
+		context.getBean(ClusterCaches.class).evict("prices", "a");
+		assertThat(prices(context)).isNotSameAs(destroyed).matches((cache) -> cache.get("a") == null);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void whenAManagerRemovesManyCachesShouldFreeThem(boolean decorated, CapturedOutput output) {
+		CaffeineCacheManager manager = start(decorated ? new TracingManager() : new CaffeineCacheManager(), ALL, DIRECT)
 			.getBean(CaffeineCacheManager.class);
 		List<WeakReference<Object>> stores = IntStream.range(0, 300).mapToObj((index) -> {
 			Cache cache = manager.getCache("report" + index);
@@ -191,7 +219,7 @@ class CacheSetupContractTests {
 		}).toList();
 		System.gc();
 		assertThat(stores.stream().filter((store) -> store.get() != null).count()).isZero();
-		assertThat(Warnings.in(output)).isEmpty();
+		assertThat(Warnings.in(output)).allMatch((line) -> line.contains("Traced"));
 	}
 
 	@ParameterizedTest
@@ -326,6 +354,15 @@ class CacheSetupContractTests {
 		@Cacheable("prices")
 		String price() {
 			return "old";
+		}
+
+	}
+
+	static class TracingManager extends CaffeineCacheManager {
+
+		@Override
+		public Cache getCache(String name) {
+			return new Traced(super.getCache(name));
 		}
 
 	}
