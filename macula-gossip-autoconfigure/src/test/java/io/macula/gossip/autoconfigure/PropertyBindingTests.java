@@ -61,6 +61,8 @@ class PropertyBindingTests {
 		bind("enabled", "true", (context) -> context.getBean(GossipClusterService.class).isRunning(), true);
 		// False in GossipAutoConfigurationTests: what is read here must run
 		bind("auto-startup", "true", (context) -> service(context).isAutoStartup(), true);
+		// True in StandaloneTests, because it overrides most of these
+		bind("standalone", "false", (context) -> service(context).isStandalone(), false);
 		bind("addr", "230.1.1.252", setting("group"), new InetSocketAddress(address("230.1.1.252"), PORT));
 		bind("port", PORT, setting("group"), new InetSocketAddress(address("230.1.1.252"), PORT));
 		bind("interval", "700ms", setting("membership", "interval"), Duration.ofMillis(700));
