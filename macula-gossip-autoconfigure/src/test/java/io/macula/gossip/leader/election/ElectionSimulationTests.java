@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link Election} in seeded simulations. A failure names its seed.
  */
 @Timeout(400)
+@Tag("slow")
 class ElectionSimulationTests {
 
 	private static final Duration SETTLE = Duration.ofSeconds(15);

@@ -16,6 +16,7 @@ import io.macula.gossip.testing.Loopback;
 import org.apache.catalina.startup.Tomcat;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for what applications that come from Eureka do.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class MigrationTests {
 
 	private final Applications applications = new Applications();

@@ -24,7 +24,7 @@ record DiscoverySystem(String key, String title, int rounds, Supplier<ClassPath>
 
 	private static final String SECRET = "-Dmacula.gossip.secret=secret-of-the-discovery-benchmark";
 
-	static final DiscoverySystem OURS = new DiscoverySystem("ours", "ours, with a secret", 3,
+	static final DiscoverySystem OURS = new DiscoverySystem("ours", "ours, with a secret and encryption=off", 3,
 			() -> ClassPath.of("discovery"), List.of(SECRET, "-Dmacula.gossip.distribution.encryption=off"), List.of());
 
 	static final DiscoverySystem OURS_ENCRYPTED = new DiscoverySystem("ours-tls", "ours, encrypted", 3,
