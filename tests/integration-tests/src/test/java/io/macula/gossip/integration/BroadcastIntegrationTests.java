@@ -79,7 +79,7 @@ class BroadcastIntegrationTests {
 		sender.awaitAnswer("members", 3);
 
 		// 150 MB, against a heap of 128 MB
-		long unreachable = Long.parseLong(sender.ask("flood 15000"));
+		long unreachable = flood(sender, 15000);
 		healthy.awaitAnswer("flooded", 15000);
 		assertThat(unreachable).isGreaterThan(14000);
 
@@ -95,6 +95,18 @@ class BroadcastIntegrationTests {
 		// It may have changed data without sending the eviction
 		sender.kill();
 		blocked.awaitAnswer("price ACME", 3);
+	}
+
+	/**
+	 * Publish in parts, because a slow machine cannot send all events within the time
+	 * limit of one command.
+	 */
+	private static long flood(Instance sender, int events) throws Exception {
+		long unreachable = 0;
+		for (int sent = 0; sent < events; sent += 1000) {
+			unreachable += Long.parseLong(sender.ask("flood " + Math.min(1000, events - sent)));
+		}
+		return unreachable;
 	}
 
 }
