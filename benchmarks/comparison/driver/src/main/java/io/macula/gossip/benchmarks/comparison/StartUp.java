@@ -3,6 +3,7 @@ package io.macula.gossip.benchmarks.comparison;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Measures the time and allocation that the starter adds to the start of a Spring MVC
@@ -14,30 +15,28 @@ final class StartUp {
 	}
 
 	/**
-	 * Start the application with and without the starter, then with and without
-	 * encryption, and print the times.
-	 * @param pairs the number of starts of each kind
+	 * Start the application without the starter and with each kind of node, and print the
+	 * times.
+	 * @param rounds the number of starts of each kind
 	 */
-	static void measure(int pairs) throws IOException, InterruptedException {
-		if (pairs == 0) {
+	static void measure(int rounds) throws IOException, InterruptedException {
+		if (rounds == 0) {
 			return;
 		}
-		JavaProgram with = JavaProgram.of("boot-web", "boot.Application")
-			.withJvmOptions("-Dmacula.gossip.interfaces=127.0.0.1", "-Dserver.port=0");
-		Table table = new Table("Spring MVC on Tomcat", "without", "with", "added, median of " + pairs + " pairs");
-		compare(table, "the starter", with.withoutStarter(), with, pairs);
-		compare(table, "the starter, standalone", with.withoutStarter(), JavaProgram.of("boot-web", "boot.Application")
-			.withJvmOptions("-Dmacula.gossip.standalone=true", "-Dserver.port=0"), pairs);
-		compare(table, "encryption", withSecret("off"), withSecret("preferred"), pairs);
-		compareAllocation(Math.min(pairs, 3));
+		// A standalone application has a leader, so its counterpart has one too
+		String[] production = { "-Dmacula.gossip.secret=comparison", "-Dmacula.gossip.leader.enabled=true" };
+		compareTimes(List.of(new Kind("no starter", application().withoutStarter()),
+				new Kind("default settings", application()),
+				new Kind("encrypted, with a leader", application(production)),
+				new Kind("standalone", application("-Dmacula.gossip.standalone=true"))), rounds);
+		compareAllocation(Math.min(rounds, 3));
 	}
 
 	private static void compareAllocation(int runs) throws IOException, InterruptedException {
 		Table table = new Table("Allocated at start-up", "without", "with", "added, medians of " + runs);
 		for (int classes : (runs > 1) ? List.of(300, 3000) : List.of(300)) {
 			try (GeneratedBeans beans = new GeneratedBeans(classes)) {
-				JavaProgram program = beans.addTo(JavaProgram.of("boot-web", "boot.Application")
-					.withJvmOptions("-Dmacula.gossip.interfaces=127.0.0.1", "-Dserver.port=0", "-Dbeans=" + classes));
+				JavaProgram program = beans.addTo(application("-Dbeans=" + classes));
 				long without = megabytes(program.withoutStarter(), runs);
 				long with = megabytes(program, runs);
 				table.row(classes + " bean classes", without + " MB", with + " MB", (with - without) + " MB");
@@ -57,33 +56,32 @@ final class StartUp {
 		return Math.round(Samples.median(Samples.sorted(bytes)) / 1e6);
 	}
 
-	private static JavaProgram withSecret(String encryption) {
+	private static JavaProgram application(String... settings) {
+		Stream<String> common = Stream.of("-Dmacula.gossip.interfaces=127.0.0.1", "-Dserver.port=0",
+				"-Dspring.application.name=orders");
 		return JavaProgram.of("boot-web", "boot.Application")
-			.withJvmOptions("-Dmacula.gossip.interfaces=127.0.0.1", "-Dserver.port=0",
-					"-Dmacula.gossip.secret=comparison", "-Dmacula.gossip.distribution.encryption=" + encryption);
+			.withJvmOptions(Stream.concat(common, Stream.of(settings)).toArray(String[]::new));
 	}
 
-	private static void compare(Table table, String title, JavaProgram without, JavaProgram with, int pairs)
-			throws IOException, InterruptedException {
-		double[] plain = new double[pairs];
-		double[] starter = new double[pairs];
-		double[] percent = new double[pairs];
-		for (int i = 0; i < pairs; i++) {
-			// Alternate the order, so that neither kind always follows the other
-			if (i % 2 == 0) {
-				starter[i] = start(with);
-				plain[i] = start(without);
+	/**
+	 * Compare each kind with the first. The order rotates, so that a change in the
+	 * machine's speed affects all kinds alike.
+	 */
+	private static void compareTimes(List<Kind> kinds, int rounds) throws IOException, InterruptedException {
+		double[][] seconds = new double[kinds.size()][rounds];
+		for (int round = 0; round < rounds; round++) {
+			for (int i = 0; i < kinds.size(); i++) {
+				int kind = (round + i) % kinds.size();
+				seconds[kind][round] = start(kinds.get(kind).program());
 			}
-			else {
-				plain[i] = start(without);
-				starter[i] = start(with);
-			}
-			percent[i] = 100 * (starter[i] / plain[i] - 1);
 		}
-		percent = Samples.sorted(percent);
-		table.row(title, Measure.JOIN_PROCESS.summary(Samples.sorted(plain)),
-				Measure.JOIN_PROCESS.summary(Samples.sorted(starter)), String.format(Locale.ROOT,
-						"%.1f %% (%.1f to %.1f)", Samples.median(percent), percent[0], percent[pairs - 1]));
+		Table table = new Table("Spring MVC on Tomcat", "process start to ready", "added, medians of " + rounds);
+		double plain = Samples.median(Samples.sorted(seconds[0]));
+		for (int kind = 0; kind < kinds.size(); kind++) {
+			double[] sorted = Samples.sorted(seconds[kind]);
+			table.row(kinds.get(kind).title(), Measure.JOIN_PROCESS.summary(sorted),
+					String.format(Locale.ROOT, "%.1f %%", 100 * (Samples.median(sorted) / plain - 1)));
+		}
 	}
 
 	private static double start(JavaProgram program) throws IOException, InterruptedException {
@@ -91,6 +89,9 @@ final class StartUp {
 			application.command("start");
 			return (application.require("started") - application.spawned()) / 1e9;
 		}
+	}
+
+	private record Kind(String title, JavaProgram program) {
 	}
 
 }
