@@ -9,6 +9,7 @@ import de.codecentric.boot.admin.server.config.EnableAdminServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -36,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The libraries that use discovery reach a real instance.
  */
+@Tag("slow")
 class ClientLibraryTests {
 
 	private static final Applications applications = new Applications();

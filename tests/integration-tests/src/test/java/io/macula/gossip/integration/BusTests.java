@@ -25,6 +25,7 @@ import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Item;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for Spring Cloud Bus without a binder.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class BusTests {
 
 	private static final Destination ALL = () -> "**";

@@ -18,6 +18,7 @@ import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -53,6 +54,7 @@ import static org.assertj.core.api.Assertions.tuple;
  * Tests for eviction with several cache managers, and with shared and unknown stores.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class CacheProviderTests {
 
 	private static final String PRICES = "macula.gossip.cache.names=prices";

@@ -13,6 +13,7 @@ import jakarta.persistence.Id;
 import org.hibernate.annotations.Cache;
 import org.hibernate.annotations.CacheConcurrencyStrategy;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.tuple;
  * Tests for how the regions of Hibernate's second-level cache are reported.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class HibernateCacheTests {
 
 	private final Cluster cluster = new Cluster();

@@ -13,6 +13,7 @@ import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.testing.Project;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -40,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the manual's recipe for STOMP, with clients on two instances.
  */
+@Tag("slow")
 class StompTests {
 
 	private final Cluster cluster = new Cluster();
