@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Timeout(400)
 @Tag("slow")
+@Tag("gate")
 class ElectionSimulationTests {
 
 	private static final Duration SETTLE = Duration.ofSeconds(15);

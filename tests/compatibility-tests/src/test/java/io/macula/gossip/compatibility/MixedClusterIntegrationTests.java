@@ -117,7 +117,6 @@ class MixedClusterIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "true", "false" })
 	@Requires(Build.Baseline.class)
-	@Tag("slow")
 	void whenTheSeedRunsAnotherReleaseShouldLearnTheOtherNodesFromIt(boolean baselineSeed) throws Exception {
 		Node.Cluster seeds = new Node.Cluster(true);
 		String peers = "--macula.gossip.peers=127.0.0.1:" + seeds.port();

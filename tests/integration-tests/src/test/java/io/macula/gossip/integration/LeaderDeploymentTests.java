@@ -16,7 +16,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -40,7 +39,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for how often {@code @LeaderOnly} jobs run while instances are replaced.
  */
-@Tag("slow")
 class LeaderDeploymentTests {
 
 	private static final List<String> runs = new CopyOnWriteArrayList<>();

@@ -20,7 +20,6 @@ import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +51,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for what an application does while it stops.
  */
 @ExtendWith(OutputCaptureExtension.class)
-@Tag("slow")
 class ShutdownTests {
 
 	private static final String CACHES = "macula.gossip.cache.names=prices";
