@@ -8,7 +8,9 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -47,6 +49,12 @@ public final class Link {
 
 	private static final Log logger = LogFactory.getLog(Link.class);
 
+	/**
+	 * How long the reader may go on after a write has failed. A leader that was paused
+	 * waits longer than this for its links to close.
+	 */
+	private static final Duration READ_AFTER_FAILED_WRITE = Duration.ofSeconds(1);
+
 	private final HandshakeNode peer;
 
 	private final Cookie cookie;
@@ -71,7 +79,7 @@ public final class Link {
 
 	private final RemoteMonitors remoteMonitors = new RemoteMonitors();
 
-	private final Runnable writeTask = this::write;
+	private final Runnable writeTask = () -> write(READ_AFTER_FAILED_WRITE);
 
 	private volatile @Nullable Executor writers;
 
@@ -83,6 +91,8 @@ public final class Link {
 	private volatile long receivedAt = System.nanoTime();
 
 	private final AtomicReference<@Nullable String> closeReason = new AtomicReference<>();
+
+	private final CountDownLatch readerEnd = new CountDownLatch(1);
 
 	/**
 	 * Create a link that is not yet reading or writing.
@@ -370,6 +380,7 @@ public final class Link {
 	private void readerEnded() {
 		close("the link's reader thread ended");
 		release();
+		this.readerEnd.countDown();
 		this.outgoing.close();
 		this.receiver.closed(this, String.valueOf(this.closeReason.get()));
 	}
@@ -427,14 +438,14 @@ public final class Link {
 		if (this.writerUnavailable) {
 			this.writerUnavailable = false;
 			if (this.writer.claim()) {
-				write();
+				write(Duration.ZERO);
 			}
 		}
 	}
 
-	private void write() {
+	private void write(Duration readerTimeout) {
 		try {
-			writeOrClose();
+			writeOrClose(readerTimeout);
 		}
 		catch (OutOfMemoryError ex) {
 			// The writer is still claimed, so the link must not stay open
@@ -442,15 +453,31 @@ public final class Link {
 		}
 	}
 
-	private void writeOrClose() {
+	private void writeOrClose(Duration readerTimeout) {
 		try {
 			this.writer.run(this::isOpen);
 		}
 		catch (IOException ex) {
+			awaitReader(readerTimeout);
 			close("the connection failed: " + ex.getMessage());
 		}
 		catch (RuntimeException | Error ex) {
 			failed("failed to write a message", ex);
+		}
+	}
+
+	/**
+	 * A peer that has closed the connection fails a write, although its last messages,
+	 * such as the leave message, have arrived and are still unread.
+	 */
+	private void awaitReader(Duration timeout) {
+		try {
+			if (isOpen()) {
+				this.readerEnd.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
 		}
 	}
 

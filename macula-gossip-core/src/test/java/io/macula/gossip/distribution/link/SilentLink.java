@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
@@ -39,9 +40,14 @@ public final class SilentLink {
 	}
 
 	static Link create(NodeName peer, InputStream input, Closeable closer, BiConsumer<Link, String> closed) {
-		Connection connection = new Connection(input, OutputStream.nullOutputStream(), 2,
-				InetAddress.getLoopbackAddress(), (millis) -> {
-				}, closer);
+		return create(peer, input, OutputStream.nullOutputStream(), closer, (frame) -> {
+		}, closed);
+	}
+
+	static Link create(NodeName peer, InputStream input, OutputStream output, Closeable closer,
+			Consumer<ByteBuffer> received, BiConsumer<Link, String> closed) {
+		Connection connection = new Connection(input, output, 2, InetAddress.getLoopbackAddress(), (millis) -> {
+		}, closer);
 		DistributionSettings settings = new DistributionSettings(NodeName.of("m@host"),
 				new Cookies(List.of(TestNode.COOKIE), List.of()), new LinkSettings(), DistributionLimits.defaults(),
 				Runnable::run, false, ListeningScope.everywhere(), null, LinkEncryption.NONE);
@@ -54,6 +60,7 @@ public final class SilentLink {
 
 			@Override
 			public void received(Link link, ByteBuffer frame, ByteBudget.Reservation share) {
+				received.accept(frame);
 			}
 
 			@Override

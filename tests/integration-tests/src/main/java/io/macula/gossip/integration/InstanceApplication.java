@@ -65,12 +65,14 @@ public class InstanceApplication {
 	private Object obey(ApplicationContext context, String[] words) {
 		return switch (words[0]) {
 			case "members" -> context.getBean(GossipClusterService.class).getTrustedNodes().size();
+			case "connected" -> context.getBean(GossipClusterService.class).getConnected().size();
 			case "publish" ->
 				context.getBean(ClusterEventPublisher.class).publish(new Note(words[1])).join().unreachable();
 			case "flood" -> flood(context.getBean(ClusterEventPublisher.class), Integer.parseInt(words[1]));
 			case "health" -> new ClusterHealth(context.getBean(GossipClusterService.class), 0).check();
 			case "yield-and-exit" -> yieldAndExit(context.getBean(Leadership.class));
 			case "exit-in-job" -> exitInJob(context.getBean(Job.class));
+			case "chatter" -> chatter(context.getBean(GossipClusterService.class));
 			case "block" -> block();
 			case "release" -> release();
 			case "flooded" -> this.received.get();
@@ -91,6 +93,27 @@ public class InstanceApplication {
 	private long flood(ClusterEventPublisher events, int count) {
 		Filler filler = new Filler("x".repeat(10_000));
 		return IntStream.range(0, count).filter((i) -> !events.publish(filler).join().unreachable().isEmpty()).count();
+	}
+
+	/**
+	 * Send each other node 100 messages a second from now on.
+	 */
+	private boolean chatter(GossipClusterService cluster) {
+		cluster.getMessenger().register("chatter", (message) -> null);
+		Thread thread = new Thread(() -> {
+			while (true) {
+				cluster.getConnected().forEach((node) -> cluster.getMessenger().send(node, "chatter", "hello"));
+				LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+			}
+		});
+		thread.setDaemon(true);
+		thread.start();
+		return true;
+	}
+
+	@EventListener
+	void down(NodeDownEvent event) {
+		print("down " + event.isGraceful());
 	}
 
 	private boolean yieldAndExit(Leadership leadership) {

@@ -8,6 +8,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -86,6 +87,39 @@ class LeaderPauseIntegrationTests {
 		int runs = this.leader.printed("job").size();
 		Awaitility.await().until(() -> this.leader.printed("job").size() > runs + 1);
 		assertThat(this.leader.log()).doesNotContain("no longer the leader");
+	}
+
+	/**
+	 * {@code -Dgossip.test.stops} sets the number of stops.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	@Timeout(1200)
+	void whenAFollowerStopsDuringTheLeadersPauseShouldKeepTheLead(boolean traffic) throws InterruptedException {
+		this.leader = this.cluster.launch(LEADER, RAISED);
+		this.leader.awaitAnswer("leader", this.leader.name());
+		if (traffic) {
+			this.leader.ask("chatter");
+		}
+		for (int stop = 1; stop <= Integer.getInteger("gossip.test.stops", 3); stop++) {
+			this.follower = this.cluster.launch(LEADER, "macula.gossip.drain.timeout=0s");
+			this.follower.awaitAnswer("leader", this.leader.name());
+			if (traffic) {
+				this.follower.ask("chatter");
+			}
+			this.leader.signal("STOP");
+			long resumeAt = System.nanoTime() + Duration.ofSeconds(2).toNanos();
+			this.follower.terminate();
+			Awaitility.await().until(() -> System.nanoTime() - resumeAt >= 0);
+			this.leader.signal("CONT");
+			int stops = stop;
+			int runs = this.leader.printed("job").size();
+			Awaitility.await()
+				.until(() -> this.leader.printed("down").size() == stops
+						&& this.leader.printed("job").size() > runs + 1);
+			assertThat(this.leader.printed("down")).as("graceful").containsOnly("true");
+			assertThat(this.leader.log()).doesNotContain("no longer the leader");
+		}
 	}
 
 	private void start(String[] settingsOfLeader, String... settingsOfFollower) {
