@@ -11,6 +11,7 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeMetadataEvent;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.support.OptionalClass;
 import io.macula.gossip.support.ServiceInternals;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -32,8 +33,6 @@ import org.springframework.core.ResolvableTypeProvider;
  * change.
  */
 public class DiscoveryEventPublisher implements SmartApplicationListener {
-
-	private static final String GATEWAY_LISTENER = "routeRefreshListener";
 
 	private final ApplicationContext context;
 
@@ -106,7 +105,7 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 		if (changed) {
 			publishHeartbeat();
 		}
-		if ((registers || changed) && this.context.containsBean(GATEWAY_LISTENER)) {
+		if ((registers || changed) && hasDiscoveryLocator()) {
 			this.repeater.restart();
 		}
 	}
@@ -123,6 +122,15 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 
 	private void publishHeartbeat() {
 		this.context.publishEvent(new HeartbeatEvent(this, this.version.incrementAndGet()));
+	}
+
+	/**
+	 * Only these routes depend on the instances. Each heartbeat also resets the state of
+	 * a gateway's filters.
+	 */
+	private boolean hasDiscoveryLocator() {
+		Class<?> locator = OptionalClass.GATEWAY_LOCATOR.load(this.context.getClassLoader());
+		return locator != null && this.context.getBeanNamesForType(locator, false, false).length > 0;
 	}
 
 	private boolean hasAnotherRegistry() {

@@ -33,6 +33,8 @@ public enum OptionalClass {
 
 	CONSUL("org.springframework.cloud.consul.discovery.ConsulDiscoveryProperties"),
 
+	GATEWAY_LOCATOR("org.springframework.cloud.gateway.discovery.DiscoveryClientRouteDefinitionLocator"),
+
 	SPRING_BOOT_3_5("org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty");
 
 	private final String className;
@@ -51,6 +53,13 @@ public enum OptionalClass {
 
 	public boolean isPresent(@Nullable ClassLoader loader) {
 		return ClassUtils.isPresent(this.className, loader);
+	}
+
+	/**
+	 * Return the class, or {@code null} if it is absent.
+	 */
+	public @Nullable Class<?> load(@Nullable ClassLoader loader) {
+		return isPresent(loader) ? ClassUtils.resolveClassName(this.className, loader) : null;
 	}
 
 	public static void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {

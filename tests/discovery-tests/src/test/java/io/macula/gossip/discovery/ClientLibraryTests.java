@@ -1,7 +1,9 @@
 package io.macula.gossip.discovery;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 import com.jayway.jsonpath.JsonPath;
@@ -17,6 +19,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.gateway.event.RefreshRoutesEvent;
 import org.springframework.cloud.gateway.route.Route;
@@ -26,6 +29,7 @@ import org.springframework.cloud.openfeign.FeignClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.event.EventListener;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
@@ -120,6 +124,24 @@ class ClientLibraryTests {
 	}
 
 	@Test
+	void whenAGatewayHasOnlyStaticRoutesShouldRebuildThemOnceForAJoin() {
+		try (ConfigurableApplicationContext gateway = applications.start("gateway", CountingGateway.class,
+				"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
+				"spring.cloud.gateway.server.webflux.routes[0].uri=lb://stock",
+				"spring.cloud.gateway.server.webflux.routes[0].predicates[0]=Path=/label");
+				ConfigurableApplicationContext stock = applications.start("stock", OrdersApplication.class)) {
+			awaitAnswer(gateway, "/label", "200");
+			AtomicInteger heartbeats = gateway.getBean(CountingGateway.class).heartbeats;
+			// The heartbeat for the join may still be on its way
+			int limit = heartbeats.get() + 1;
+			Awaitility.await()
+				.during(Duration.ofSeconds(6))
+				.atMost(Duration.ofSeconds(15))
+				.until(() -> heartbeats.get() <= limit);
+		}
+	}
+
+	@Test
 	void whenAnotherApplicationHasAnOddNameOrMetadataShouldStillRoute() {
 		try (ConfigurableApplicationContext spaced = applications.start("My Orders", OrdersApplication.class,
 				"label=spaced", "macula.gossip.metadata.cors=yes", "macula.gossip.metadata.response-timeout=soon",
@@ -201,6 +223,17 @@ class ClientLibraryTests {
 
 	@EnableAutoConfiguration
 	static class Gateway {
+
+	}
+
+	static class CountingGateway extends Gateway {
+
+		private final AtomicInteger heartbeats = new AtomicInteger();
+
+		@EventListener(HeartbeatEvent.class)
+		void heartbeat() {
+			this.heartbeats.incrementAndGet();
+		}
 
 	}
 
