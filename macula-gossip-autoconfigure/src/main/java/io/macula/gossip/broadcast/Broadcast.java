@@ -262,7 +262,8 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		else if (event instanceof NodeDownEvent down) {
 			this.destinations.down(down.getNode(), down.getReason() == NodeDownReason.UNRESPONSIVE);
 			Inbox inbox = this.inbox;
-			if (inbox != null && this.running && this.policy.has(ChannelPolicy.Option.REPORTS_DISCONNECTS)) {
+			if (inbox != null && this.running && this.policy.has(ChannelPolicy.Option.REPORTS_DISCONNECTS)
+					&& !ServiceInternals.of(this.cluster).wasUntrusted(down)) {
 				inbox.disconnected(down.getNode());
 			}
 		}

@@ -115,6 +115,11 @@ final class MulticastServiceInternals implements ServiceInternals {
 	}
 
 	@Override
+	public boolean wasUntrusted(NodeDownEvent event) {
+		return query((queries) -> queries.wasUntrusted(event));
+	}
+
+	@Override
 	public boolean hasRestarted(NodeDownEvent event) {
 		return query((queries) -> queries.hasRestarted(event));
 	}

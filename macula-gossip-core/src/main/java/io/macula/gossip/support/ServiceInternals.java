@@ -92,6 +92,13 @@ public interface ServiceInternals {
 	}
 
 	/**
+	 * Return whether the node of an event was at no time trusted while it was up.
+	 */
+	default boolean wasUntrusted(NodeDownEvent event) {
+		return false;
+	}
+
+	/**
 	 * Return whether the node of an event is linked again, and is another process.
 	 */
 	default boolean hasRestarted(NodeDownEvent event) {

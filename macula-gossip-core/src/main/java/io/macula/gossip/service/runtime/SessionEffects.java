@@ -83,11 +83,14 @@ final class SessionEffects implements GossipLoop.Owner {
 				? NodeDownReason.LINK_CLOSED : cause;
 		// First, so that a feature that misses the node can ask why
 		this.state.departures().down(member, reason, graceful, this.state.settings().transport().nanoTime());
-		this.state.trusted().remove(member.name());
+		boolean trusted = this.state.trusted().remove(member.name());
 		this.session.links().down(member.name(), reason);
 		this.state.reporting().publish((service) -> {
 			NodeDownEvent event = new NodeDownEvent(service, this.state.toNode(member), reason, graceful);
 			this.state.incarnations().down(event);
+			if (!trusted) {
+				this.state.trusted().untrustedDeparture(event);
+			}
 			return event;
 		});
 	}

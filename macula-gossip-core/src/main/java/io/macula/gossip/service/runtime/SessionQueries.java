@@ -142,6 +142,10 @@ public final class SessionQueries {
 		return this.state.departures().wasUnresponsive(node);
 	}
 
+	public boolean wasUntrusted(NodeDownEvent event) {
+		return this.state.trusted().isUntrustedDeparture(event);
+	}
+
 	public boolean hasRestarted(NodeDownEvent event) {
 		long before = this.state.incarnations().of(event);
 		long now = this.links.incarnation(event.getNode().name());

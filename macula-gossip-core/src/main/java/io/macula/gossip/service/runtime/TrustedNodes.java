@@ -3,17 +3,20 @@ package io.macula.gossip.service.runtime;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.macula.gossip.GossipNode;
+import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.service.config.GossipSettings;
@@ -44,6 +47,12 @@ final class TrustedNodes {
 	private final Map<NodeName, GossipNode> connected = new ConcurrentHashMap<>();
 
 	private final Set<NodeName> warned = ConcurrentHashMap.newKeySet();
+
+	/** Their trust must outlast the loss of a local address. */
+	private final Set<NodeName> trustedOnce = ConcurrentHashMap.newKeySet();
+
+	private final Set<NodeDownEvent> untrustedDepartures = Collections
+		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
 	private final AtomicLong changes = new AtomicLong();
 
@@ -108,15 +117,31 @@ final class TrustedNodes {
 		GossipNode before = this.connected.put(node.name(),
 				new GossipNode(node.name(), node.state(), address, node.discoveredAt(), node.connectedAt(),
 						node.lastHeardAt(), node.lastError(), node.metadata(), node.application(), node.isReady()));
+		if (isTrusted(address)) {
+			this.trustedOnce.add(node.name());
+		}
 		changed();
 		return before == null || before.isReady() != node.isReady() || !before.metadata().equals(node.metadata())
 				|| !Objects.equals(before.application(), node.application());
 	}
 
-	void remove(NodeName node) {
-		this.connected.remove(node);
+	/**
+	 * Remove a node.
+	 * @return whether it was trusted while it was up
+	 */
+	boolean remove(NodeName node) {
+		GossipNode removed = this.connected.remove(node);
 		this.warned.remove(node);
 		changed();
+		return this.trustedOnce.remove(node) || ((removed != null) ? isTrusted(removed.address()) : trustsAll());
+	}
+
+	void untrustedDeparture(NodeDownEvent event) {
+		this.untrustedDepartures.add(event);
+	}
+
+	boolean isUntrustedDeparture(NodeDownEvent event) {
+		return this.untrustedDepartures.contains(event);
 	}
 
 	void localStateChanged() {
@@ -168,7 +193,11 @@ final class TrustedNodes {
 	}
 
 	private boolean isTrusted(InetAddress address) {
-		return !this.settings.open() || this.settings.trustOpenCluster() || isLocal(address);
+		return trustsAll() || isLocal(address);
+	}
+
+	private boolean trustsAll() {
+		return !this.settings.open() || this.settings.trustOpenCluster();
 	}
 
 	private GossipNode localNode() {
