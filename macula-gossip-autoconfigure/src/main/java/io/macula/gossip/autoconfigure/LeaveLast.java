@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.concurrent.Teardown;
+import io.macula.gossip.leader.election.LeaderShutdown;
 import io.macula.gossip.service.ServiceHooks;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -73,6 +75,11 @@ class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 		if (!service.isRunning() || !ServiceHooks.leaveLate(service)) {
 			return;
 		}
+		for (LeaderShutdown leader : singletons(LeaderShutdown.class).values()) {
+			if (leader.takeOver(service)) {
+				this.stops.add(leader::finish);
+			}
+		}
 		for (Broadcast broadcast : singletons(Broadcast.class).values()) {
 			if (broadcast.cluster() == service) {
 				broadcast.stopLate();
@@ -98,7 +105,8 @@ class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 
 	/**
 	 * Leave now, unless Spring waits for an executor only when it destroys it, as with
-	 * {@code await-termination} or virtual threads. Spring destroys the latest
+	 * {@code await-termination} or virtual threads, or a {@code @LeaderOnly} job is still
+	 * running, which its executor's destruction interrupts. Spring destroys the latest
 	 * registration first, and a bean's dependents before the bean. So those executors are
 	 * destroyed, then the node leaves, and then the other beans are destroyed.
 	 */
@@ -106,8 +114,9 @@ class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 	public void stop() {
 		Runnable[] steps = this.stops.toArray(Runnable[]::new);
 		this.stops.clear();
-		List<String> executors = activeExecutors();
-		if (!executors.isEmpty() && this.beans instanceof DefaultSingletonBeanRegistry registry) {
+		boolean jobs = singletons(LeaderShutdown.class).values().stream().anyMatch(LeaderShutdown::hasRunningJobs);
+		List<String> executors = activeExecutors(jobs);
+		if ((jobs || !executors.isEmpty()) && this.beans instanceof DefaultSingletonBeanRegistry registry) {
 			registry.registerDisposableBean(AFTER_EXECUTORS, () -> Teardown.run(steps));
 			executors.forEach((executor) -> registry.registerDependentBean(AFTER_EXECUTORS, executor));
 		}
@@ -116,12 +125,13 @@ class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 		}
 	}
 
-	private List<String> activeExecutors() {
+	private List<String> activeExecutors(boolean jobs) {
 		List<String> names = new ArrayList<>();
 		for (String name : this.beans.getSingletonNames()) {
 			Object bean = this.beans.getSingleton(name);
 			if (bean instanceof SimpleAsyncTaskExecutor
-					|| (bean instanceof ExecutorConfigurationSupport executor && executor.isRunning())) {
+					|| (bean instanceof ExecutorConfigurationSupport executor && (jobs || executor.isRunning()))
+					|| (jobs && bean instanceof ExecutorService)) {
 				names.add(name);
 			}
 		}

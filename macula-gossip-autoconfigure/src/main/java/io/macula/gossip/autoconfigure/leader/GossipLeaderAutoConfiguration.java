@@ -18,6 +18,7 @@ import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.election.ElectionSettings;
 import io.macula.gossip.leader.election.GossipLeadership;
 import io.macula.gossip.leader.election.IntegrationLeaderEvents;
+import io.macula.gossip.leader.election.LeaderShutdown;
 import io.macula.gossip.leader.job.AdviceOrderPostProcessor;
 import io.macula.gossip.leader.job.JobScheduling;
 import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
@@ -25,6 +26,7 @@ import io.macula.gossip.membership.FailureDetection;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.Standalone;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -74,6 +76,11 @@ public final class GossipLeaderAutoConfiguration {
 					ApplicationName.expected(context.getEnvironment(),
 							"it shares its leader with every other unnamed application, and may never run its jobs"),
 					ContextTree.synchronousPublisherOf(context));
+		}
+
+		@Bean
+		LeaderShutdown gossipLeaderShutdown(ObjectProvider<GossipLeadership> leadership, LeaderOnlyPostProcessor jobs) {
+			return new LeaderShutdown(leadership::getIfUnique, jobs::interruptJobs);
 		}
 
 		@Bean

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -93,6 +94,7 @@ final class Candidate {
 		this.election = election;
 		if (election != null) {
 			this.confirmations.check(election, now);
+			this.warnings.reportRivals(election);
 		}
 		if (election != null && active) {
 			this.warnings.check(election, now);
@@ -112,6 +114,12 @@ final class Candidate {
 			this.upSince = upSince;
 			election = new Election(view.self(), view.environment(), this.settings, this.jobs, now);
 		}
+		this.jobs.expireLeftRunning(now);
+		election.runningJobs().forEach((node, running) -> {
+			if (!links.containsKey(node) && view.left().test(node)) {
+				this.jobs.leftRunning(running, now);
+			}
+		});
 		this.pauseCheck.step(election, links, view.gone(), now);
 		election.step(links, active && view.ready(), !election.claim().hasTicket() && view.connecting().getAsBoolean(),
 				view.joining(), now);
@@ -146,6 +154,25 @@ final class Candidate {
 				|| this.handedOverAt == null || now - this.handedOverAt >= CONFIRMATION_TIMEOUT.toNanos());
 	}
 
+	/**
+	 * Return whether no job is running here, and the others know that if one has.
+	 */
+	boolean hasReportedLastRun() {
+		return this.election == null || (this.jobs.running().isEmpty()
+				&& ((this.handover == null && this.handedOverAt == null) || this.election.isReported()));
+	}
+
+	/**
+	 * The node is about to leave.
+	 */
+	void leaving() {
+		if (this.election != null && !this.election.peers().isEmpty() && !this.jobs.running().isEmpty()) {
+			this.logger.info(
+					"Leaving although the @LeaderOnly methods %s are still running. The next leader skips them for %d s."
+						.formatted(new TreeSet<>(this.jobs.running()), Handover.TIMEOUT.toSeconds()));
+		}
+	}
+
 	CompletableFuture<Boolean> awaitOtherLeader(long now) {
 		return this.confirmations.request(this.election, now);
 	}
@@ -159,7 +186,7 @@ final class Candidate {
 	}
 
 	boolean runsElsewhere(String job) {
-		return this.election != null && this.election.runnerOf(job) != null;
+		return this.election != null && (this.election.runnerOf(job) != null || this.jobs.wasLeftRunning(job));
 	}
 
 	/**
@@ -212,9 +239,10 @@ final class Candidate {
 	 * it came up
 	 * @param gone tells whether a node is down because it has left or fallen silent, and
 	 * so has not closed the link on this one
+	 * @param left tells whether a node is down because it has left
 	 */
 	record View(NodeName self, String environment, Map<NodeName, ?> instances, boolean ready,
-			BooleanSupplier connecting, boolean joining, Predicate<NodeName> gone) {
+			BooleanSupplier connecting, boolean joining, Predicate<NodeName> gone, Predicate<NodeName> left) {
 	}
 
 	/**

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
@@ -52,6 +54,9 @@ final class Election {
 	private final JobState jobs;
 
 	private final Map<NodeName, Peer> peers = new HashMap<>();
+
+	/** The other leaders that this leader has found, and not yet reported. */
+	private final Set<NodeName> rivals = new TreeSet<>();
 
 	private Claim claim;
 
@@ -137,14 +142,23 @@ final class Election {
 	 * Return the other nodes that lead in an environment, as seen from here or by a peer.
 	 */
 	private Stream<NodeName> otherLeaders(String environment) {
-		Stream<NodeName> reported = claims().flatMap((entry) -> Stream.ofNullable(entry.getValue().vote()))
-			.filter((vote) -> vote.leading() && vote.concerns(environment))
-			.flatMap((vote) -> Stream.ofNullable(vote.candidate()))
-			.filter((node) -> !node.equals(this.self) && !this.peers.containsKey(node));
+		Stream<NodeName> reported = reportedLeaders(environment).filter((node) -> !this.peers.containsKey(node));
 		Stream<NodeName> linked = linkedLeaders().filter((entry) -> entry.getValue().concerns(environment))
 			.sorted(RANK)
 			.map(Map.Entry::getKey);
 		return Stream.concat(linked, reported).distinct();
+	}
+
+	private Stream<NodeName> reportedLeaders(String environment) {
+		return claims().flatMap((entry) -> Stream.ofNullable(entry.getValue().vote()))
+			.filter((vote) -> vote.leading() && vote.concerns(environment))
+			.flatMap((vote) -> Stream.ofNullable(vote.candidate()))
+			.filter((node) -> !node.equals(this.self));
+	}
+
+	private boolean isRival(NodeName node) {
+		Peer peer = this.peers.get(node);
+		return peer != null && peer.rival;
 	}
 
 	/**
@@ -227,6 +241,23 @@ final class Election {
 	}
 
 	/**
+	 * Return the jobs that each previous leader still runs.
+	 */
+	Map<NodeName, Set<String>> runningJobs() {
+		return claims().filter((entry) -> !entry.getValue().jobs().running().isEmpty())
+			.collect(Collectors.toMap(Map.Entry::getKey, (entry) -> entry.getValue().jobs().running()));
+	}
+
+	/**
+	 * Return the nodes that have been found leading beside this one since the last call.
+	 */
+	List<NodeName> takeRivals() {
+		List<NodeName> found = List.copyOf(this.rivals);
+		this.rivals.clear();
+		return found;
+	}
+
+	/**
 	 * Return the jobs that previous leaders still run, and that this node does not have.
 	 * It may have them under another name.
 	 */
@@ -292,9 +323,13 @@ final class Election {
 		}
 		this.steppedAt = now;
 		this.peers.entrySet().removeIf((peer) -> !peer.getValue().link.equals(links.get(peer.getKey())));
-		links.forEach((node, link) -> this.peers.computeIfAbsent(node, (name) -> new Peer(link)));
+		links.forEach((node, link) -> this.peers.computeIfAbsent(node, (name) -> new Peer(name, link)));
 
 		if (this.claim.hasTicket() && (!ready || (this.claim.isolated() && isOutranked()))) {
+			if (this.leader && this.claim.isolated()) {
+				// It may step down for a follower, before it has the leader's claim
+				reportedLeaders(this.environment).filter((node) -> !isRival(node)).forEach(this.rivals::add);
+			}
 			dropTicket();
 		}
 		long delay = this.settings.initialDelay().toNanos() * (connecting ? MAX_DELAYS : 1);
@@ -488,6 +523,11 @@ final class Election {
 			if (peer.claim == null || peer.claim.jobs().running().isEmpty()) {
 				peer.runningSince = this.steppedAt;
 			}
+			boolean rival = this.leader && claim.leading() && claim.hasTicket() && claim.concerns(this.environment);
+			if (rival && !peer.rival) {
+				this.rivals.add(peer.name);
+			}
+			peer.rival = rival;
 			peer.hasFollowed |= !claim.leading();
 			peer.claim = claim;
 		}
@@ -582,6 +622,8 @@ final class Election {
 
 	static final class Peer {
 
+		private final NodeName name;
+
 		private final Object link;
 
 		/**
@@ -603,11 +645,15 @@ final class Election {
 
 		private boolean hasFollowed;
 
+		/** Whether its last claim said that it leads, while this node did. */
+		private boolean rival;
+
 		private boolean calling;
 
 		private boolean absent;
 
-		Peer(Object link) {
+		Peer(NodeName name, Object link) {
+			this.name = name;
 			this.link = link;
 		}
 

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
@@ -239,7 +240,7 @@ final class ElectionRunner implements LeadershipRunner {
 	 * knows which jobs are still running.
 	 */
 	@Override
-	public void stop() {
+	public void stop(Duration timeout) {
 		synchronized (this) {
 			this.running = false;
 		}
@@ -251,16 +252,34 @@ final class ElectionRunner implements LeadershipRunner {
 		}
 		// If a listener is closing the context, the successor starts when the node leaves
 		if (!this.events.isListenerThread()) {
-			awaitHandover();
+			await(() -> this.candidate.mayLeave(System.nanoTime()), timeout);
 			step();
 		}
 	}
 
-	private synchronized void awaitHandover() {
-		long deadline = System.nanoTime() + Handover.TIMEOUT.plusSeconds(3).toNanos();
+	@Override
+	public LeadershipEvents events() {
+		return this.events;
+	}
+
+	@Override
+	public synchronized boolean hasRunningJobs() {
+		return this.candidate.election() != null && !this.candidate.jobs().running().isEmpty();
+	}
+
+	@Override
+	public void awaitJobs(Duration timeout) {
+		step();
+		await(this.candidate::hasReportedLastRun, timeout);
+		synchronized (this) {
+			this.candidate.leaving();
+		}
+	}
+
+	private synchronized void await(BooleanSupplier condition, Duration timeout) {
+		long deadline = System.nanoTime() + timeout.toNanos();
 		try {
-			while (!this.candidate.mayLeave(System.nanoTime()) && !waitsOnlyForShutdown()
-					&& deadline - System.nanoTime() > 0) {
+			while (!condition.getAsBoolean() && !waitsOnlyForShutdown() && deadline - System.nanoTime() > 0) {
 				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
 			}
 		}
@@ -334,10 +353,10 @@ final class ElectionRunner implements LeadershipRunner {
 			this.outcome = new Outcome(this.observer.leader(), false, now);
 			return null;
 		}
-		this.candidate.step((self != null)
-				? new Candidate.View(self, Objects.toString(this.cluster.getEnvironment(), ""), instances,
-						this.cluster.isReady(), this.cluster::isConnecting, this.cluster.isJoining(), this::isGone)
-				: null, this.running, now);
+		this.candidate.step((self != null) ? new Candidate.View(self,
+				Objects.toString(this.cluster.getEnvironment(), ""), instances, this.cluster.isReady(),
+				this.cluster::isConnecting, this.cluster.isJoining(), this::isGone, this::hasLeft) : null, this.running,
+				now);
 		Election election = this.candidate.election();
 		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
 				election != null && election.isLeader(now), now);
@@ -348,6 +367,10 @@ final class ElectionRunner implements LeadershipRunner {
 	private boolean isGone(NodeName node) {
 		ServiceInternals internals = ServiceInternals.of(this.cluster);
 		return internals.hasLeft(node) || internals.wasUnresponsive(node);
+	}
+
+	private boolean hasLeft(NodeName node) {
+		return ServiceInternals.of(this.cluster).hasLeft(node);
 	}
 
 	private Map<NodeName, Instant> instances() {

@@ -11,8 +11,8 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns when this node keeps seeing no leader, or several. It is updated under the
- * election's lock, and read on any thread.
+ * Warns when this node keeps seeing no leader or several, or has led beside another. It
+ * is updated under the election's lock, and read on any thread.
  */
 final class ElectionWarnings {
 
@@ -58,6 +58,18 @@ final class ElectionWarnings {
 		if (leaders.isEmpty() && now - this.since >= NO_LEADER.toNanos()) {
 			report("This application has had no leader for %d s, so its @LeaderOnly methods do not run: %s"
 				.formatted(NO_LEADER.toSeconds(), election.whyNoLeader()));
+		}
+	}
+
+	/**
+	 * One of two leaders steps down as soon as they meet, so {@link #check} does not see
+	 * them.
+	 */
+	void reportRivals(Election election) {
+		for (NodeName rival : election.takeRivals()) {
+			this.logger.warn(
+					"%s and %s have both been leading, so @LeaderOnly jobs may have run twice. They were not connected. List at least two seeds in macula.gossip.peers, and set macula.gossip.leader.minimum-nodes to a majority of the instances."
+						.formatted(election.self(), rival));
 		}
 	}
 

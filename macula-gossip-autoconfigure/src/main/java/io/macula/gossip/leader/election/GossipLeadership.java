@@ -29,6 +29,8 @@ public final class GossipLeadership
 
 	private final LeadershipRunner runner;
 
+	private volatile boolean leavesLate;
+
 	public GossipLeadership(GossipClusterService cluster, ElectionSettings settings, @Nullable String application,
 			ApplicationEventPublisher publisher) {
 		this.cluster = cluster;
@@ -105,7 +107,19 @@ public final class GossipLeadership
 
 	@Override
 	public void stop() {
-		this.runner.stop();
+		this.runner.stop(this.leavesLate ? LeaderShutdown.GRACE : Handover.TIMEOUT.plusSeconds(3));
+	}
+
+	/**
+	 * Return the runner, and let it stop without waiting for long jobs, if this is the
+	 * leadership of a node that stays connected while the context closes.
+	 */
+	@Nullable LeadershipRunner leaveLate(GossipClusterService cluster) {
+		if (cluster != this.cluster) {
+			return null;
+		}
+		this.leavesLate = true;
+		return this.runner;
 	}
 
 	@Override

@@ -21,6 +21,9 @@ final class JobState {
 
 	private final Map<String, DeclaredJob> declared = new TreeMap<>();
 
+	/** When an instance left while it was still running each job. */
+	private final Map<String, Long> leftRunning = new HashMap<>();
+
 	private final CronRuns cronRuns = new CronRuns();
 
 	/**
@@ -53,6 +56,22 @@ final class JobState {
 
 	Set<String> running() {
 		return this.running.keySet();
+	}
+
+	/**
+	 * An instance has left while it was running jobs. Its process may live on for a
+	 * while.
+	 */
+	void leftRunning(Set<String> jobs, long now) {
+		jobs.forEach((job) -> this.leftRunning.put(job, now));
+	}
+
+	void expireLeftRunning(long now) {
+		this.leftRunning.values().removeIf((since) -> now - since >= Handover.TIMEOUT.toNanos());
+	}
+
+	boolean wasLeftRunning(String job) {
+		return this.leftRunning.containsKey(job);
 	}
 
 	void received(JobReport report) {

@@ -1,8 +1,10 @@
 package io.macula.gossip.leader.election;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.macula.gossip.concurrent.OwnedThreads;
@@ -55,7 +57,12 @@ final class LeadershipEvents implements Candidate.Listeners {
 		this.last.thenRunAsync(() -> deliver(message, new Delivery(event, Thread.currentThread(), done)),
 				this.executor);
 		this.last = done;
+		done.thenRun(this::wakeUp);
 		return done;
+	}
+
+	private synchronized void wakeUp() {
+		notifyAll();
 	}
 
 	private void deliver(String message, Delivery delivery) {
@@ -100,6 +107,21 @@ final class LeadershipEvents implements Candidate.Listeners {
 			delivery.done().complete(false);
 		}
 		return delivery.done() != this.last;
+	}
+
+	/**
+	 * Wait for the listeners that {@linkplain #mayReturn() may return}.
+	 */
+	synchronized void await(Duration timeout) {
+		long deadline = System.nanoTime() + timeout.toNanos();
+		try {
+			while (mayReturn() && deadline - System.nanoTime() > 0) {
+				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 	synchronized boolean isIdle() {

@@ -1,5 +1,6 @@
 package io.macula.gossip.leader.election;
 
+import java.time.Duration;
 import java.util.Optional;
 
 import io.macula.gossip.NodeName;
@@ -22,7 +23,26 @@ interface LeadershipRunner {
 
 	void start();
 
-	void stop();
+	/**
+	 * Step down, and wait for the handover.
+	 * @param timeout the longest wait
+	 */
+	void stop(Duration timeout);
+
+	LeadershipEvents events();
+
+	/**
+	 * Return whether a job is running here that another instance could start.
+	 */
+	default boolean hasRunningJobs() {
+		return false;
+	}
+
+	/**
+	 * Wait until the jobs have ended, and the other instances know that.
+	 */
+	default void awaitJobs(Duration timeout) {
+	}
 
 	boolean isRunning();
 

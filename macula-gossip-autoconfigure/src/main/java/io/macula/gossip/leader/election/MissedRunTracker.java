@@ -173,6 +173,10 @@ final class MissedRunTracker {
 	void takeOverJobs(Election election, long wallTime) {
 		for (String job : List.copyOf(this.inherited.keySet())) {
 			NodeName runner = election.runnerOf(job);
+			// The runs that are due while its process may live on count as missed
+			if (runner == null && this.jobs.wasLeftRunning(job)) {
+				runner = election.self();
+			}
 			NodeName previous = (runner != null) ? this.inherited.put(job, runner) : this.inherited.remove(job);
 			// A node that has left cannot report the end of its run
 			if (this.jobs.running().contains(job)

@@ -3,7 +3,6 @@ package io.macula.gossip.leader.election;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
@@ -38,8 +37,8 @@ final class StandaloneRunner implements LeadershipRunner {
 		this.candidate = candidate;
 		this.leading = candidate;
 		ListenerWatch watch = ServiceInternals.of(cluster).watchListeners("leadership events");
-		this.events = new LeadershipEvents(source, (event) -> watch.run(() -> publisher.publishEvent(event)),
-				this::delivered);
+		this.events = new LeadershipEvents(source, (event) -> watch.run(() -> publisher.publishEvent(event)), () -> {
+		});
 	}
 
 	@Override
@@ -79,45 +78,39 @@ final class StandaloneRunner implements LeadershipRunner {
 	}
 
 	@Override
-	public synchronized void start() {
-		boolean starts = !this.running;
-		this.running = true;
-		if (starts && this.candidate) {
+	public void start() {
+		synchronized (this) {
+			boolean starts = !this.running;
+			this.running = true;
+			if (!starts || !this.candidate) {
+				return;
+			}
 			change(true);
-			awaitListeners(START_TIMEOUT);
+		}
+		this.events.await(START_TIMEOUT);
+	}
+
+	@Override
+	public void stop(Duration timeout) {
+		synchronized (this) {
+			if (this.running && this.leading) {
+				change(false);
+			}
+			this.running = false;
+		}
+		if (!this.events.isListenerThread()) {
+			this.events.await(timeout);
 		}
 	}
 
 	@Override
-	public synchronized void stop() {
-		if (this.running && this.leading) {
-			change(false);
-		}
-		this.running = false;
-		if (!this.events.isListenerThread()) {
-			awaitListeners(Handover.TIMEOUT);
-		}
+	public LeadershipEvents events() {
+		return this.events;
 	}
 
 	private CompletableFuture<?> change(boolean leading) {
 		this.leading = leading;
 		return this.events.publish(leading);
-	}
-
-	private void awaitListeners(Duration timeout) {
-		long deadline = System.nanoTime() + timeout.toNanos();
-		try {
-			while (this.events.mayReturn() && deadline - System.nanoTime() > 0) {
-				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
-			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-	}
-
-	private synchronized void delivered() {
-		notifyAll();
 	}
 
 	@Override

@@ -1,6 +1,8 @@
 package io.macula.gossip.leader.job;
 
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -43,6 +45,9 @@ public final class JobCalls {
 
 	private final ThreadPoolExecutor listeners = this.listenerThreads.elastic("gossip-leader-listeners-",
 			Integer.MAX_VALUE);
+
+	/** The threads that are in a scheduled run or a start-up task. */
+	private final Set<Thread> running = new HashSet<>();
 
 	private final LeaderJobs jobs;
 
@@ -98,6 +103,7 @@ public final class JobCalls {
 			return null;
 		}
 		boolean success = false;
+		boolean tracked = !caller.isDirect() && track();
 		try {
 			runs.begun();
 			Object result = call.proceed();
@@ -111,9 +117,27 @@ public final class JobCalls {
 			return null;
 		}
 		finally {
+			if (tracked) {
+				untrack();
+			}
 			runs.completed(success);
 			end.run();
 		}
+	}
+
+	private synchronized boolean track() {
+		return this.running.add(Thread.currentThread());
+	}
+
+	private synchronized void untrack() {
+		this.running.remove(Thread.currentThread());
+	}
+
+	/**
+	 * A direct call is left alone, because whoever owns its thread may still wait for it.
+	 */
+	synchronized void interrupt() {
+		this.running.stream().filter((thread) -> !OwnedThreads.isClosing(thread)).forEach(Thread::interrupt);
 	}
 
 	/**

@@ -21,6 +21,7 @@ import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.reactive.ReactiveMethod;
+import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.MethodAnnotations;
 import io.macula.gossip.support.Standalone;
 import io.macula.gossip.support.WarningSource;
@@ -161,6 +162,16 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 		}
 	}
 
+	/**
+	 * Interrupt the scheduled runs and start-up tasks that are in progress.
+	 */
+	public void interruptJobs() {
+		JobCalls calls = this.calls;
+		if (calls != null) {
+			calls.interrupt();
+		}
+	}
+
 	@Override
 	public void destroy() {
 		JobCalls calls = this.calls;
@@ -199,8 +210,12 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 				Method specific = AopUtils.getMostSpecificMethod(method, type);
 				Job job = new Job(beanName, specific);
 				if (!standalone) {
-					warnIfBypassed(type, method);
-					RoutedMethods.warningFor(job.name(), specific).filter(this.warnings::add).ifPresent(logger::warn);
+					Advisory.check("the callers of " + job.name(), () -> {
+						warnIfBypassed(type, method);
+						RoutedMethods.warningFor(job.name(), specific)
+							.filter(this.warnings::add)
+							.ifPresent(logger::warn);
+					});
 				}
 				// A meter that exists from the start shows a job that never succeeds
 				this.statistics.of(job);

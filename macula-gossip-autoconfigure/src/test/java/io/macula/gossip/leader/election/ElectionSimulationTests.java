@@ -66,6 +66,27 @@ class ElectionSimulationTests {
 				cluster.run(Duration.ofMillis(random.nextInt(2) * random.nextInt(2000)),
 						() -> assertThat(cluster.leaders()).hasSizeLessThan(2));
 			}
+			assertThat(cluster.nodes()).flatMap(ElectionSimulationTests::rivalWarnings).isEmpty();
+		});
+	}
+
+	@Test
+	void whenTwoLeadersMeetShouldWarnOnceAndNameBoth() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 2 + random.nextInt(4), 1);
+			SimulatedElection.Node apart = random.nextBoolean() ? cluster.join(1) : any(cluster, random);
+			apart.side = 1;
+			cluster.run(SETTLE, NOTHING);
+			List<SimulatedElection.Node> leaders = cluster.leaders();
+			assertThat(leaders).hasSize(2);
+			apart.side = 0;
+			cluster.run(SETTLE, NOTHING);
+			assertThat(cluster.nodes())
+				.allMatch((node) -> rivalWarnings(node).size() <= (leaders.contains(node) ? 1 : 0))
+				.flatMap(ElectionSimulationTests::rivalWarnings)
+				.isNotEmpty()
+				.allSatisfy((warning) -> assertThat(warning).contains("WARN", "may have run twice",
+						leaders.get(0).name().value(), leaders.get(1).name().value()));
 		});
 	}
 
@@ -280,6 +301,10 @@ class ElectionSimulationTests {
 				}
 			}
 		});
+	}
+
+	private static List<String> rivalWarnings(SimulatedElection.Node node) {
+		return node.log.stream().filter((line) -> line.contains("have both been leading")).toList();
 	}
 
 	private static List<SimulatedElection.Node> running(SimulatedElection cluster) {

@@ -66,6 +66,10 @@ final class JobHistory {
 		this.forgotten.computeIfAbsent(job, (key) -> new ArrayList<>()).add(new long[] { time, time });
 	}
 
+	List<String> log() {
+		return this.instances.stream().flatMap((instance) -> instance.node.log.stream()).toList();
+	}
+
 	List<SimulatedInstance.Run> runs() {
 		return this.instances.stream()
 			.flatMap((instance) -> instance.runs.stream())
@@ -139,8 +143,7 @@ final class JobHistory {
 	 */
 	Map<Long, Boolean> reported(SimulatedJob job) {
 		Map<Long, Boolean> times = new HashMap<>();
-		this.instances.stream()
-			.flatMap((instance) -> instance.node.log.stream())
+		log().stream()
 			.flatMap((line) -> MISSED.matcher(line).results())
 			.filter((match) -> match.group(1).equals(job.name()))
 			.forEach((match) -> {

@@ -61,6 +61,9 @@ final class JobScenario {
 		this.application.runUntil(() -> active().stream()
 			.anyMatch((instance) -> instance.node.isLeader() && hasRunItsJobs(instance, end)));
 		this.application.history.check(end);
+		if (!this.faulty) {
+			assertThat(this.application.history.log()).noneMatch((line) -> line.contains("have both been leading"));
+		}
 		return this.application.history;
 	}
 

@@ -82,6 +82,26 @@ class JobSimulationTests {
 		assertThat(only.node.log).noneMatch((line) -> line.contains("missed"));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "true,20000,1", "false,0,0" })
+	void whenAPreviousLeaderGoesDownDuringAJobShouldSkipItFor20SecondsUnlessItCrashed(boolean left, long skipped,
+			int warnings) {
+		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.CRON, 2_000, 600_000);
+		SimulatedInstance leader = start(export);
+		SimulatedInstance successor = start(export);
+		leader.node.stop();
+		this.application.run(3_000);
+		if (left) {
+			this.application.cluster.left.add(leader.node.name());
+		}
+		this.application.kill(leader);
+		long down = this.application.cluster.millis();
+		this.application.run(30_000);
+		assertThat(successor.runs.get(0).begin - down).isBetween(skipped, skipped + 3_000);
+		assertThat(successor.node.log).hasSize(warnings)
+			.allMatch((line) -> line.matches("WARN .* runs of export.*missed.*"));
+	}
+
 	@Test
 	void whenAFollowerGetsANewNameShouldStayAFollower() {
 		SimulatedInstance leader = start(TASK);

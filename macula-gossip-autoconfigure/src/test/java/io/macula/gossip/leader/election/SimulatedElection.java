@@ -36,6 +36,9 @@ final class SimulatedElection {
 
 	private final Set<Set<Node>> cuts = new HashSet<>();
 
+	/** The nodes that have sent their leave message. */
+	final Set<NodeName> left = new HashSet<>();
+
 	private final Random random;
 
 	private final int minimumNodes;
@@ -183,7 +186,7 @@ final class SimulatedElection {
 			instances.put(node.name, 0L);
 		}
 		node.candidate.step(new Candidate.View(node.name, node.environment, instances, node.ready, () -> false, false,
-				(other) -> false), node.active, this.now);
+				(other) -> false, this.left::contains), node.active, this.now);
 		Election election = node.candidate.election();
 		node.election = election;
 		List<Election.Call> calls = election.takeCalls();

@@ -6,6 +6,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.util.StringUtils;
 
 /**
  * The ways to run an application without a cluster.
@@ -25,12 +26,13 @@ enum Alone {
 	}
 
 	ConfigurableApplicationContext start(Class<?> source, Scheduler scheduler, String... further) {
-		ApplicationContextInitializer<GenericApplicationContext> beans = scheduler::register;
+		return start(source, scheduler::register, StringUtils.addStringToArray(further, scheduler.property));
+	}
+
+	ConfigurableApplicationContext start(Class<?> source,
+			ApplicationContextInitializer<GenericApplicationContext> beans, String... further) {
 		return new SpringApplicationBuilder(source).initializers(beans)
-			.run(Stream.of(this.properties, further, new String[] { scheduler.property })
-				.flatMap(Stream::of)
-				.map("--"::concat)
-				.toArray(String[]::new));
+			.run(Stream.of(this.properties, further).flatMap(Stream::of).map("--"::concat).toArray(String[]::new));
 	}
 
 }

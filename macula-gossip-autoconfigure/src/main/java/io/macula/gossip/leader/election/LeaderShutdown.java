@@ -1,0 +1,121 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.Internal;
+import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.leader.Leadership;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Finishes the handover of a closing context, without adding a long wait to Spring's own.
+ * Spring decides how long a job may go on. The revoked listeners get the phase in which
+ * it waits for the executors, so the two waits overlap. Used by the thread that closes
+ * the context.
+ */
+@Internal
+public final class LeaderShutdown implements SmartLifecycle {
+
+	/**
+	 * The wait for an ordinary handover, and again for interrupted jobs.
+	 */
+	static final Duration GRACE = Duration.ofSeconds(1);
+
+	private static final Log logger = LogFactory.getLog(Leadership.class);
+
+	/** A dependency on that bean would make Spring stop this one first. */
+	private final Supplier<@Nullable GossipLeadership> leadership;
+
+	private final Runnable interruptJobs;
+
+	private volatile @Nullable LeadershipRunner runner;
+
+	public LeaderShutdown(Supplier<@Nullable GossipLeadership> leadership, Runnable interruptJobs) {
+		this.leadership = leadership;
+		this.interruptJobs = interruptJobs;
+	}
+
+	/**
+	 * Take over the handover of a node that stays connected while the context closes.
+	 * @param cluster the node
+	 * @return whether it has the leadership; if so, call {@link #finish()} just before it
+	 * leaves
+	 */
+	public boolean takeOver(GossipClusterService cluster) {
+		GossipLeadership leadership = this.leadership.get();
+		LeadershipRunner runner = (leadership != null) ? leadership.leaveLate(cluster) : null;
+		if (runner != null) {
+			this.runner = runner;
+		}
+		return runner != null;
+	}
+
+	/**
+	 * Return whether the node must stay until the executors have been destroyed.
+	 * @return whether a job is running that the successor could start
+	 */
+	public boolean hasRunningJobs() {
+		LeadershipRunner runner = this.runner;
+		return runner != null && runner.hasRunningJobs();
+	}
+
+	/**
+	 * End what Spring no longer waits for, so that the successor can start it.
+	 */
+	public void finish() {
+		LeadershipRunner runner = Objects.requireNonNull(this.runner);
+		String listener = runner.events().mayReturn() ? runner.events().leaveBehind() : null;
+		if (listener != null) {
+			logger.warn(
+					"Stopping although %s has not returned. It has spring.lifecycle.timeout-per-shutdown-phase, up to %d s. Raise that, or shorten the listener."
+						.formatted(listener, Handover.TIMEOUT.toSeconds()));
+		}
+		if (runner.hasRunningJobs()) {
+			this.interruptJobs.run();
+		}
+		runner.awaitJobs(GRACE);
+	}
+
+	@Override
+	public void start() {
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.runner != null;
+	}
+
+	@Override
+	public void stop() {
+		LeadershipRunner runner = this.runner;
+		if (runner != null) {
+			runner.events().await(Handover.TIMEOUT);
+		}
+	}
+
+	@Override
+	public void stop(Runnable callback) {
+		LeadershipRunner runner = this.runner;
+		if (runner == null || runner.events().isListenerThread() || !runner.events().mayReturn()) {
+			callback.run();
+			return;
+		}
+		new OwnedThreads().start("gossip-leader-stop", this::stop, callback);
+	}
+
+	/**
+	 * That of Spring's executors and schedulers.
+	 */
+	@Override
+	public int getPhase() {
+		return Integer.MAX_VALUE / 2;
+	}
+
+}

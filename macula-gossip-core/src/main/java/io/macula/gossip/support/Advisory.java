@@ -1,0 +1,46 @@
+package io.macula.gossip.support;
+
+import java.lang.annotation.AnnotationFormatError;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+/**
+ * Runs the checks that only warn, so that none can fail the application. Validation that
+ * must stop start-up does not belong here.
+ */
+public final class Advisory {
+
+	private static final Log logger = LogFactory.getLog(Advisory.class);
+
+	private Advisory() {
+	}
+
+	/**
+	 * Run a check that reports its findings itself.
+	 * @param subject what is checked, for the DEBUG line about a failure
+	 */
+	public static void check(String subject, Runnable check) {
+		find(subject, () -> {
+			check.run();
+			return List.of();
+		});
+	}
+
+	/**
+	 * Return the findings of a check, or none if it fails.
+	 * @param subject what is checked, for the DEBUG line about a failure
+	 */
+	public static <T> List<T> find(String subject, Callable<List<T>> check) {
+		try {
+			return check.call();
+		}
+		catch (Exception | LinkageError | AnnotationFormatError | StackOverflowError ex) {
+			logger.debug("Failed to check " + subject, ex);
+			return List.of();
+		}
+	}
+
+}
