@@ -89,7 +89,7 @@ public enum FeatureSwitch {
 		return this == ENDPOINT || this == TARGETS || this == DASHBOARD;
 	}
 
-	private static boolean flag(Binder binder, String name, boolean byDefault) {
+	static boolean flag(Binder binder, String name, boolean byDefault) {
 		return binder.bind(name, Boolean.class).orElseGet(() -> byDefault);
 	}
 

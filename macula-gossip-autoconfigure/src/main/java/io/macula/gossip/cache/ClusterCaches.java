@@ -2,7 +2,8 @@ package io.macula.gossip.cache;
 
 /**
  * Evicts cache entries on every instance of this application, for code that uses
- * {@code Cache} directly. The bean exists if {@code macula.gossip.cache.names} is set.
+ * {@code Cache} directly. The bean exists if {@code macula.gossip.cache.names} is set,
+ * and in a standalone instance.
  * <p>
  * Inside a transaction, the other instances are notified when it ends, whatever its
  * outcome. No method waits for them. Each method throws an

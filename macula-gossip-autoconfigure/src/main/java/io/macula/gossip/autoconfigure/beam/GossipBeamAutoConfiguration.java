@@ -5,6 +5,8 @@ import java.util.Objects;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.actuate.BroadcastMetrics;
+import io.macula.gossip.autoconfigure.ConditionalOnStandaloneWithout;
+import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.beam.ErlangRpc;
@@ -56,6 +58,19 @@ public final class GossipBeamAutoConfiguration {
 		properties.requireLinks("phoenix.pubsub");
 		return new GossipPhoenixPubSub(cluster, Objects.requireNonNullElse(properties.getPhoenix().getPubsub(), ""),
 				properties.getPhoenix().getPoolSize(), !properties.getErlangNodes().isEmpty(), converter.getIfUnique());
+	}
+
+	/**
+	 * It reaches no node, so any name will do.
+	 */
+	@Bean
+	@Lazy
+	@ConditionalOnStandaloneWithout(FeatureSwitch.PHOENIX)
+	@ConditionalOnSingleCandidate(GossipClusterService.class)
+	@ConditionalOnMissingBean
+	PhoenixPubSub gossipStandalonePubSub(GossipClusterService cluster,
+			ObjectProvider<GossipMessageConverter> converter) {
+		return new GossipPhoenixPubSub(cluster, "Standalone.PubSub", 1, false, converter.getIfUnique());
 	}
 
 	@Bean

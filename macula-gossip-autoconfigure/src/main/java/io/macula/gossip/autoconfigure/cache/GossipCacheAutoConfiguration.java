@@ -99,7 +99,7 @@ public final class GossipCacheAutoConfiguration {
 	/**
 	 * An annotation can name a manager that is no candidate for autowiring.
 	 */
-	private static Map<String, CacheManager> cacheManagers(ListableBeanFactory beans) {
+	static Map<String, CacheManager> cacheManagers(ListableBeanFactory beans) {
 		Map<String, CacheManager> managers = new LinkedHashMap<>();
 		for (String name : BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, CacheManager.class)) {
 			if (!ScopedProxyUtils.isScopedTarget(name)) {

@@ -1,0 +1,32 @@
+package io.macula.gossip.autoconfigure.cache;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.autoconfigure.ConditionalOnStandaloneWithout;
+import io.macula.gossip.autoconfigure.FeatureSwitch;
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.cache.ClusterCaches;
+import io.macula.gossip.cache.StandaloneCaches;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for {@link ClusterCaches} in a
+ * standalone instance without {@code macula.gossip.cache.names}.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@ConditionalOnStandaloneWithout(FeatureSwitch.CACHES)
+@ConditionalOnBean(GossipClusterService.class)
+public final class GossipStandaloneCacheAutoConfiguration {
+
+	@Bean
+	@ConditionalOnMissingBean
+	ClusterCaches gossipStandaloneCaches(ConfigurableListableBeanFactory beans) {
+		return new StandaloneCaches(() -> GossipCacheAutoConfiguration.cacheManagers(beans));
+	}
+
+}

@@ -1,0 +1,63 @@
+package io.macula.gossip.contract;
+
+import java.util.List;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.beam.ErlangRpc;
+import io.macula.gossip.beam.PhoenixPubSub;
+import io.macula.gossip.cache.ClusterCaches;
+import io.macula.gossip.event.ClusterEventPublisher;
+import io.macula.gossip.leader.Leadership;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A test's configuration file can hide the main one. With only the mode set, an
+ * application can still inject the bean of each feature.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class StandaloneBeansContractTests {
+
+	@Test
+	void eachFeatureShouldHaveItsBeanAndActLocally(CapturedOutput output) {
+		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
+			.run("--macula.gossip.standalone=true")) {
+			Features features = context.getBean(Features.class);
+			Cache prices = context.getBean(CacheManager.class).getCache("prices");
+			List.of("a", "b").forEach((key) -> prices.put(key, "old"));
+			features.caches().evict("prices", "a");
+			features.caches().evictOnOthers("prices", "b");
+			assertThat(prices.get("a")).isNull();
+			assertThat(prices.get("b")).isNotNull();
+			features.caches().clear("prices");
+			assertThat(prices.get("b")).isNull();
+			assertThat(features.pubSub().broadcast("prices", "changed")).isEmpty();
+			assertThat(features.leadership().isLeader()).isTrue();
+		}
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	record Features(GossipClusterService cluster, ClusterCaches caches, ClusterEventPublisher events,
+			Leadership leadership, PhoenixPubSub pubSub, ErlangRpc rpc) {
+	}
+
+	@EnableAutoConfiguration
+	@EnableCaching
+	@Import(Features.class)
+	static class Application {
+
+	}
+
+}
