@@ -8,6 +8,7 @@ import javax.lang.model.element.Modifier;
 
 import io.macula.gossip.Internal;
 import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
+import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -56,7 +57,8 @@ public final class BuildTimeSwitches implements BeanFactoryInitializationAotProc
 	 * @param enabled the comma-separated switches that were on at build time
 	 */
 	public static void register(ConfigurableListableBeanFactory beans, String enabled) {
-		BeanFactoryPostProcessor check = (factory) -> compare(environment(factory), List.of(enabled.split(",")));
+		BeanFactoryPostProcessor check = (factory) -> Advisory.check("the settings that AOT processing has fixed",
+				() -> compare(environment(factory), List.of(enabled.split(","))));
 		beans.registerSingleton("gossipBuildTimeSwitches", check);
 	}
 

@@ -22,6 +22,7 @@ import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.macula.gossip.service.ObservedMessages;
 import io.macula.gossip.service.ServiceHooks;
+import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.WarningSource;
 
@@ -176,7 +177,7 @@ public final class GossipAutoConfiguration {
 		return () -> {
 			Map<String, GossipClusterService> services = beans.getBeansOfType(GossipClusterService.class);
 			DistinctClusters.check(services);
-			StandaloneCheck.run(services, environment);
+			Advisory.check("the standalone mode", () -> StandaloneCheck.run(services, environment));
 		};
 	}
 

@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.ServiceMetadata;
+import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -28,6 +29,10 @@ class NoWebServerAdvice implements ApplicationListener<ApplicationReadyEvent> {
 
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
+		Advisory.check("the web server", () -> check(event));
+	}
+
+	private void check(ApplicationReadyEvent event) {
 		ConfigurableEnvironment environment = event.getApplicationContext().getEnvironment();
 		// A test keeps its context running, and its servlet context may be a mock
 		if (environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME)

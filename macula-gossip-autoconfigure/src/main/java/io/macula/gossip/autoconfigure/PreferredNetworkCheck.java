@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipInterface;
+import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.WarningSource;
 import org.apache.commons.logging.Log;
@@ -20,7 +20,6 @@ import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
@@ -38,6 +37,8 @@ final class PreferredNetworkCheck implements ApplicationListener<ApplicationRead
 	private static final String PREFERRED = "spring.cloud.inetutils.preferred-networks";
 
 	private static final String IGNORED = "spring.cloud.inetutils.ignored-interfaces";
+
+	private static final String SITE_LOCAL = "spring.cloud.inetutils.use-only-site-local-interfaces";
 
 	private final Environment environment;
 
@@ -59,15 +60,11 @@ final class PreferredNetworkCheck implements ApplicationListener<ApplicationRead
 
 	@Override
 	public List<String> warnings(GossipClusterService cluster) {
-		try {
+		return Advisory.find("the interfaces against spring.cloud.inetutils", () -> {
 			List<String> settings = Stream.of(PREFERRED, IGNORED).filter((name) -> !values(name).isEmpty()).toList();
 			return (!settings.isEmpty() && ServiceInternals.of(cluster).choosesInterface()) ? compare(cluster, settings)
 					: List.of();
-		}
-		catch (SocketException | PatternSyntaxException | BindException ex) {
-			logger.debug("Failed to compare the interfaces with spring.cloud.inetutils", ex);
-			return List.of();
-		}
+		});
 	}
 
 	private List<String> compare(GossipClusterService cluster, List<String> settings) throws SocketException {
@@ -106,7 +103,12 @@ final class PreferredNetworkCheck implements ApplicationListener<ApplicationRead
 	}
 
 	private List<String> values(String name) {
-		return Binder.get(this.environment).bind(name, Bindable.listOf(String.class)).orElseGet(List::of);
+		Binder binder = Binder.get(this.environment);
+		// Spring Cloud then ignores the preferred networks
+		if (name.equals(PREFERRED) && binder.bind(SITE_LOCAL, Boolean.class).orElseGet(() -> false)) {
+			return List.of();
+		}
+		return binder.bind(name, Bindable.listOf(String.class)).orElseGet(List::of);
 	}
 
 }

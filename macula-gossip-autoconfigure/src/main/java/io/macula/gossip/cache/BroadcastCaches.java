@@ -20,6 +20,7 @@ import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.broadcast.Receiver;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.broadcast.Transactions;
+import io.macula.gossip.support.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -97,8 +98,8 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	@Override
 	public void afterSingletonsInstantiated() {
 		// Logs the caches that are skipped
-		this.caches.find((name) -> true);
-		this.caches.limitations().forEach(this::limitation);
+		Advisory.check("which caches are covered", () -> this.caches.find((name) -> true));
+		Advisory.find("the changes that send no evictions", this.caches::limitations).forEach(this::limitation);
 		this.broadcast.open(this);
 	}
 
@@ -169,10 +170,19 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 
 	/**
 	 * Report each cache manager once, when it is known to have a covered cache.
-	 * @param action takes the manager's bean name
+	 * @param check takes the manager's bean name, and only warns
 	 */
-	public void onCoveredManager(Consumer<String> action) {
-		this.caches.onCoveredManager(action);
+	public void onCoveredManager(Consumer<String> check) {
+		Advisory.check("the cache managers", () -> this.caches.onCoveredManager(
+				(manager) -> Advisory.check("the cache manager '%s'".formatted(manager), () -> check.accept(manager))));
+	}
+
+	/**
+	 * Return the managers that list no cache, although {@code *} may cover theirs.
+	 * @return their bean names
+	 */
+	public List<String> emptyManagersUnderWildcard() {
+		return this.caches.emptyManagersUnderWildcard();
 	}
 
 	/**
@@ -258,10 +268,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 			this.activity.clearWriteThrough(memory);
 		}
 		else if (this.activity.loading().mayHoldALock(memory.cache(), key)) {
-			if (key == null) {
-				evictLoaded(memory);
-			}
-			this.evictions.add(memory.cache(), item.payload());
+			repeatDuringALoad(memory, key, item);
 		}
 		else if (key != null) {
 			// Unlike this, evictIfPresent waits for an asynchronous load
@@ -273,13 +280,24 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	}
 
 	/**
-	 * Drop the entries that are not loading, which the caller may read next.
+	 * Drop the entries that are not loading at once, because the caller may read them
+	 * next.
 	 */
-	private void evictLoaded(CacheMemory memory) {
+	private void repeatDuringALoad(CacheMemory memory, @Nullable Object key, Item item) {
 		List<Object> keys = new ArrayList<>();
-		Optional.ofNullable(memory.keys()).ifPresent((stored) -> stored.forEach(keys::add));
-		keys.removeAll(this.activity.loading().of(new StoreKey(memory.cache())));
+		if (key == null) {
+			Optional.ofNullable(memory.keys()).ifPresent((stored) -> stored.forEach(keys::add));
+		}
+		else if (memory.hasLoader()) {
+			keys.add(key);
+		}
+		LoadingKeys loading = this.activity.loading();
+		keys.removeAll(memory.hasLoader() ? loading.evictAfterReads(memory.cache(), key)
+				: loading.of(new StoreKey(memory.cache())));
 		keys.forEach(CacheWrappers.withoutTransactions(memory.cache())::evict);
+		if (key == null || !memory.hasLoader()) {
+			this.evictions.add(memory.cache(), item.payload());
+		}
 	}
 
 	private byte[] encode(String cache, @Nullable Object key) {

@@ -1,6 +1,7 @@
 package io.macula.gossip.cache;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.github.benmanes.caffeine.cache.LoadingCache;
@@ -81,6 +82,10 @@ enum CacheStore {
 
 	static boolean isCaffeine(Object store) {
 		return CAFFEINE && store instanceof com.github.benmanes.caffeine.cache.Cache;
+	}
+
+	static boolean isInCaffeine(Object store, Object key) {
+		return isCaffeine(store) && keysOf(store) instanceof Set<?> keys && keys.contains(key);
 	}
 
 	static boolean isLoadingCaffeine(Object store) {

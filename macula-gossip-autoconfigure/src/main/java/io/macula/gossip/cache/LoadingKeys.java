@@ -1,6 +1,7 @@
 package io.macula.gossip.cache;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -23,11 +24,17 @@ final class LoadingKeys {
 
 	private final Set<Load> loads = ConcurrentHashMap.newKeySet();
 
+	/** The reads that may load an old value, each with the eviction that follows it. */
+	private final Map<Load, CompletableFuture<?>> outdated = new ConcurrentHashMap<>();
+
 	/**
 	 * Read from a cache that has a loader. Nothing shows whether the loader is called, so
 	 * each read counts as a load.
 	 */
 	<T> @Nullable T readThrough(Cache cache, Object key, Supplier<@Nullable T> read) {
+		if (!this.outdated.isEmpty()) {
+			awaitOutdated(cache, key);
+		}
 		Load load = new Load(cache, key);
 		begin(load);
 		try {
@@ -36,6 +43,42 @@ final class LoadingKeys {
 		finally {
 			end(load);
 		}
+	}
+
+	/**
+	 * The store would make this read wait for such a load too, and return its old value.
+	 * A loader must not wait, because that load may be waiting for it.
+	 */
+	private void awaitOutdated(Cache cache, Object key) {
+		StoreKey store = new StoreKey(cache);
+		this.outdated.forEach((load, evicted) -> {
+			if (key.equals(load.key) && store.equals(new StoreKey(load.cache))
+					&& this.loads.stream().noneMatch((own) -> own.thread == Thread.currentThread())) {
+				evicted.exceptionally((failure) -> null).join();
+			}
+		});
+	}
+
+	/**
+	 * Evict the entries that are being read through a loader, each when its read ends.
+	 * Later reads wait for that.
+	 * @param key the key, or {@code null} for all
+	 * @return the keys of those entries
+	 */
+	List<Object> evictAfterReads(Cache cache, @Nullable Object key) {
+		// Caffeine holds no entry while it loads one, so a read of a stored one is a hit
+		List<Load> reads = loadsOf(new StoreKey(cache))
+			.filter((load) -> (key == null || key.equals(load.key))
+					&& !CacheStore.isInCaffeine(cache.getNativeCache(), load.key))
+			.toList();
+		for (Load read : reads) {
+			CompletableFuture<?> evicted = Objects.requireNonNull(read.ended)
+				.thenRun(() -> LocalChanges
+					.runWithoutSending(() -> CacheWrappers.withoutTransactions(cache).evict(read.key)));
+			this.outdated.put(read, evicted);
+			evicted.whenComplete((result, failure) -> this.outdated.remove(read, evicted));
+		}
+		return reads.stream().map((read) -> read.key).toList();
 	}
 
 	<T> @Nullable T get(Cache cache, Object key, Callable<T> loader) {
@@ -120,6 +163,8 @@ final class LoadingKeys {
 		private final Cache cache;
 
 		private final Object key;
+
+		private final Thread thread = Thread.currentThread();
 
 		/**
 		 * Stays {@code null} for a hit.

@@ -111,6 +111,15 @@ public final class LocalCaches {
 	}
 
 	/**
+	 * Return whether a cache manager is LoadBalancer's own, which is left alone.
+	 * @param manager the class of the manager
+	 * @return whether it is
+	 */
+	public static boolean isLoadBalancers(Class<?> manager) {
+		return ManagedCaches.isLoadBalancers(manager);
+	}
+
+	/**
 	 * Describe the included caches whose changes send no evictions.
 	 */
 	List<String> limitations() {
@@ -161,6 +170,10 @@ public final class LocalCaches {
 		if (this.names.lists("*") || this.managed.hasOneManager()) {
 			this.managed.emptyLocalManagers().forEach(this::managerCovered);
 		}
+	}
+
+	List<String> emptyManagersUnderWildcard() {
+		return this.names.lists("*") ? this.managed.emptyManagers() : List.of();
 	}
 
 	private void managerCovered(String manager) {

@@ -11,6 +11,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -112,15 +113,28 @@ final class ManagedCaches {
 	}
 
 	/**
-	 * Create a cache that no manager lists, if it is clear which would create it. An
-	 * application's own manager may have it for each tenant.
+	 * Return the managers that list no cache, and are not known to be shared.
+	 */
+	List<String> emptyManagers() {
+		return this.managers.get()
+			.entrySet()
+			.stream()
+			.filter((bean) -> mayBeLocal(bean.getValue()) && namesOf(bean.getValue()).isEmpty()
+					&& Stream.<Class<?>>iterate(bean.getValue().getClass(), Objects::nonNull, Class::getSuperclass)
+						.noneMatch(CacheStore::isSharedClass))
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	/**
+	 * Create a cache in the application's only manager. Among several, it may belong to
+	 * another, and an application's own manager may have it for each tenant.
 	 */
 	void createIfAbsent(String name) {
-		Collection<CacheManager> all = this.managers.get().values();
-		List<CacheManager> local = all.stream().filter(ManagedCaches::createsLocalCaches).toList();
-		if (local.size() == 1 && all.stream().allMatch(ManagedCaches::isSprings) && !isListed(name)) {
+		List<CacheManager> all = List.copyOf(this.managers.get().values());
+		if (all.size() == 1 && holdsItsCaches(all.get(0)) && !isListed(name)) {
 			try {
-				local.get(0).getCache(name);
+				all.get(0).getCache(name);
 			}
 			catch (RuntimeException ex) {
 				// The application may finish setting up the manager later
@@ -170,10 +184,11 @@ final class ManagedCaches {
 	}
 
 	boolean mayBeLocal() {
-		return this.managers.get()
-			.values()
-			.stream()
-			.anyMatch((manager) -> !CacheStore.isShared(manager) && !(manager instanceof NoOpCacheManager));
+		return this.managers.get().values().stream().anyMatch((manager) -> mayBeLocal(manager));
+	}
+
+	private static boolean mayBeLocal(CacheManager manager) {
+		return !CacheStore.isShared(manager) && !(manager instanceof NoOpCacheManager);
 	}
 
 	private @Nullable Cache lookUp(String bean, CacheManager manager, String name) {

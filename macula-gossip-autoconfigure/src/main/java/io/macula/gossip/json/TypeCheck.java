@@ -22,6 +22,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.CheckingConverter;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -66,16 +67,11 @@ final class TypeCheck implements CheckingConverter {
 	}
 
 	private void check(Use use) {
-		try {
-			if (this.checked.add(use)) {
-				List<Problem> problems = problems(use.type(), "", false, use, new HashSet<>());
-				if (!problems.isEmpty() && this.reported.add(use.type())) {
-					logger.warn(problems.stream().map(Problem::text).collect(Collectors.joining(" ")));
-				}
+		if (this.checked.add(use)) {
+			List<Problem> problems = problems(use);
+			if (!problems.isEmpty() && this.reported.add(use.type())) {
+				logger.warn(problems.stream().map(Problem::text).collect(Collectors.joining(" ")));
 			}
-		}
-		catch (IOException | RuntimeException | LinkageError | StackOverflowError ex) {
-			logger.debug("Failed to check " + use.type().getTypeName(), ex);
 		}
 	}
 
@@ -83,13 +79,11 @@ final class TypeCheck implements CheckingConverter {
 	 * Return whether the sender of a type is warned that its final fields do not travel.
 	 */
 	boolean warnsOfFinalFields(Class<?> type) {
-		try {
-			return problems(type, "", false, new Use(type, true), new HashSet<>()).stream()
-				.anyMatch(Problem::ofFinalFields);
-		}
-		catch (IOException | RuntimeException | LinkageError | StackOverflowError ex) {
-			return false;
-		}
+		return problems(new Use(type, true)).stream().anyMatch(Problem::ofFinalFields);
+	}
+
+	private List<Problem> problems(Use use) {
+		return Advisory.find(use.type().getTypeName(), () -> problems(use.type(), "", false, use, new HashSet<>()));
 	}
 
 	/**

@@ -25,7 +25,9 @@ public interface WarningSource {
 	 * @return a source of all their warnings
 	 */
 	static WarningSource of(Supplier<Stream<WarningSource>> sources) {
-		return (cluster) -> sources.get().flatMap((source) -> source.warnings(cluster).stream()).toList();
+		return (cluster) -> sources.get()
+			.flatMap((source) -> Advisory.find("the warnings of a feature", () -> source.warnings(cluster)).stream())
+			.toList();
 	}
 
 }

@@ -9,6 +9,7 @@ import io.macula.gossip.beam.GossipPhoenixPubSub;
 import io.macula.gossip.beam.PhoenixListener;
 import io.macula.gossip.message.AsyncResults;
 import io.macula.gossip.reactive.ReactiveMethod;
+import io.macula.gossip.support.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +59,9 @@ class PhoenixListenerRegistrar implements SmartInitializingSingleton, Applicatio
 	public void onApplicationEvent(ContextRefreshedEvent event) {
 		if (event.getApplicationContext() instanceof ConfigurableApplicationContext child
 				&& child.getBeanNamesForType(PhoenixListenerRegistrar.class, false, false).length == 0) {
-			new AnnotatedMethods(child.getBeanFactory()).with(PhoenixListener.class)
-				.forEach((found) -> warn(found, "It is in a child context; move the bean to the parent context."));
+			Advisory.check("a child context's listeners", () -> new AnnotatedMethods(child.getBeanFactory())
+				.with(PhoenixListener.class)
+				.forEach((found) -> warn(found, "It is in a child context; move the bean to the parent context.")));
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -138,9 +139,10 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 		public void onFinish(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 				@Nullable Object result) throws Exception {
 			if (this.gossipProperties && context.getDepth() == 0) {
-				new UnknownProperties(PropertyChecks.this.propertiesType)
-					.find(context.getSources(), this.placeholders::isReferenced)
-					.forEach(logger::warn);
+				Advisory.check("the names of the properties",
+						() -> new UnknownProperties(PropertyChecks.this.propertiesType)
+							.find(context.getSources(), this.placeholders::isReferenced)
+							.forEach(logger::warn));
 			}
 			super.onFinish(name, target, context, result);
 		}
@@ -158,7 +160,8 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 			if (this.standalone && setting.isKey()) {
 				return;
 			}
-			ValueWarnings.of(setting).forEach((problem) -> logger.warn(setting.describe() + " " + problem));
+			Advisory.check("the value of a property", () -> ValueWarnings.of(setting)
+				.forEach((problem) -> logger.warn(setting.describe() + " " + problem)));
 		}
 
 		private void checkPlaceholders(Setting setting) {

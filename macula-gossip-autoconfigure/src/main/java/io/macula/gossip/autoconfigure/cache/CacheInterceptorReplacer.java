@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.cache.NotifyingCacheInterceptor;
+import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.MethodAnnotations;
 import org.apache.commons.logging.Log;
 
@@ -51,6 +52,10 @@ final class CacheInterceptorReplacer implements BeanPostProcessor, PriorityOrder
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		Advisory.check("the cache annotations", this::warnIfNotIntercepted);
+	}
+
+	private void warnIfNotIntercepted() {
 		if (this.beans.getBeanProvider(CacheInterceptor.class)
 			.stream()
 			.noneMatch(NotifyingCacheInterceptor.class::isInstance) && hasAnnotations()) {

@@ -11,11 +11,17 @@ import java.util.stream.Stream;
 import io.macula.gossip.autoconfigure.binding.EditDistance;
 import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.cache.BroadcastCaches;
+import io.macula.gossip.cache.LocalCaches;
+import io.macula.gossip.support.Advisory;
 import org.apache.commons.logging.Log;
 
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.cache.interceptor.CacheResolver;
 
 /**
  * Warns about each entry of {@code macula.gossip.cache.names} that names no cache. Most
@@ -37,17 +43,29 @@ final class CacheNameCheck implements SmartInitializingSingleton {
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		Advisory.check("macula.gossip.cache.names", this::check);
+	}
+
+	private void check() {
 		Set<String> real = new TreeSet<>();
 		this.beans.getBeanProvider(BroadcastCaches.class)
 			.ifUnique((caches) -> caches.coverage().forEach((cache) -> real.add(cache.name())));
 		List<String> unknown = new ArrayList<>(this.configured);
-		unknown.removeIf((name) -> name.equals("*") || name.isBlank() || real.contains(name));
+		unknown.removeIf((name) -> (name.equals("*") && (!real.isEmpty() || mayCreateCaches())) || name.isBlank()
+				|| real.contains(name));
 		if (!unknown.isEmpty()) {
 			this.beans.getBeanProvider(CacheOperationSource.class).forEach((source) -> addAnnotated(source, real));
 			real.addAll(JCacheAnnotations.filled(this.beans));
-			unknown.removeAll(real);
+			unknown.removeIf((name) -> name.equals("*") ? !real.isEmpty() : real.contains(name));
 			unknown.forEach((name) -> warn(name, real));
 		}
+	}
+
+	private boolean mayCreateCaches() {
+		return Stream.of(CacheManager.class, CacheResolver.class, CachingConfigurer.class)
+			.flatMap((type) -> Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, type)))
+			.map(this.beans::getType)
+			.anyMatch((type) -> type == null || !LocalCaches.isLoadBalancers(type));
 	}
 
 	private void addAnnotated(CacheOperationSource source, Set<String> names) {
@@ -61,7 +79,9 @@ final class CacheNameCheck implements SmartInitializingSingleton {
 		String advice = real.stream()
 			.min(Comparator.comparingInt((candidate) -> EditDistance.between(name, candidate)))
 			.map("Did you mean '%s'?"::formatted)
-			.orElse("Check the name.");
+			.orElse(name.equals("*")
+					? "Only caches that go through Spring's cache abstraction are covered. Put others in a CacheManager bean, or remove the property."
+					: "Check the name.");
 		this.logger.warn(
 				"macula.gossip.cache.names includes '%s', but no cache manager or annotation has a cache of that name yet. %s"
 					.formatted(name, advice));

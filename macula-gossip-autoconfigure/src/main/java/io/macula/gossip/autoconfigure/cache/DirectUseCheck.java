@@ -9,6 +9,7 @@ import io.macula.gossip.autoconfigure.CacheEvictionProperties;
 import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.DirectEvictionPostProcessor;
+import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.OptionalClass;
 
 import org.springframework.aop.scope.ScopedObject;
@@ -53,13 +54,22 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 	@Override
 	public void afterSingletonsInstantiated() {
 		if (!Boolean.FALSE.equals(this.properties.getDirectEvictions())) {
-			this.beans.getBeanProvider(BroadcastCaches.class)
-				.ifUnique((caches) -> caches.onCoveredManager((manager) -> {
-					checkUsers(manager, caches);
-					checkJCacheUsers(manager, caches);
-					checkListeners(manager, caches);
-				}));
+			this.beans.getBeanProvider(BroadcastCaches.class).ifUnique(this::check);
 		}
+	}
+
+	private void check(BroadcastCaches caches) {
+		caches.onCoveredManager((manager) -> {
+			// An inner bean cannot be injected, and has no listeners
+			if (this.beans.containsBean(manager)) {
+				checkUsers(manager, caches);
+				checkJCacheUsers(manager, caches);
+				checkListeners(manager, caches);
+			}
+		});
+		// These may never list a cache, as when they keep them for each tenant
+		Advisory.check("the listeners of the cache managers",
+				() -> caches.emptyManagersUnderWildcard().forEach((manager) -> checkListeners(manager, caches)));
 	}
 
 	private void checkUsers(String manager, BroadcastCaches caches) {

@@ -15,6 +15,7 @@ import io.macula.gossip.cloud.GossipLoadBalancerCacheManager;
 import io.macula.gossip.cloud.GossipReactiveDiscoveryClient;
 import io.macula.gossip.cloud.GossipServiceInstance;
 import io.macula.gossip.cloud.ServiceCatalog;
+import io.macula.gossip.support.Advisory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.MemberCategory;
@@ -78,7 +79,7 @@ public final class GossipDiscoveryAutoConfiguration {
 			ApplicationName.expected(context.getEnvironment(), "other applications cannot discover it");
 		}
 		if (!properties.isStandalone()) {
-			RegistryNameCheck.run(context);
+			Advisory.check("the name in the registry", () -> RegistryNameCheck.run(context));
 		}
 		return new ServiceCatalog(cluster, earlyStart::startCluster, properties.getInterval());
 	}

@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.EventTypes;
+import io.macula.gossip.support.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -40,7 +41,13 @@ final class ListenerTypeCollector implements EventListenerFactory, Ordered {
 	void register(Method method) {
 		List<ResolvableType> declared = EventTypes.declaredBy(method).toList();
 		declared.forEach(this.types::register);
-		if (!declared.isEmpty() && needsTransaction(method)) {
+		if (!declared.isEmpty()) {
+			Advisory.check("a listener's transaction", () -> warnIfTransactional(method));
+		}
+	}
+
+	private static void warnIfTransactional(Method method) {
+		if (needsTransaction(method)) {
 			logger.warn(
 					"The transactional listener %s will not receive cluster events from other nodes or from publishAfterCommit, because they arrive outside a transaction. %s"
 						.formatted(ClassUtils.getQualifiedMethodName(method), advice(method)));

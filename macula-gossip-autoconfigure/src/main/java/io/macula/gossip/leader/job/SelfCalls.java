@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.support.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -57,15 +58,10 @@ final class SelfCalls {
 		if (NativeDetector.inNativeImage()) {
 			return;
 		}
-		try {
-			new SelfCalls(type).find()
-				.forEach((job, caller) -> logger.warn(
-						"@LeaderOnly has no effect on the call of %s.%s from %s, which bypasses the bean's proxy, so it runs on every instance that makes the call. Move the method to another bean, or put @LeaderOnly on the method that Spring calls."
-							.formatted(type.getName(), job, caller)));
-		}
-		catch (IOException | RuntimeException ex) {
-			logger.debug("Failed to read the class file of " + type.getName(), ex);
-		}
+		Advisory.find("the class file of " + type.getName(), () -> List.copyOf(new SelfCalls(type).find().entrySet()))
+			.forEach((call) -> logger.warn(
+					"@LeaderOnly has no effect on the call of %s.%s from %s, which bypasses the bean's proxy, so it runs on every instance that makes the call. Move the method to another bean, or put @LeaderOnly on the method that Spring calls."
+						.formatted(type.getName(), call.getKey(), call.getValue())));
 	}
 
 	/**

@@ -109,6 +109,20 @@ class CacheProviderTests {
 	}
 
 	@Test
+	@Requires(RedisServer.Installed.class)
+	void whenAListedCacheIsInRedisClusterCachesShouldEvictThere() throws Exception {
+		try (RedisServer server = new RedisServer(Loopback.freePort())) {
+			ApplicationContext context = this.cluster.start("orders", WithRedis.class, PRICES, "redis=" + server.port(),
+					"local=", "macula.gossip.cache.direct-evictions=true");
+			context.getBean(WithRedis.class).putShared("a");
+			Awaitility.await().until(() -> redis(context).get("a") != null);
+			context.getBean(ClusterCaches.class).evict("prices", "a");
+			Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> redis(context).get("a") == null);
+			this.cluster.close();
+		}
+	}
+
+	@Test
 	void whenAStoreIsUnknownShouldSkipItOnceUnlessItIsNamed(CapturedOutput output) {
 		ApplicationContext wildcard = this.cluster.start("billing", WithUnknownStore.class, ALL);
 		wildcard.getBean(Prices.class).evict("a");
@@ -255,8 +269,8 @@ class CacheProviderTests {
 
 		@Bean
 		@Primary
-		static CacheManager local() {
-			return new CaffeineCacheManager("prices");
+		static CacheManager local(@Value("${local:prices}") String name) {
+			return name.isEmpty() ? new CaffeineCacheManager() : new CaffeineCacheManager(name);
 		}
 
 		@Bean

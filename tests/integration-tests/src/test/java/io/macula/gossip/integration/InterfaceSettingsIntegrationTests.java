@@ -16,15 +16,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 class InterfaceSettingsIntegrationTests {
 
 	@ParameterizedTest
-	@CsvSource({ "none, 10.78, '', true", "eth0, '', '', true", "none, 10.77, '', false", "none, 192.168, '', false",
-			"none, 10.78, eth0, false" })
-	void whenSpringCloudWouldChooseAnotherInterfaceShouldWarnOnce(String ignored, String preferred, String interfaces,
-			boolean warns) {
+	@CsvSource({ "none, 10.78, false, '', true", "eth0, '', false, '', true", "none, 10.77, false, '', false",
+			"none, 192.168, false, '', false", "none, 10.78, false, eth0, false", "none, 10.78, true, '', false",
+			"eth0, 10.77, true, '', true" })
+	void whenSpringCloudWouldChooseAnotherInterfaceShouldWarnOnce(String ignored, String preferred, boolean siteLocal,
+			String interfaces, boolean warns) {
 		try (Lan lan = new Lan(1); Cluster cluster = new Cluster()) {
 			lan.run("plug", 1, 2);
 			lan.run("exec", 1, "ip", "route", "add", "default", "dev", "eth0");
 			Instance instance = cluster.launch(lan, 1, "spring.cloud.inetutils.ignored-interfaces=" + ignored,
-					"spring.cloud.inetutils.preferred-networks=" + preferred, "macula.gossip.interfaces=" + interfaces);
+					"spring.cloud.inetutils.preferred-networks=" + preferred,
+					"spring.cloud.inetutils.use-only-site-local-interfaces=" + siteLocal,
+					"macula.gossip.interfaces=" + interfaces);
 			assertThat(instance.name()).endsWith("@10.77.0.1");
 			assertThat(instance.log().lines()).filteredOn((line) -> line.contains("spring.cloud.inetutils"))
 				.hasSize(warns ? 1 : 0)

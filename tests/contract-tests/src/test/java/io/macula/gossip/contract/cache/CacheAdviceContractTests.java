@@ -1,6 +1,7 @@
 package io.macula.gossip.contract.cache;
 
 import java.net.URI;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -21,15 +22,20 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.jcache.JCacheCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -63,7 +69,8 @@ class CacheAdviceContractTests {
 				row(OwnManagers.class, "true", listener), row(OwnManagers.class, "false"),
 				row(TwoManagers.class, "", ".*\\[both].*'first'.*", ".*\\[both].*'second'.*"),
 				row(Dependents.class, "", ".*\\[injected] use.*broker.*clears and refills.*"),
-				row(WithoutAnnotations.class, "true"));
+				row(WithoutAnnotations.class, "true"), row(ListsNoCache.class, "", listener),
+				row(ListsNoCache.class, "true", listener), row(ListsNoCache.class, "false"));
 	}
 
 	private static Arguments row(Class<?> application, String direct, String... warnings) {
@@ -86,6 +93,26 @@ class CacheAdviceContractTests {
 	void whenAnAnnotationLacksEnableCachingShouldWarn(CapturedOutput output) {
 		this.cluster.start(WithAnAnnotation.class, "macula.gossip.cache.names=prices");
 		assertThat(Warnings.in(output)).singleElement().asString().contains("Add @EnableCaching");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void whenTheWildcardFindsNoManagerOrResolverShouldWarn(boolean resolver, CapturedOutput output) {
+		this.cluster.start(resolver ? Changes.class : WithoutCaches.class, "macula.gossip.cache.names=*");
+		assertThat(Warnings.in(output)).hasSize(resolver ? 0 : 1)
+			.allMatch((line) -> line.matches(".*includes '\\*'.*no cache manager.*"));
+	}
+
+	@Test
+	void whenACheckFailsShouldStillStartAndEvict(CapturedOutput output) {
+		ApplicationContext context = this.cluster.start(Changes.class,
+				(beans) -> beans.registerBean("failing", CacheOperationSource.class, () -> (method, type) -> {
+					throw new IllegalStateException("Not ready");
+				}, (bean) -> ((AbstractBeanDefinition) bean).setDefaultCandidate(false)),
+				"macula.gossip.cache.names=prices");
+		context.getBean(Changes.class).evict(new ConcurrentMapCache("prices"), "a");
+		assertThat(Changes.sent(context)).isOne();
+		assertThat(Warnings.in(output)).isEmpty();
 	}
 
 	@Test
@@ -145,6 +172,43 @@ class CacheAdviceContractTests {
 		void changed(String symbol) {
 			getCache("prices").evict(symbol);
 		}
+
+	}
+
+	/**
+	 * Keeps its caches for each tenant, and lists none outside a request.
+	 */
+	static class TenantListeningManager implements CacheManager {
+
+		@Override
+		public Cache getCache(String name) {
+			return null;
+		}
+
+		@Override
+		public Collection<String> getCacheNames() {
+			return List.of();
+		}
+
+		@EventListener
+		void changed(String symbol) {
+			getCache("prices").evict(symbol);
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class ListsNoCache {
+
+		@Bean
+		CacheManager listening() {
+			return new TenantListeningManager();
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class WithoutCaches {
 
 	}
 

@@ -5,8 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
+import com.github.benmanes.caffeine.cache.CacheLoader;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.testing.TestTransactions;
 import org.awaitility.Awaitility;
@@ -15,9 +21,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.caffeine.CaffeineCache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,12 +63,7 @@ class CacheBlockingContractTests {
 		Consumer<Runnable> transaction = commits ? TestTransactions::commit : TestTransactions::rollBack;
 		try {
 			assertThat(CompletableFuture.runAsync(() -> transaction.accept(() -> {
-				if (clears) {
-					this.changes.clear(cache);
-				}
-				else {
-					this.changes.evict(cache, "a");
-				}
+				evict(cache, clears);
 				cache.put("b", "old");
 				loads.add((option == Option.ASYNC) ? this.changes.loadLater(cache, "a", Mono.fromFuture(row)).toFuture()
 						: CompletableFuture.supplyAsync(() -> this.changes.load(cache, "a", row::join), NEW_THREAD));
@@ -73,6 +76,70 @@ class CacheBlockingContractTests {
 		}
 		assertThat(loads.get(0).join()).isEqualTo("old");
 		Awaitility.await().until(() -> cache.get("a") == null);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void whenOthersReadThroughALoaderAReadAfterTheCommitShouldBeFresh(boolean clears) {
+		AtomicReference<String> row = new AtomicReference<>("0");
+		Cache cache = loadingCache((key) -> row.get());
+		AtomicBoolean done = new AtomicBoolean();
+		for (int reader = 0; reader < 3; reader++) {
+			NEW_THREAD.execute(() -> {
+				while (!done.get()) {
+					this.changes.read(cache, "a", "unused");
+					Thread.yield();
+				}
+			});
+		}
+		try {
+			assertThat(IntStream.rangeClosed(1, 500).mapToObj(String::valueOf).filter((value) -> {
+				TestTransactions.commit(() -> {
+					evict(cache, clears);
+					this.changes.read(cache, "a", "unused");
+					row.set(value);
+				});
+				return !value.equals(this.changes.read(cache, "a", "unused"));
+			}).toList()).as("stale reads").isEmpty();
+		}
+		finally {
+			done.set(true);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void whenALoaderIsSlowTheTransactionShouldEndAndTheNextReadShouldBeFresh(boolean clears) {
+		CompletableFuture<String> slow = new CompletableFuture<>();
+		Cache cache = loadingCache((key) -> slow.isDone() ? "new" : slow.join());
+		FutureTask<String> next = new FutureTask<>(() -> this.changes.read(cache, "a", "unused"));
+		try {
+			assertThat(CompletableFuture.runAsync(() -> TestTransactions.commit(() -> {
+				evict(cache, clears);
+				NEW_THREAD.execute(() -> this.changes.read(cache, "a", "unused"));
+				Awaitility.await().until(() -> slow.getNumberOfDependents() > 0);
+			}), NEW_THREAD)).succeedsWithin(Duration.ofSeconds(15));
+			Thread reader = new Thread(next);
+			reader.start();
+			Awaitility.await().until(() -> reader.getState() != Thread.State.RUNNABLE);
+		}
+		finally {
+			slow.complete("old");
+		}
+		assertThat(next).succeedsWithin(Duration.ofSeconds(15)).isEqualTo("new");
+	}
+
+	private void evict(Cache cache, boolean all) {
+		if (all) {
+			this.changes.clear(cache);
+		}
+		else {
+			this.changes.evict(cache, "a");
+		}
+	}
+
+	private static Cache loadingCache(CacheLoader<Object, Object> loader) {
+		return new CaffeineCache("prices", Caffeine.newBuilder().build(loader));
 	}
 
 }
