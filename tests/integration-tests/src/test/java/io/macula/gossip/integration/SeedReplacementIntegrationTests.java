@@ -68,6 +68,8 @@ class SeedReplacementIntegrationTests {
 		Instance seed = launch(1, 1);
 		Instance survivor = launch(2, 1);
 		survivor.awaitAnswer("members", 2);
+		// A node that is alone in its first intervals waits for its seed
+		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> !survivor.ask("leader").equals("none"));
 		seed.terminate();
 		survivor.awaitAnswer("leader", survivor.name());
 		Instance added = launch(4, 4);
