@@ -57,6 +57,24 @@ record ClassPath(List<Path> jars) {
 	}
 
 	/**
+	 * Return a copy with the starter of the baseline, which {@code .ci/baseline} builds.
+	 */
+	ClassPath withBaseline() {
+		Path scripts = HOME.resolve("../../.ci").normalize();
+		try (Stream<String> releases = Files.lines(scripts.resolve("releases"))) {
+			String[] baseline = releases.filter((line) -> !line.startsWith("#")).findFirst().orElseThrow().split(" +");
+			Path checkout = scripts.resolve("cache/release-" + baseline[0]).toRealPath();
+			return new ClassPath(this.jars.stream()
+				.map((jar) -> name(jar).startsWith("macula-gossip")
+						? checkout.resolve("%1$s/target/%1$s-%2$s.jar".formatted(name(jar), baseline[1])) : jar)
+				.toList());
+		}
+		catch (IOException ex) {
+			throw new IllegalStateException("The baseline is not built: run .ci/baseline", ex);
+		}
+	}
+
+	/**
 	 * Return the name of an artifact, without its version.
 	 */
 	static String name(Path jar) {

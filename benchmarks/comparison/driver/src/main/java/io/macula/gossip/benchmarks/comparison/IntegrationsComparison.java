@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public final class IntegrationsComparison {
 
-	private static final List<String> PARTS = List.of("events", "caches", "leader", "hazelcast", "size", "phoenix");
+	private static final List<String> PARTS = List.of("events", "caches", "leader", "hazelcast", "size", "mesh", "rolling", "phoenix");
 
 	private static final int NODES = 5;
 
@@ -44,7 +44,7 @@ public final class IntegrationsComparison {
 		List<String> parts = Stream.of(args).filter((argument) -> !argument.equals("--short")).toList();
 		if (!PARTS.containsAll(parts)) {
 			System.err
-				.println("Usage: integrations.sh [--short] [events] [caches] [leader] [hazelcast] [size] [phoenix]");
+				.println("Usage: integrations.sh [--short] [events] [caches] [leader] [hazelcast] [size] [mesh] [rolling] [phoenix]");
 			System.exit(2);
 		}
 		if (!NetworkNamespace.here()) {
@@ -58,6 +58,8 @@ public final class IntegrationsComparison {
 				case "caches" -> comparison.caches();
 				case "leader" -> comparison.leader();
 				case "size" -> new ClusterSize(comparison.brief).measure();
+				case "mesh" -> new MeshCost(comparison.brief).measure();
+				case "rolling" -> new MeshCost(comparison.brief).rollingRestart();
 				case "phoenix" -> comparison.phoenix();
 				default -> comparison.hazelcast();
 			}

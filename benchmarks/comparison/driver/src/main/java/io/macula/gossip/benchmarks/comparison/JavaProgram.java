@@ -30,6 +30,10 @@ record JavaProgram(Supplier<ClassPath> classPath, String mainClass, List<String>
 				this.mainClass, this.jvmOptions, this.options);
 	}
 
+	JavaProgram withBaseline() {
+		return new JavaProgram(() -> this.classPath.get().withBaseline(), this.mainClass, this.jvmOptions, this.options);
+	}
+
 	@Override
 	public List<String> command(int index, int basePort) {
 		List<String> command = new ArrayList<>();
