@@ -26,6 +26,9 @@ final class Candidate {
 
 	private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(2);
 
+	/** While there is a leader, only timeouts of several seconds are running. */
+	private static final Duration SETTLED_STEP = Duration.ofSeconds(1);
+
 	private final ElectionSettings settings;
 
 	private final Listeners listeners;
@@ -57,6 +60,15 @@ final class Candidate {
 	private @Nullable Handover handover;
 
 	private @Nullable Long handedOverAt;
+
+	private Map<NodeName, ?> instances = Map.of();
+
+	/** The instances without this one. */
+	private Map<NodeName, ?> links = Map.of();
+
+	private long steppedAt;
+
+	private boolean settled;
 
 	Candidate(ElectionSettings settings, Listeners listeners, Log logger, LongSupplier wallClock) {
 		this.settings = settings;
@@ -104,12 +116,41 @@ final class Candidate {
 			this.warnings.clear();
 		}
 		publishChange((election != null && election.isLeader(now)) ? election : null, now);
+		this.steppedAt = now;
+		this.settled = election != null && election.claim().hasTicket() && election.leader(now) != null
+				&& this.handover == null && !this.pauseCheck.isPending(now);
+	}
+
+	/**
+	 * Note that this process is running, in place of a step. The caller knows that its
+	 * view has not changed.
+	 * @return {@code false} if the process may have been paused, which needs a step
+	 */
+	boolean keepAwake(long now) {
+		if (this.election == null || this.election.wasPaused(now) || this.pauseCheck.hasResumed(now)) {
+			return false;
+		}
+		this.election.keepAwake(now);
+		this.pauseCheck.keepAwake(now);
+		return true;
+	}
+
+	/**
+	 * Return whether time alone may have changed a decision.
+	 */
+	boolean isStepDue(long now) {
+		return !this.settled || now - this.steppedAt >= SETTLED_STEP.toNanos();
 	}
 
 	private Election elect(View view, boolean active, long now) {
-		Map<NodeName, ?> links = new HashMap<>(view.instances());
-		Object upSince = links.remove(view.self());
+		Object upSince = view.instances().get(view.self());
 		Election election = this.election;
+		if (view.instances() != this.instances || election == null || !election.self().equals(view.self())) {
+			this.instances = view.instances();
+			this.links = new HashMap<>(view.instances());
+			this.links.remove(view.self());
+		}
+		Map<NodeName, ?> links = this.links;
 		if (election == null || !election.self().equals(view.self()) || !Objects.equals(upSince, this.upSince)) {
 			this.upSince = upSince;
 			election = new Election(view.self(), view.environment(), this.settings, this.jobs, now);
@@ -236,7 +277,7 @@ final class Candidate {
 	 * The cluster as this node sees it. The flags are those of {@link Election#step}.
 	 *
 	 * @param instances this instance and the connected ones, each with the time at which
-	 * it came up
+	 * it came up; the same object for as long as they do not change
 	 * @param gone tells whether a node is down because it has left or fallen silent, and
 	 * so has not closed the link on this one
 	 * @param left tells whether a node is down because it has left

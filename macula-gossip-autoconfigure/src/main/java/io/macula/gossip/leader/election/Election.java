@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,6 +58,25 @@ final class Election {
 
 	/** The other leaders that this leader has found, and not yet reported. */
 	private final Set<NodeName> rivals = new TreeSet<>();
+
+	/** The peers that may need a call. */
+	private final Set<Peer> due = new LinkedHashSet<>();
+
+	/** The number of peers that have a claim. */
+	private int candidates;
+
+	/** The peers' claims; {@code null} after a change. */
+	private @Nullable List<Map.Entry<NodeName, Claim>> claims;
+
+	/** Those of them that lead. */
+	private List<Map.Entry<NodeName, Claim>> leadingClaims = List.of();
+
+	private Set<NodeName> peerNames = Set.of();
+
+	private Map<NodeName, ?> links = Map.of();
+
+	/** Whether a claim since the last step may have cost this node the lead. */
+	private boolean challenged;
 
 	private Claim claim;
 
@@ -275,10 +295,10 @@ final class Election {
 	}
 
 	/**
-	 * Return whether every peer has confirmed the current claim.
+	 * Return whether every peer has confirmed what concerns it.
 	 */
 	boolean isReported() {
-		return this.peers.values().stream().allMatch((peer) -> peer.absent || peer.confirmed >= this.claim.version());
+		return this.peers.values().stream().allMatch(Peer::isUpToDate);
 	}
 
 	/**
@@ -305,7 +325,7 @@ final class Election {
 	}
 
 	Set<NodeName> peers() {
-		return Set.copyOf(this.peers.keySet());
+		return this.peerNames;
 	}
 
 	/**
@@ -322,8 +342,10 @@ final class Election {
 			listenAgain(now);
 		}
 		this.steppedAt = now;
-		this.peers.entrySet().removeIf((peer) -> !peer.getValue().link.equals(links.get(peer.getKey())));
-		links.forEach((node, link) -> this.peers.computeIfAbsent(node, (name) -> new Peer(name, link)));
+		this.challenged = false;
+		if (links != this.links) {
+			follow(links);
+		}
 
 		if (this.claim.hasTicket() && (!ready || (this.claim.isolated() && isOutranked()))) {
 			if (this.leader && this.claim.isolated()) {
@@ -352,6 +374,40 @@ final class Election {
 			change(this.claim.ticket(), this.claim.isolated(), true);
 			vote();
 		}
+	}
+
+	private void follow(Map<NodeName, ?> links) {
+		this.links = links;
+		for (Peer peer : List.copyOf(this.peers.values())) {
+			if (!peer.link.equals(links.get(peer.name))) {
+				setClaim(peer, null);
+				this.due.remove(peer);
+				this.peers.remove(peer.name);
+			}
+		}
+		links.forEach((node, link) -> {
+			if (!this.peers.containsKey(node)) {
+				Peer peer = new Peer(node, link);
+				this.peers.put(node, peer);
+				require(peer);
+			}
+		});
+		this.peerNames = Set.copyOf(this.peers.keySet());
+	}
+
+	/**
+	 * This node is running, and has nothing to decide.
+	 */
+	void keepAwake(long now) {
+		this.steppedAt = now;
+	}
+
+	/**
+	 * Return whether a step must come before this node confirms a claim. The sender takes
+	 * a confirmed withdrawal to mean that its vote no longer counts.
+	 */
+	boolean isChallenged() {
+		return this.challenged;
 	}
 
 	/**
@@ -419,13 +475,15 @@ final class Election {
 	 */
 	private long supporters() {
 		return !this.self.equals(this.supported) ? 0
-				: 1 + claims().map(Map.Entry::getValue)
-					.filter((claim) -> claim.vote() == null || this.self.equals(claim.vote().candidate()))
-					.count();
+				: 1 + claims().map(Map.Entry::getValue).filter(this::supports).count();
+	}
+
+	private boolean supports(Claim claim) {
+		return claim.vote() == null || this.self.equals(claim.vote().candidate());
 	}
 
 	private long reach() {
-		return claims().count() + 1;
+		return this.candidates + 1;
 	}
 
 	/**
@@ -464,17 +522,17 @@ final class Election {
 	}
 
 	/**
-	 * Return the calls to make: one to each peer that has not confirmed the current
-	 * claim.
+	 * Return the calls to make: one to each peer that has not confirmed what concerns it.
 	 */
 	List<Call> takeCalls() {
 		List<Call> calls = new ArrayList<>();
-		this.peers.forEach((node, peer) -> {
-			if (!peer.calling && !peer.absent && peer.confirmed < this.claim.version()) {
+		for (Peer peer : this.due) {
+			if (!peer.calling && !peer.isUpToDate()) {
 				peer.calling = true;
-				calls.add(new Call(node, peer, claimFor(node), peer.received));
+				calls.add(new Call(peer.name, peer, claimFor(peer.name), peer.received));
 			}
-		});
+		}
+		this.due.clear();
 		return calls;
 	}
 
@@ -509,7 +567,37 @@ final class Election {
 		call.peer().calling = false;
 		if (absent && call.peer().received == call.received()) {
 			call.peer().absent = true;
-			call.peer().claim = null;
+			setClaim(call.peer(), null);
+		}
+		callIfNeeded(call.peer());
+	}
+
+	/**
+	 * A response can arrive after its link has closed, and then changes no count.
+	 */
+	private void setClaim(Peer peer, @Nullable Claim claim) {
+		if (isLinked(peer)) {
+			this.candidates += ((claim != null) ? 1 : 0) - ((peer.claim != null) ? 1 : 0);
+			this.claims = null;
+		}
+		peer.claim = claim;
+	}
+
+	private boolean isLinked(Peer peer) {
+		return this.peers.get(peer.name) == peer;
+	}
+
+	/**
+	 * Have a peer confirm the current claim, or a later one.
+	 */
+	private void require(Peer peer) {
+		peer.required = this.claim.version();
+		callIfNeeded(peer);
+	}
+
+	private void callIfNeeded(Peer peer) {
+		if (!peer.isUpToDate() && isLinked(peer)) {
+			this.due.add(peer);
 		}
 	}
 
@@ -529,8 +617,11 @@ final class Election {
 			}
 			peer.rival = rival;
 			peer.hasFollowed |= !claim.leading();
-			peer.claim = claim;
+			this.challenged |= this.leader
+					&& (rival || (peer.claim != null && supports(peer.claim) && !supports(claim)));
+			setClaim(peer, claim);
 		}
+		callIfNeeded(peer);
 		this.jobs.received(claim.jobs());
 		this.highestTicket = Math.max(this.highestTicket, claim.ticket());
 		if (this.claim.isolated() && !claim.hasTicket()) {
@@ -545,7 +636,7 @@ final class Election {
 		return Objects.requireNonNull(this.claim.vote());
 	}
 
-	private boolean wasPaused(long now) {
+	boolean wasPaused(long now) {
 		return now - this.steppedAt > this.settings.maxPause().toNanos();
 	}
 
@@ -566,14 +657,27 @@ final class Election {
 	}
 
 	private Stream<Map.Entry<NodeName, Claim>> linkedLeaders() {
-		return claims().filter((entry) -> entry.getValue().leading());
+		currentClaims();
+		return this.leadingClaims.stream();
 	}
 
 	private Stream<Map.Entry<NodeName, Claim>> claims() {
-		return this.peers.entrySet()
-			.stream()
-			.flatMap(
-					(peer) -> Stream.ofNullable(peer.getValue().claim).map((claim) -> Map.entry(peer.getKey(), claim)));
+		return currentClaims().stream();
+	}
+
+	private List<Map.Entry<NodeName, Claim>> currentClaims() {
+		List<Map.Entry<NodeName, Claim>> claims = this.claims;
+		if (claims == null) {
+			claims = new ArrayList<>(this.candidates);
+			for (Peer peer : this.peers.values()) {
+				if (peer.claim != null) {
+					claims.add(Map.entry(peer.name, peer.claim));
+				}
+			}
+			this.claims = claims;
+			this.leadingClaims = claims.stream().filter((entry) -> entry.getValue().leading()).toList();
+		}
+		return claims;
 	}
 
 	private void setTicket(long ticket, boolean isolated) {
@@ -590,6 +694,7 @@ final class Election {
 
 	private void change(long ticket, boolean isolated, boolean leading) {
 		this.claim = this.claim.next(ticket, isolated, leading, this.claim.vote());
+		this.peers.values().forEach(this::require);
 	}
 
 	private void setVote(@Nullable NodeName candidate, boolean leading) {
@@ -597,6 +702,7 @@ final class Election {
 				this.environment.isEmpty() ? environmentOf(candidate) : this.environment);
 		if (!vote.equals(this.claim.vote())) {
 			this.claim = this.claim.next(this.claim.ticket(), this.claim.isolated(), this.claim.leading(), vote);
+			this.peers.values().forEach(this::require);
 		}
 	}
 
@@ -638,6 +744,9 @@ final class Election {
 		 */
 		private long confirmed;
 
+		/** The version that it has to confirm. */
+		private long required;
+
 		private long received;
 
 		/** Since when it has reported running jobs. */
@@ -655,6 +764,10 @@ final class Election {
 		Peer(NodeName name, Object link) {
 			this.name = name;
 			this.link = link;
+		}
+
+		boolean isUpToDate() {
+			return this.absent || this.confirmed >= this.required;
 		}
 
 	}

@@ -10,8 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 import io.macula.gossip.CallException;
@@ -73,6 +75,13 @@ final class ElectionRunner implements LeadershipRunner {
 	private final Candidate candidate;
 
 	private final Map<String, Thread> jobThreads = new HashMap<>();
+
+	private final AtomicBoolean stepRequested = new AtomicBoolean();
+
+	/** What the last decision was based on. Guarded by this object. */
+	private @Nullable Inputs inputs;
+
+	private Map<NodeName, Instant> links = Map.of();
 
 	private volatile boolean started;
 
@@ -231,7 +240,7 @@ final class ElectionRunner implements LeadershipRunner {
 				messenger.register(PROCESS, this::respond);
 			}
 			long period = Math.min(STEP.toNanos(), this.settings.maxPause().toNanos() / 10);
-			this.timer.scheduleWithFixedDelay(this::step, 0, period, TimeUnit.NANOSECONDS);
+			this.timer.scheduleWithFixedDelay(this::tick, 0, period, TimeUnit.NANOSECONDS);
 		}
 	}
 
@@ -324,8 +333,38 @@ final class ElectionRunner implements LeadershipRunner {
 		}
 	}
 
+	private void tick() {
+		synchronized (this) {
+			if (!keepAwake() || this.candidate.isStepDue(System.nanoTime())) {
+				decide();
+			}
+		}
+		act();
+	}
+
+	/**
+	 * Make one step for all the messages that arrive until the timer's thread is free.
+	 */
+	private void requestStep() {
+		if (this.stepRequested.compareAndSet(false, true)) {
+			try {
+				this.timer.execute(() -> {
+					this.stepRequested.set(false);
+					step();
+				});
+			}
+			catch (RejectedExecutionException ex) {
+				// The bean has been destroyed
+			}
+		}
+	}
+
 	private void step() {
 		decide();
+		act();
+	}
+
+	private void act() {
 		sendClaims();
 		if (this.outcome.self()) {
 			this.whileLeading.run();
@@ -343,25 +382,49 @@ final class ElectionRunner implements LeadershipRunner {
 		calls.forEach(Runnable::run);
 	}
 
-	private synchronized @Nullable Election decide() {
+	/**
+	 * Renew the last decision, unless its inputs have changed or the process was paused.
+	 */
+	private synchronized boolean keepAwake() {
+		boolean unchanged = readInputs().isSameAs(this.inputs);
+		// After the links, as in a decision
+		long now = System.nanoTime();
+		if (!unchanged || !this.candidate.keepAwake(now)) {
+			return false;
+		}
+		this.outcome = new Outcome(this.outcome.leader(), this.outcome.self(), now);
+		return true;
+	}
+
+	private Inputs readInputs() {
 		NodeName self = (this.override == null && this.cluster.isRunning()) ? this.cluster.getNodeName() : null;
-		Map<NodeName, Instant> instances = (self != null) ? instances() : Map.of();
+		return (self != null) ? new Inputs(self, this.cluster.getTrustedNodes(), this.cluster.isReady())
+				: new Inputs(null, List.of(), false);
+	}
+
+	private synchronized void decide() {
+		Inputs inputs = readInputs();
+		if (!inputs.isSameAs(this.inputs)) {
+			this.links = instancesAmong(inputs.nodes());
+		}
+		this.inputs = inputs;
+		NodeName self = inputs.self();
+		Map<NodeName, Instant> instances = this.links;
 		// After the links, so that a pause cannot close one without showing in the time
 		long now = System.nanoTime();
 		if (self != null && !this.settings.candidate()) {
 			this.observer.poll(instances.keySet().stream().filter((node) -> !node.equals(self)).toList(), now);
 			this.outcome = new Outcome(this.observer.leader(), false, now);
-			return null;
+			return;
 		}
 		this.candidate.step((self != null) ? new Candidate.View(self,
-				Objects.toString(this.cluster.getEnvironment(), ""), instances, this.cluster.isReady(),
+				Objects.toString(this.cluster.getEnvironment(), ""), instances, inputs.ready(),
 				this.cluster::isConnecting, this.cluster.isJoining(), this::isGone, this::hasLeft) : null, this.running,
 				now);
 		Election election = this.candidate.election();
 		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
 				election != null && election.isLeader(now), now);
 		notifyAll();
-		return election;
 	}
 
 	private boolean isGone(NodeName node) {
@@ -373,9 +436,9 @@ final class ElectionRunner implements LeadershipRunner {
 		return ServiceInternals.of(this.cluster).hasLeft(node);
 	}
 
-	private Map<NodeName, Instant> instances() {
+	private Map<NodeName, Instant> instancesAmong(List<GossipNode> nodes) {
 		Map<NodeName, Instant> links = new HashMap<>();
-		for (GossipNode node : this.cluster.getTrustedNodes()) {
+		for (GossipNode node : nodes) {
 			if (this.instances.includes(node.application())) {
 				links.put(node.name(), Objects.requireNonNullElse(node.connectedAt(), Instant.EPOCH));
 			}
@@ -402,7 +465,7 @@ final class ElectionRunner implements LeadershipRunner {
 			}
 			// Other failures are retried by the timer
 			if (claim != null || absent) {
-				step();
+				requestStep();
 			}
 		});
 	}
@@ -415,13 +478,36 @@ final class ElectionRunner implements LeadershipRunner {
 		Claim claim = Claim.read(request);
 		Term response = AtomTerm.UNDEFINED;
 		synchronized (this) {
-			Election election = decide();
+			if (!keepAwake()) {
+				decide();
+			}
+			Election election = this.candidate.election();
 			if (election != null && claim != null && election.received(message.node(), claim)) {
 				response = election.claimFor(message.node()).toTerm();
+				if (election.isChallenged()) {
+					decide();
+				}
 			}
 		}
-		step();
+		requestStep();
 		return response;
+	}
+
+	/**
+	 * The state of the cluster that a decision reads.
+	 *
+	 * @param self this node, or {@code null} if it takes no part
+	 */
+	private record Inputs(@Nullable NodeName self, List<GossipNode> nodes, boolean ready) {
+
+		/**
+		 * The starter's service returns the same list until a node changes.
+		 */
+		boolean isSameAs(@Nullable Inputs other) {
+			return other != null && Objects.equals(this.self, other.self) && this.nodes == other.nodes
+					&& this.ready == other.ready;
+		}
+
 	}
 
 	private record Outcome(@Nullable NodeName leader, boolean self, long at) {

@@ -52,10 +52,17 @@ final class PauseCheck {
 		this.unconfirmed.keySet()
 			.removeIf((node) -> now - this.resumedAt > TIMEOUT.toNanos() || election.hasConfirmed(node, this.version)
 					|| gone.test(node));
-		if (!links.entrySet().containsAll(this.unconfirmed.entrySet())) {
+		if (!this.unconfirmed.isEmpty() && !links.entrySet().containsAll(this.unconfirmed.entrySet())) {
 			election.listenAgain(now);
 			this.unconfirmed.clear();
 		}
+	}
+
+	/**
+	 * Call this in place of a step, if the links have not changed and there was no pause.
+	 */
+	void keepAwake(long now) {
+		this.steppedAt = now;
 	}
 
 	/**
@@ -65,7 +72,7 @@ final class PauseCheck {
 		return hasResumed(now) || !this.unconfirmed.isEmpty();
 	}
 
-	private boolean hasResumed(long now) {
+	boolean hasResumed(long now) {
 		return !this.lastLinks.isEmpty() && now - this.steppedAt > this.minPause.toNanos();
 	}
 

@@ -47,6 +47,9 @@ final class SimulatedElection {
 
 	private int names;
 
+	/** The number of calls that the nodes have made. */
+	int calls;
+
 	/**
 	 * How long revoked listeners take, on average.
 	 */
@@ -174,8 +177,12 @@ final class SimulatedElection {
 			node.changed = true;
 		}
 		followLinks(node);
-		if (node.changed || this.now / STEP.toNanos() % TIMER_STEPS == 0) {
+		if (node.changed || (this.now / STEP.toNanos() % TIMER_STEPS == 0
+				&& (!node.candidate.keepAwake(this.now) || node.candidate.isStepDue(this.now)))) {
 			decide(node);
+		}
+		else if (this.now / STEP.toNanos() % TIMER_STEPS == 0) {
+			act(node);
 		}
 	}
 
@@ -187,10 +194,15 @@ final class SimulatedElection {
 		}
 		node.candidate.step(new Candidate.View(node.name, node.environment, instances, node.ready, () -> false, false,
 				(other) -> false, this.left::contains), node.active, this.now);
-		Election election = node.candidate.election();
-		node.election = election;
+		node.election = node.candidate.election();
+		node.changed = false;
+		act(node);
+	}
+
+	private void act(Node node) {
+		Election election = node.election;
 		List<Election.Call> calls = election.takeCalls();
-		node.changed = !calls.isEmpty();
+		this.calls += calls.size();
 		calls.forEach((call) -> after(this.delaySteps, () -> deliver(node, election, call)));
 		if (node.isLeader()) {
 			node.whileLeading.run();
