@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * supports another candidate only after the previous one has confirmed the withdrawal, so
  * no vote counts twice.
  * <p>
+ * A change goes only to the peers that act on it, and the others get it with the next
+ * call or response. So a follower that joins or leaves causes no call between the other
+ * nodes.
+ * <p>
  * Claims also carry the jobs that a leader has started, and those that it still runs
  * after stepping down.
  * <p>
@@ -61,6 +65,12 @@ final class Election {
 
 	/** The peers that may need a call. */
 	private final Set<Peer> due = new LinkedHashSet<>();
+
+	/** The peers without a ticket, which may still be looking for the others. */
+	private final Set<Peer> listening = new LinkedHashSet<>();
+
+	/** The version that each leader has to confirm. */
+	private long versionForLeaders;
 
 	/** The number of peers that have a claim. */
 	private int candidates;
@@ -579,6 +589,12 @@ final class Election {
 		if (isLinked(peer)) {
 			this.candidates += ((claim != null) ? 1 : 0) - ((peer.claim != null) ? 1 : 0);
 			this.claims = null;
+			if (claim != null && !claim.hasTicket()) {
+				this.listening.add(peer);
+			}
+			else {
+				this.listening.remove(peer);
+			}
 		}
 		peer.claim = claim;
 	}
@@ -620,6 +636,9 @@ final class Election {
 			this.challenged |= this.leader
 					&& (rival || (peer.claim != null && supports(peer.claim) && !supports(claim)));
 			setClaim(peer, claim);
+		}
+		if (claim.leading()) {
+			peer.required = Math.max(peer.required, this.versionForLeaders);
 		}
 		callIfNeeded(peer);
 		this.jobs.received(claim.jobs());
@@ -692,6 +711,16 @@ final class Election {
 		change(this.claim.ticket(), this.claim.isolated(), this.claim.leading());
 	}
 
+	/**
+	 * Send a new version of the claim to each peer that leads, now or later.
+	 */
+	void renewForLeaders() {
+		this.claim = this.claim.next(this.claim.ticket(), this.claim.isolated(), this.claim.leading(),
+				this.claim.vote());
+		this.versionForLeaders = this.claim.version();
+		linkedLeaders().forEach((leader) -> require(Objects.requireNonNull(this.peers.get(leader.getKey()))));
+	}
+
 	private void change(long ticket, boolean isolated, boolean leading) {
 		this.claim = this.claim.next(ticket, isolated, leading, this.claim.vote());
 		this.peers.values().forEach(this::require);
@@ -700,9 +729,24 @@ final class Election {
 	private void setVote(@Nullable NodeName candidate, boolean leading) {
 		Vote vote = new Vote(candidate, leading, reach(), reach() >= this.settings.minimumNodes(),
 				this.environment.isEmpty() ? environmentOf(candidate) : this.environment);
-		if (!vote.equals(this.claim.vote())) {
-			this.claim = this.claim.next(this.claim.ticket(), this.claim.isolated(), this.claim.leading(), vote);
+		Vote before = ownVote();
+		if (vote.equals(before)) {
+			return;
+		}
+		this.claim = this.claim.next(this.claim.ticket(), this.claim.isolated(), this.claim.leading(), vote);
+		if (vote.differsForAll(before, this.self)) {
 			this.peers.values().forEach(this::require);
+			return;
+		}
+		if (!Objects.equals(candidate, before.candidate())) {
+			Stream.of(before.candidate(), candidate)
+				.map(this.peers::get)
+				.filter(Objects::nonNull)
+				.forEach(this::require);
+		}
+		// Only hasFoundAll reads the reach, and only that of a queued node
+		if (vote.reach() != before.reach() && (this.claim.hasTicket() || this.claim.leading())) {
+			this.listening.forEach(this::require);
 		}
 	}
 

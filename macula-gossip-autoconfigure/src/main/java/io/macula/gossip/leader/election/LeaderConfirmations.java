@@ -25,7 +25,7 @@ final class LeaderConfirmations {
 	 */
 	CompletableFuture<Boolean> request(@Nullable Election election, long now) {
 		if (election != null) {
-			election.renew();
+			election.renewForLeaders();
 		}
 		Request request = new Request(election, now);
 		this.requests.removeIf((each) -> each.result.isDone());

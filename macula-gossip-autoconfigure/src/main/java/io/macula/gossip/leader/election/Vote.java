@@ -1,5 +1,7 @@
 package io.macula.gossip.leader.election;
 
+import java.util.Objects;
+
 import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
@@ -9,7 +11,8 @@ import io.macula.gossip.etf.TupleTerm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one candidate that a node supports, and how many it reaches.
+ * The part of a {@link Claim} that names the one candidate that the node supports. It
+ * also tells the others whether the node could lead itself.
  *
  * @param candidate the candidate, possibly the node itself; {@code null} for none
  * @param leading whether that candidate is the leader, for nodes that do not reach it
@@ -26,6 +29,17 @@ record Vote(@Nullable NodeName candidate, boolean leading, long reach, boolean e
 	 */
 	boolean concerns(String environment) {
 		return environment.isEmpty() || this.environment.isEmpty() || this.environment.equals(environment);
+	}
+
+	/**
+	 * Return whether every node acts on the difference from an earlier vote. Any other
+	 * change concerns only the two candidates, or the nodes that have no ticket yet.
+	 * @param voter the node whose votes they are
+	 */
+	boolean differsForAll(Vote before, NodeName voter) {
+		return this.leading != before.leading || this.eligible != before.eligible
+				|| !this.environment.equals(before.environment) || (!Objects.equals(this.candidate, before.candidate)
+						&& (this.leading || voter.equals(this.candidate) || voter.equals(before.candidate)));
 	}
 
 	Term toTerm() {
