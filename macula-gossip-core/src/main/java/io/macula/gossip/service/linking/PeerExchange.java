@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,10 +32,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Exchanges the addresses of members with linked JVM nodes. A node gets a
- * {@link PeerSummary} when it comes up and when the members change, and requests the list
- * only if its own members differ. Nodes of releases without summaries always get the
- * list. An address is only a place to announce to: {@link DialRule} still decides what is
- * dialled. Thread-safe.
+ * {@link PeerSummary} when it comes up, and requests the list only if its own members
+ * differ. So a newcomer finds the others by itself. After a change, a summary goes to the
+ * nodes that hold this node's list, and to its successors by name, which pass on what is
+ * new to them. Nodes of releases without summaries always get the list. An address is
+ * only a place to announce to: {@link DialRule} still decides what is dialled.
+ * Thread-safe.
  */
 final class PeerExchange {
 
@@ -43,6 +46,11 @@ final class PeerExchange {
 	 * differs for a moment, and the lists would nearly all be the same.
 	 */
 	private static final int REQUESTS_PER_REVIEW = 3;
+
+	/**
+	 * With more than one, a change gets past a node that cannot link with the new member.
+	 */
+	private static final int SUCCESSORS = 2;
 
 	private final GossipSettings settings;
 
@@ -110,20 +118,48 @@ final class PeerExchange {
 		Map<NodeName, InetSocketAddress> current = addresses.stream()
 			.collect(Collectors.toMap(MemberAddress::node, MemberAddress::address));
 		if (!current.equals(this.published)) {
+			Set<NodeName> known = this.published.keySet();
+			Set<NodeName> successors = successors();
 			this.published = current;
 			this.serial++;
-			links.values().stream().filter(NodeLink::sendsMetadata).forEach(this::publish);
+			links.values()
+				.stream()
+				.filter(NodeLink::sendsMetadata)
+				.filter((link) -> !known.contains(link.node()) || successors.contains(link.node()) || holdsList(link))
+				.forEach(this::publish);
 		}
 		this.requestsLeft = REQUESTS_PER_REVIEW;
 		// The nodes that were asked longest ago come first, so that none is starved
 		this.remotes.entrySet()
 			.stream()
+			.filter((entry) -> !entry.getValue().agreed)
 			.sorted(Comparator.comparingLong((entry) -> entry.getValue().lastRequest))
 			.forEach((entry) -> compare(Objects.requireNonNull(links.get(entry.getKey())), entry.getValue()));
 	}
 
+	private Set<NodeName> successors() {
+		return this.remotes.keySet()
+			.stream()
+			.sorted(Comparator.<NodeName, Boolean>comparing((node) -> node.compareTo(this.self) < 0)
+				.thenComparing(Comparator.naturalOrder()))
+			.limit(SUCCESSORS)
+			.collect(Collectors.toSet());
+	}
+
+	/**
+	 * Such a node would keep announcing to a member that has left.
+	 */
+	private boolean holdsList(NodeLink link) {
+		Remote remote = this.remotes.get(link.node());
+		return remote != null && (remote.wasSentList || remote.summary == null);
+	}
+
 	private void publish(NodeLink link) {
 		Remote remote = this.remotes.get(link.node());
+		if (remote != null) {
+			// It requests the list again if it still differs
+			remote.wasSentList = false;
+		}
 		boolean needsList = remote != null && remote.incarnation == link.incarnation() && remote.summary == null;
 		this.node.sendState(link.node(), ReservedNames.PEERS, needsList ? list(membersFor(link)).toTerm()
 				: new PeerSummary(digestFor(link), this.serial).appendTo(list(List.of())));
@@ -137,7 +173,8 @@ final class PeerExchange {
 		if (summary == null) {
 			return;
 		}
-		if (summary.digest() == digestFor(link)) {
+		remote.agreed = summary.digest() == digestFor(link);
+		if (remote.agreed) {
 			if (remote.listed != null) {
 				remote.listed = null;
 				this.learned.reported(link.node(), List.of(), this.settings.transport().nanoTime());
@@ -203,6 +240,12 @@ final class PeerExchange {
 		NodeLink link = link(sender);
 		if (link != null && PeerSummary.REQUEST.equals(body)) {
 			this.node.send(sender, ReservedNames.PEERS, list(membersFor(link)).toTerm());
+			Remote requester = this.remotes.get(sender);
+			if (requester != null) {
+				requester.wasSentList = true;
+				// It may have a member that this node has lost
+				requester.agreed = false;
+			}
 		}
 		PeerList list = PeerList.read(body, this.settings.membership().maxNodes());
 		if (list == null || link == null) {
@@ -284,6 +327,14 @@ final class PeerExchange {
 		 * The summary of the list that this node holds.
 		 */
 		private @Nullable PeerSummary listed;
+
+		/**
+		 * Whether that summary has matched. It is then not compared again, because the
+		 * node does not report each later change.
+		 */
+		private boolean agreed;
+
+		private boolean wasSentList;
 
 		private long lastRequest;
 

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeState;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.MessageHandler;
@@ -14,6 +15,8 @@ import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.etf.Term;
+import io.macula.gossip.membership.Member;
+import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.service.TestSettings;
 import io.macula.gossip.service.peers.LearnedPeers;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +28,8 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.atLeast;
+import static org.mockito.Mockito.clearInvocations;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
@@ -85,6 +90,54 @@ class PeerRequestTests {
 		then(this.node).should()
 			.sendState(this.links.get(0).node(), ReservedNames.PEERS,
 					new PeerList(null, TestSettings.PORT, List.of()).toTerm());
+	}
+
+	@Test
+	void whenAMemberLeavesShouldTellOnlyTwoSuccessorsAndRequestNothing() throws Exception {
+		agreeOnAll();
+		this.exchange.review(members(9), 0);
+		assertThat(told()).containsExactlyInAnyOrder("n0@host", "n1@host");
+		then(this.node).should(never()).send(any(), any(), any(Term.class));
+	}
+
+	@Test
+	void whenANodeHoldsTheListShouldTellItOfTheNextChange() throws Exception {
+		agreeOnAll();
+		this.handler.handle(new Message(this.links.get(5).node(), Message.Kind.PLAIN, PeerSummary.REQUEST, true));
+		this.exchange.review(members(9), 0);
+		assertThat(told()).containsExactlyInAnyOrder("n0@host", "n1@host", "n5@host");
+	}
+
+	@Test
+	void whenANodeFindsThatThisOneHasLostAMemberShouldRequestItsList() throws Exception {
+		agreeOnAll();
+		this.exchange.review(members(9), 0);
+		this.handler.handle(new Message(this.links.get(0).node(), Message.Kind.PLAIN, PeerSummary.REQUEST, true));
+		this.exchange.review(members(9), 0);
+		then(this.node).should().send(this.links.get(0).node(), ReservedNames.PEERS, PeerSummary.REQUEST);
+	}
+
+	private void agreeOnAll() throws Exception {
+		this.exchange.review(members(10), 0);
+		receiveFromAll(new PeerSummary(
+				PeerSummary.digest(Stream.concat(Stream.of(SELF), this.links.stream().map(NodeLink::node))), 1)
+			.appendTo(EMPTY));
+		this.exchange.review(members(10), 0);
+		clearInvocations(this.node);
+	}
+
+	private List<Member> members(int count) {
+		return this.links.stream()
+			.limit(count)
+			.map((link) -> new Member(link.node(), NodeState.CONNECTED, link.remote(), 1, 0, 0L, 0, null,
+					PublishedMetadata.NONE))
+			.toList();
+	}
+
+	private List<String> told() {
+		ArgumentCaptor<NodeName> told = ArgumentCaptor.forClass(NodeName.class);
+		then(this.node).should(atLeast(0)).sendState(told.capture(), any(), any());
+		return told.getAllValues().stream().map(NodeName::value).toList();
 	}
 
 	private void receiveFromAll(Term message) throws Exception {
