@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.leader.election.LeaderShutdown;
 import io.macula.gossip.service.ServiceHooks;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
@@ -22,6 +23,8 @@ import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
  * Keeps the links of a closing context until its message listeners and executors have
@@ -130,12 +133,21 @@ class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 		for (String name : this.beans.getSingletonNames()) {
 			Object bean = this.beans.getSingleton(name);
 			if (bean instanceof SimpleAsyncTaskExecutor
-					|| (bean instanceof ExecutorConfigurationSupport executor && (jobs || executor.isRunning()))
-					|| (jobs && bean instanceof ExecutorService)) {
+					|| (bean instanceof ExecutorConfigurationSupport executor && executor.isRunning())
+					|| (jobs && mayRunAJob(bean))) {
 				names.add(name);
 			}
 		}
 		return names;
+	}
+
+	/**
+	 * An idle executor stays, because the beans that use it would be destroyed with it.
+	 */
+	private static boolean mayRunAJob(@Nullable Object bean) {
+		return (bean instanceof ThreadPoolTaskScheduler scheduler && scheduler.getActiveCount() > 0)
+				|| (bean instanceof ThreadPoolTaskExecutor executor && executor.getActiveCount() > 0)
+				|| (bean instanceof ThreadPoolExecutor pool && pool.getActiveCount() > 0);
 	}
 
 	private <T> Map<String, T> singletons(Class<T> type) {

@@ -13,6 +13,7 @@ import io.macula.gossip.beam.ErlangRpc;
 import io.macula.gossip.beam.GossipErlangRpc;
 import io.macula.gossip.beam.GossipPhoenixPubSub;
 import io.macula.gossip.beam.PhoenixPubSub;
+import io.macula.gossip.beam.StandalonePubSub;
 import io.macula.gossip.support.Standalone;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
@@ -28,6 +29,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
 
 /**
@@ -52,7 +54,7 @@ public final class GossipBeamAutoConfiguration {
 	@Bean
 	@ConditionalOnProperty("macula.gossip.phoenix.pubsub")
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
-	@ConditionalOnMissingBean(PhoenixPubSub.class)
+	@ConditionalOnMissingBean(value = PhoenixPubSub.class, ignored = StandalonePubSub.class)
 	GossipPhoenixPubSub gossipPhoenixPubSub(GossipClusterService cluster, GossipProperties properties,
 			ObjectProvider<GossipMessageConverter> converter) {
 		properties.requireLinks("phoenix.pubsub");
@@ -60,17 +62,12 @@ public final class GossipBeamAutoConfiguration {
 				properties.getPhoenix().getPoolSize(), !properties.getErlangNodes().isEmpty(), converter.getIfUnique());
 	}
 
-	/**
-	 * It reaches no node, so any name will do.
-	 */
 	@Bean
-	@Lazy
+	@Fallback
 	@ConditionalOnStandaloneWithout(FeatureSwitch.PHOENIX)
-	@ConditionalOnSingleCandidate(GossipClusterService.class)
-	@ConditionalOnMissingBean
-	PhoenixPubSub gossipStandalonePubSub(GossipClusterService cluster,
-			ObjectProvider<GossipMessageConverter> converter) {
-		return new GossipPhoenixPubSub(cluster, "Standalone.PubSub", 1, false, converter.getIfUnique());
+	@ConditionalOnMissingBean(PhoenixPubSub.class)
+	StandalonePubSub gossipStandalonePubSub() {
+		return new StandalonePubSub();
 	}
 
 	@Bean

@@ -19,6 +19,7 @@ import io.macula.gossip.cache.CacheActivity;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.DirectEvictionPostProcessor;
 import io.macula.gossip.cache.LocalCaches;
+import io.macula.gossip.cache.StandaloneCaches;
 import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -77,7 +78,7 @@ public final class GossipCacheAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean(ClusterCaches.class)
+	@ConditionalOnMissingBean(value = ClusterCaches.class, ignored = StandaloneCaches.class)
 	BroadcastCaches gossipBroadcastCaches(@Qualifier("gossipCacheBroadcast") Broadcast broadcast,
 			CacheActivity activity, GossipProperties properties, ConfigurableListableBeanFactory beans,
 			Environment environment) {
@@ -91,7 +92,7 @@ public final class GossipCacheAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean
+	@ConditionalOnMissingBean(ignored = StandaloneCaches.class)
 	ClusterCaches gossipClusterCaches(BroadcastCaches caches) {
 		return caches.api();
 	}

@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Fallback;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link ClusterCaches} in a
@@ -23,9 +24,14 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnBean(GossipClusterService.class)
 public final class GossipStandaloneCacheAutoConfiguration {
 
+	/**
+	 * A child context has cache managers of its own, so it does not use its parent's
+	 * bean.
+	 */
 	@Bean
-	@ConditionalOnMissingBean
-	ClusterCaches gossipStandaloneCaches(ConfigurableListableBeanFactory beans) {
+	@Fallback
+	@ConditionalOnMissingBean(value = ClusterCaches.class, ignored = StandaloneCaches.class)
+	StandaloneCaches gossipStandaloneCaches(ConfigurableListableBeanFactory beans) {
 		return new StandaloneCaches(() -> GossipCacheAutoConfiguration.cacheManagers(beans));
 	}
 

@@ -2,17 +2,21 @@ package io.macula.gossip.leader.election;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.leader.job.RunningJobs;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
 /**
  * Finishes the handover of a closing context, without adding a long wait to Spring's own.
@@ -33,13 +37,17 @@ public final class LeaderShutdown implements SmartLifecycle {
 	/** A dependency on that bean would make Spring stop this one first. */
 	private final Supplier<@Nullable GossipLeadership> leadership;
 
-	private final Runnable interruptJobs;
+	private final RunningJobs jobs;
+
+	private final ListableBeanFactory beans;
 
 	private volatile @Nullable LeadershipRunner runner;
 
-	public LeaderShutdown(Supplier<@Nullable GossipLeadership> leadership, Runnable interruptJobs) {
+	public LeaderShutdown(Supplier<@Nullable GossipLeadership> leadership, RunningJobs jobs,
+			ListableBeanFactory beans) {
 		this.leadership = leadership;
-		this.interruptJobs = interruptJobs;
+		this.jobs = jobs;
+		this.beans = beans;
 	}
 
 	/**
@@ -71,16 +79,20 @@ public final class LeaderShutdown implements SmartLifecycle {
 	 */
 	public void finish() {
 		LeadershipRunner runner = Objects.requireNonNull(this.runner);
-		String listener = runner.events().mayReturn() ? runner.events().leaveBehind() : null;
+		LeadershipEvents events = runner.events();
+		String listener = (!events.isListenerThread() && events.mayReturn()) ? events.leaveBehind() : null;
 		if (listener != null) {
 			logger.warn(
 					"Stopping although %s has not returned. It has spring.lifecycle.timeout-per-shutdown-phase, up to %d s. Raise that, or shorten the listener."
 						.formatted(listener, Handover.TIMEOUT.toSeconds()));
 		}
 		if (runner.hasRunningJobs()) {
-			this.interruptJobs.run();
+			this.jobs.interrupt();
 		}
-		runner.awaitJobs(GRACE);
+		// As in the stop itself, a listener that closes the context waits for nothing
+		if (!events.isListenerThread()) {
+			runner.awaitJobs(GRACE);
+		}
 	}
 
 	@Override
@@ -103,11 +115,21 @@ public final class LeaderShutdown implements SmartLifecycle {
 	@Override
 	public void stop(Runnable callback) {
 		LeadershipRunner runner = this.runner;
+		CompletableFuture<?> catchUps = catchUpsToAwait();
 		if (runner == null || runner.events().isListenerThread() || !runner.events().mayReturn()) {
-			callback.run();
+			catchUps.thenRun(callback);
 			return;
 		}
-		new OwnedThreads().start("gossip-leader-stop", this::stop, callback);
+		new OwnedThreads().start("gossip-leader-stop", this::stop, () -> catchUps.thenRun(callback));
+	}
+
+	/**
+	 * With virtual threads, Spring waits in this phase for the jobs with a fixed delay.
+	 * It does not know a catch-up run as one of those.
+	 */
+	private CompletableFuture<?> catchUpsToAwait() {
+		return (this.beans.getBeanNamesForType(SimpleAsyncTaskScheduler.class, false, false).length > 0)
+				? this.jobs.delayedCatchUps() : CompletableFuture.allOf();
 	}
 
 	/**

@@ -28,6 +28,8 @@ final class LeadershipEvents implements Candidate.Listeners {
 
 	private static final List<String> LIBRARIES = List.of("org.springframework.", "java.", "jdk.", "kotlin");
 
+	private static final Duration POLL = Duration.ofMillis(100);
+
 	private final Leadership source;
 
 	private final ApplicationEventPublisher publisher;
@@ -116,7 +118,8 @@ final class LeadershipEvents implements Candidate.Listeners {
 		long deadline = System.nanoTime() + timeout.toNanos();
 		try {
 			while (mayReturn() && deadline - System.nanoTime() > 0) {
-				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+				// Nothing signals that a listener has called System.exit
+				TimeUnit.NANOSECONDS.timedWait(this, Math.min(POLL.toNanos(), deadline - System.nanoTime()));
 			}
 		}
 		catch (InterruptedException ex) {

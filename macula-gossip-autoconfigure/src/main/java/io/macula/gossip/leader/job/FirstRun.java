@@ -20,8 +20,9 @@ import org.springframework.util.ClassUtils;
  * @param scheduled whether it is a {@code @Scheduled} job, rather than a start-up task
  * @param scheduler the qualifier of its scheduler, or empty for the default one
  * @param recurring whether it has later runs
+ * @param fixedDelay whether it has a fixed delay
  */
-public record FirstRun(boolean scheduled, String scheduler, boolean recurring) {
+public record FirstRun(boolean scheduled, String scheduler, boolean recurring, boolean fixedDelay) {
 
 	/**
 	 * By name, because most are Spring Boot's.
@@ -40,14 +41,17 @@ public record FirstRun(boolean scheduled, String scheduler, boolean recurring) {
 		boolean recurring = schedules.stream().anyMatch(FirstRun::isPeriodic);
 		return schedules.stream()
 			.filter((schedule) -> schedule.cron().isEmpty())
-			.map((schedule) -> new FirstRun(true, schedule.scheduler(), recurring))
+			.map((schedule) -> new FirstRun(true, schedule.scheduler(), recurring, hasFixedDelay(schedule)))
 			.findFirst()
-			.or(() -> Optional.ofNullable(isStartUpTask(method) ? new FirstRun(false, "", false) : null));
+			.or(() -> Optional.ofNullable(isStartUpTask(method) ? new FirstRun(false, "", false, false) : null));
 	}
 
 	private static boolean isPeriodic(Scheduled schedule) {
-		return schedule.fixedDelay() >= 0 || schedule.fixedRate() >= 0 || !schedule.fixedDelayString().isEmpty()
-				|| !schedule.fixedRateString().isEmpty();
+		return hasFixedDelay(schedule) || schedule.fixedRate() >= 0 || !schedule.fixedRateString().isEmpty();
+	}
+
+	private static boolean hasFixedDelay(Scheduled schedule) {
+		return schedule.fixedDelay() >= 0 || !schedule.fixedDelayString().isEmpty();
 	}
 
 	private static boolean isStartUpTask(Method method) {

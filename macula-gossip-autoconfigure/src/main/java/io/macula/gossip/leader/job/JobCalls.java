@@ -1,8 +1,6 @@
 package io.macula.gossip.leader.job;
 
-import java.util.HashSet;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -46,8 +44,7 @@ public final class JobCalls {
 	private final ThreadPoolExecutor listeners = this.listenerThreads.elastic("gossip-leader-listeners-",
 			Integer.MAX_VALUE);
 
-	/** The threads that are in a scheduled run or a start-up task. */
-	private final Set<Thread> running = new HashSet<>();
+	private final RunningJobs running;
 
 	private final LeaderJobs jobs;
 
@@ -55,7 +52,8 @@ public final class JobCalls {
 
 	private final JobStatistics statistics;
 
-	JobCalls(ConfigurableApplicationContext context, JobStatistics statistics) {
+	JobCalls(ConfigurableApplicationContext context, JobStatistics statistics, RunningJobs running) {
+		this.running = running;
 		this.statistics = statistics;
 		BeanFactory beans = context.getBeanFactory();
 		this.context = context;
@@ -103,7 +101,7 @@ public final class JobCalls {
 			return null;
 		}
 		boolean success = false;
-		boolean tracked = !caller.isDirect() && track();
+		boolean tracked = !caller.isDirect() && this.running.begin(job);
 		try {
 			runs.begun();
 			Object result = call.proceed();
@@ -118,26 +116,11 @@ public final class JobCalls {
 		}
 		finally {
 			if (tracked) {
-				untrack();
+				this.running.end();
 			}
 			runs.completed(success);
 			end.run();
 		}
-	}
-
-	private synchronized boolean track() {
-		return this.running.add(Thread.currentThread());
-	}
-
-	private synchronized void untrack() {
-		this.running.remove(Thread.currentThread());
-	}
-
-	/**
-	 * A direct call is left alone, because whoever owns its thread may still wait for it.
-	 */
-	synchronized void interrupt() {
-		this.running.stream().filter((thread) -> !OwnedThreads.isClosing(thread)).forEach(Thread::interrupt);
 	}
 
 	/**
@@ -175,8 +158,15 @@ public final class JobCalls {
 	 * Repeat a call through the bean's proxy, so that all its advice applies.
 	 */
 	private void repeat(Job job, ProxyMethodInvocation call) {
-		if (job.reactive() == null && Objects.requireNonNull(job.firstRun()).scheduled()) {
-			this.scheduling.get().observedCall(call.getProxy(), call.getMethod()).run();
+		FirstRun firstRun = Objects.requireNonNull(job.firstRun());
+		if (job.reactive() == null && firstRun.scheduled()) {
+			Runnable run = this.scheduling.get().observedCall(call.getProxy(), call.getMethod());
+			if (firstRun.fixedDelay()) {
+				this.running.runDelayedCatchUp(run);
+			}
+			else {
+				run.run();
+			}
 			return;
 		}
 		try {

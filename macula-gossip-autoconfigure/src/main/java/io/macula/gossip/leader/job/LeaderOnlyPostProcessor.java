@@ -72,6 +72,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	private final JobStatistics statistics = new JobStatistics();
 
+	private final RunningJobs running = new RunningJobs();
+
 	private final Set<Class<?>> scanned = ConcurrentHashMap.newKeySet();
 
 	/** The jobs that were found before the leadership could be looked up. */
@@ -163,13 +165,11 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	}
 
 	/**
-	 * Interrupt the scheduled runs and start-up tasks that are in progress.
+	 * Return the jobs that are in progress.
+	 * @return the same object each time
 	 */
-	public void interruptJobs() {
-		JobCalls calls = this.calls;
-		if (calls != null) {
-			calls.interrupt();
-		}
+	public RunningJobs runningJobs() {
+		return this.running;
 	}
 
 	@Override
@@ -183,7 +183,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	private synchronized JobCalls calls() {
 		JobCalls calls = this.calls;
 		if (calls == null) {
-			calls = new JobCalls(this.context, this.statistics);
+			calls = new JobCalls(this.context, this.statistics, this.running);
 			this.calls = calls;
 		}
 		return calls;

@@ -10,6 +10,8 @@ import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.leader.Leadership;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -47,6 +49,28 @@ class StandaloneBeansContractTests {
 			assertThat(features.leadership().isLeader()).isTrue();
 		}
 		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "macula.gossip.cache.names=prices", "macula.gossip.phoenix.pubsub=Shop.PubSub" })
+	void whenAChildContextHasItsOwnCachesShouldEvictFromThem(String property) {
+		try (ConfigurableApplicationContext parent = new SpringApplicationBuilder(Parent.class)
+			.run("--macula.gossip.standalone=true");
+				ConfigurableApplicationContext child = new SpringApplicationBuilder(Application.class).parent(parent)
+					.run("--macula.gossip.standalone=true", "--" + property)) {
+			Features features = child.getBean(Features.class);
+			Cache prices = child.getBean(CacheManager.class).getCache("prices");
+			prices.put("a", "old");
+			features.caches().evict("prices", "a");
+			assertThat(prices.get("a")).isNull();
+			assertThat(features.pubSub() == parent.getBean(PhoenixPubSub.class))
+				.isEqualTo(!property.contains("phoenix"));
+		}
+	}
+
+	@EnableAutoConfiguration
+	static class Parent {
+
 	}
 
 	record Features(GossipClusterService cluster, ClusterCaches caches, ClusterEventPublisher events,

@@ -18,8 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -32,6 +34,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -95,9 +98,10 @@ class JobShutdownContractTests {
 		Awaitility.await().during(Duration.ofSeconds(3)).until(() -> this.successor.running.get() == 0);
 	}
 
-	@Test
-	void whenAJobEndsWithinSpringsTimeoutShouldNotInterruptOrWarn(CapturedOutput output) {
-		ConfigurableApplicationContext leader = startBoth(CronJob.class, Scheduler.ONE_THREAD);
+	@ParameterizedTest
+	@EnumSource(names = { "ONE_THREAD", "VIRTUAL_THREADS" })
+	void whenAJobEndsWithinSpringsTimeoutShouldNotInterruptOrWarn(Scheduler scheduler, CapturedOutput output) {
+		ConfigurableApplicationContext leader = startBoth(DelayedJob.class, scheduler);
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(leader::close);
 		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> this.stopping.running.get() == 1);
 		this.stopping.end.countDown();
@@ -105,6 +109,15 @@ class JobShutdownContractTests {
 		Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> this.successor.running.get() > 0);
 		assertThat(this.successor.overlapped).isFalse();
 		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@Test
+	void whenAStartUpTaskUsesAnIdleExecutorShouldInterruptItBeforeItsBeanIsDestroyed() {
+		ConfigurableApplicationContext leader = this.cluster.startCandidate(TaskWithAnExecutor.class,
+				this.stopping::register);
+		Awaitility.await().until(() -> this.stopping.running.get() > 0);
+		leader.close();
+		assertThat(this.stopping.runningAtDestruction).isZero();
 	}
 
 	@Test
@@ -179,6 +192,8 @@ class JobShutdownContractTests {
 
 		volatile boolean interruptible = true;
 
+		volatile int runningAtDestruction = -1;
+
 		volatile Work other;
 
 		void register(GenericApplicationContext beans) {
@@ -242,6 +257,28 @@ class JobShutdownContractTests {
 
 		@LeaderOnly
 		@EventListener(ApplicationReadyEvent.class)
+		void run() {
+			this.work.perform();
+		}
+
+	}
+
+	static class TaskWithAnExecutor extends StartUpTask implements DisposableBean {
+
+		@Autowired
+		private ThreadPoolTaskExecutor executor;
+
+		@Override
+		public void destroy() {
+			this.work.runningAtDestruction = this.work.running.get();
+		}
+
+	}
+
+	static class DelayedJob extends Application {
+
+		@LeaderOnly
+		@Scheduled(fixedDelay = 100)
 		void run() {
 			this.work.perform();
 		}
