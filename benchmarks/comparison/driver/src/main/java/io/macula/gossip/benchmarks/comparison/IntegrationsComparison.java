@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  */
 public final class IntegrationsComparison {
 
-	private static final List<String> PARTS = List.of("events", "caches", "leader", "hazelcast", "size", "mesh", "rolling", "phoenix");
+	private static final List<String> PARTS = List.of("events", "caches", "leader", "hazelcast", "size", "mesh",
+			"rolling", "phoenix");
 
 	private static final int NODES = 5;
 
@@ -43,8 +44,8 @@ public final class IntegrationsComparison {
 	public static void main(String[] args) throws Exception {
 		List<String> parts = Stream.of(args).filter((argument) -> !argument.equals("--short")).toList();
 		if (!PARTS.containsAll(parts)) {
-			System.err
-				.println("Usage: integrations.sh [--short] [events] [caches] [leader] [hazelcast] [size] [mesh] [rolling] [phoenix]");
+			System.err.println(
+					"Usage: integrations.sh [--short] [events] [caches] [leader] [hazelcast] [size] [mesh] [rolling] [phoenix]");
 			System.exit(2);
 		}
 		if (!NetworkNamespace.here()) {
@@ -58,8 +59,8 @@ public final class IntegrationsComparison {
 				case "caches" -> comparison.caches();
 				case "leader" -> comparison.leader();
 				case "size" -> new ClusterSize(comparison.brief).measure();
-				case "mesh" -> new MeshCost(comparison.brief).measure();
-				case "rolling" -> new MeshCost(comparison.brief).rollingRestart();
+				case "mesh" -> new MeshCost(comparison.brief).measureSmall();
+				case "rolling" -> new MeshCost(comparison.brief).measureLarge();
 				case "phoenix" -> comparison.phoenix();
 				default -> comparison.hazelcast();
 			}

@@ -31,7 +31,8 @@ record JavaProgram(Supplier<ClassPath> classPath, String mainClass, List<String>
 	}
 
 	JavaProgram withBaseline() {
-		return new JavaProgram(() -> this.classPath.get().withBaseline(), this.mainClass, this.jvmOptions, this.options);
+		return new JavaProgram(() -> this.classPath.get().withBaseline(), this.mainClass, this.jvmOptions,
+				this.options);
 	}
 
 	@Override

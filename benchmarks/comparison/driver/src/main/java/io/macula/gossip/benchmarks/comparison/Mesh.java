@@ -1,7 +1,7 @@
 package io.macula.gossip.benchmarks.comparison;
 
 /**
- * Real nodes of one system in one JVM, each with its own sockets. Used by one thread.
+ * The real nodes of one system in one JVM, each with its own sockets. Used by one thread.
  */
 public interface Mesh {
 
@@ -13,27 +13,22 @@ public interface Mesh {
 
 	/**
 	 * Stop a node normally.
-	 * @param index its position in the order of starting; the node at 0 leads
+	 * @param index its position among the nodes of this JVM, in the order of starting
 	 */
 	void stop(int index);
 
 	/**
-	 * Return the number of running nodes.
-	 * @return the number
-	 */
-	int size();
-
-	/**
 	 * Return whether each node sees all the others, and the same leader if there is one.
+	 * @param size the number of nodes in all JVMs
 	 * @return whether the mesh is complete
 	 */
-	boolean isComplete();
+	boolean isComplete(int size);
 
 	/**
-	 * Return the counts of what has gone wrong so far.
-	 * @return numbers that are separated by spaces
+	 * Return what has happened so far.
+	 * @return events of the form {@code kind:number}, separated by spaces
 	 */
-	default String faults() {
+	default String events() {
 		return "";
 	}
 

@@ -1,27 +1,41 @@
 package io.macula.gossip.benchmarks.comparison;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Measures what idling and one membership change cost a real mesh, and whether a large
- * one holds through a rolling restart. The baseline is the first row of
- * {@code .ci/releases}.
+ * one holds through a rolling restart.
  */
 final class MeshCost {
 
-	private static final int ROUNDS = 5;
+	/**
+	 * One JVM would have 10,000 threads. Starting one and reaching a safepoint would then
+	 * cost more than the nodes' work.
+	 */
+	private static final int JVMS_OF_LARGE = 5;
 
-	private static final int LEADER_ROUNDS = 3;
+	private static final Duration AFTERMATH = Duration.ofSeconds(3);
 
 	/** Each link has one keep-alive in this time. */
-	private static final int IDLE_SECONDS = 15;
+	private static final Duration IDLE = Duration.ofSeconds(15);
 
-	private static final int REPLACED = 10;
+	/** From this size, joins without a break would keep two cores busy. */
+	private static final int BUSY = 60;
+
+	private static final List<String> COSTS = List.of("System", "Nodes", "Idle (% of a core for each node)",
+			"Join (segments)", "Join (CPU s)", "Stop (segments)", "Stop (CPU s)", "Leader's stop (segments)",
+			"Leader's stop (CPU s)");
+
+	private static final List<String> FAULTS = List.of("False downs", "Leaders", "Two at once", "Runs", "Repeated",
+			"Missed");
 
 	private final boolean brief;
 
@@ -31,81 +45,131 @@ final class MeshCost {
 		this.brief = brief;
 	}
 
-	void measure() throws IOException, InterruptedException {
-		Table table = new Table("System", "Nodes", "Idle (% of a core for each node)", "Join (segments)",
-				"Join (CPU s)", "Stop (segments)", "Stop (CPU s)", "Leader's stop (segments)", "Leader's stop (CPU s)");
-		JavaProgram ours = JavaProgram.of("integrations", "integrations.GossipMesh", "leader");
-		measure(table, "with a leader", ours, 10, 40, 100);
-		measure(table, "without a leader", JavaProgram.of("integrations", "integrations.GossipMesh", "none"), 10, 40,
-				100);
-		measure(table, "baseline, with a leader", ours.withBaseline(), 10, 40);
-		measure(table, "JGroups", JavaProgram.of("jgroups", "jgroups.JGroupsMesh"), 10, 40, 100);
+	/**
+	 * Measure 10 and 40 nodes in one JVM, with the baseline beside them.
+	 */
+	void measureSmall() throws IOException, InterruptedException {
+		Table table = new Table(COSTS.toArray(String[]::new));
+		measure(table, "with a leader", ours("leader"));
+		measure(table, "without a leader", ours("none"));
+		measure(table, "baseline, with a leader", ours("leader").withBaseline());
+		measure(table, "JGroups", jgroups());
 	}
 
-	private void measure(Table table, String system, JavaProgram program, int... sizes)
-			throws IOException, InterruptedException {
-		try (NodeProcess mesh = start(program)) {
-			for (int size : this.brief ? new int[] { 3 } : sizes) {
-				grow(mesh, size);
-				Usage idle = Usage.of(mesh, "idle " + (this.brief ? 3 : IDLE_SECONDS));
-				List<Usage> stops = new ArrayList<>();
-				List<Usage> joins = new ArrayList<>();
-				List<Usage> leaderStops = new ArrayList<>();
-				for (int round = 0; round < (this.brief ? 1 : ROUNDS); round++) {
-					stops.add(Usage.of(mesh, "stop " + (size - 1)));
-					joins.add(Usage.of(mesh, "grow " + size));
-				}
-				for (int round = 0; round < (this.brief ? 1 : LEADER_ROUNDS); round++) {
-					leaderStops.add(Usage.of(mesh, "stop 0"));
-					grow(mesh, size);
-				}
-				ToDoubleFunction<Usage> segments = (usage) -> Math
-					.rint(Math.max(0, usage.segments() - idle.segments() / idle.seconds() * usage.seconds()));
-				table.row(system, size, 100 * idle.cpu() / idle.seconds() / size, median(joins, segments),
-						median(joins, Usage::cpu), median(stops, segments), median(stops, Usage::cpu),
-						median(leaderStops, segments), median(leaderStops, Usage::cpu));
+	private void measure(Table table, String system, JavaProgram program) throws IOException, InterruptedException {
+		try (MeshProcesses mesh = new MeshProcesses(program, 1, this.ports.next())) {
+			for (int size : this.brief ? List.of(3) : List.of(10, 40)) {
+				table.row(replace(mesh, system, size, this.brief ? "FL" : "FFFFFLLL").toArray());
 			}
 		}
 	}
 
 	/**
-	 * Replace nodes in turn, with a cron job every second. Every third one is the leader.
+	 * Restart ever larger meshes, until one does not hold. The leader runs a cron job
+	 * every second.
 	 */
-	void rollingRestart() throws IOException, InterruptedException {
-		int size = this.brief ? 3 : 100;
-		try (NodeProcess mesh = start(JavaProgram.of("integrations", "integrations.GossipMesh", "job"))) {
-			grow(mesh, size);
-			long begun = System.nanoTime();
-			for (int turn = 0; turn < (this.brief ? 2 : REPLACED); turn++) {
-				mesh.ask("replace " + ((turn % 3 == 0) ? 0 : size / 2));
+	void measureLarge() throws IOException, InterruptedException {
+		Table table = new Table(Stream.concat(COSTS.stream(), FAULTS.stream()).toArray(String[]::new));
+		restart(table, "with a leader", ours("job"), "FFLFFLFFLF", 80, 100);
+		restart(table, "without a leader", ours("none"), "FFL", 80, 100);
+		restart(table, "JGroups", jgroups(), "FFL", 100);
+	}
+
+	private void restart(Table table, String system, JavaProgram program, String turns, int... sizes)
+			throws IOException, InterruptedException {
+		try (MeshProcesses mesh = new MeshProcesses(program, JVMS_OF_LARGE, this.ports.next())) {
+			for (int size : this.brief ? new int[] { JVMS_OF_LARGE } : sizes) {
+				table.row(Stream
+					.concat(replace(mesh, system, size, this.brief ? "FL" : turns).stream(), faults(mesh).stream())
+					.toArray());
 			}
-			double seconds = (System.nanoTime() - begun) / 1e9;
-			mesh.ask("idle 6");
-			String[] faults = mesh.ask("faults 0").split(" ");
-			new Table("Nodes", "Restart (s)", "False downs", "Second leaders", "Runs", "Repeated runs", "Missed runs")
-				.row(size, seconds, faults[0], faults[1], faults[2], faults[3], faults[4]);
+		}
+		catch (IllegalStateException ex) {
+			table.row(system, ex.getMessage().lines().findFirst().orElse(""));
 		}
 	}
 
-	private NodeProcess start(JavaProgram program) {
-		NodeProcess.setDefaultTimeout(Duration.ofMinutes(15));
-		return NodeProcess.start("mesh",
-				program.withJvmOptions("-XX:TieredStopAtLevel=1", "-Xms4g", "-Xmx4g").command(0, this.ports.next()));
+	/**
+	 * Grow a mesh, replace nodes in turn, and return the cells for {@link #COSTS}.
+	 * @param turns F for each follower, and L for each leader
+	 */
+	private List<Object> replace(MeshProcesses mesh, String system, int size, String turns)
+			throws IOException, InterruptedException {
+		mesh.grow(Math.min(size, BUSY));
+		while (mesh.size() < size) {
+			mesh.idle(AFTERMATH);
+			mesh.grow(mesh.size() + 1);
+		}
+		mesh.idle(AFTERMATH);
+		Usage idle = Usage.of(mesh, () -> mesh.idle(this.brief ? Duration.ZERO : IDLE.minus(AFTERMATH)));
+		List<Usage> stops = new ArrayList<>();
+		List<Usage> joins = new ArrayList<>();
+		List<Usage> leaderStops = new ArrayList<>();
+		for (char turn : turns.toCharArray()) {
+			((turn == 'L') ? leaderStops : stops).add(Usage.of(mesh, () -> mesh.stop((turn == 'L') ? 0 : size / 2)));
+			joins.add(Usage.of(mesh, () -> mesh.grow(size)));
+		}
+		ToDoubleFunction<Usage> segments = (usage) -> Math
+			.rint(Math.max(0, usage.segments() - idle.segments() / idle.seconds() * usage.seconds()));
+		return List.of(system, size, 100 * idle.cpu() / idle.seconds() / size, median(joins, segments),
+				median(joins, Usage::cpu), median(stops, segments), median(stops, Usage::cpu),
+				median(leaderStops, segments), median(leaderStops, Usage::cpu));
 	}
 
-	private static void grow(NodeProcess mesh, int size) throws IOException, InterruptedException {
-		mesh.ask("grow " + size);
+	/**
+	 * Return the cells for {@link #FAULTS}, since the mesh was started.
+	 */
+	private static List<Object> faults(MeshProcesses mesh) throws IOException, InterruptedException {
+		List<Long> granted = mesh.events("granted");
+		List<Long> revoked = mesh.events("revoked");
+		long overlaps = IntStream.range(1, granted.size())
+			.filter((term) -> term > revoked.size() || granted.get(term) < revoked.get(term - 1))
+			.count();
+		List<Long> runs = mesh.events("run");
+		long distinct = runs.stream().distinct().count();
+		return List.of(mesh.events("down").size(), granted.size(), overlaps, runs.size(), runs.size() - distinct,
+				runs.isEmpty() ? 0 : runs.get(runs.size() - 1) - runs.get(0) + 1 - distinct);
+	}
+
+	private static JavaProgram ours(String mode) {
+		return JavaProgram.of("integrations", "integrations.GossipMesh", mode);
+	}
+
+	private static JavaProgram jgroups() {
+		return JavaProgram.of("jgroups", "jgroups.JGroupsMesh");
 	}
 
 	private static double median(List<Usage> rounds, ToDoubleFunction<Usage> value) {
 		return Samples.median(Samples.sorted(rounds.stream().mapToDouble(value).toArray()));
 	}
 
+	private interface Action {
+
+		void run() throws IOException, InterruptedException;
+
+	}
+
+	/**
+	 * What the whole mesh has used during an action, and the time after it.
+	 */
 	private record Usage(double segments, double cpu, double seconds) {
 
-		static Usage of(NodeProcess mesh, String command) throws IOException, InterruptedException {
-			double[] values = Stream.of(mesh.ask(command).split(" ")).mapToDouble(Double::parseDouble).toArray();
-			return new Usage(values[0], values[1], values[2]);
+		static Usage of(MeshProcesses mesh, Action action) throws IOException, InterruptedException {
+			Usage before = new Usage(outSegments(), mesh.cpuSeconds(), System.nanoTime() / 1e9);
+			action.run();
+			mesh.idle(AFTERMATH);
+			mesh.awaitComplete();
+			return new Usage(outSegments() - before.segments, mesh.cpuSeconds() - before.cpu,
+					System.nanoTime() / 1e9 - before.seconds);
+		}
+
+		private static long outSegments() throws IOException {
+			List<List<String>> tcp = Files.readAllLines(Path.of("/proc/net/snmp"))
+				.stream()
+				.filter((line) -> line.startsWith("Tcp:"))
+				.map((line) -> List.of(line.split(" ")))
+				.toList();
+			return Long.parseLong(tcp.get(1).get(tcp.get(0).indexOf("OutSegs")));
 		}
 
 	}

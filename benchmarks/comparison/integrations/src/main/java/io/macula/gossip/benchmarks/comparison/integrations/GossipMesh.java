@@ -2,12 +2,10 @@ package io.macula.gossip.benchmarks.comparison.integrations;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 
 import io.macula.gossip.GossipClusterService;
@@ -37,14 +35,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  */
 public final class GossipMesh implements Mesh {
 
-	private static final AtomicInteger falseDowns = new AtomicInteger();
-
-	private static final AtomicInteger secondLeaders = new AtomicInteger();
-
-	private static final Set<Leadership> granted = ConcurrentHashMap.newKeySet();
-
-	/** How often the job has run in each second. */
-	private static final NavigableMap<Long, Integer> runs = new ConcurrentSkipListMap<>();
+	private static final Queue<String> events = new ConcurrentLinkedQueue<>();
 
 	private final List<ConfigurableApplicationContext> nodes = new ArrayList<>();
 
@@ -74,8 +65,8 @@ public final class GossipMesh implements Mesh {
 		this.nodes.add(Applications.start(this.mode.equals("job") ? NodeWithAJob.class : Node.class,
 				"macula.gossip.distribution.encryption=preferred", "macula.gossip.cache.names=prices",
 				"macula.gossip.leader.enabled=" + !this.mode.equals("none"),
-				"macula.gossip.node-name=n%d@127.0.0.1".formatted(this.names++), "macula.gossip.interfaces=127.0.0.1",
-				"macula.gossip.port=" + this.place.basePort(),
+				"macula.gossip.node-name=n%d-%d@127.0.0.1".formatted(this.names++, this.place.index()),
+				"macula.gossip.interfaces=127.0.0.1", "macula.gossip.port=" + this.place.basePort(),
 				"macula.gossip.distribution.epmd-port=" + this.place.firstPort(), "spring.main.banner-mode=off",
 				"logging.level.root=warn"));
 	}
@@ -86,14 +77,9 @@ public final class GossipMesh implements Mesh {
 	}
 
 	@Override
-	public int size() {
-		return this.nodes.size();
-	}
-
-	@Override
-	public boolean isComplete() {
+	public boolean isComplete(int size) {
 		return this.nodes.stream()
-			.allMatch((node) -> node.getBean(GossipClusterService.class).getTrustedNodes().size() == size())
+			.allMatch((node) -> node.getBean(GossipClusterService.class).getTrustedNodes().size() == size)
 				&& (this.mode.equals("none") || haveOneLeader());
 	}
 
@@ -101,15 +87,12 @@ public final class GossipMesh implements Mesh {
 		Set<Optional<NodeName>> leaders = this.nodes.stream()
 			.map((node) -> node.getBean(Leadership.class).getLeader())
 			.collect(Collectors.toSet());
-		return leaders.size() == 1 && !leaders.contains(Optional.<NodeName>empty());
+		return leaders.size() <= 1 && !leaders.contains(Optional.<NodeName>empty());
 	}
 
 	@Override
-	public String faults() {
-		int total = runs.values().stream().mapToInt(Integer::intValue).sum();
-		long due = runs.isEmpty() ? 0 : runs.lastKey() - runs.firstKey() + 1;
-		return "%d %d %d %d %d".formatted(falseDowns.get(), secondLeaders.get(), total, total - runs.size(),
-				due - runs.size());
+	public String events() {
+		return String.join(" ", events);
 	}
 
 	@EnableAutoConfiguration
@@ -124,21 +107,18 @@ public final class GossipMesh implements Mesh {
 		@EventListener
 		void down(NodeDownEvent event) {
 			if (!event.isGraceful() && event.getReason() != NodeDownReason.STOPPED) {
-				falseDowns.incrementAndGet();
+				events.add("down:" + System.nanoTime());
 			}
 		}
 
-		@EventListener
-		void granted(LeadershipGrantedEvent event) {
-			granted.add(event.getSource());
-			if (granted.size() > 1) {
-				secondLeaders.incrementAndGet();
-			}
+		@EventListener(LeadershipGrantedEvent.class)
+		void granted() {
+			events.add("granted:" + System.nanoTime());
 		}
 
-		@EventListener
-		void revoked(LeadershipRevokedEvent event) {
-			granted.remove(event.getSource());
+		@EventListener(LeadershipRevokedEvent.class)
+		void revoked() {
+			events.add("revoked:" + System.nanoTime());
 		}
 
 	}
@@ -152,7 +132,7 @@ public final class GossipMesh implements Mesh {
 		@LeaderOnly
 		@Scheduled(cron = "* * * * * *")
 		void run() {
-			runs.merge((System.currentTimeMillis() + 20) / 1000, 1, Integer::sum);
+			events.add("run:" + (System.currentTimeMillis() + 20) / 1000);
 		}
 
 	}

@@ -37,13 +37,8 @@ public final class JGroupsMesh implements Mesh {
 	}
 
 	@Override
-	public int size() {
-		return this.channels.size();
-	}
-
-	@Override
-	public boolean isComplete() {
-		return this.channels.stream().allMatch((channel) -> channel.getView().size() == size());
+	public boolean isComplete(int size) {
+		return this.channels.stream().allMatch((channel) -> channel.getView().size() == size);
 	}
 
 }
