@@ -108,8 +108,8 @@ final class Candidate {
 			this.confirmations.check(election, now);
 			this.warnings.reportRivals(election);
 		}
-		if (election != null && active) {
-			this.warnings.check(election, now);
+		if (view != null && election != null && active) {
+			this.warnings.check(election, view.left(), now);
 			this.missedRunTracker.check(election, now);
 		}
 		else {

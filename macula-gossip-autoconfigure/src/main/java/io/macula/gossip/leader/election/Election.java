@@ -1,10 +1,7 @@
 package io.macula.gossip.leader.election;
 
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,32 +55,15 @@ final class Election {
 
 	private final JobState jobs;
 
-	private final Map<NodeName, Peer> peers = new HashMap<>();
+	private final Peers peers = new Peers();
+
+	private final CallQueue calls;
 
 	/** The other leaders that this leader has found, and not yet reported. */
 	private final Set<NodeName> rivals = new TreeSet<>();
 
-	/** The peers that may need a call. */
-	private final Set<Peer> due = new LinkedHashSet<>();
-
-	/** The peers without a ticket, which may still be looking for the others. */
-	private final Set<Peer> listening = new LinkedHashSet<>();
-
 	/** The version that each leader has to confirm. */
 	private long versionForLeaders;
-
-	/** The number of peers that have a claim. */
-	private int candidates;
-
-	/** The peers' claims; {@code null} after a change. */
-	private @Nullable List<Map.Entry<NodeName, Claim>> claims;
-
-	/** Those of them that lead. */
-	private List<Map.Entry<NodeName, Claim>> leadingClaims = List.of();
-
-	private Set<NodeName> peerNames = Set.of();
-
-	private Map<NodeName, ?> links = Map.of();
 
 	/** Whether a claim since the last step may have cost this node the lead. */
 	private boolean challenged;
@@ -127,6 +107,7 @@ final class Election {
 		this.jobs = jobs;
 		this.claim = new Claim(1, 0, false, false, new Vote(null, false, 1, false, environment), JobReport.NONE);
 		this.settings = settings;
+		this.calls = new CallQueue(self, this.peers, now);
 		this.listeningSince = now;
 		this.steppedAt = now;
 	}
@@ -143,10 +124,9 @@ final class Election {
 	 * Return the claim to send to a node. A leader reports no running jobs, because no
 	 * other node starts one, and a report at each run would load the network.
 	 */
-	Claim claimFor(NodeName node) {
-		Peer peer = this.peers.get(node);
-		return this.claim.with(new JobReport((peer != null) ? peer.startedJobs : Set.of(),
-				this.leader ? Set.of() : this.jobs.running(), this.jobs.inventory()));
+	private Claim claimFor(Peer peer) {
+		return this.claim
+			.with(new JobReport(peer.startedJobs, this.leader ? Set.of() : this.jobs.running(), this.jobs.inventory()));
 	}
 
 	boolean isLeader(long now) {
@@ -172,18 +152,22 @@ final class Election {
 	 * Return the other nodes that lead in an environment, as seen from here or by a peer.
 	 */
 	private Stream<NodeName> otherLeaders(String environment) {
-		Stream<NodeName> reported = reportedLeaders(environment).filter((node) -> !this.peers.containsKey(node));
-		Stream<NodeName> linked = linkedLeaders().filter((entry) -> entry.getValue().concerns(environment))
+		Stream<NodeName> reported = reportedLeaders(environment).filter((node) -> !this.peers.names().contains(node));
+		Stream<NodeName> linked = this.peers.leaders()
+			.filter((entry) -> entry.getValue().concerns(environment))
 			.sorted(RANK)
 			.map(Map.Entry::getKey);
 		return Stream.concat(linked, reported).distinct();
 	}
 
 	private Stream<NodeName> reportedLeaders(String environment) {
-		return claims().flatMap((entry) -> Stream.ofNullable(entry.getValue().vote()))
-			.filter((vote) -> vote.leading() && vote.concerns(environment))
-			.flatMap((vote) -> Stream.ofNullable(vote.candidate()))
-			.filter((node) -> !node.equals(this.self));
+		return this.peers.claims().<NodeName>mapMulti((entry, leaders) -> {
+			Vote vote = entry.getValue().vote();
+			NodeName leader = (vote != null && vote.concerns(environment)) ? vote.leader() : null;
+			if (leader != null && !leader.equals(this.self)) {
+				leaders.accept(leader);
+			}
+		});
 	}
 
 	private boolean isRival(NodeName node) {
@@ -196,7 +180,7 @@ final class Election {
 	 * stepping down.
 	 */
 	Optional<NodeName> confirmedLeader(long version) {
-		return linkedLeaders()
+		return this.peers.leaders()
 			.filter((entry) -> entry.getValue().hasTicket() && entry.getValue().concerns(ownVote().environment()))
 			.map(Map.Entry::getKey)
 			.filter((node) -> Objects.requireNonNull(this.peers.get(node)).confirmed >= version)
@@ -207,14 +191,21 @@ final class Election {
 	 * Return whether a peer has led ever since this node received its first claim.
 	 */
 	boolean hasJoinedALeader() {
-		return this.peers.values().stream().anyMatch((peer) -> peer.claim != null && !peer.hasFollowed);
+		return this.peers.all().stream().anyMatch((peer) -> peer.claim != null && !peer.hasFollowed);
+	}
+
+	/**
+	 * Return whether this node does not lead, and is linked with one that does.
+	 */
+	boolean followsALeader() {
+		return !this.claim.leading() && this.peers.leaders().anyMatch((entry) -> entry.getValue().hasTicket());
 	}
 
 	/**
 	 * Explain why this node sees no leader.
 	 */
 	String whyNoLeader() {
-		List<NodeName> silent = this.peers.keySet()
+		List<NodeName> silent = this.peers.names()
 			.stream()
 			.filter((node) -> !isConfirmed(Objects.requireNonNull(this.peers.get(node))))
 			.sorted()
@@ -241,7 +232,7 @@ final class Election {
 	 */
 	void jobStarted(String job) {
 		boolean news = false;
-		for (Peer peer : this.peers.values()) {
+		for (Peer peer : this.peers.all()) {
 			news |= peer.startedJobs.add(job);
 		}
 		if (news) {
@@ -264,7 +255,8 @@ final class Election {
 	 * Return a previous leader that is still running a job, or {@code null}.
 	 */
 	@Nullable NodeName runnerOf(String job) {
-		return claims().filter((entry) -> entry.getValue().jobs().running().contains(job))
+		return this.peers.claims()
+			.filter((entry) -> entry.getValue().jobs().running().contains(job))
 			.map(Map.Entry::getKey)
 			.findFirst()
 			.orElse(null);
@@ -274,7 +266,8 @@ final class Election {
 	 * Return the jobs that each previous leader still runs.
 	 */
 	Map<NodeName, Set<String>> runningJobs() {
-		return claims().filter((entry) -> !entry.getValue().jobs().running().isEmpty())
+		return this.peers.claims()
+			.filter((entry) -> !entry.getValue().jobs().running().isEmpty())
 			.collect(Collectors.toMap(Map.Entry::getKey, (entry) -> entry.getValue().jobs().running()));
 	}
 
@@ -292,7 +285,7 @@ final class Election {
 	 * It may have them under another name.
 	 */
 	List<String> unknownJobs() {
-		return this.peers.values().stream().flatMap((peer) -> unknownJobs(peer).stream()).sorted().toList();
+		return this.peers.all().stream().flatMap((peer) -> unknownJobs(peer).stream()).sorted().toList();
 	}
 
 	private Set<String> unknownJobs(Peer peer) {
@@ -308,7 +301,7 @@ final class Election {
 	 * Return whether every peer has confirmed what concerns it.
 	 */
 	boolean isReported() {
-		return this.peers.values().stream().allMatch(Peer::isUpToDate);
+		return this.peers.all().stream().allMatch(Peer::isUpToDate);
 	}
 
 	/**
@@ -323,7 +316,7 @@ final class Election {
 	 * Return whether every possible successor skips the jobs that this node still runs.
 	 */
 	boolean allReadJobReports() {
-		return claims().noneMatch((entry) -> entry.getValue().jobs().isAbsent());
+		return this.peers.claims().noneMatch((entry) -> entry.getValue().jobs().isAbsent());
 	}
 
 	boolean wasHandedOver() {
@@ -335,7 +328,7 @@ final class Election {
 	}
 
 	Set<NodeName> peers() {
-		return this.peerNames;
+		return this.peers.names();
 	}
 
 	/**
@@ -353,9 +346,7 @@ final class Election {
 		}
 		this.steppedAt = now;
 		this.challenged = false;
-		if (links != this.links) {
-			follow(links);
-		}
+		this.peers.follow(links, this::require);
 
 		if (this.claim.hasTicket() && (!ready || (this.claim.isolated() && isOutranked()))) {
 			if (this.leader && this.claim.isolated()) {
@@ -367,16 +358,16 @@ final class Election {
 		long delay = this.settings.initialDelay().toNanos() * (connecting ? MAX_DELAYS : 1);
 		this.listened |= (!joining && now - this.listeningSince >= delay) || hasFoundAll();
 		if (!this.claim.hasTicket() && ready && this.listened && isConfirmed()) {
-			setTicket(++this.highestTicket, claims().findAny().isEmpty());
+			setTicket(++this.highestTicket, this.peers.claims().findAny().isEmpty());
 		}
 		vote();
 
 		if (!this.claim.hasTicket() || supporters() < this.settings.minimumNodes()
-				|| linkedLeaders().anyMatch(this::outranksSelf)) {
+				|| this.peers.leaders().anyMatch(this::outranksSelf)) {
 			this.leader = false;
 		}
 		else if (!this.claim.leading() && isConfirmed() && otherLeaders(this.environment).findAny().isEmpty()
-				&& this.peers.values()
+				&& this.peers.all()
 					.stream()
 					.noneMatch((peer) -> now - peer.runningSince < Handover.TIMEOUT.toNanos()
 							&& !unknownJobs(peer).isEmpty())) {
@@ -384,25 +375,6 @@ final class Election {
 			change(this.claim.ticket(), this.claim.isolated(), true);
 			vote();
 		}
-	}
-
-	private void follow(Map<NodeName, ?> links) {
-		this.links = links;
-		for (Peer peer : List.copyOf(this.peers.values())) {
-			if (!peer.link.equals(links.get(peer.name))) {
-				setClaim(peer, null);
-				this.due.remove(peer);
-				this.peers.remove(peer.name);
-			}
-		}
-		links.forEach((node, link) -> {
-			if (!this.peers.containsKey(node)) {
-				Peer peer = new Peer(node, link);
-				this.peers.put(node, peer);
-				require(peer);
-			}
-		});
-		this.peerNames = Set.copyOf(this.peers.keySet());
 	}
 
 	/**
@@ -425,7 +397,8 @@ final class Election {
 	 * A newcomer then need not listen any longer, and can take over at once.
 	 */
 	private boolean hasFoundAll() {
-		return isConfirmed() && claims().map(Map.Entry::getValue)
+		return isConfirmed() && this.peers.claims()
+			.map(Map.Entry::getValue)
 			.filter((claim) -> claim.hasTicket() || claim.leading())
 			.flatMap((claim) -> Stream.ofNullable(claim.vote()))
 			.mapToLong(Vote::reach)
@@ -441,10 +414,10 @@ final class Election {
 		if (free || Objects.equals(preferred, this.supported)) {
 			this.supported = preferred;
 			this.withdrawnVersion = 0;
-			setVote(preferred, preferred != null && isLeading(preferred));
+			setVote(preferred, preferred != null && isLeading(preferred), null);
 		}
 		else {
-			setVote(null, false);
+			setVote(null, false, null);
 			this.withdrawnVersion = (this.withdrawnVersion != 0) ? this.withdrawnVersion : this.claim.version();
 		}
 	}
@@ -460,8 +433,9 @@ final class Election {
 			return this.supported;
 		}
 		Map.Entry<NodeName, Claim> own = Map.entry(this.self, this.claim);
-		return linkedLeaders().min(RANK)
-			.or(() -> Stream.concat(claims(), Stream.of(own))
+		return this.peers.leaders()
+			.min(RANK)
+			.or(() -> Stream.concat(this.peers.claims(), Stream.of(own))
 				.filter((entry) -> entry.getValue().hasTicket() && reachesEnough(entry))
 				.min(RANK))
 			.map(Map.Entry::getKey)
@@ -476,7 +450,7 @@ final class Election {
 
 	private boolean isLeading(NodeName node) {
 		return node.equals(this.self) ? this.claim.leading()
-				: linkedLeaders().anyMatch((entry) -> entry.getKey().equals(node));
+				: this.peers.leaders().anyMatch((entry) -> entry.getKey().equals(node));
 	}
 
 	/**
@@ -485,7 +459,7 @@ final class Election {
 	 */
 	private long supporters() {
 		return !this.self.equals(this.supported) ? 0
-				: 1 + claims().map(Map.Entry::getValue).filter(this::supports).count();
+				: 1 + this.peers.claims().map(Map.Entry::getValue).filter(this::supports).count();
 	}
 
 	private boolean supports(Claim claim) {
@@ -493,7 +467,7 @@ final class Election {
 	}
 
 	private long reach() {
-		return this.candidates + 1;
+		return this.peers.candidates() + 1;
 	}
 
 	/**
@@ -534,28 +508,25 @@ final class Election {
 	/**
 	 * Return the calls to make: one to each peer that has not confirmed what concerns it.
 	 */
-	List<Call> takeCalls() {
-		List<Call> calls = new ArrayList<>();
-		for (Peer peer : this.due) {
-			if (!peer.calling && !peer.isUpToDate()) {
-				peer.calling = true;
-				calls.add(new Call(peer.name, peer, claimFor(peer.name), peer.received));
-			}
-		}
-		this.due.clear();
-		return calls;
+	List<Call> takeCalls(long now) {
+		return this.calls.take(this.claim.version(), now)
+			.stream()
+			.map((peer) -> new Call(peer.name, peer, claimFor(peer), peer.received))
+			.toList();
 	}
 
 	/**
-	 * A node sent its claim.
-	 * @return whether it counts, which it does once the node is among the links
+	 * A node has called with its claim.
+	 * @return the response, or {@code null} while the node is not among the links
 	 */
-	boolean received(NodeName node, Claim claim) {
+	@Nullable Claim received(NodeName node, Claim claim) {
 		Peer peer = this.peers.get(node);
-		if (peer != null) {
-			record(peer, claim);
+		if (peer == null) {
+			return null;
 		}
-		return peer != null;
+		record(peer, claim);
+		this.calls.responded(peer);
+		return claimFor(peer);
 	}
 
 	/**
@@ -577,44 +548,16 @@ final class Election {
 		call.peer().calling = false;
 		if (absent && call.peer().received == call.received()) {
 			call.peer().absent = true;
-			setClaim(call.peer(), null);
+			this.peers.setClaim(call.peer(), null);
 		}
-		callIfNeeded(call.peer());
-	}
-
-	/**
-	 * A response can arrive after its link has closed, and then changes no count.
-	 */
-	private void setClaim(Peer peer, @Nullable Claim claim) {
-		if (isLinked(peer)) {
-			this.candidates += ((claim != null) ? 1 : 0) - ((peer.claim != null) ? 1 : 0);
-			this.claims = null;
-			if (claim != null && !claim.hasTicket()) {
-				this.listening.add(peer);
-			}
-			else {
-				this.listening.remove(peer);
-			}
-		}
-		peer.claim = claim;
-	}
-
-	private boolean isLinked(Peer peer) {
-		return this.peers.get(peer.name) == peer;
+		this.calls.review(call.peer());
 	}
 
 	/**
 	 * Have a peer confirm the current claim, or a later one.
 	 */
 	private void require(Peer peer) {
-		peer.required = this.claim.version();
-		callIfNeeded(peer);
-	}
-
-	private void callIfNeeded(Peer peer) {
-		if (!peer.isUpToDate() && isLinked(peer)) {
-			this.due.add(peer);
-		}
+		this.calls.require(peer, this.claim.version());
 	}
 
 	private void record(Peer peer, Claim claim) {
@@ -635,20 +578,17 @@ final class Election {
 			peer.hasFollowed |= !claim.leading();
 			this.challenged |= this.leader
 					&& (rival || (peer.claim != null && supports(peer.claim) && !supports(claim)));
-			setClaim(peer, claim);
+			this.peers.setClaim(peer, claim);
 		}
-		if (claim.leading()) {
-			peer.required = Math.max(peer.required, this.versionForLeaders);
-		}
-		callIfNeeded(peer);
+		this.calls.require(peer, claim.leading() ? this.versionForLeaders : 0);
 		this.jobs.received(claim.jobs());
 		this.highestTicket = Math.max(this.highestTicket, claim.ticket());
 		if (this.claim.isolated() && !claim.hasTicket()) {
 			// It will queue behind this node
 			change(this.claim.ticket(), false, this.claim.leading());
 		}
-		// The response must count the caller
-		setVote(ownVote().candidate(), ownVote().leading());
+		// The peer needs no call for this, because the response to its own counts it
+		setVote(ownVote().candidate(), ownVote().leading(), peer);
 	}
 
 	private Vote ownVote() {
@@ -660,7 +600,7 @@ final class Election {
 	}
 
 	private boolean isConfirmed() {
-		return this.peers.values().stream().allMatch(this::isConfirmed);
+		return this.peers.all().stream().allMatch(this::isConfirmed);
 	}
 
 	private boolean isConfirmed(Peer peer) {
@@ -668,35 +608,11 @@ final class Election {
 	}
 
 	private boolean isOutranked() {
-		return claims().anyMatch(this::outranksSelf);
+		return this.peers.claims().anyMatch(this::outranksSelf);
 	}
 
 	private boolean outranksSelf(Map.Entry<NodeName, Claim> entry) {
 		return RANK.compare(entry, Map.entry(this.self, this.claim)) < 0;
-	}
-
-	private Stream<Map.Entry<NodeName, Claim>> linkedLeaders() {
-		currentClaims();
-		return this.leadingClaims.stream();
-	}
-
-	private Stream<Map.Entry<NodeName, Claim>> claims() {
-		return currentClaims().stream();
-	}
-
-	private List<Map.Entry<NodeName, Claim>> currentClaims() {
-		List<Map.Entry<NodeName, Claim>> claims = this.claims;
-		if (claims == null) {
-			claims = new ArrayList<>(this.candidates);
-			for (Peer peer : this.peers.values()) {
-				if (peer.claim != null) {
-					claims.add(Map.entry(peer.name, peer.claim));
-				}
-			}
-			this.claims = claims;
-			this.leadingClaims = claims.stream().filter((entry) -> entry.getValue().leading()).toList();
-		}
-		return claims;
 	}
 
 	private void setTicket(long ticket, boolean isolated) {
@@ -718,15 +634,19 @@ final class Election {
 		this.claim = this.claim.next(this.claim.ticket(), this.claim.isolated(), this.claim.leading(),
 				this.claim.vote());
 		this.versionForLeaders = this.claim.version();
-		linkedLeaders().forEach((leader) -> require(Objects.requireNonNull(this.peers.get(leader.getKey()))));
+		this.peers.leaders().forEach((leader) -> require(Objects.requireNonNull(this.peers.get(leader.getKey()))));
 	}
 
 	private void change(long ticket, boolean isolated, boolean leading) {
 		this.claim = this.claim.next(ticket, isolated, leading, this.claim.vote());
-		this.peers.values().forEach(this::require);
+		this.peers.all().forEach(this::require);
 	}
 
-	private void setVote(@Nullable NodeName candidate, boolean leading) {
+	/**
+	 * Change the vote, and send it to the peers that act on the change.
+	 * @param counted the peer whose own claim may have changed the reach
+	 */
+	private void setVote(@Nullable NodeName candidate, boolean leading, @Nullable Peer counted) {
 		Vote vote = new Vote(candidate, leading, reach(), reach() >= this.settings.minimumNodes(),
 				this.environment.isEmpty() ? environmentOf(candidate) : this.environment);
 		Vote before = ownVote();
@@ -735,7 +655,7 @@ final class Election {
 		}
 		this.claim = this.claim.next(this.claim.ticket(), this.claim.isolated(), this.claim.leading(), vote);
 		if (vote.differsForAll(before, this.self)) {
-			this.peers.values().forEach(this::require);
+			this.peers.all().forEach(this::require);
 			return;
 		}
 		if (!Objects.equals(candidate, before.candidate())) {
@@ -744,9 +664,12 @@ final class Election {
 				.filter(Objects::nonNull)
 				.forEach(this::require);
 		}
+		if (!Objects.equals(vote.leader(), before.leader())) {
+			this.calls.report();
+		}
 		// Only hasFoundAll reads the reach, and only that of a queued node
 		if (vote.reach() != before.reach() && (this.claim.hasTicket() || this.claim.leading())) {
-			this.listening.forEach(this::require);
+			this.peers.withoutTicket().stream().filter((peer) -> peer != counted).forEach(this::require);
 		}
 	}
 
@@ -768,52 +691,6 @@ final class Election {
 	 * @param received how many claims had come from the node
 	 */
 	record Call(NodeName node, Peer peer, Claim claim, long received) {
-	}
-
-	static final class Peer {
-
-		private final NodeName name;
-
-		private final Object link;
-
-		/**
-		 * The jobs that this node has started during the link.
-		 */
-		private final Set<String> startedJobs = new HashSet<>();
-
-		private @Nullable Claim claim;
-
-		/**
-		 * The version of this node's claim that it has confirmed.
-		 */
-		private long confirmed;
-
-		/** The version that it has to confirm. */
-		private long required;
-
-		private long received;
-
-		/** Since when it has reported running jobs. */
-		private long runningSince;
-
-		private boolean hasFollowed;
-
-		/** Whether its last claim said that it leads, while this node did. */
-		private boolean rival;
-
-		private boolean calling;
-
-		private boolean absent;
-
-		Peer(NodeName name, Object link) {
-			this.name = name;
-			this.link = link;
-		}
-
-		boolean isUpToDate() {
-			return this.absent || this.confirmed >= this.required;
-		}
-
 	}
 
 }

@@ -376,7 +376,7 @@ final class ElectionRunner implements LeadershipRunner {
 		synchronized (this) {
 			Election election = this.candidate.election();
 			if (election != null) {
-				election.takeCalls().forEach((call) -> calls.add(() -> call(election, call)));
+				election.takeCalls(System.nanoTime()).forEach((call) -> calls.add(() -> call(election, call)));
 			}
 		}
 		calls.forEach(Runnable::run);
@@ -482,8 +482,9 @@ final class ElectionRunner implements LeadershipRunner {
 				decide();
 			}
 			Election election = this.candidate.election();
-			if (election != null && claim != null && election.received(message.node(), claim)) {
-				response = election.claimFor(message.node()).toTerm();
+			Claim own = (election != null && claim != null) ? election.received(message.node(), claim) : null;
+			if (election != null && own != null) {
+				response = own.toTerm();
 				if (election.isChallenged()) {
 					decide();
 				}

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.macula.gossip.NodeName;
@@ -44,8 +45,15 @@ final class ElectionWarnings {
 		this.current = List.of();
 	}
 
-	void check(Election election, long now) {
-		Set<NodeName> leaders = election.leaders(now).collect(Collectors.toCollection(TreeSet::new));
+	/**
+	 * Call this after each step.
+	 * @param left tells whether a node has left. In a large cluster, some followers
+	 * report such a leader for a while.
+	 */
+	void check(Election election, Predicate<NodeName> left, long now) {
+		Set<NodeName> leaders = election.leaders(now)
+			.filter((node) -> node.equals(election.self()) || election.peers().contains(node) || !left.test(node))
+			.collect(Collectors.toCollection(TreeSet::new));
 		if (!leaders.equals(this.leaders)) {
 			clear();
 			this.leaders = leaders;

@@ -11,7 +11,10 @@ import io.macula.gossip.NodeName;
  * Finds out whether this node's links have survived a pause of its process. Its own
  * timeouts do not tell, because the other nodes may have shorter ones. So it asks each
  * candidate for a confirmation. If a link closes before that, the candidate may have
- * taken this node down, and may lead. Not thread-safe.
+ * taken this node down, and may lead.
+ * <p>
+ * A follower asks only the leader, because a shortage of CPU pauses many nodes at once.
+ * Its other links count as unconfirmed until the timeout. Not thread-safe.
  */
 final class PauseCheck {
 
@@ -42,7 +45,12 @@ final class PauseCheck {
 	 */
 	void step(Election election, Map<NodeName, ?> links, Predicate<NodeName> gone, long now) {
 		if (hasResumed(now)) {
-			election.renew();
+			if (election.followsALeader()) {
+				election.renewForLeaders();
+			}
+			else {
+				election.renew();
+			}
 			this.version = election.claim().version();
 			this.resumedAt = now;
 			this.unconfirmed.putAll(this.lastLinks);

@@ -1,7 +1,5 @@
 package io.macula.gossip.leader.election;
 
-import java.util.Objects;
-
 import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
@@ -32,14 +30,19 @@ record Vote(@Nullable NodeName candidate, boolean leading, long reach, boolean e
 	}
 
 	/**
-	 * Return whether every node acts on the difference from an earlier vote. Any other
-	 * change concerns only the two candidates, or the nodes that have no ticket yet.
-	 * @param voter the node whose votes they are
+	 * Return the leader that this vote reports, or {@code null}.
+	 */
+	@Nullable NodeName leader() {
+		return this.leading ? this.candidate : null;
+	}
+
+	/**
+	 * Return whether the voter has changed as a candidate since an earlier vote. Every
+	 * node's own vote depends on that.
 	 */
 	boolean differsForAll(Vote before, NodeName voter) {
-		return this.leading != before.leading || this.eligible != before.eligible
-				|| !this.environment.equals(before.environment) || (!Objects.equals(this.candidate, before.candidate)
-						&& (this.leading || voter.equals(this.candidate) || voter.equals(before.candidate)));
+		return this.eligible != before.eligible || !this.environment.equals(before.environment)
+				|| voter.equals(this.candidate) != voter.equals(before.candidate);
 	}
 
 	Term toTerm() {

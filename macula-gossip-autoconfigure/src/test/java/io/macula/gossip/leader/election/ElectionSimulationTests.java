@@ -7,6 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,8 +21,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for {@link Election} in seeded simulations. A failure names its seed.
+ * {@code -Dgossip.test.seeds} sets the number of histories of each test.
  */
-@Timeout(400)
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 @Tag("slow")
 @Tag("gate")
 class ElectionSimulationTests {
@@ -37,6 +40,7 @@ class ElectionSimulationTests {
 		forSeeds((random) -> {
 			int minimum = 1 + random.nextInt(3);
 			SimulatedElection cluster = new SimulatedElection(random, minimum);
+			IntStream.range(0, SimulatedElection.size(random) - 3).forEach((i) -> cluster.join(0));
 			for (int round = 0; round < 4; round++) {
 				for (int faults = random.nextInt(8); faults >= 0; faults--) {
 					inject(cluster, random);
@@ -53,8 +57,9 @@ class ElectionSimulationTests {
 	void whenNothingFailsShouldNeverHaveTwoLeaders() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
+			int size = SimulatedElection.size(random);
 			for (int change = 0; change < 30; change++) {
-				if (cluster.nodes().size() < 6 && (cluster.nodes().isEmpty() || random.nextBoolean())) {
+				if (cluster.nodes().size() < size && (cluster.nodes().isEmpty() || random.nextBoolean())) {
 					cluster.join(0);
 				}
 				else if (random.nextBoolean()) {
@@ -73,7 +78,7 @@ class ElectionSimulationTests {
 	@Test
 	void whenTwoLeadersMeetShouldWarnOnceAndNameBoth() {
 		forSeeds((random) -> {
-			SimulatedElection cluster = joined(random, 2 + random.nextInt(4), 1);
+			SimulatedElection cluster = joined(random, SimulatedElection.size(random) - random.nextInt(2), 1);
 			SimulatedElection.Node apart = random.nextBoolean() ? cluster.join(1) : any(cluster, random);
 			apart.side = 1;
 			cluster.run(SETTLE, NOTHING);
@@ -140,7 +145,7 @@ class ElectionSimulationTests {
 	void whenTimeoutsAndIntervalsDifferAPauseShouldNotGiveTwoLeaders() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
-			for (int size = 2 + random.nextInt(3); size > 0; size--) {
+			for (int size = SimulatedElection.size(random) - random.nextInt(2); size > 0; size--) {
 				cluster.interval = Duration.ofMillis(1000 + random.nextInt(4000));
 				cluster.timeout = cluster.interval.multipliedBy(3).plusSeconds(random.nextInt(2) * 30);
 				cluster.join(0);
@@ -172,7 +177,7 @@ class ElectionSimulationTests {
 	@Test
 	void whenConnectivityIsArbitraryAMajorityShouldHaveOneLeaderIfAnyNodeReachesIt() {
 		forSeeds((random) -> {
-			int size = 3 + random.nextInt(5);
+			int size = SimulatedElection.size(random);
 			SimulatedElection cluster = joined(random, size, size / 2 + 1);
 			for (int round = 0; round < 6; round++) {
 				cluster.heal();
@@ -193,7 +198,7 @@ class ElectionSimulationTests {
 	@Test
 	void whenOnlyTheLeaderAndItsSuccessorAreCutApartShouldKeepTheLeader() {
 		forSeeds((random) -> {
-			SimulatedElection cluster = joined(random, 3, 1 + random.nextInt(2));
+			SimulatedElection cluster = joined(random, SimulatedElection.size(random), 1 + random.nextInt(2));
 			SimulatedElection.Node leader = cluster.nodes().get(0);
 			cluster.cut(leader, cluster.nodes().get(1));
 			cluster.run(SETTLE, () -> assertThat(cluster.working()).containsExactly(leader));
@@ -230,7 +235,7 @@ class ElectionSimulationTests {
 	@Test
 	void whenAJobOutlastsHandoversShouldNeverOverlapAndShouldRunAgain() {
 		forSeeds((random) -> {
-			SimulatedElection cluster = joined(random, 3, 1 + random.nextInt(2));
+			SimulatedElection cluster = joined(random, SimulatedElection.size(random), 1 + random.nextInt(2));
 			Set<SimulatedElection.Node> runners = new HashSet<>();
 			for (int change = 0; change < 20; change++) {
 				if (random.nextInt(5) == 0) {
@@ -303,6 +308,19 @@ class ElectionSimulationTests {
 		});
 	}
 
+	@Test
+	void whenTheLeaderHasChangedALinkThatFailsShouldNotGiveASecondLeader() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 1 + SimulatedElection.size(random), 1);
+			cluster.nodes().remove(0);
+			SimulatedElection.Node leader = cluster.nodes().get(0);
+			cluster.run(Duration.ofMillis(1500 + random.nextInt(1500)), NOTHING);
+			cluster.cut(leader, cluster.nodes().get(1));
+			cluster.run(SETTLE, () -> assertThat(cluster.working()).isSubsetOf(leader));
+			assertThat(cluster.nodes()).extracting(cluster::leaderAt).containsOnly(leader.name());
+		});
+	}
+
 	private static List<String> rivalWarnings(SimulatedElection.Node node) {
 		return node.log.stream().filter((line) -> line.contains("have both been leading")).toList();
 	}
@@ -350,9 +368,10 @@ class ElectionSimulationTests {
 	}
 
 	private static void forSeeds(Consumer<Random> history) {
-		for (int seed = 0; seed < 60; seed++) {
+		int first = Integer.getInteger("gossip.test.seed", 0);
+		for (int seed = first; seed < first + Integer.getInteger("gossip.test.seeds", 60); seed++) {
 			try {
-				history.accept(new Random(seed));
+				history.accept(new Random(new SplittableRandom(seed).nextLong()));
 			}
 			catch (AssertionError ex) {
 				throw new AssertionError("Seed " + seed + ": " + ex.getMessage(), ex);

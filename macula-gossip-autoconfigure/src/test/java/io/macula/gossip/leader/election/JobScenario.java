@@ -13,14 +13,14 @@ import static org.mockito.ArgumentMatchers.any;
  */
 final class JobScenario {
 
-	private static final int MAX_INSTANCES = 5;
-
 	/** Longer than failure detection, and than the listening after a pause. */
 	private static final int RECOVERY = 9_000;
 
 	private final Random random;
 
 	private final boolean faulty;
+
+	private final int maxInstances;
 
 	private final int minimum;
 
@@ -35,7 +35,8 @@ final class JobScenario {
 	JobScenario(int seed) {
 		this.random = new Random(new SplittableRandom(seed).nextLong());
 		this.faulty = seed % 2 != 0;
-		this.minimum = (this.random.nextInt(6) != 0) ? 1 : MAX_INSTANCES / 2 + 1;
+		this.maxInstances = SimulatedElection.size(this.random);
+		this.minimum = (this.random.nextInt(6) != 0) ? 1 : this.maxInstances / 2 + 1;
 		this.application = new SimulatedApplication(this.random, this.minimum);
 		this.cluster = this.application.cluster;
 		this.cluster.delaySteps = 1 + this.random.nextInt(8);
@@ -46,7 +47,7 @@ final class JobScenario {
 		for (int i = this.random.nextInt(4); i > 0; i--) {
 			addJob(any(List.of(SimulatedJob.Kind.values())));
 		}
-		for (int i = this.minimum + this.random.nextInt(3); i > 0; i--) {
+		for (int i = Math.max(this.minimum, this.maxInstances - this.random.nextInt(5)); i > 0; i--) {
 			start();
 			this.application.run(this.random.nextInt(2_000));
 		}
@@ -91,7 +92,7 @@ final class JobScenario {
 	}
 
 	private void start() {
-		if (this.application.running.size() < MAX_INSTANCES) {
+		if (this.application.running.size() < this.maxInstances) {
 			this.application.start(this.version, this.random.nextBoolean() ? 1 : 2 + this.random.nextInt(3));
 		}
 	}

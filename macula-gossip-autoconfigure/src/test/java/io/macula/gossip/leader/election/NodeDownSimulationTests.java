@@ -25,7 +25,7 @@ class NodeDownSimulationTests {
 	void whenInstancesCrashOrStopShouldReleaseEachOnce() {
 		for (int seed = 0; seed < Integer.getInteger("gossip.test.seeds", 150); seed++) {
 			Random random = new Random(new SplittableRandom(seed).nextLong());
-			List<SimulatedInstance> all = start(random, 1, 3 + random.nextInt(3));
+			List<SimulatedInstance> all = start(random, 1, SimulatedElection.size(random));
 			List<NodeName> gone = new ArrayList<>();
 			while (this.application.running.size() > 1) {
 				List<SimulatedInstance> victims = new ArrayList<>(this.application.running);

@@ -75,6 +75,14 @@ final class SimulatedElection {
 		this.minimumNodes = minimumNodes;
 	}
 
+	/**
+	 * Return a cluster size from 3 to 12. The small ones are more frequent, and far
+	 * cheaper.
+	 */
+	static int size(Random random) {
+		return 3 + random.nextInt((random.nextInt(4) == 0) ? 10 : 3);
+	}
+
 	private ElectionSettings settings() {
 		return new ElectionSettings(true, this.minimumNodes, this.interval.multipliedBy(2),
 				this.timeout.minus(this.interval.multipliedBy(4).dividedBy(3)), STEP.multipliedBy(TIMER_STEPS));
@@ -181,7 +189,7 @@ final class SimulatedElection {
 				&& (!node.candidate.keepAwake(this.now) || node.candidate.isStepDue(this.now)))) {
 			decide(node);
 		}
-		else if (this.now / STEP.toNanos() % TIMER_STEPS == 0) {
+		else if (this.now / STEP.toNanos() % 2 == 0) {
 			act(node);
 		}
 	}
@@ -201,7 +209,7 @@ final class SimulatedElection {
 
 	private void act(Node node) {
 		Election election = node.election;
-		List<Election.Call> calls = election.takeCalls();
+		List<Election.Call> calls = election.takeCalls(this.now);
 		this.calls += calls.size();
 		calls.forEach((call) -> after(this.delaySteps, () -> deliver(node, election, call)));
 		if (node.isLeader()) {
@@ -243,9 +251,10 @@ final class SimulatedElection {
 			.filter((node) -> node.name().equals(call.node()))
 			.findFirst()
 			.orElse(null);
-		boolean counts = to != null && reaches(from, to)
-				&& to.election.received(election.self(), Claim.read(call.claim().toTerm()));
-		Claim response = counts ? Claim.read(to.election.claimFor(election.self()).toTerm()) : null;
+		Claim own = (to != null && reaches(from, to))
+				? to.election.received(election.self(), Claim.read(call.claim().toTerm())) : null;
+		boolean counts = own != null;
+		Claim response = counts ? Claim.read(own.toTerm()) : null;
 		if (counts) {
 			to.changed = true;
 		}

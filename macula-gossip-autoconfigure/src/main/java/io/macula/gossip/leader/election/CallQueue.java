@@ -1,0 +1,116 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+import io.macula.gossip.NodeName;
+
+/**
+ * Decides which peers a node calls with its claim, one call to each at a time.
+ * <p>
+ * A peer that has to confirm a change is called at once. A vote that only reports another
+ * leader goes to a few peers at a time, because every follower has one for every other.
+ * Meanwhile a later vote replaces it, or it travels in the response to that peer's own
+ * call. Used under the election's lock.
+ */
+final class CallQueue {
+
+	private static final Duration REPORT_INTERVAL = Duration.ofMillis(100);
+
+	private static final int MIN_REPORTS = 4;
+
+	/** The most intervals that a report takes to reach all peers. */
+	private static final int MAX_ROUNDS = 20;
+
+	private final NodeName self;
+
+	private final Peers peers;
+
+	private final Set<Peer> due = new LinkedHashSet<>();
+
+	private final Set<Peer> unreported = new LinkedHashSet<>();
+
+	private long roundBegunAt;
+
+	private int reportsLeft;
+
+	CallQueue(NodeName self, Peers peers, long now) {
+		this.self = self;
+		this.peers = peers;
+		this.roundBegunAt = now - REPORT_INTERVAL.toNanos();
+	}
+
+	/**
+	 * Have a peer confirm a version of the claim, or a later one.
+	 */
+	void require(Peer peer, long version) {
+		peer.required = Math.max(peer.required, version);
+		if (!peer.isUpToDate()) {
+			this.due.add(peer);
+		}
+	}
+
+	/**
+	 * Let all peers get the claim soon. Each node begins with those that follow it by
+	 * name, so the two of a pair rarely call each other.
+	 */
+	void report() {
+		this.unreported.clear();
+		this.peers.all()
+			.stream()
+			.sorted(Comparator.<Peer, Boolean>comparing((peer) -> peer.name.compareTo(this.self) < 0)
+				.thenComparing((peer) -> peer.name))
+			.forEach(this.unreported::add);
+	}
+
+	/**
+	 * A peer gets the claim in a response. If that is lost, the peer calls again.
+	 */
+	void responded(Peer peer) {
+		this.unreported.remove(peer);
+	}
+
+	/**
+	 * A call has ended, or a peer has shown that it is a candidate.
+	 */
+	void review(Peer peer) {
+		require(peer, 0);
+	}
+
+	/**
+	 * Return the peers to call now.
+	 * @param version that of the current claim
+	 */
+	List<Peer> take(long version, long now) {
+		List<Peer> calls = new ArrayList<>();
+		takeDue(calls);
+		if (now - this.roundBegunAt >= REPORT_INTERVAL.toNanos()) {
+			this.roundBegunAt = now;
+			this.reportsLeft = Math.max(MIN_REPORTS, this.peers.names().size() / MAX_ROUNDS + 1);
+		}
+		for (Iterator<Peer> next = this.unreported.iterator(); this.reportsLeft > 0 && next.hasNext();) {
+			require(next.next(), version);
+			next.remove();
+			this.reportsLeft--;
+		}
+		takeDue(calls);
+		return calls;
+	}
+
+	private void takeDue(List<Peer> calls) {
+		for (Peer peer : this.due) {
+			if (!peer.calling && !peer.isUpToDate() && this.peers.contains(peer)) {
+				peer.calling = true;
+				this.unreported.remove(peer);
+				calls.add(peer);
+			}
+		}
+		this.due.clear();
+	}
+
+}
