@@ -14,18 +14,16 @@ import io.macula.gossip.NodeName;
  * Decides which peers a node calls with its claim, one call to each at a time.
  * <p>
  * A peer that has to confirm a change is called at once. A vote that only reports another
- * leader goes to a few peers at a time, because every follower has one for every other.
- * Meanwhile a later vote replaces it, or it travels in the response to that peer's own
- * call. Used under the election's lock.
+ * leader goes to a few peers at once and then to one at a time, because every follower
+ * has one for every other. Meanwhile a later vote replaces it, or it travels in the
+ * response to that peer's own call. Used under the election's lock.
  */
 final class CallQueue {
 
-	private static final Duration REPORT_INTERVAL = Duration.ofMillis(100);
+	private static final Duration REPORT_INTERVAL = Duration.ofMillis(200);
 
-	private static final int MIN_REPORTS = 4;
-
-	/** The most intervals that a report takes to reach all peers. */
-	private static final int MAX_ROUNDS = 20;
+	/** One report is enough to keep a node from taking over. */
+	private static final int IMMEDIATE_REPORTS = 4;
 
 	private final NodeName self;
 
@@ -35,14 +33,22 @@ final class CallQueue {
 
 	private final Set<Peer> unreported = new LinkedHashSet<>();
 
-	private long roundBegunAt;
+	private long reportedAt;
 
 	private int reportsLeft;
 
 	CallQueue(NodeName self, Peers peers, long now) {
 		this.self = self;
 		this.peers = peers;
-		this.roundBegunAt = now - REPORT_INTERVAL.toNanos();
+		this.reportedAt = now;
+	}
+
+	/**
+	 * Return how long a node's peers may hold its previous report.
+	 */
+	static Duration reportTime(int peers) {
+		// The timer can be late by half an interval
+		return REPORT_INTERVAL.multipliedBy(3L * Math.max(0, peers - IMMEDIATE_REPORTS)).dividedBy(2);
 	}
 
 	/**
@@ -60,6 +66,7 @@ final class CallQueue {
 	 * name, so the two of a pair rarely call each other.
 	 */
 	void report() {
+		this.reportsLeft = IMMEDIATE_REPORTS;
 		this.unreported.clear();
 		this.peers.all()
 			.stream()
@@ -89,11 +96,11 @@ final class CallQueue {
 	List<Peer> take(long version, long now) {
 		List<Peer> calls = new ArrayList<>();
 		takeDue(calls);
-		if (now - this.roundBegunAt >= REPORT_INTERVAL.toNanos()) {
-			this.roundBegunAt = now;
-			this.reportsLeft = Math.max(MIN_REPORTS, this.peers.names().size() / MAX_ROUNDS + 1);
+		if (now - this.reportedAt >= REPORT_INTERVAL.toNanos()) {
+			this.reportsLeft = Math.max(1, this.reportsLeft);
 		}
 		for (Iterator<Peer> next = this.unreported.iterator(); this.reportsLeft > 0 && next.hasNext();) {
+			this.reportedAt = now;
 			require(next.next(), version);
 			next.remove();
 			this.reportsLeft--;

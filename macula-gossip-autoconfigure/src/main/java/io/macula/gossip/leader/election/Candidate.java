@@ -108,8 +108,8 @@ final class Candidate {
 			this.confirmations.check(election, now);
 			this.warnings.reportRivals(election);
 		}
-		if (view != null && election != null && active) {
-			this.warnings.check(election, view.left(), now);
+		if (election != null && active) {
+			this.warnings.check(election, now);
 			this.missedRunTracker.check(election, now);
 		}
 		else {

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.macula.gossip.NodeName;
@@ -45,21 +44,17 @@ final class ElectionWarnings {
 		this.current = List.of();
 	}
 
-	/**
-	 * Call this after each step.
-	 * @param left tells whether a node has left. In a large cluster, some followers
-	 * report such a leader for a while.
-	 */
-	void check(Election election, Predicate<NodeName> left, long now) {
-		Set<NodeName> leaders = election.leaders(now)
-			.filter((node) -> node.equals(election.self()) || election.peers().contains(node) || !left.test(node))
-			.collect(Collectors.toCollection(TreeSet::new));
+	void check(Election election, long now) {
+		Set<NodeName> leaders = election.leaders(now).collect(Collectors.toCollection(TreeSet::new));
 		if (!leaders.equals(this.leaders)) {
 			clear();
 			this.leaders = leaders;
 			this.since = now;
 		}
-		if (leaders.size() > 1 && now - this.since >= SEVERAL_LEADERS.toNanos()) {
+		// Some followers report the previous leader for a while
+		Duration several = SEVERAL_LEADERS.plus(
+				election.peers().containsAll(leaders) ? Duration.ZERO : CallQueue.reportTime(election.peers().size()));
+		if (leaders.size() > 1 && now - this.since >= several.toNanos()) {
 			report("This application has several leaders, %s, and each runs the jobs. Check the network between them, and set macula.gossip.leader.minimum-nodes to a majority."
 				.formatted(leaders));
 		}

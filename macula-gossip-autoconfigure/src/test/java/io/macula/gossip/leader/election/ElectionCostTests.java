@@ -47,6 +47,7 @@ class ElectionCostTests {
 		SimulatedApplication application = start(30);
 		assertThat(calls(application, () -> application.kill(application.running.get(0)))).isLessThan(29 * 28);
 		assertThat(application.cluster.leaders()).hasSize(1);
+		assertThat(application.history.log()).isEmpty();
 	}
 
 	@Test

@@ -122,6 +122,10 @@ final class Node implements AutoCloseable {
 		return response.body();
 	}
 
+	void terminate() throws InterruptedException {
+		this.process.terminate();
+	}
+
 	@Override
 	public void close() {
 		this.process.close();

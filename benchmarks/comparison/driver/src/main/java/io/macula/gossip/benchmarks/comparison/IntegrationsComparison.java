@@ -156,13 +156,22 @@ public final class IntegrationsComparison {
 	}
 
 	private void leader() throws InterruptedException {
-		int rounds = this.brief ? 1 : 7;
+		Table table = new Table("Version", "Crash detected by all (ms)", "Successor is leader (ms)", "Ratio",
+				"Orderly handover (ms)");
+		JavaProgram program = JavaProgram.of("integrations", "integrations.LeaderNode").withJvmOptions("-Xmx128m");
+		leader(table, "current", program);
+		leader(table, "baseline", program.withBaseline());
+	}
+
+	private void leader(Table table, String version, JavaProgram program) throws InterruptedException {
+		int rounds = this.brief ? 1 : 5;
 		double[] detection = new double[rounds];
 		double[] failover = new double[rounds];
+		double[] handover = new double[rounds];
 		Deque<NodeProcess> queue = new ArrayDeque<>();
-		for (int round = 0; round < rounds; round++) {
+		for (int turn = 0; turn < 2 * rounds; turn++) {
 			while (queue.size() < 3) {
-				queue.add(startNodes("LeaderNode", 1).get(0));
+				queue.add(start("LeaderNode", program.command(0, 0)));
 				queue.getLast().require("ready");
 				// Until it has queued behind the others
 				queue.getLast().lives(Duration.ofSeconds(4));
@@ -170,13 +179,19 @@ public final class IntegrationsComparison {
 			NodeProcess leader = queue.remove();
 			leader.require("granted");
 			queue.forEach(NodeProcess::forget);
-			long killed = leader.kill();
-			failover[round] = (queue.getFirst().require("granted") - killed) / 1e6;
-			detection[round] = (Math.max(queue.getFirst().require("detected"), queue.getLast().require("detected"))
-					- killed) / 1e6;
+			int round = turn / 2;
+			if (turn % 2 == 0) {
+				long killed = leader.kill();
+				failover[round] = (queue.getFirst().require("granted") - killed) / 1e6;
+				detection[round] = (Math.max(queue.getFirst().require("detected"), queue.getLast().require("detected"))
+						- killed) / 1e6;
+			}
+			else {
+				leader.terminate();
+				handover[round] = (queue.getFirst().require("granted") - leader.require("revoked")) / 1e6;
+			}
 		}
-		new Table("Crash detected by all (ms)", "Successor is leader (ms)", "Ratio").row(median(detection),
-				median(failover), median(failover) / median(detection));
+		table.row(version, median(detection), median(failover), median(failover) / median(detection), median(handover));
 		stopAll();
 	}
 

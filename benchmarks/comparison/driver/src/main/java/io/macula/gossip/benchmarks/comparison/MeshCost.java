@@ -59,7 +59,7 @@ final class MeshCost {
 	private void measure(Table table, String system, JavaProgram program) throws IOException, InterruptedException {
 		try (MeshProcesses mesh = new MeshProcesses(program, 1, this.ports.next())) {
 			for (int size : this.brief ? List.of(3) : List.of(10, 40)) {
-				table.row(replace(mesh, system, size, this.brief ? "FL" : "FFFFFLLL").toArray());
+				table.row(replace(mesh, system, size, this.brief ? "FL" : "FFFFLL").toArray());
 			}
 		}
 	}
@@ -70,7 +70,7 @@ final class MeshCost {
 	 */
 	void measureLarge() throws IOException, InterruptedException {
 		Table table = new Table(Stream.concat(COSTS.stream(), FAULTS.stream()).toArray(String[]::new));
-		restart(table, "with a leader", ours("job"), "FFLFFLFFLF", 80, 100);
+		restart(table, "with a leader", ours("job"), "FFLFFLFFLF", 60, 80, 100);
 		restart(table, "without a leader", ours("none"), "FFL", 80, 100);
 		restart(table, "JGroups", jgroups(), "FFL", 100);
 	}

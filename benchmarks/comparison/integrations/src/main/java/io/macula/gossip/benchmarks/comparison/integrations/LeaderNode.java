@@ -3,12 +3,13 @@ package io.macula.gossip.benchmarks.comparison.integrations;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.benchmarks.comparison.NodeProgram;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
+import io.macula.gossip.leader.LeadershipRevokedEvent;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.event.EventListener;
 
 /**
- * A candidate that reports when it sees a node go down, and when it becomes the leader.
+ * A candidate that reports when it sees a node go down, and when its leadership changes.
  */
 @EnableAutoConfiguration
 public class LeaderNode {
@@ -30,6 +31,11 @@ public class LeaderNode {
 	@EventListener(LeadershipGrantedEvent.class)
 	void granted() {
 		NodeProgram.say("granted");
+	}
+
+	@EventListener(LeadershipRevokedEvent.class)
+	void revoked() {
+		NodeProgram.say("revoked");
 	}
 
 }

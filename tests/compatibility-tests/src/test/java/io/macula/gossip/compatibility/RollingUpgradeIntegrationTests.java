@@ -1,0 +1,93 @@
+package io.macula.gossip.compatibility;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Replaces five instances of the baseline one at a time, while a cron job runs every
+ * second.
+ */
+@Requires({ Build.Baseline.class, Unix.class })
+@Timeout(480)
+class RollingUpgradeIntegrationTests {
+
+	private final Node.Cluster cluster = new Node.Cluster(true);
+
+	private final List<Node> started = new ArrayList<>();
+
+	private final List<Node> running = new ArrayList<>();
+
+	@AfterEach
+	void close() {
+		this.started.forEach(Node::close);
+	}
+
+	@Test
+	void bothReleasesShouldAgreeOnOneLeaderWhicheverLeads() throws Exception {
+		for (int i = 0; i < 5; i++) {
+			start(Build.BASELINE);
+		}
+		replaceLeader(Build.CURRENT);
+		replaceLeader(Build.CURRENT);
+		// This one still follows when the first new instance leads, and is replaced last
+		replaceLeader(Build.BASELINE);
+		replaceLeader(Build.CURRENT);
+		replaceLeader(Build.CURRENT);
+		assertThat(awaitLeader()).isSameAs(this.started.get(5));
+		replaceLeader(Build.CURRENT);
+		replaceLeader(Build.CURRENT);
+		assertThat(awaitLeader()).isSameAs(this.started.get(7));
+		replaceLeader(Build.CURRENT);
+
+		List<String> lines = this.started.stream().flatMap((node) -> node.log().lines()).toList();
+		assertThat(lines).filteredOn((line) -> line.startsWith("Ran at ")).isNotEmpty().doesNotHaveDuplicates();
+		assertThat(lines).filteredOn((line) -> line.contains("is now the leader")).hasSize(9);
+		assertThat(lines).noneMatch((line) -> line.contains("have both been leading"));
+	}
+
+	private void replaceLeader(Build build) throws Exception {
+		Node leader = awaitLeader();
+		this.running.remove(leader);
+		leader.terminate();
+		start(build);
+	}
+
+	private void start(Build build) throws Exception {
+		// The start of a JVM must not cost the lead on a busy machine
+		Node node = Node.of(build, this.cluster, "--spring.application.name=sample",
+				"--macula.gossip.leader.enabled=true", "--macula.gossip.failure-detection.probe-timeout=30s",
+				"--job.cron=* * * * * *");
+		this.started.add(node);
+		this.running.add(node);
+		node.awaitStart();
+		awaitLeader();
+	}
+
+	private Node awaitLeader() {
+		return Awaitility.await().ignoreExceptions().until(() -> {
+			Map<String, Node> nodes = new HashMap<>();
+			Set<String> leaders = new HashSet<>();
+			for (Node node : this.running) {
+				assertThat(node.connected()).hasSize(this.running.size() - 1);
+				nodes.put(node.name(), node);
+				leaders.add(node.read("/actuator/gossip/default", "$.leader"));
+			}
+			return (leaders.size() == 1) ? nodes.get(leaders.iterator().next()) : null;
+		}, Objects::nonNull);
+	}
+
+}
