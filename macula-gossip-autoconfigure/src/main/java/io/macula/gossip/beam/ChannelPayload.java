@@ -2,7 +2,6 @@ package io.macula.gossip.beam;
 
 import java.util.Map;
 
-import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
 import io.macula.gossip.etf.FloatTerm;
@@ -11,6 +10,7 @@ import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.support.LogText;
 
 import org.springframework.util.Assert;
 
@@ -78,7 +78,7 @@ final class ChannelPayload {
 	private static void require(boolean encodable, String path) {
 		Assert.isTrue(encodable,
 				() -> "Phoenix cannot encode %s as JSON, because it is raw bytes, a tuple, a struct or another term. Convert it to text, or push a byte[] as the whole payload."
-					.formatted(Statistics.quote(path)));
+					.formatted(LogText.sanitize(path)));
 	}
 
 }

@@ -26,6 +26,7 @@ import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.support.JoinProgress;
+import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.Standalone;
 import org.jspecify.annotations.Nullable;
 
@@ -133,7 +134,7 @@ public final class GossipErlangRpc implements ErlangRpc {
 		}
 		return "the node is not connected; " + (this.nodesListed
 				? "check that it runs, and use its real name. Connected nodes: "
-						+ Statistics.quote(this.cluster.getConnected().toString())
+						+ LogText.sanitize(this.cluster.getConnected().toString())
 				: "if it does not announce itself, name it in macula.gossip.erlang-nodes");
 	}
 
@@ -234,7 +235,7 @@ public final class GossipErlangRpc implements ErlangRpc {
 		}
 		catch (RuntimeException | StackOverflowError ex) {
 			throw call.failure(Reason.UNREADABLE_RESULT,
-					"its result is not a %s (%s)".formatted(type.getTypeName(), Statistics.quote(ex.getMessage())),
+					"its result is not a %s (%s)".formatted(type.getTypeName(), LogText.sanitize(ex.getMessage())),
 					result, ex);
 		}
 	}

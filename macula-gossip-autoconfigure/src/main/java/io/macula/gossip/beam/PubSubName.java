@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.support.LogText;
 
 /**
  * The name and pool size of a Phoenix.PubSub, which determine its {@code pg} groups.
@@ -69,7 +69,7 @@ record PubSubName(String name, int poolSize) {
 		});
 		if (!names.isEmpty() && !names.contains(this.name)) {
 			warnings.add("No Elixir node runs a Phoenix.PubSub named %s. Set macula.gossip.phoenix.pubsub to one of %s."
-				.formatted(this.name, Statistics.quote(names.toString())));
+				.formatted(this.name, LogText.sanitize(names.toString())));
 		}
 		return warnings;
 	}

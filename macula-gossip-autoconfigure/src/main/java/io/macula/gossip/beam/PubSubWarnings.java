@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.PidTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.ProcessDirectory;
 import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
@@ -104,7 +104,7 @@ final class PubSubWarnings {
 		if (!missing.isEmpty()) {
 			warnings.add(
 					"%s also runs on %s. This node is not linked with those nodes, so it misses their broadcasts and their subscribers. %s that this node can reach them."
-						.formatted(this.name.name(), Statistics.quote(missing.toString()),
+						.formatted(this.name.name(), LogText.sanitize(missing.toString()),
 								this.nodesListed ? "Check" : "Set macula.gossip.erlang-nodes, and check"));
 		}
 		return warnings;

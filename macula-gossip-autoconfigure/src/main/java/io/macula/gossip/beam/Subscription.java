@@ -13,6 +13,7 @@ import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.concurrent.LogThrottle;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.etf.Term;
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -117,7 +118,7 @@ final class Subscription {
 		if (!envelope.hasEvent() && this.explained.compareAndSet(false, true)) {
 			logger.warn(
 					"The @PhoenixListener for the event '%s' on '%s' skips messages without an event, such as %s. It receives {:event, payload}, {Module, :event, payload} and channel broadcasts. For other messages, remove the event and declare a Term."
-						.formatted(this.event, this.pattern, Statistics.quote(envelope.message().toString(100))));
+						.formatted(this.event, this.pattern, LogText.sanitize(envelope.message().toString(100))));
 		}
 	}
 
@@ -141,7 +142,7 @@ final class Subscription {
 		catch (RuntimeException | StackOverflowError ex) {
 			this.statistics.discarded(Statistics.Result.UNREADABLE, this.pattern + " " + envelope.event(),
 					"Ignoring Phoenix broadcasts on '%s' that cannot be converted to %s: %s"
-						.formatted(Statistics.quote(topic), this.parameter, Statistics.quote(ex.getMessage())));
+						.formatted(LogText.sanitize(topic), this.parameter, LogText.sanitize(ex.getMessage())));
 			return;
 		}
 		try {

@@ -7,6 +7,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.support.InlineMessageHandler;
+import io.macula.gossip.support.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,7 +88,7 @@ final class BatchHandler implements InlineMessageHandler {
 		catch (RuntimeException ex) {
 			this.statistics.discarded(Statistics.Result.UNREADABLE, sender.value(),
 					"Ignoring a message from %s to '%s': %s".formatted(sender, this.channel.process(),
-							Statistics.quote(ex.getMessage())));
+							LogText.sanitize(ex.getMessage())));
 			return null;
 		}
 	}

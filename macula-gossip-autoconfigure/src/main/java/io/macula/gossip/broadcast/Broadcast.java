@@ -16,6 +16,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.Standalone;
@@ -182,7 +183,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 	}
 
 	private String describe(Item item) {
-		return this.policy.subject().formatted(Statistics.quote(item.name()));
+		return this.policy.subject().formatted(LogText.sanitize(item.name()));
 	}
 
 	/**

@@ -10,9 +10,9 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Counts what became of the items of a channel, and logs problems at a limited rate.
@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class Statistics {
 
 	private static final Log logger = LogFactory.getLog(Broadcast.class);
-
-	private static final int MAX_QUOTED = 300;
 
 	private static final int MAX_LIMITATIONS = 64;
 
@@ -63,7 +61,7 @@ public final class Statistics {
 		synchronized (this.limiters) {
 			long now = System.nanoTime();
 			line = this.limiters.computeIfAbsent(kind, (key) -> new WarningLimiter(now))
-				.line(quote(subject), message, now);
+				.line(LogText.sanitize(subject), message, now);
 		}
 		if (line != null) {
 			logger.warn(line);
@@ -85,18 +83,6 @@ public final class Statistics {
 
 	List<String> limitations() {
 		return List.copyOf(this.limitations);
-	}
-
-	/**
-	 * Make text from another node fit for one line of a log.
-	 */
-	public static String quote(@Nullable String text) {
-		return quote(text, MAX_QUOTED);
-	}
-
-	public static String quote(@Nullable String text, int maxLength) {
-		String whole = String.valueOf(text);
-		return whole.substring(0, Math.min(whole.length(), maxLength)).replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
 	}
 
 	private LongAdder adder(Result result) {

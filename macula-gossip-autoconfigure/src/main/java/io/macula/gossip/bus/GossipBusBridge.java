@@ -16,6 +16,7 @@ import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.json.JsonReader;
 import io.macula.gossip.json.NamingModule;
 import io.macula.gossip.support.CheckingConverter;
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -131,7 +132,7 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 	}
 
 	private @Nullable RemoteApplicationEvent read(NodeName sender, Item item) {
-		String name = Statistics.quote(item.name());
+		String name = LogText.sanitize(item.name());
 		try {
 			return this.reader.read((mapper) -> mapper.readValue(item.payload(), RemoteApplicationEvent.class));
 		}
@@ -145,7 +146,7 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 			this.broadcast.statistics()
 				.discarded(Statistics.Result.UNREADABLE, name,
 						"Ignoring unreadable bus events of type '%s', first from %s: %s".formatted(name, sender,
-								Statistics.quote(ex.getMessage())));
+								LogText.sanitize(ex.getMessage())));
 		}
 		return null;
 	}

@@ -18,9 +18,9 @@ import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.ChannelPolicy;
 import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.broadcast.Receiver;
-import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.broadcast.Transactions;
 import io.macula.gossip.support.Advisory;
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -215,7 +215,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 					.filter(this.renamed::add)
 					.forEach((name) -> limitation(
 							"The cache '%s' is not covered, so other instances keep stale entries: its manager or resolver calls it '%s'. Put the tenant in the key instead, or set macula.gossip.cache.names to \"*\"."
-								.formatted(name, Statistics.quote(cache.getName()))));
+								.formatted(name, LogText.sanitize(cache.getName()))));
 			}
 		}
 	}

@@ -14,6 +14,7 @@ import java.util.stream.StreamSupport;
 
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.support.LogText;
 
 import org.springframework.cache.Cache;
 import org.springframework.util.Assert;
@@ -153,7 +154,7 @@ final class EvictionQueues {
 		catch (RuntimeException ex) {
 			this.statistics.warn("unreadable key", cache.getName(),
 					"Evictions from other instances clear the whole cache '%s', because %s. Use strings, numbers, UUIDs or dates as keys."
-						.formatted(cache.getName(), Statistics.quote(ex.getMessage())));
+						.formatted(cache.getName(), LogText.sanitize(ex.getMessage())));
 			return false;
 		}
 	}

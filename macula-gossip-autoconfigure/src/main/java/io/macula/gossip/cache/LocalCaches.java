@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.macula.gossip.Internal;
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -285,7 +285,7 @@ public final class LocalCaches {
 			return known;
 		}
 		String skipped = this.names.whySkipped(found.cache());
-		String cache = "the cache '%s' of '%s'".formatted(Statistics.quote(found.cache().getName()),
+		String cache = "the cache '%s' of '%s'".formatted(LogText.sanitize(found.cache().getName()),
 				Objects.requireNonNullElse(found.manager(), "a CacheResolver"));
 		CacheStore store = CacheStore.of(found.cache());
 		if (store == CacheStore.UNKNOWN) {

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.support.LogText;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -165,7 +165,7 @@ final class WrappingAdvice implements MethodInterceptor {
 			Class<?> type = CacheWrappers.withoutTransactions(cache).getClass();
 			if (this.unwrappable.add(type)) {
 				this.evictions.notWrapped("a cache of the class %s, such as '%s' of '%s',".formatted(type.getName(),
-						Statistics.quote(cache.getName()), this.manager), ex.getMessage());
+						LogText.sanitize(cache.getName()), this.manager), ex.getMessage());
 			}
 			return cache;
 		}

@@ -8,6 +8,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.broadcast.Receiver;
 import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.support.LogText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEventPublisher;
@@ -62,7 +63,7 @@ final class EventReceiver implements Receiver {
 		String arguments = item.headers().getOrDefault(TYPE_ARGUMENTS, "");
 		Type type = this.types.find(item.name(), arguments);
 		if (type == null && this.types.includes(item.name())) {
-			String event = Statistics.quote(item.name() + arguments);
+			String event = LogText.sanitize(item.name() + arguments);
 			this.statistics.discarded(Statistics.Result.UNKNOWN, event,
 					"Ignoring the generic events '%s', first from %s: no @EventListener declares those type arguments. Add one, and let the sender's event implement ResolvableTypeProvider."
 						.formatted(event, sender));
@@ -71,7 +72,7 @@ final class EventReceiver implements Receiver {
 		if (type == null) {
 			this.statistics.discarded(Statistics.Result.UNKNOWN, item.name(),
 					"Ignoring events named '%s', first from %s: no @EventListener declares a @ClusterEvent of that name. To receive them, add one or call ClusterEventPublisher.register."
-						.formatted(Statistics.quote(item.name()), sender));
+						.formatted(LogText.sanitize(item.name()), sender));
 			return null;
 		}
 		try {
@@ -81,7 +82,7 @@ final class EventReceiver implements Receiver {
 		catch (RuntimeException | StackOverflowError ex) {
 			this.statistics.discarded(Statistics.Result.UNREADABLE, item.name(),
 					"Ignoring events named '%s' that cannot be converted to %s, first from %s: %s"
-						.formatted(item.name(), type.getTypeName(), sender, Statistics.quote(ex.getMessage())));
+						.formatted(item.name(), type.getTypeName(), sender, LogText.sanitize(ex.getMessage())));
 			return null;
 		}
 	}

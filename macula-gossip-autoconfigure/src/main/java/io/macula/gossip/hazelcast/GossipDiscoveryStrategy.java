@@ -19,7 +19,7 @@ import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -142,7 +142,7 @@ final class GossipDiscoveryStrategy implements DiscoveryStrategy {
 			}
 			catch (UnknownHostException ex) {
 				logger.warn("Skipping the Hazelcast member at '%s': the host does not resolve"
-					.formatted(Statistics.quote(member.host())));
+					.formatted(LogText.sanitize(member.host())));
 			}
 		}
 		return nodes;

@@ -7,8 +7,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Erlang's notation of terms, as {@code io_lib:format("~tp", [Term])} gives it but on one
- * line, and with the names of nodes in identifiers, which Erlang shows as numbers.
+ * Formats a term in Erlang syntax, for {@code toString}. The result is that of
+ * {@code io_lib:format("~tp", [Term])}, with two differences: it is on one line, and a
+ * pid, port or reference shows its node's name instead of a number.
  */
 final class Notation {
 

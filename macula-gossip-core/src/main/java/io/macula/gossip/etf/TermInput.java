@@ -3,9 +3,9 @@ package io.macula.gossip.etf;
 import java.nio.ByteBuffer;
 
 /**
- * The bytes of one term, read from front to back. Every read is checked against what is
- * there, and every announced number of values against the bytes that they will need at
- * least, so that nothing is allocated on a header's word alone.
+ * A cursor over the encoded bytes of one term. It checks each read against the remaining
+ * bytes. It also rejects an element count that those bytes cannot hold, so a forged header
+ * cannot cause a large allocation.
  */
 final class TermInput {
 

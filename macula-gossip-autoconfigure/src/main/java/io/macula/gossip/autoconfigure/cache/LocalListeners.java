@@ -15,7 +15,8 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the listeners whose events only one instance gets.
+ * Tells whether a class listens for an event that only the publishing instance receives.
+ * A cache manager that evicts on such an event leaves the other instances stale.
  */
 final class LocalListeners {
 

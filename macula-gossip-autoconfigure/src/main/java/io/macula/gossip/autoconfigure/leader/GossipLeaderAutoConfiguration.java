@@ -101,7 +101,8 @@ public final class GossipLeaderAutoConfiguration {
 
 		/**
 		 * The others take a node down when it has been silent until its probe times out.
-		 * Of that silence, 1.2 intervals may have passed before the pause.
+		 * Of that silence, 1.25 intervals may have passed before the pause: the gap
+		 * between two announcements, with a margin.
 		 */
 		private static Duration maxPause(GossipProperties properties) {
 			Duration interval = properties.getInterval();

@@ -148,7 +148,8 @@ final class ElectionRunner implements LeadershipRunner {
 	 * Replace the election with a test's decision, and publish a change on this thread.
 	 * @param leader whether this instance is the leader
 	 */
-	void override(Leadership source, boolean leader) {
+	@Override
+	public void override(Leadership source, boolean leader) {
 		boolean changed;
 		synchronized (this) {
 			changed = leader != Boolean.TRUE.equals(this.override);
@@ -216,14 +217,13 @@ final class ElectionRunner implements LeadershipRunner {
 		return this.override == null && this.settings.candidate() && !isNodeOff() && !stopping;
 	}
 
-	List<String> warnings(GossipClusterService cluster) {
+	@Override
+	public List<String> warnings(GossipClusterService cluster) {
 		return (cluster == this.cluster) ? this.candidate.warnings() : List.of();
 	}
 
-	/**
-	 * Return how many cron runs this instance has reported as missed.
-	 */
-	long missedRuns() {
+	@Override
+	public long missedRuns() {
 		return this.candidate.missedRunTracker().missedRuns();
 	}
 
@@ -323,7 +323,8 @@ final class ElectionRunner implements LeadershipRunner {
 		}
 	}
 
-	void observe(ApplicationContext context) {
+	@Override
+	public void observe(ApplicationContext context) {
 		ServiceInternals.of(this.cluster).observe(context, this::membershipChanged);
 	}
 

@@ -74,13 +74,11 @@ public final class GossipLeadership
 	 * @param leader whether this instance is the leader
 	 */
 	public void override(boolean leader) {
-		if (this.runner instanceof ElectionRunner election) {
-			election.override(this, leader);
-		}
+		this.runner.override(this, leader);
 	}
 
 	public long missedRuns() {
-		return (this.runner instanceof ElectionRunner election) ? election.missedRuns() : 0;
+		return this.runner.missedRuns();
 	}
 
 	@Override
@@ -90,14 +88,12 @@ public final class GossipLeadership
 
 	@Override
 	public List<String> warnings(GossipClusterService cluster) {
-		return (this.runner instanceof ElectionRunner election) ? election.warnings(cluster) : List.of();
+		return this.runner.warnings(cluster);
 	}
 
 	@Override
 	public void setApplicationContext(ApplicationContext context) {
-		if (this.runner instanceof ElectionRunner election) {
-			election.observe(context);
-		}
+		this.runner.observe(context);
 	}
 
 	@Override

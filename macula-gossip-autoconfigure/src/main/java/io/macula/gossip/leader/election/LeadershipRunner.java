@@ -1,11 +1,15 @@
 package io.macula.gossip.leader.election;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.job.JobGate;
+
+import org.springframework.context.ApplicationContext;
 
 /**
  * The state behind the {@link GossipLeadership} bean: an election, or the fixed role of a
@@ -18,6 +22,29 @@ interface LeadershipRunner {
 	Optional<NodeName> getLeader();
 
 	void stepDown(Leadership source);
+
+	/**
+	 * Replace the election with a test's decision. A fixed role stays as it is.
+	 */
+	default void override(Leadership source, boolean leader) {
+	}
+
+	/**
+	 * Return how many cron runs this instance has reported as missed.
+	 */
+	default long missedRuns() {
+		return 0;
+	}
+
+	default List<String> warnings(GossipClusterService cluster) {
+		return List.of();
+	}
+
+	/**
+	 * Begin to follow the cluster's membership.
+	 */
+	default void observe(ApplicationContext context) {
+	}
 
 	JobGate jobGate(Leadership leadership, Runnable whileLeading);
 

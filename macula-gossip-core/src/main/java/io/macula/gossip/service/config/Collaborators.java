@@ -11,7 +11,15 @@ import io.macula.gossip.transport.Transport;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * The objects that a service works with.
+ * The infrastructure that the builder gives a service, as opposed to its plain settings.
+ *
+ * @param transport creates the sockets and links, and gives the monotonic time
+ * @param format encodes and decodes announcements
+ * @param encryption encrypts links with the key
+ * @param codec converts the application's messages to and from terms
+ * @param taskScheduler runs the gossip loop
+ * @param threads creates all other threads
+ * @param clock the wall clock, for the times that the API reports
  */
 public record Collaborators(Transport transport, AnnouncementFormat format, LinkEncryption encryption,
 		MessageCodec codec, TaskScheduler taskScheduler, OwnedThreads threads, Clock clock) {

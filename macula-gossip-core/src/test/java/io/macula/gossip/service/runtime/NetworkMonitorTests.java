@@ -16,6 +16,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willThrow;
+import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.mock;
 
 @Timeout(30)
@@ -76,7 +77,8 @@ class NetworkMonitorTests {
 		willThrow(new OutOfMemoryError()).given(this.log).error(any(), any());
 		this.follower.start();
 		this.follower.wakeUp();
-		this.looks.acquire(2);
+		assertThat(this.looks.tryAcquire(2, 20, TimeUnit.SECONDS)).as("polled again").isTrue();
+		then(this.log).should(atLeastOnce()).error(any(), any(OutOfMemoryError.class));
 	}
 
 	@Test
