@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import javax.net.ssl.SSLHandshakeException;
+
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Ipv6;
 import io.macula.gossip.testing.LoopbackAliases;
@@ -16,6 +18,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.client.ServiceInstance;
@@ -26,6 +30,7 @@ import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * What another node learns of an instance is where its servers really listen.
@@ -46,16 +51,19 @@ class InstanceAddressTests {
 		applications.close();
 	}
 
-	@Test
-	void whenServerHasSslAndPathsShouldPublishThem(@TempDir Path directory) {
+	@ParameterizedTest
+	@CsvSource({ "ip:127.0.0.1, '', true", "dns:localhost, '', false", "dns:localhost, localhost, true" })
+	void whenServerHasSslAndPathsShouldBeCallableIfItsCertificateNamesThePublishedHost(String names, String host,
+			boolean callable, @TempDir Path directory) {
 		Path keyStore = directory.resolve("server.p12");
 		ChildProcess.Result keytool = ChildProcess
 			.run(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair",
-					"-keyalg", "EC", "-dname", "CN=test", "-ext", "SAN=ip:127.0.0.1", "-storepass", "secret",
+					"-keyalg", "EC", "-dname", "CN=test", "-ext", "SAN=" + names, "-storepass", "secret",
 					"-keystore", keyStore.toString()));
 		assertThat(keytool.status()).as(keytool.output()).isZero();
+		String name = "secure-" + callable + host;
 		String bundle = "spring.ssl.bundle.jks.server.";
-		try (ConfigurableApplicationContext server = applications.start("secure", OrdersApplication.class,
+		try (ConfigurableApplicationContext server = applications.start(name, OrdersApplication.class, "macula.gossip.discovery.host=" + host,
 				bundle + "keystore.location=" + keyStore.toUri(), bundle + "keystore.password=secret",
 				"spring.ssl.bundle.jks.client.truststore.location=" + keyStore.toUri(),
 				"spring.ssl.bundle.jks.client.truststore.password=secret", "server.ssl.bundle=server",
@@ -65,8 +73,13 @@ class InstanceAddressTests {
 					.sslContext(server.getBean(SslBundles.class).getBundle("client").createSslContext())
 					.build()))
 				.build();
-			ServiceInstance instance = instance("secure");
+			ServiceInstance instance = instance(name);
 			assertThat(instance.isSecure()).isTrue();
+			if (!callable) {
+				assertThatException().isThrownBy(() -> get(client, healthUrl(instance)))
+					.withCauseInstanceOf(SSLHandshakeException.class);
+				return;
+			}
 			assertThat(get(client, instance.getUri() + instance.getMetadata().get("http.context-path") + "/label"))
 				.isEqualTo("orders");
 			assertThat(get(client, healthUrl(instance))).contains("UP");

@@ -61,6 +61,8 @@ class DocumentedSnippetsTests {
 			import java.util.Map;
 			import java.util.concurrent.*;
 			import org.junit.jupiter.api.Test;
+			import org.quartz.*;
+			import org.quartz.listeners.TriggerListenerSupport;
 			import org.slf4j.*;
 			import org.springframework.beans.factory.annotation.*;
 			import org.springframework.boot.test.context.*;
