@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 
 /**
  * A cursor over the encoded bytes of one term. It checks each read against the remaining
- * bytes. It also rejects an element count that those bytes cannot hold, so a forged header
- * cannot cause a large allocation.
+ * bytes. It also rejects an element count that those bytes cannot hold, so a forged
+ * header cannot cause a large allocation.
  */
 final class TermInput {
 

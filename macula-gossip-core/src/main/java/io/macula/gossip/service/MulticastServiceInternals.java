@@ -28,8 +28,8 @@ import org.springframework.context.ApplicationEvent;
 
 /**
  * Gives the integrations what they need from a {@link MulticastGossipClusterService}
- * beyond its API, such as event queues of their own. Queries go to the current session, and
- * return {@code false} while the node is not running. Thread-safe.
+ * beyond its API, such as event queues of their own. Queries go to the current session,
+ * and return {@code false} while the node is not running. Thread-safe.
  */
 final class MulticastServiceInternals implements ServiceInternals {
 

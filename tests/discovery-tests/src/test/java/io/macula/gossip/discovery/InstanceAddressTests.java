@@ -56,15 +56,15 @@ class InstanceAddressTests {
 	void whenServerHasSslAndPathsShouldBeCallableIfItsCertificateNamesThePublishedHost(String names, String host,
 			boolean callable, @TempDir Path directory) {
 		Path keyStore = directory.resolve("server.p12");
-		ChildProcess.Result keytool = ChildProcess
-			.run(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair",
-					"-keyalg", "EC", "-dname", "CN=test", "-ext", "SAN=" + names, "-storepass", "secret",
-					"-keystore", keyStore.toString()));
+		ChildProcess.Result keytool = ChildProcess.run(List.of(
+				Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-keyalg", "EC",
+				"-dname", "CN=test", "-ext", "SAN=" + names, "-storepass", "secret", "-keystore", keyStore.toString()));
 		assertThat(keytool.status()).as(keytool.output()).isZero();
 		String name = "secure-" + callable + host;
 		String bundle = "spring.ssl.bundle.jks.server.";
-		try (ConfigurableApplicationContext server = applications.start(name, OrdersApplication.class, "macula.gossip.discovery.host=" + host,
-				bundle + "keystore.location=" + keyStore.toUri(), bundle + "keystore.password=secret",
+		try (ConfigurableApplicationContext server = applications.start(name, OrdersApplication.class,
+				"macula.gossip.discovery.host=" + host, bundle + "keystore.location=" + keyStore.toUri(),
+				bundle + "keystore.password=secret",
 				"spring.ssl.bundle.jks.client.truststore.location=" + keyStore.toUri(),
 				"spring.ssl.bundle.jks.client.truststore.password=secret", "server.ssl.bundle=server",
 				"server.servlet.context-path=/shop", "management.endpoints.web.path-mapping.health=status")) {

@@ -98,7 +98,8 @@ class QuartzRecipeTests {
 		return this.cluster
 			.start("orders", Application.class, "spring.autoconfigure.exclude=",
 					"spring.datasource.url=jdbc:h2:mem:quartz", "spring.quartz.jdbc.initialize-schema=" + schema,
-					"spring.quartz.job-store-type=jdbc", "spring.quartz.properties.org.quartz.jobStore.isClustered=true",
+					"spring.quartz.job-store-type=jdbc",
+					"spring.quartz.properties.org.quartz.jobStore.isClustered=true",
 					"spring.quartz.properties.org.quartz.scheduler.instanceId=AUTO",
 					// The default would look up this machine's name
 					"spring.quartz.properties.org.quartz.scheduler.instanceIdGenerator.class="
@@ -130,7 +131,9 @@ class QuartzRecipeTests {
 
 	private static void awaitNoCronRun() {
 		AtomicInteger last = new AtomicInteger(-1);
-		Awaitility.await().during(Duration.ofSeconds(2)).until(() -> last.getAndSet(cronRuns.size()) == cronRuns.size());
+		Awaitility.await()
+			.during(Duration.ofSeconds(2))
+			.until(() -> last.getAndSet(cronRuns.size()) == cronRuns.size());
 	}
 
 	private static void assertRunsOnce(Scheduler scheduler) throws SchedulerException {
