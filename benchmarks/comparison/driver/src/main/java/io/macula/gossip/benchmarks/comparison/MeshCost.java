@@ -91,7 +91,7 @@ final class MeshCost {
 
 	/**
 	 * Grow a mesh, replace nodes in turn, and return the cells for {@link #COSTS}.
-	 * @param turns F for each follower, and L for each leader
+	 * @param turns an F for each follower, and an L for each leader
 	 */
 	private List<Object> replace(MeshProcesses mesh, String system, int size, String turns)
 			throws IOException, InterruptedException {
