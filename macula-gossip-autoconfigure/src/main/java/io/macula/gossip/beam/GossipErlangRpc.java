@@ -18,7 +18,6 @@ import io.macula.gossip.Internal;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.beam.ElixirWriter.Use;
 import io.macula.gossip.beam.RpcException.Reason;
-import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.etf.AtomTerm;
@@ -267,8 +266,8 @@ public final class GossipErlangRpc implements ErlangRpc {
 			return new RpcException(reason,
 					"Call of %s.%s/%d on %s failed: %s%s".formatted(this.module.name().replaceFirst("^Elixir\\.", ""),
 							this.function.name(), this.arguments.elements().size(), this.node, problem,
-							(remote != null) ? ": " + Statistics
-								.quote(Changesets.summarize(remote).toString(REASON_LENGTH), REASON_LENGTH) : ""),
+							(remote != null) ? ": " + LogText
+								.sanitize(Changesets.summarize(remote).toString(REASON_LENGTH), REASON_LENGTH) : ""),
 					remote, cause);
 		}
 
