@@ -238,7 +238,6 @@ final class Election {
 		if (news) {
 			renew();
 		}
-
 	}
 
 	/**
@@ -248,7 +247,6 @@ final class Election {
 		if (!this.leader) {
 			renew();
 		}
-
 	}
 
 	/**
@@ -574,7 +572,8 @@ final class Election {
 			if (rival && !peer.rival) {
 				this.rivals.add(peer.name);
 			}
-			peer.rival = rival;
+			// It may take a new ticket before it has finished stepping down
+			peer.rival = rival || (peer.rival && claim.leading());
 			peer.hasFollowed |= !claim.leading();
 			this.challenged |= this.leader
 					&& (rival || (peer.claim != null && supports(peer.claim) && !supports(claim)));

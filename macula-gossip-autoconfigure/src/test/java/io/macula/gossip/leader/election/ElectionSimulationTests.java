@@ -79,6 +79,7 @@ class ElectionSimulationTests {
 	void whenTwoLeadersMeetShouldWarnOnceAndNameBoth() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, SimulatedElection.size(random) - random.nextInt(2), 1);
+			cluster.releaseSteps = 20;
 			SimulatedElection.Node apart = random.nextBoolean() ? cluster.join(1) : any(cluster, random);
 			apart.side = 1;
 			cluster.run(SETTLE, NOTHING);

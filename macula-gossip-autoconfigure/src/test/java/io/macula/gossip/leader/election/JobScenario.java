@@ -147,7 +147,8 @@ final class JobScenario {
 
 	private void renameFollower() {
 		SimulatedElection.Node node = any(active()).node;
-		if (!node.isLeader() && node.jobs.running().isEmpty() && !this.cluster.leaders().isEmpty()) {
+		// Losing the link before the end of a run has been reported is a fault
+		if (!node.isLeader() && node.candidate.hasReportedLastRun() && !this.cluster.leaders().isEmpty()) {
 			int granted = node.timesGranted;
 			node.rename(2 + this.random.nextInt(8));
 			this.application.run(4_000);
