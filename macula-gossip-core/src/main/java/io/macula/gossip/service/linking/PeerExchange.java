@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,11 +34,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Exchanges the addresses of members with linked JVM nodes. A node gets a
  * {@link PeerSummary} when it comes up, and requests the list only if its own members
- * differ. So a newcomer finds the others by itself. After a change, a summary goes to the
- * nodes that hold this node's list, and to its successors by name, which pass on what is
- * new to them. Nodes of releases without summaries always get the list. An address is
- * only a place to announce to: {@link DialRule} still decides what is dialled.
- * Thread-safe.
+ * differ. So a newcomer finds the others by itself; if it does not, all get a summary.
+ * Otherwise a change goes only to the nodes that hold this node's list, and to its
+ * successors by name, which help it to find a member that it has lost. Nodes of releases
+ * without summaries always get the list. An address is only a place to announce to:
+ * {@link DialRule} still decides what is dialled. Thread-safe.
  */
 final class PeerExchange {
 
@@ -48,9 +49,14 @@ final class PeerExchange {
 	private static final int REQUESTS_PER_REVIEW = 3;
 
 	/**
-	 * With more than one, a change gets past a node that cannot link with the new member.
+	 * With more than one, a node gets help although a successor has lost the same member.
 	 */
 	private static final int SUCCESSORS = 2;
+
+	/**
+	 * How many reviews a new member gets to find this node's other members.
+	 */
+	private static final int REVIEWS_TO_AGREE = 2;
 
 	private final GossipSettings settings;
 
@@ -68,6 +74,11 @@ final class PeerExchange {
 	 * This node's digest, as the nodes of each environment see it.
 	 */
 	private final Map<Optional<String>, Long> digests = new HashMap<>();
+
+	/**
+	 * The new members that have not agreed yet, each with the reviews that it has left.
+	 */
+	private final Map<NodeName, Integer> newcomers = new HashMap<>();
 
 	private Map<NodeName, InetSocketAddress> published = Map.of();
 
@@ -117,15 +128,17 @@ final class PeerExchange {
 		// Without the source port, which alternates between a node's sockets
 		Map<NodeName, InetSocketAddress> current = addresses.stream()
 			.collect(Collectors.toMap(MemberAddress::node, MemberAddress::address));
-		if (!current.equals(this.published)) {
-			Set<NodeName> known = this.published.keySet();
-			Set<NodeName> successors = successors();
+		Set<NodeName> known = this.published.keySet();
+		boolean all = takeStrandedNewcomers(known, current.keySet());
+		if (all || !current.equals(this.published)) {
+			Set<NodeName> successors = successors(links);
 			this.published = current;
 			this.serial++;
 			links.values()
 				.stream()
 				.filter(NodeLink::sendsMetadata)
-				.filter((link) -> !known.contains(link.node()) || successors.contains(link.node()) || holdsList(link))
+				.filter((link) -> all || !known.contains(link.node()) || successors.contains(link.node())
+						|| holdsList(link))
 				.forEach(this::publish);
 		}
 		this.requestsLeft = REQUESTS_PER_REVIEW;
@@ -137,13 +150,40 @@ final class PeerExchange {
 			.forEach((entry) -> compare(Objects.requireNonNull(links.get(entry.getKey())), entry.getValue()));
 	}
 
-	private Set<NodeName> successors() {
-		return this.remotes.keySet()
-			.stream()
-			.sorted(Comparator.<NodeName, Boolean>comparing((node) -> node.compareTo(this.self) < 0)
-				.thenComparing(Comparator.naturalOrder()))
-			.limit(SUCCESSORS)
-			.collect(Collectors.toSet());
+	/**
+	 * Return whether a new member does not find the others by itself: it exchanges no
+	 * peers, or its announcements do not reach them.
+	 */
+	private boolean takeStrandedNewcomers(Set<NodeName> known, Set<NodeName> current) {
+		this.newcomers.replaceAll((node, reviews) -> reviews - 1);
+		current.stream()
+			.filter((node) -> !known.contains(node))
+			.forEach((node) -> this.newcomers.put(node, this.remotes.containsKey(node) ? REVIEWS_TO_AGREE : 0));
+		this.newcomers.keySet().removeIf((node) -> !current.contains(node) || hasAgreed(node));
+		return this.newcomers.values().removeIf((reviews) -> reviews == 0);
+	}
+
+	private boolean hasAgreed(NodeName node) {
+		Remote remote = this.remotes.get(node);
+		return remote != null && remote.agreed;
+	}
+
+	/**
+	 * Return the next nodes by name, in each environment.
+	 */
+	private Set<NodeName> successors(Map<NodeName, NodeLink> links) {
+		Map<Optional<String>, Integer> counts = new HashMap<>();
+		List<NodeName> ring = new ArrayList<>(this.remotes.keySet());
+		ring.sort(Comparator.<NodeName, Boolean>comparing((node) -> node.compareTo(this.self) < 0)
+			.thenComparing(Comparator.naturalOrder()));
+		Set<NodeName> successors = new HashSet<>();
+		for (NodeName node : ring) {
+			String environment = Objects.requireNonNull(links.get(node)).environment();
+			if (counts.merge(Optional.ofNullable(environment), 1, Integer::sum) <= SUCCESSORS) {
+				successors.add(node);
+			}
+		}
+		return successors;
 	}
 
 	/**
@@ -159,6 +199,13 @@ final class PeerExchange {
 		if (remote != null) {
 			// It requests the list again if it still differs
 			remote.wasSentList = false;
+		}
+		sendState(link, remote);
+	}
+
+	private void sendState(NodeLink link, @Nullable Remote remote) {
+		if (remote != null) {
+			remote.sentSerial = this.serial;
 		}
 		boolean needsList = remote != null && remote.incarnation == link.incarnation() && remote.summary == null;
 		this.node.sendState(link.node(), ReservedNames.PEERS, needsList ? list(membersFor(link)).toTerm()
@@ -184,6 +231,10 @@ final class PeerExchange {
 			this.requestsLeft--;
 			remote.lastRequest = ++this.requests;
 			remote.requested = summary;
+			if (remote.sentSerial != this.serial) {
+				// It may have lost a member that this node has
+				sendState(link, remote);
+			}
 			this.node.send(link.node(), ReservedNames.PEERS, PeerSummary.REQUEST);
 		}
 	}
@@ -243,8 +294,6 @@ final class PeerExchange {
 			Remote requester = this.remotes.get(sender);
 			if (requester != null) {
 				requester.wasSentList = true;
-				// It may have a member that this node has lost
-				requester.agreed = false;
 			}
 		}
 		PeerList list = PeerList.read(body, this.settings.membership().maxNodes());
@@ -335,6 +384,11 @@ final class PeerExchange {
 		private boolean agreed;
 
 		private boolean wasSentList;
+
+		/**
+		 * The serial number of the last summary that it was sent.
+		 */
+		private long sentSerial;
 
 		private long lastRequest;
 

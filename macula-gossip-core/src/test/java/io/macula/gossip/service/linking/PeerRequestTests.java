@@ -109,21 +109,61 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenANodeFindsThatThisOneHasLostAMemberShouldRequestItsList() throws Exception {
+	void whenANodeHasLostAMemberShouldSendItTheCurrentSummary() throws Exception {
 		agreeOnAll();
 		this.exchange.review(members(9), 0);
-		this.handler.handle(new Message(this.links.get(0).node(), Message.Kind.PLAIN, PeerSummary.REQUEST, true));
-		this.exchange.review(members(9), 0);
-		then(this.node).should().send(this.links.get(0).node(), ReservedNames.PEERS, PeerSummary.REQUEST);
+		clearInvocations(this.node);
+		receive(5, new PeerSummary(7, 2).appendTo(EMPTY));
+		assertThat(told()).containsExactly("n5@host");
+	}
+
+	@Test
+	void whenANewcomerFindsTheOthersShouldNotTellThem() throws Exception {
+		agreeOn(9);
+		receive(9, new PeerSummary(7, 1).appendTo(EMPTY));
+		this.exchange.review(members(10), 0);
+		receive(9, summaryOf(10));
+		IntStream.range(0, 5).forEach((i) -> this.exchange.review(members(10), 0));
+		assertThat(told()).containsOnly("n0@host", "n1@host", "n9@host");
+	}
+
+	@Test
+	void whenANewcomerDoesNotFindTheOthersShouldTellThemOnce() throws Exception {
+		agreeOn(9);
+		receive(9, new PeerSummary(7, 1).appendTo(EMPTY));
+		this.exchange.review(members(10), 0);
+		clearInvocations(this.node);
+		IntStream.range(0, 5).forEach((i) -> this.exchange.review(members(10), 0));
+		assertThat(told()).hasSize(10).doesNotHaveDuplicates();
+	}
+
+	@Test
+	void whenANewcomerExchangesNoPeersShouldTellAllAtOnce() throws Exception {
+		agreeOn(9);
+		this.exchange.review(members(10), 0);
+		assertThat(told()).hasSize(10).doesNotHaveDuplicates();
 	}
 
 	private void agreeOnAll() throws Exception {
-		this.exchange.review(members(10), 0);
-		receiveFromAll(new PeerSummary(
-				PeerSummary.digest(Stream.concat(Stream.of(SELF), this.links.stream().map(NodeLink::node))), 1)
-			.appendTo(EMPTY));
-		this.exchange.review(members(10), 0);
+		agreeOn(10);
+	}
+
+	private void agreeOn(int count) throws Exception {
+		this.exchange.review(members(count), 0);
+		for (int i = 0; i < count; i++) {
+			receive(i, summaryOf(count));
+		}
+		this.exchange.review(members(count), 0);
 		clearInvocations(this.node);
+	}
+
+	private Term summaryOf(int count) {
+		Stream<NodeName> others = this.links.stream().limit(count).map(NodeLink::node);
+		return new PeerSummary(PeerSummary.digest(Stream.concat(Stream.of(SELF), others)), count).appendTo(EMPTY);
+	}
+
+	private void receive(int sender, Term message) throws Exception {
+		this.handler.handle(new Message(this.links.get(sender).node(), Message.Kind.PLAIN, message, true));
 	}
 
 	private List<Member> members(int count) {
