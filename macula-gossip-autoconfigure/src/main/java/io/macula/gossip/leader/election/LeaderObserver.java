@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import io.macula.gossip.NodeName;
@@ -28,12 +28,12 @@ final class LeaderObserver {
 
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+	/** How long a leader that has stepped down is kept while the others are asked. */
+	private static final Duration SUCCESSOR_TIMEOUT = Duration.ofMillis(200);
+
 	private final Function<NodeName, CompletableFuture<@Nullable Term>> query;
 
 	private final Set<NodeName> leaders = new ConcurrentSkipListSet<>();
-
-	/** Whether a leader has stepped down, so that the next poll must not wait. */
-	private final AtomicBoolean replaced = new AtomicBoolean();
 
 	private long polledAt = System.nanoTime() - INTERVAL.toNanos();
 
@@ -43,20 +43,37 @@ final class LeaderObserver {
 
 	void poll(Collection<NodeName> instances, long now) {
 		this.leaders.retainAll(instances);
-		if (!this.replaced.getAndSet(false) && now - this.polledAt < INTERVAL.toNanos()) {
+		if (now - this.polledAt < INTERVAL.toNanos()) {
 			return;
 		}
 		this.polledAt = now;
-		for (NodeName node : this.leaders.isEmpty() ? instances : List.copyOf(this.leaders)) {
-			this.query.apply(node).whenComplete((response, failure) -> {
-				if (AtomTerm.TRUE.equals(response)) {
-					this.leaders.add(node);
-				}
-				else if (this.leaders.remove(node)) {
-					this.replaced.set(true);
-				}
-			});
+		List<NodeName> known = List.copyOf(this.leaders);
+		if (known.isEmpty()) {
+			instances.forEach(this::ask);
 		}
+		known.forEach((leader) -> confirm(leader, instances));
+	}
+
+	private void confirm(NodeName leader, Collection<NodeName> instances) {
+		this.query.apply(leader).whenComplete((response, failure) -> {
+			if (!AtomTerm.TRUE.equals(response)) {
+				CompletableFuture
+					.allOf(instances.stream()
+						.filter((node) -> !node.equals(leader))
+						.map(this::ask)
+						.toArray(CompletableFuture[]::new))
+					.orTimeout(SUCCESSOR_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+					.whenComplete((answered, timeout) -> this.leaders.remove(leader));
+			}
+		});
+	}
+
+	private CompletableFuture<?> ask(NodeName node) {
+		return this.query.apply(node).thenAccept((response) -> {
+			if (AtomTerm.TRUE.equals(response)) {
+				this.leaders.add(node);
+			}
+		});
 	}
 
 	@Nullable NodeName leader() {

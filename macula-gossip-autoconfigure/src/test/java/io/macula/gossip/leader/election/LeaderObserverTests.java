@@ -1,0 +1,65 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import io.macula.gossip.NodeName;
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.Term;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link LeaderObserver}.
+ */
+class LeaderObserverTests {
+
+	private static final List<NodeName> NODES = List.of(NodeName.of("a@host"), NodeName.of("b@host"),
+			NodeName.of("c@host"));
+
+	private final Map<NodeName, CompletableFuture<Term>> asked = new HashMap<>();
+
+	private final LeaderObserver observer = new LeaderObserver(
+			(node) -> this.asked.computeIfAbsent(node, (key) -> new CompletableFuture<>()));
+
+	@BeforeEach
+	void findTheLeaderAndPollAgain() {
+		long now = System.nanoTime();
+		this.observer.poll(NODES, now);
+		IntStream.range(0, 3).forEach((i) -> answer(i, i == 0));
+		this.observer.poll(NODES, now + Duration.ofSeconds(1).toNanos());
+	}
+
+	@Test
+	void whileTheLeaderIsKnownShouldAskOnlyThat() {
+		answer(0, true);
+		assertThat(this.asked).isEmpty();
+		assertThat(this.observer.leader()).isEqualTo(NODES.get(0));
+	}
+
+	@Test
+	void afterAHandoverShouldNameTheSuccessorWithoutAGap() {
+		this.asked.put(NODES.get(1), CompletableFuture.completedFuture(AtomTerm.FALSE));
+		this.asked.put(NODES.get(2), CompletableFuture.completedFuture(AtomTerm.TRUE));
+		answer(0, false);
+		assertThat(this.observer.leader()).isEqualTo(NODES.get(2));
+	}
+
+	@Test
+	void whenNoOtherInstanceRespondsShouldForgetTheLeaderThatSteppedDown() {
+		answer(0, false);
+		Awaitility.await().until(() -> this.observer.leader() == null);
+	}
+
+	private void answer(int node, boolean leading) {
+		this.asked.remove(NODES.get(node)).complete(Term.of(leading));
+	}
+
+}
