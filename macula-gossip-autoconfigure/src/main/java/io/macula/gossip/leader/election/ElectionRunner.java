@@ -387,7 +387,7 @@ final class ElectionRunner implements LeadershipRunner {
 	 * Renew the last decision, unless its inputs have changed or the process was paused.
 	 */
 	private synchronized boolean keepAwake() {
-		boolean unchanged = readInputs().isSameAs(this.inputs);
+		boolean unchanged = readInputs().equals(this.inputs);
 		// After the links, as in a decision
 		long now = System.nanoTime();
 		if (!unchanged || !this.candidate.keepAwake(now)) {
@@ -405,7 +405,7 @@ final class ElectionRunner implements LeadershipRunner {
 
 	private synchronized void decide() {
 		Inputs inputs = readInputs();
-		if (!inputs.isSameAs(this.inputs)) {
+		if (!inputs.equals(this.inputs)) {
 			this.links = instancesAmong(inputs.nodes());
 		}
 		this.inputs = inputs;
@@ -502,12 +502,9 @@ final class ElectionRunner implements LeadershipRunner {
 	 */
 	private record Inputs(@Nullable NodeName self, List<GossipNode> nodes, boolean ready) {
 
-		/**
-		 * The starter's service returns the same list until a node changes.
-		 */
-		boolean isSameAs(@Nullable Inputs other) {
-			return other != null && Objects.equals(this.self, other.self) && this.nodes == other.nodes
-					&& this.ready == other.ready;
+		Inputs {
+			// An application's own service may change its list in place
+			nodes = List.copyOf(nodes);
 		}
 
 	}

@@ -1,9 +1,13 @@
 package io.macula.gossip.integration;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.GossipNode;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.PublishResult;
@@ -12,6 +16,7 @@ import io.macula.gossip.service.GossipClusterBuilder;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.AdditionalAnswers;
@@ -70,6 +75,17 @@ class OwnServiceTests {
 		assertThat(other.getBean(Listening.class).received.join()).isEqualTo(new Started(1));
 	}
 
+	@Test
+	void whenTheServiceChangesItsListInPlaceShouldAgreeOnOneLeader() {
+		String leader = "macula.gossip.leader.enabled=true";
+		ApplicationContext own = this.cluster.start("orders", WithOneList.class, leader);
+		Awaitility.await().until(own.getBean(Leadership.class)::isLeader);
+		Leadership other = this.cluster.start("orders", Listening.class, leader).getBean(Leadership.class);
+		Awaitility.await().until(() -> other.getLeader().equals(Optional.of(Cluster.name(own))));
+		own.getBean(Leadership.class).yield();
+		Awaitility.await().until(other::isLeader);
+	}
+
 	@ClusterEvent("started")
 	record Started(int number) {
 	}
@@ -83,6 +99,28 @@ class OwnServiceTests {
 		@EventListener
 		void started(Started event) {
 			this.received.complete(event);
+		}
+
+	}
+
+	static class WithOneList extends Listening {
+
+		@Bean
+		GossipClusterService decorator(GossipClusterBuilder builder) {
+			GossipClusterService built = builder.build();
+			GossipClusterService decorator = mock(GossipClusterService.class, AdditionalAnswers.delegatesTo(built));
+			List<GossipNode> nodes = new CopyOnWriteArrayList<>();
+			given(decorator.getTrustedNodes()).will((call) -> {
+				synchronized (nodes) {
+					List<GossipNode> current = built.getTrustedNodes();
+					if (!nodes.equals(current)) {
+						nodes.clear();
+						nodes.addAll(current);
+					}
+				}
+				return nodes;
+			});
+			return decorator;
 		}
 
 	}
