@@ -21,7 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Replaces five instances of the baseline one at a time, while a cron job runs every
  * second.
  */
-@Requires({ Build.Baseline.class, Unix.class })
+@Requires(Build.Baseline.class)
+@Requires(Unix.class)
 @Timeout(480)
 class RollingUpgradeIntegrationTests {
 
