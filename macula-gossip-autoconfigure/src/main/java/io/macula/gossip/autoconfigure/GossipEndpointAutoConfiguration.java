@@ -18,7 +18,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.SimpleAutowireCandidateResolver;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
-import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -98,7 +97,7 @@ public final class GossipEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnBean(GossipClusterService.class)
-	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
+	@ConditionalOnWebEndpoint
 	@ConditionalOnMissingBean
 	GossipTargetsEndpoint gossipTargetsEndpoint(ConfigurableListableBeanFactory beanFactory) {
 		return new GossipTargetsEndpoint(

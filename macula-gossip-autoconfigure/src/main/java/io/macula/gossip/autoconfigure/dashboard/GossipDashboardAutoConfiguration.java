@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure.dashboard;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.GossipDashboardEndpoint;
+import io.macula.gossip.autoconfigure.ConditionalOnWebEndpoint;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.SimpleAutowireCandidateResolver;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
-import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -43,7 +43,7 @@ public final class GossipDashboardAutoConfiguration {
 	static class EndpointConfiguration {
 
 		@Bean
-		@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
+		@ConditionalOnWebEndpoint
 		@ConditionalOnMissingBean
 		GossipDashboardEndpoint gossipDashboardEndpoint(ConfigurableListableBeanFactory beans, LocalFacts facts,
 				ObjectProvider<WarningSource> warnings, Environment environment) {
