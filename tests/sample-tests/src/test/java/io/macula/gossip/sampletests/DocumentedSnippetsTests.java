@@ -62,6 +62,7 @@ class DocumentedSnippetsTests {
 			import java.util.concurrent.*;
 			import org.junit.jupiter.api.Test;
 			import org.quartz.*;
+			import org.quartz.Scheduler;
 			import org.quartz.listeners.TriggerListenerSupport;
 			import org.slf4j.*;
 			import org.springframework.beans.factory.annotation.*;
