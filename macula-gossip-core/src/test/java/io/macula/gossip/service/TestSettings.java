@@ -53,7 +53,7 @@ public final class TestSettings {
 		return of(group, nodeName, peers, Transport.sockets());
 	}
 
-	static GossipSettings of(String group, @Nullable NodeName nodeName, List<GossipPeerSource> peers,
+	public static GossipSettings of(String group, @Nullable NodeName nodeName, List<GossipPeerSource> peers,
 			Transport transport) {
 		return new GossipSettings("test", true, nodeName, "orders", null,
 				new InetSocketAddress(IpLiteral.parse(group), PORT), 1, List.of(), true, List.of(),

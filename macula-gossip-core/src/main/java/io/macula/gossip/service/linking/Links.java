@@ -62,6 +62,10 @@ public interface Links {
 	 */
 	void up(Member member, MembershipView view);
 
+	/**
+	 * Handle a node going down.
+	 * @param reason {@link NodeDownReason#LEFT} if it has sent a leave message
+	 */
 	void down(NodeName node, NodeDownReason reason);
 
 	/**

@@ -34,11 +34,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Exchanges the addresses of members with linked JVM nodes. A node gets a
  * {@link PeerSummary} when it comes up, and requests the list only if its own members
- * differ. So a newcomer finds the others by itself; if it does not, all get a summary.
- * Otherwise a change goes only to the nodes that hold this node's list, and to its
- * successors by name, which help it to find a member that it has lost. Nodes of releases
- * without summaries always get the list. An address is only a place to announce to:
- * {@link DialRule} still decides what is dialled. Thread-safe.
+ * differ. So a newcomer finds the others by itself. All get a summary if it does not, or
+ * if a member without multicast is lost. Otherwise a change goes only to the nodes that
+ * hold this node's list, and to its successors by name, which help it to find a member
+ * that it has lost. Nodes of releases without summaries always get the list. An address
+ * is only a place to announce to: {@link DialRule} still decides what is dialled.
+ * Thread-safe.
  */
 final class PeerExchange {
 
@@ -84,6 +85,12 @@ final class PeerExchange {
 
 	private Collection<Member> members = List.of();
 
+	/**
+	 * Whether a member has gone down that may still be running, and that no multicast
+	 * would bring back. Any other node may be the only one that still reaches it.
+	 */
+	private boolean lostMember;
+
 	private long serial;
 
 	private long requests;
@@ -111,8 +118,11 @@ final class PeerExchange {
 		}
 	}
 
-	void down(NodeName node, NodeDownReason reason) {
-		this.learned.down(node, reason != NodeDownReason.LINK_CLOSED, this.settings.transport().nanoTime());
+	synchronized void down(NodeName node, NodeDownReason reason) {
+		long now = this.settings.transport().nanoTime();
+		boolean left = reason == NodeDownReason.LEFT;
+		this.learned.down(node, !left && reason != NodeDownReason.LINK_CLOSED, now);
+		this.lostMember |= !left && !this.learned.hasRecentMulticast(node, now);
 	}
 
 	/**
@@ -129,7 +139,8 @@ final class PeerExchange {
 		Map<NodeName, InetSocketAddress> current = addresses.stream()
 			.collect(Collectors.toMap(MemberAddress::node, MemberAddress::address));
 		Set<NodeName> known = this.published.keySet();
-		boolean all = takeStrandedNewcomers(known, current.keySet());
+		boolean all = takeStrandedNewcomers(known, current.keySet()) || this.lostMember;
+		this.lostMember = false;
 		if (all || !current.equals(this.published)) {
 			Set<NodeName> successors = successors(links);
 			this.published = current;
@@ -294,6 +305,8 @@ final class PeerExchange {
 			Remote requester = this.remotes.get(sender);
 			if (requester != null) {
 				requester.wasSentList = true;
+				// It may have a member that this node has lost
+				requester.agreed = false;
 			}
 		}
 		PeerList list = PeerList.read(body, this.settings.membership().maxNodes());

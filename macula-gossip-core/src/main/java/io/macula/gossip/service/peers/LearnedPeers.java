@@ -183,7 +183,7 @@ public final class LearnedPeers {
 			.toList();
 	}
 
-	private boolean hasRecentMulticast(NodeName node, long now) {
+	public synchronized boolean hasRecentMulticast(NodeName node, long now) {
 		Long at = this.multicastAt.get(node);
 		return at != null && now - at < this.forgetAfter;
 	}

@@ -84,7 +84,7 @@ final class SessionEffects implements GossipLoop.Owner {
 		// First, so that a feature that misses the node can ask why
 		this.state.departures().down(member, reason, graceful, this.state.settings().transport().nanoTime());
 		boolean trusted = this.state.trusted().remove(member.name());
-		this.session.links().down(member.name(), reason);
+		this.session.links().down(member.name(), cause);
 		this.state.reporting().publish((service) -> {
 			NodeDownEvent event = new NodeDownEvent(service, this.state.toNode(member), reason, graceful);
 			this.state.incarnations().down(event);

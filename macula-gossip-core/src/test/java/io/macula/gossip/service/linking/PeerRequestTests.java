@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.distribution.LinkLayer;
@@ -50,6 +51,8 @@ class PeerRequestTests {
 
 	private final LinkLayer node = mock(LinkLayer.class);
 
+	private final LearnedPeers learned = new LearnedPeers(100, Duration.ofMinutes(1));
+
 	private PeerExchange exchange;
 
 	private MessageHandler handler;
@@ -58,9 +61,8 @@ class PeerRequestTests {
 	void link() {
 		given(this.node.links()).willReturn(this.links);
 		this.links.forEach((link) -> given(this.node.link(link.node())).willReturn(link));
-		this.exchange = new PeerExchange(TestSettings.of("230.1.1.251", SELF), SELF, this.node,
-				new LearnedPeers(100, Duration.ofMinutes(1)), () -> {
-				});
+		this.exchange = new PeerExchange(TestSettings.of("230.1.1.251", SELF), SELF, this.node, this.learned, () -> {
+		});
 		ArgumentCaptor<MessageHandler> handler = ArgumentCaptor.forClass(MessageHandler.class);
 		then(this.node).should().register(eq(ReservedNames.PEERS), handler.capture());
 		this.handler = handler.getValue();
@@ -95,9 +97,27 @@ class PeerRequestTests {
 	@Test
 	void whenAMemberLeavesShouldTellOnlyTwoSuccessorsAndRequestNothing() throws Exception {
 		agreeOnAll();
+		this.exchange.down(this.links.get(9).node(), NodeDownReason.LEFT);
 		this.exchange.review(members(9), 0);
 		assertThat(told()).containsExactlyInAnyOrder("n0@host", "n1@host");
 		then(this.node).should(never()).send(any(), any(), any(Term.class));
+	}
+
+	@Test
+	void whenAMemberIsLostShouldTellAllOnce() throws Exception {
+		agreeOnAll();
+		this.exchange.down(this.links.get(9).node(), NodeDownReason.LINK_CLOSED);
+		IntStream.range(0, 5).forEach((i) -> this.exchange.review(members(9), 0));
+		assertThat(told()).hasSize(10).doesNotHaveDuplicates();
+	}
+
+	@Test
+	void whenMulticastWouldBringALostMemberBackShouldTellOnlyTwoSuccessors() throws Exception {
+		agreeOnAll();
+		this.learned.multicastReceived(this.links.get(9).node(), System.nanoTime());
+		this.exchange.down(this.links.get(9).node(), NodeDownReason.LINK_CLOSED);
+		this.exchange.review(members(9), 0);
+		assertThat(told()).containsExactlyInAnyOrder("n0@host", "n1@host");
 	}
 
 	@Test
