@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +55,7 @@ public final class IntegrationsComparison {
 			switch (part) {
 				case "events" -> comparison.events();
 				case "caches" -> comparison.caches();
-				case "leader" -> comparison.leader();
+				case "leader" -> new LeaderChange(comparison.brief).measure();
 				case "size" -> new ClusterSize(comparison.brief).measure();
 				case "mesh" -> new MeshCost(comparison.brief).measureSmall();
 				case "rolling" -> new MeshCost(comparison.brief).measureLarge();
@@ -153,46 +151,6 @@ public final class IntegrationsComparison {
 					"--tls-auth-clients", "no"));
 		}
 		start("redis", command).awaitPort(6379, Duration.ofSeconds(20));
-	}
-
-	private void leader() throws InterruptedException {
-		Table table = new Table("Version", "Crash detected by all (ms)", "Successor is leader (ms)", "Ratio",
-				"Orderly handover (ms)");
-		JavaProgram program = JavaProgram.of("integrations", "integrations.LeaderNode").withJvmOptions("-Xmx128m");
-		leader(table, "current", program);
-		leader(table, "baseline", program.withBaseline());
-	}
-
-	private void leader(Table table, String version, JavaProgram program) throws InterruptedException {
-		int rounds = this.brief ? 1 : 5;
-		double[] detection = new double[rounds];
-		double[] failover = new double[rounds];
-		double[] handover = new double[rounds];
-		Deque<NodeProcess> queue = new ArrayDeque<>();
-		for (int turn = 0; turn < 2 * rounds; turn++) {
-			while (queue.size() < 3) {
-				queue.add(start("LeaderNode", program.command(0, 0)));
-				queue.getLast().require("ready");
-				// Until it has queued behind the others
-				queue.getLast().lives(Duration.ofSeconds(4));
-			}
-			NodeProcess leader = queue.remove();
-			leader.require("granted");
-			queue.forEach(NodeProcess::forget);
-			int round = turn / 2;
-			if (turn % 2 == 0) {
-				long killed = leader.kill();
-				failover[round] = (queue.getFirst().require("granted") - killed) / 1e6;
-				detection[round] = (Math.max(queue.getFirst().require("detected"), queue.getLast().require("detected"))
-						- killed) / 1e6;
-			}
-			else {
-				leader.terminate();
-				handover[round] = (queue.getFirst().require("granted") - leader.require("revoked")) / 1e6;
-			}
-		}
-		table.row(version, median(detection), median(failover), median(failover) / median(detection), median(handover));
-		stopAll();
 	}
 
 	private void hazelcast() throws InterruptedException {
