@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.service.linking.SimulatedExchange.Node;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link PeerExchange} in seeded simulations of 3 to 10 nodes. A failure names
  * its seed. {@code -Dgossip.test.seeds} sets the number of histories of each test.
  */
+@Timeout(value = 1, unit = TimeUnit.HOURS)
 class PeerExchangeSimulationTests {
 
 	private static final int MAX_NODES = 10;
