@@ -58,6 +58,8 @@
 		<excluded.groups>jazzer,slow</excluded.groups>
 		<slow-tests.phase>none</slow-tests.phase>
 		<skipITs>true</skipITs>
+		<!-- A newer JDK has new warnings, which must not fail a user's build -->
+		<maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
 		<checkstyle.skip>true</checkstyle.skip>
 		<jacoco.skip>true</jacoco.skip>
 		<maven.javadoc.skip>true</maven.javadoc.skip>
@@ -177,35 +179,8 @@
 						<parameters>true</parameters>
 						<compilerArgs>
 							<arg>-Xlint:all,-processing,-serial,-options,-classfile,-try</arg>
-							<arg>-Werror</arg>
 						</compilerArgs>
 					</configuration>
-					<!-- NullAway checks the @NullMarked packages of the main source -->
-					<executions>
-						<execution>
-							<id>default-compile</id>
-							<configuration>
-								<compilerArgs combine.children="append">
-									<arg>-XDcompilePolicy=simple</arg>
-									<arg>--should-stop=ifError=FLOW</arg>
-									<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-									<arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-								</compilerArgs>
-								<annotationProcessorPaths>
-									<path>
-										<groupId>com.google.errorprone</groupId>
-										<artifactId>error_prone_core</artifactId>
-										<version>${error-prone.version}</version>
-									</path>
-									<path>
-										<groupId>com.uber.nullaway</groupId>
-										<artifactId>nullaway</artifactId>
-										<version>${nullaway.version}</version>
-									</path>
-								</annotationProcessorPaths>
-							</configuration>
-						</execution>
-					</executions>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
@@ -286,7 +261,7 @@
 					<version>3.12.0</version>
 					<configuration>
 						<doclint>all,-missing</doclint>
-						<failOnWarnings>true</failOnWarnings>
+						<failOnWarnings>${maven.compiler.failOnWarning}</failOnWarnings>
 						<detectJavaApiLink>false</detectJavaApiLink>
 						<detectOfflineLinks>false</detectOfflineLinks>
 					</configuration>
@@ -388,7 +363,7 @@
 	</build>
 
 	<profiles>
-		<!-- every test, with Checkstyle, coverage and Javadoc -->
+		<!-- every test, with warnings as errors, NullAway, Checkstyle, coverage and Javadoc -->
 		<profile>
 			<id>full</id>
 			<modules>
@@ -398,10 +373,48 @@
 				<excluded.groups>jazzer</excluded.groups>
 				<slow-tests.phase>test</slow-tests.phase>
 				<skipITs>false</skipITs>
+				<maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
 				<checkstyle.skip>false</checkstyle.skip>
 				<jacoco.skip>false</jacoco.skip>
 				<maven.javadoc.skip>false</maven.javadoc.skip>
 			</properties>
+			<build>
+				<pluginManagement>
+					<plugins>
+						<!-- Not in the default build, because Error Prone uses the internals of the JDK's compiler -->
+						<plugin>
+							<groupId>org.apache.maven.plugins</groupId>
+							<artifactId>maven-compiler-plugin</artifactId>
+							<!-- NullAway checks the @NullMarked packages of the main source -->
+							<executions>
+								<execution>
+									<id>default-compile</id>
+									<configuration>
+										<compilerArgs combine.children="append">
+											<arg>-XDcompilePolicy=simple</arg>
+											<arg>--should-stop=ifError=FLOW</arg>
+											<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+											<arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+										</compilerArgs>
+										<annotationProcessorPaths>
+											<path>
+												<groupId>com.google.errorprone</groupId>
+												<artifactId>error_prone_core</artifactId>
+												<version>${error-prone.version}</version>
+											</path>
+											<path>
+												<groupId>com.uber.nullaway</groupId>
+												<artifactId>nullaway</artifactId>
+												<version>${nullaway.version}</version>
+											</path>
+										</annotationProcessorPaths>
+									</configuration>
+								</execution>
+							</executions>
+						</plugin>
+					</plugins>
+				</pluginManagement>
+			</build>
 		</profile>
 		<!-- Signs the artifacts with the key in gpg-agent -->
 		<profile>

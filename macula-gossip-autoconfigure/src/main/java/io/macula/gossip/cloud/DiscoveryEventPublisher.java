@@ -42,7 +42,7 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 
 	private final AtomicBoolean registered = new AtomicBoolean();
 
-	private final HeartbeatRepeater repeater = new HeartbeatRepeater(this::publishHeartbeat);
+	private final HeartbeatRepeater repeater = new HeartbeatRepeater();
 
 	private final AtomicLong version = new AtomicLong();
 
@@ -106,7 +106,7 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 			publishHeartbeat();
 		}
 		if ((registers || changed) && hasDiscoveryLocator()) {
-			this.repeater.restart();
+			this.repeater.restart(this::publishHeartbeat);
 		}
 	}
 

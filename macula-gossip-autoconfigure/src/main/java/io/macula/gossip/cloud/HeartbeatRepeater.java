@@ -21,45 +21,43 @@ final class HeartbeatRepeater {
 
 	private final ScheduledExecutorService timer = this.threads.timer("gossip-heartbeat-");
 
-	private final Runnable heartbeat;
-
 	private @Nullable Future<?> next;
 
 	private int repeats;
 
 	private boolean closed;
 
-	HeartbeatRepeater(Runnable heartbeat) {
-		this.heartbeat = heartbeat;
-	}
-
-	synchronized void restart() {
+	synchronized void restart(Runnable heartbeat) {
 		this.repeats = 0;
-		scheduleNext();
+		scheduleNext(heartbeat);
 	}
 
-	private synchronized void scheduleNext() {
+	private synchronized void scheduleNext(Runnable heartbeat) {
+		cancelNext();
+		if (!this.closed && this.repeats < GAP_SECONDS.size()) {
+			this.next = this.timer.schedule(() -> repeat(heartbeat), GAP_SECONDS.get(this.repeats++), TimeUnit.SECONDS);
+		}
+	}
+
+	private void cancelNext() {
 		if (this.next != null) {
 			this.next.cancel(false);
 		}
-		if (!this.closed && this.repeats < GAP_SECONDS.size()) {
-			this.next = this.timer.schedule(this::repeat, GAP_SECONDS.get(this.repeats++), TimeUnit.SECONDS);
-		}
 	}
 
-	private void repeat() {
+	private void repeat(Runnable heartbeat) {
 		try {
-			this.heartbeat.run();
+			heartbeat.run();
 		}
 		finally {
-			scheduleNext();
+			scheduleNext(heartbeat);
 		}
 	}
 
 	void close() {
 		synchronized (this) {
 			this.closed = true;
-			scheduleNext();
+			cancelNext();
 		}
 		// Without an interrupt, which would fail a refresh that is running
 		this.timer.shutdown();
