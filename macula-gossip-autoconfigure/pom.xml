@@ -465,7 +465,7 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-javadoc-plugin</artifactId>
-				<!-- The supported API, without its @Internal types; .ci/CheckRelease.java checks that -->
+				<!-- The supported API, without its @Internal types; PublishedJavadocTests checks that -->
 				<configuration>
 					<sourceFileIncludes>
 						<include>io/macula/gossip/beam/*.java</include>
@@ -476,6 +476,7 @@
 					<sourceFileExcludes>
 						<exclude>**/beam/GossipErlangRpc.java</exclude>
 						<exclude>**/beam/GossipPhoenixPubSub.java</exclude>
+						<exclude>**/beam/StandalonePubSub.java</exclude>
 						<exclude>**/cache/BroadcastCaches.java</exclude>
 						<exclude>**/cache/CacheActivity.java</exclude>
 						<exclude>**/cache/CacheWrapper.java</exclude>
@@ -483,6 +484,7 @@
 						<exclude>**/cache/CacheCoverage.java</exclude>
 						<exclude>**/cache/LocalCaches.java</exclude>
 						<exclude>**/cache/NotifyingCacheInterceptor.java</exclude>
+						<exclude>**/cache/StandaloneCaches.java</exclude>
 						<exclude>**/event/BroadcastEventPublisher.java</exclude>
 						<exclude>**/event/EventTypes.java</exclude>
 						<exclude>**/event/ReactiveEventPublisher.java</exclude>

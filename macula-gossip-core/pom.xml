@@ -180,7 +180,7 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-javadoc-plugin</artifactId>
-				<!-- The supported API, without its @Internal types; .ci/CheckRelease.java checks that -->
+				<!-- The supported API, without its @Internal types; PublishedJavadocTests checks that -->
 				<configuration>
 					<sourceFileIncludes>
 						<include>io/macula/gossip/*.java</include>

@@ -1,0 +1,65 @@
+package io.macula.gossip;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.macula.gossip.testing.Project;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.util.AntPathMatcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The POMs select the Javadoc's types by file name, because Javadoc cannot filter by an
+ * annotation.
+ */
+class PublishedJavadocTests {
+
+	@ParameterizedTest
+	@ValueSource(strings = { "macula-gossip-core", "macula-gossip-autoconfigure",
+			"macula-gossip-spring-boot-starter-test" })
+	void javadocShouldLeaveOutExactlyTheInternalTypes(String module) throws IOException {
+		String pom = Files.readString(Project.ROOT.resolve(module).resolve("pom.xml"));
+		List<String> includes = patterns(pom, "sourceFileIncludes");
+		List<String> excludes = patterns(pom, "sourceFileExcludes");
+		Path sources = Project.ROOT.resolve(module).resolve("src/main/java");
+		List<String> internal = new ArrayList<>();
+		List<String> excluded = new ArrayList<>();
+		try (Stream<Path> files = Files.walk(sources)) {
+			for (Path file : files.filter(Files::isRegularFile).toList()) {
+				String name = sources.relativize(file).toString().replace('\\', '/');
+				if (includes.isEmpty() || matches(includes, name)) {
+					if (Files.readAllLines(file).contains("@Internal")) {
+						internal.add(name);
+					}
+					if (matches(excludes, name)) {
+						excluded.add(name);
+					}
+				}
+			}
+		}
+		assertThat(excluded).as("sourceFileExcludes in %s/pom.xml", module).containsExactlyInAnyOrderElementsOf(internal);
+	}
+
+	private static List<String> patterns(String pom, String element) {
+		Matcher list = Pattern.compile("(?s)<%1$s>(.*?)</%1$s>".formatted(element)).matcher(pom);
+		return Pattern.compile("clude>([^<]+\\.java)<")
+			.matcher(list.find() ? list.group(1) : "")
+			.results()
+			.map((pattern) -> pattern.group(1))
+			.toList();
+	}
+
+	private static boolean matches(List<String> patterns, String file) {
+		return patterns.stream().anyMatch((pattern) -> new AntPathMatcher().match(pattern, file));
+	}
+
+}
