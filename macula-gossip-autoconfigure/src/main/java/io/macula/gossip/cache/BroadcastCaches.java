@@ -265,7 +265,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	 */
 	private void repeat(CacheMemory memory, @Nullable Object key, Item item) {
 		if (memory.hasWriter()) {
-			this.activity.clearWriteThrough(memory);
+			this.activity.clearWriteThrough(memory, this.broadcast.statistics());
 		}
 		else if (this.activity.loading().mayHoldALock(memory.cache(), key)) {
 			repeatDuringALoad(memory, key, item);
@@ -292,7 +292,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 			keys.add(key);
 		}
 		LoadingKeys loading = this.activity.loading();
-		keys.removeAll(memory.hasLoader() ? loading.evictAfterReads(memory.cache(), key)
+		keys.removeAll(memory.hasLoader() ? loading.evictAfterReads(memory.cache(), key, this.broadcast.statistics())
 				: loading.of(new StoreKey(memory.cache())));
 		keys.forEach(CacheWrappers.withoutTransactions(memory.cache())::evict);
 		if (key == null || !memory.hasLoader()) {

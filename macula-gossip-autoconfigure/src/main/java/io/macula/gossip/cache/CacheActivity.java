@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 import io.macula.gossip.Internal;
+import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.broadcast.Transactions;
 
 import org.springframework.cache.Cache;
@@ -56,8 +57,8 @@ public final class CacheActivity {
 	 * Clear the memory of a cache that has a writer, now and after each load or write
 	 * that is in progress.
 	 */
-	void clearWriteThrough(CacheMemory memory) {
-		this.loading.afterEach(new StoreKey(memory.cache()), (key) -> true, () -> clear(memory));
+	void clearWriteThrough(CacheMemory memory, Statistics statistics) {
+		this.loading.afterEach(new StoreKey(memory.cache()), (key) -> true, () -> clear(memory), statistics);
 		clear(memory);
 	}
 

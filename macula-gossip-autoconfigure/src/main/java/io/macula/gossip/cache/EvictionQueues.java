@@ -94,7 +94,7 @@ final class EvictionQueues {
 			try {
 				CacheMemory memory = CacheStore.memoryOf(cache);
 				if (memory.hasWriter()) {
-					this.activity.clearWriteThrough(memory);
+					this.activity.clearWriteThrough(memory, this.statistics);
 				}
 				else if (keys.get(0).length == 0 || !evict(cache, store, keys)) {
 					List<Object> loading = this.loading.of(store);
@@ -165,7 +165,7 @@ final class EvictionQueues {
 	 */
 	private void drop(Cache cache, StoreKey store, Object key) {
 		if (CacheStore.isJCache(cache.getNativeCache())) {
-			this.loading.afterEach(store, key::equals, () -> cache.evictIfPresent(key));
+			this.loading.afterEach(store, key::equals, () -> cache.evictIfPresent(key), this.statistics);
 		}
 		cache.evictIfPresent(key);
 	}

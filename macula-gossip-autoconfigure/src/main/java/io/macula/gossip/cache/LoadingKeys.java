@@ -1,5 +1,6 @@
 package io.macula.gossip.cache;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,8 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.macula.gossip.broadcast.Statistics;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -24,8 +27,8 @@ final class LoadingKeys {
 
 	private final Set<Load> loads = ConcurrentHashMap.newKeySet();
 
-	/** The reads that may load an old value, each with the eviction that follows it. */
-	private final Map<Load, CompletableFuture<?>> outdated = new ConcurrentHashMap<>();
+	/** The pending evictions, each with one of the reads that may load an old value. */
+	private final Map<CompletableFuture<?>, Load> outdated = new ConcurrentHashMap<>();
 
 	/**
 	 * Read from a cache that has a loader. Nothing shows whether the loader is called, so
@@ -51,7 +54,7 @@ final class LoadingKeys {
 	 */
 	private void awaitOutdated(Cache cache, Object key) {
 		StoreKey store = new StoreKey(cache);
-		this.outdated.forEach((load, evicted) -> {
+		this.outdated.forEach((evicted, load) -> {
 			if (key.equals(load.key) && store.equals(new StoreKey(load.cache))
 					&& this.loads.stream().noneMatch((own) -> own.thread == Thread.currentThread())) {
 				evicted.exceptionally((failure) -> null).join();
@@ -60,25 +63,43 @@ final class LoadingKeys {
 	}
 
 	/**
-	 * Evict the entries that are being read through a loader, each when its read ends.
-	 * Later reads wait for that.
+	 * Evict the entries that are being read through a loader, each when all its reads
+	 * have ended. An eviction after each read would make the next one load again. Later
+	 * reads wait for the eviction.
 	 * @param key the key, or {@code null} for all
 	 * @return the keys of those entries
 	 */
-	List<Object> evictAfterReads(Cache cache, @Nullable Object key) {
+	Set<Object> evictAfterReads(Cache cache, @Nullable Object key, Statistics statistics) {
+		Map<Object, List<Load>> reads = loadsOf(new StoreKey(cache))
+			.filter((load) -> key == null || key.equals(load.key))
+			.collect(Collectors.groupingBy((load) -> load.key, HashMap::new, Collectors.toList()));
 		// Caffeine holds no entry while it loads one, so a read of a stored one is a hit
-		List<Load> reads = loadsOf(new StoreKey(cache))
-			.filter((load) -> (key == null || key.equals(load.key))
-					&& !CacheStore.isInCaffeine(cache.getNativeCache(), load.key))
-			.toList();
-		for (Load read : reads) {
-			CompletableFuture<?> evicted = Objects.requireNonNull(read.ended)
-				.thenRun(() -> LocalChanges
-					.runWithoutSending(() -> CacheWrappers.withoutTransactions(cache).evict(read.key)));
-			this.outdated.put(read, evicted);
-			evicted.whenComplete((result, failure) -> this.outdated.remove(read, evicted));
-		}
-		return reads.stream().map((read) -> read.key).toList();
+		reads.keySet().removeIf((read) -> CacheStore.isInCaffeine(cache.getNativeCache(), read));
+		reads.forEach((read, loads) -> {
+			CompletableFuture<?> evicted = after(loads, () -> CacheWrappers.withoutTransactions(cache).evict(read),
+					statistics);
+			this.outdated.put(evicted, loads.get(0));
+			evicted.whenComplete((result, failure) -> this.outdated.remove(evicted));
+		});
+		return reads.keySet();
+	}
+
+	/**
+	 * Change a cache on the thread of the last of some loads.
+	 */
+	private static CompletableFuture<?> after(List<Load> loads, Runnable change, Statistics statistics) {
+		String cache = loads.get(0).cache.getName();
+		return CompletableFuture.allOf(
+				loads.stream().map((load) -> Objects.requireNonNull(load.ended)).toArray(CompletableFuture<?>[]::new))
+			.thenRun(() -> {
+				try {
+					LocalChanges.runWithoutSending(change);
+				}
+				catch (RuntimeException | Error ex) {
+					statistics.warn("failed", cache,
+							"Failed to evict from the cache '%s', which may now be stale: %s".formatted(cache, ex));
+				}
+			});
 	}
 
 	<T> @Nullable T get(Cache cache, Object key, Callable<T> loader) {
@@ -114,7 +135,7 @@ final class LoadingKeys {
 	 * can end in between.
 	 */
 	List<Object> of(StoreKey store) {
-		return loadsOf(store).map((load) -> load.key).toList();
+		return loadsOf(store).map((load) -> load.key).distinct().toList();
 	}
 
 	/**
@@ -129,10 +150,8 @@ final class LoadingKeys {
 	 * Run an action after each load of a matching key that is in progress, on the loading
 	 * thread.
 	 */
-	void afterEach(StoreKey store, Predicate<Object> key, Runnable action) {
-		loadsOf(store).filter((load) -> key.test(load.key))
-			.forEach(
-					(load) -> Objects.requireNonNull(load.ended).thenRun(() -> LocalChanges.runWithoutSending(action)));
+	void afterEach(StoreKey store, Predicate<Object> key, Runnable action, Statistics statistics) {
+		loadsOf(store).filter((load) -> key.test(load.key)).forEach((load) -> after(List.of(load), action, statistics));
 	}
 
 	private Stream<Load> loadsOf(StoreKey store) {

@@ -7,32 +7,43 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import com.github.benmanes.caffeine.cache.CacheLoader;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.testing.TestTransactions;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.caffeine.CaffeineCache;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A load that begins between an eviction and the end of its transaction does not block
- * the transaction, as in plain Spring. Its value is dropped all the same.
+ * the transaction, as in plain Spring. Its value is dropped all the same, without a storm
+ * of loads.
  */
+@ExtendWith(OutputCaptureExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CacheBlockingContractTests {
 
@@ -127,6 +138,71 @@ class CacheBlockingContractTests {
 			slow.complete("old");
 		}
 		assertThat(next).succeedsWithin(Duration.ofSeconds(15)).isEqualTo("new");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void whenManyReadsWaitForOneLoadTheEndOfATransactionShouldCauseNoStormOfLoads(boolean clears) {
+		CompletableFuture<String> slow = new CompletableFuture<>();
+		AtomicInteger loads = new AtomicInteger();
+		Cache cache = loadingCache((key) -> {
+			if (loads.incrementAndGet() == 1) {
+				return slow.join();
+			}
+			LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+			return "new";
+		});
+		commitDuringReads(cache, clears, 64, slow);
+		assertThat(this.changes.read(cache, "a", "unused")).isEqualTo("new");
+		// A clear is also repeated in the background
+		assertThat(loads).hasValueBetween(2, clears ? 4 : 2);
+	}
+
+	@Test
+	void whenTheEvictionAfterALoadFailsShouldWarn(CapturedOutput output) {
+		CompletableFuture<String> slow = new CompletableFuture<>();
+		Cache cache = new CaffeineCache("failing", Caffeine.newBuilder().build((key) -> slow.join())) {
+
+			@Override
+			public void evict(Object key) {
+				Assert.state(!slow.isDone(), "The store has failed");
+			}
+
+			@Override
+			public boolean evictIfPresent(Object key) {
+				evict(key);
+				return false;
+			}
+
+		};
+		commitDuringReads(cache, false, 1, slow);
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(15))
+			.untilAsserted(() -> assertThat(Warnings.in(output)).anyMatch((line) -> line.contains("'failing'")));
+	}
+
+	/**
+	 * End a transaction while some reads wait for a load, and then let those end.
+	 */
+	private void commitDuringReads(Cache cache, boolean clears, int reads, CompletableFuture<String> load) {
+		List<Thread> readers = Stream.generate(() -> new Thread(() -> this.changes.read(cache, "a", "unused")))
+			.limit(reads)
+			.toList();
+		try {
+			TestTransactions.commit(() -> {
+				evict(cache, clears);
+				for (Thread reader : readers) {
+					reader.start();
+					Awaitility.await()
+						.pollInterval(Duration.ofMillis(2))
+						.until(() -> load.getNumberOfDependents() > 0 && reader.getState() != Thread.State.RUNNABLE);
+				}
+			});
+		}
+		finally {
+			load.complete("old");
+		}
+		Awaitility.await().until(() -> readers.stream().noneMatch(Thread::isAlive));
 	}
 
 	private void evict(Cache cache, boolean all) {
