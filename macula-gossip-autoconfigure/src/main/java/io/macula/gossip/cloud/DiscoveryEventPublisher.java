@@ -11,7 +11,6 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeMetadataEvent;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.NodeUpEvent;
-import io.macula.gossip.support.OptionalClass;
 import io.macula.gossip.support.ServiceInternals;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -105,7 +104,7 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 		if (changed) {
 			publishHeartbeat();
 		}
-		if ((registers || changed) && hasDiscoveryLocator()) {
+		if ((registers || changed) && GatewayRoutes.mayDependOnInstances(this.context)) {
 			this.repeater.restart(this::publishHeartbeat);
 		}
 	}
@@ -122,15 +121,6 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 
 	private void publishHeartbeat() {
 		this.context.publishEvent(new HeartbeatEvent(this, this.version.incrementAndGet()));
-	}
-
-	/**
-	 * Only these routes depend on the instances. Each heartbeat also resets the state of
-	 * a gateway's filters.
-	 */
-	private boolean hasDiscoveryLocator() {
-		Class<?> locator = OptionalClass.GATEWAY_LOCATOR.load(this.context.getClassLoader());
-		return locator != null && this.context.getBeanNamesForType(locator, false, false).length > 0;
 	}
 
 	private boolean hasAnotherRegistry() {

@@ -9,9 +9,9 @@ import io.macula.gossip.concurrent.OwnedThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats the heartbeat a few times after the last change, for Spring Cloud Gateway's
- * discovery locator. Route refreshes can overlap, and the one that ends last wins even if
- * it has read older instances. Only another refresh corrects that. Thread-safe.
+ * Repeats the heartbeat a few times after the last change, for a gateway whose routes
+ * come from discovery. Route refreshes can overlap, and the one that ends last wins even
+ * if it has read older instances. Only another refresh corrects that. Thread-safe.
  */
 final class HeartbeatRepeater {
 

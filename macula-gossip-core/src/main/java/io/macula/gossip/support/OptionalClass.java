@@ -33,7 +33,9 @@ public enum OptionalClass {
 
 	CONSUL("org.springframework.cloud.consul.discovery.ConsulDiscoveryProperties"),
 
-	GATEWAY_LOCATOR("org.springframework.cloud.gateway.discovery.DiscoveryClientRouteDefinitionLocator"),
+	GATEWAY_DEFINITION_LOCATOR("org.springframework.cloud.gateway.route.RouteDefinitionLocator"),
+
+	GATEWAY_ROUTE_LOCATOR("org.springframework.cloud.gateway.route.RouteLocator"),
 
 	SPRING_BOOT_3_5("org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty");
 

@@ -13,17 +13,27 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.gateway.event.RefreshRoutesEvent;
+import org.springframework.cloud.gateway.filter.FilterDefinition;
+import org.springframework.cloud.gateway.route.CompositeRouteLocator;
 import org.springframework.cloud.gateway.route.Route;
+import org.springframework.cloud.gateway.route.RouteDefinition;
+import org.springframework.cloud.gateway.route.RouteDefinitionLocator;
 import org.springframework.cloud.gateway.route.RouteLocator;
+import org.springframework.cloud.gateway.route.builder.RouteLocatorBuilder;
 import org.springframework.cloud.openfeign.EnableFeignClients;
 import org.springframework.cloud.openfeign.FeignClient;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -103,11 +113,12 @@ class ClientLibraryTests {
 		}
 	}
 
-	@Test
-	void whenAnOlderRouteRefreshEndsLastShouldStillRoute() {
-		try (ConfigurableApplicationContext gateway = applications.start("gateway", SlowGateway.class,
+	@ParameterizedTest
+	@ValueSource(classes = { SlowGateway.class, OwnDefinitionsGateway.class, OwnRoutesGateway.class })
+	void whenAnOlderRouteRefreshEndsLastShouldStillRoute(Class<?> application) {
+		try (ConfigurableApplicationContext gateway = applications.start("gateway", application,
 				"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
-				"spring.cloud.gateway.server.webflux.discovery.locator.enabled=true");
+				"spring.cloud.gateway.server.webflux.discovery.locator.enabled=" + (application == SlowGateway.class));
 				ConfigurableApplicationContext stock = applications.start("stock", OrdersApplication.class)) {
 			awaitAnswer(gateway, "/stock/label", "200");
 			AvailabilityChangeEvent.publish(stock, ReadinessState.REFUSING_TRAFFIC);
@@ -123,9 +134,10 @@ class ClientLibraryTests {
 		}
 	}
 
-	@Test
-	void whenAGatewayHasOnlyStaticRoutesShouldRebuildThemOnceForAJoin() {
-		try (ConfigurableApplicationContext gateway = applications.start("gateway", CountingGateway.class,
+	@ParameterizedTest
+	@ValueSource(classes = { CountingGateway.class, BuilderGateway.class })
+	void whenAGatewayHasOnlyStaticRoutesShouldRebuildThemOnceForAJoin(Class<?> application) {
+		try (ConfigurableApplicationContext gateway = applications.start("gateway", application,
 				"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
 				"spring.cloud.gateway.server.webflux.routes[0].uri=lb://stock",
 				"spring.cloud.gateway.server.webflux.routes[0].predicates[0]=Path=/label");
@@ -237,13 +249,57 @@ class ClientLibraryTests {
 
 	}
 
+	static class BuilderGateway extends CountingGateway {
+
+		@Bean
+		RouteLocator routes(RouteLocatorBuilder builder) {
+			return builder.routes().route((route) -> route.path("/orders").uri("lb://orders")).build();
+		}
+
+		@Bean
+		@RefreshScope
+		RouteLocator refreshedRoutes(RouteLocatorBuilder builder) {
+			return builder.routes().route((route) -> route.path("/prices").uri("lb://prices")).build();
+		}
+
+	}
+
 	static class SlowGateway extends Gateway {
 
 		private final AtomicReference<Mono<Route>> nextRefresh = new AtomicReference<>(Mono.empty());
 
+		/**
+		 * One of Gateway's own classes, so that it does not cause the repeats itself.
+		 */
 		@Bean
 		RouteLocator slowRoutes() {
-			return () -> this.nextRefresh.getAndSet(Mono.empty()).flux();
+			return new CompositeRouteLocator(Flux.just(() -> this.nextRefresh.getAndSet(Mono.empty()).flux()));
+		}
+
+	}
+
+	static class OwnDefinitionsGateway extends SlowGateway {
+
+		@Bean
+		RouteDefinitionLocator definitions(ReactiveDiscoveryClient discovery) {
+			return () -> discovery.getServices()
+				.map((service) -> new RouteDefinition("%1$s=lb://%1$s,Path=/%1$s/**".formatted(service)))
+				.doOnNext((route) -> route.getFilters().add(new FilterDefinition("StripPrefix=1")));
+		}
+
+	}
+
+	static class OwnRoutesGateway extends SlowGateway {
+
+		@Bean
+		RouteLocator routes(ReactiveDiscoveryClient discovery, RouteLocatorBuilder builder) {
+			return () -> discovery.getServices()
+				.concatMap((service) -> builder.routes()
+					.route((route) -> route.path("/" + service + "/**")
+						.filters((filters) -> filters.stripPrefix(1))
+						.uri("lb://" + service))
+					.build()
+					.getRoutes());
 		}
 
 	}
