@@ -1,6 +1,7 @@
 package io.macula.gossip.autoconfigure;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -128,6 +129,10 @@ class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 		}
 	}
 
+	/**
+	 * Return the executors in the order in which Spring destroys them, the newest first.
+	 * A scheduler's job can then still use an older executor.
+	 */
 	private List<String> activeExecutors(boolean jobs) {
 		List<String> names = new ArrayList<>();
 		for (String name : this.beans.getSingletonNames()) {
@@ -138,6 +143,7 @@ class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 				names.add(name);
 			}
 		}
+		Collections.reverse(names);
 		return names;
 	}
 
