@@ -24,8 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PublishedJavadocTests {
 
 	@ParameterizedTest
-	@ValueSource(strings = { "macula-gossip-core", "macula-gossip-autoconfigure",
-			"macula-gossip-spring-boot-starter-test" })
+	@ValueSource(
+			strings = { "macula-gossip-core", "macula-gossip-autoconfigure", "macula-gossip-spring-boot-starter-test" })
 	void javadocShouldLeaveOutExactlyTheInternalTypes(String module) throws IOException {
 		String pom = Files.readString(Project.ROOT.resolve(module).resolve("pom.xml"));
 		List<String> includes = patterns(pom, "sourceFileIncludes");
@@ -46,7 +46,8 @@ class PublishedJavadocTests {
 				}
 			}
 		}
-		assertThat(excluded).as("sourceFileExcludes in %s/pom.xml", module).containsExactlyInAnyOrderElementsOf(internal);
+		assertThat(excluded).as("sourceFileExcludes in %s/pom.xml", module)
+			.containsExactlyInAnyOrderElementsOf(internal);
 	}
 
 	private static List<String> patterns(String pom, String element) {

@@ -11,9 +11,10 @@ import org.springframework.aot.hint.annotation.Reflective;
 /**
  * Runs a method only on the {@link Leadership leader}, and skips it on the other
  * instances. Meant for {@code @Scheduled} methods. The method must not be private, static
- * or final. It must return {@code void} or a type such as {@code Mono}, or be a Kotlin
- * {@code suspend} function without a result; it counts as running until it completes. As
- * with {@code @Transactional}, a call from within the same bean is not intercepted.
+ * or final, nor in a final class. It must return {@code void} or a type such as
+ * {@code Mono}, or be a Kotlin {@code suspend} function without a result; it counts as
+ * running until it completes. As with {@code @Transactional}, a call from within the same
+ * bean is not intercepted.
  * <p>
  * A start-up task, such as a runner or a listener for {@code ApplicationReadyEvent}, runs
  * once on each instance that comes to lead, so it must be safe to repeat. The skipped
@@ -26,9 +27,11 @@ import org.springframework.aot.hint.annotation.Reflective;
  * that came while there was no leader. No other call is passed on, so do not annotate a
  * queue listener, a request mapping or a {@code @GossipHandler}.
  * <p>
- * A leader that stops waits up to 20 seconds for running methods. Its successor starts at
- * once, but skips a method while its connected predecessor still runs it. Start-up fails
- * unless {@code macula.gossip.leader.enabled} is set.
+ * When the context closes, a running method gets
+ * {@code spring.lifecycle.timeout-per-shutdown-phase}, up to 20 seconds. A start-up task
+ * is interrupted instead. The successor starts at once, but skips a method while its
+ * predecessor still runs it. Start-up fails unless {@code macula.gossip.leader.enabled}
+ * or {@code macula.gossip.standalone} is set.
  */
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)

@@ -5,8 +5,10 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.macula.gossip.support.OptionalClass;
 import org.jspecify.annotations.Nullable;
@@ -97,12 +99,15 @@ public record ReactiveMethod(Method method, boolean suspending) {
 	/**
 	 * Return an interceptor's result that makes the call for each subscription.
 	 * @param begin returns whether to make the call; if not, the result is empty
+	 * @param start runs before a call, and returns the callback for its end, which takes
+	 * whether it was cancelled
 	 * @param call proceeds with the invocation
 	 * @param outcome takes whether a call has completed rather than failed
-	 * @param end runs when a call has completed, failed or been cancelled
 	 */
-	public Object guard(BooleanSupplier begin, Call call, Consumer<Boolean> outcome, Runnable end) {
-		return Publishers.guard(this.suspending ? Mono.class : this.method.getReturnType(), begin, call, outcome, end);
+	public Object guard(BooleanSupplier begin, Supplier<Consumer<Boolean>> start, Call call,
+			Consumer<Boolean> outcome) {
+		return Publishers.guard(this.suspending ? Mono.class : this.method.getReturnType(), begin, start, call,
+				outcome);
 	}
 
 	/**
@@ -129,11 +134,18 @@ public record ReactiveMethod(Method method, boolean suspending) {
 			return toFlux(result).takeLast(1).next().toFuture();
 		}
 
-		static Object guard(Class<?> type, BooleanSupplier begin, Call call, Consumer<Boolean> outcome, Runnable end) {
-			return convert(Flux
-				.defer(() -> begin.getAsBoolean() ? Flux.using(() -> call, Publishers::make, (made) -> end.run())
-					.doOnComplete(() -> outcome.accept(true))
-					.doOnError((failure) -> outcome.accept(false)) : Flux.empty()), type);
+		static Object guard(Class<?> type, BooleanSupplier begin, Supplier<Consumer<Boolean>> start, Call call,
+				Consumer<Boolean> outcome) {
+			return convert(
+					Flux.defer(() -> begin.getAsBoolean() ? run(start, call).doOnComplete(() -> outcome.accept(true))
+						.doOnError((failure) -> outcome.accept(false)) : Flux.empty()),
+					type);
+		}
+
+		private static Flux<Object> run(Supplier<Consumer<Boolean>> start, Call call) {
+			AtomicBoolean terminated = new AtomicBoolean();
+			return Flux.using(start::get, (end) -> make(call).doOnTerminate(() -> terminated.set(true)),
+					(end) -> end.accept(!terminated.get()));
 		}
 
 		private static Flux<Object> make(Call call) {

@@ -73,9 +73,16 @@ public final class OwnedThreads {
 	 * blocked in {@link System#exit}.
 	 */
 	public static boolean isClosing(@Nullable Thread thread) {
-		return thread == Thread.currentThread() || (thread != null && Stream.of(thread.getStackTrace())
+		return thread == Thread.currentThread() || (thread != null && isExiting(thread.getStackTrace()));
+	}
+
+	/**
+	 * Return whether a stack is that of a thread in {@link System#exit}.
+	 */
+	public static boolean isExiting(StackTraceElement[] stack) {
+		return Stream.of(stack)
 			.anyMatch((frame) -> frame.getClassName().equals("java.lang.Runtime")
-					&& frame.getMethodName().equals("exit")));
+					&& frame.getMethodName().equals("exit"));
 	}
 
 	private static Thread daemon(Thread thread, String name) {

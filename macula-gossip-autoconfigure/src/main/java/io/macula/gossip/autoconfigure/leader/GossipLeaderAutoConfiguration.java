@@ -26,7 +26,6 @@ import io.macula.gossip.membership.FailureDetection;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.Standalone;
 
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -80,9 +79,8 @@ public final class GossipLeaderAutoConfiguration {
 		}
 
 		@Bean
-		LeaderShutdown gossipLeaderShutdown(ObjectProvider<GossipLeadership> leadership, LeaderOnlyPostProcessor jobs,
-				ListableBeanFactory beans) {
-			return new LeaderShutdown(leadership::getIfUnique, jobs.runningJobs(), beans);
+		LeaderShutdown gossipLeaderShutdown(ObjectProvider<GossipLeadership> leadership, LeaderOnlyPostProcessor jobs) {
+			return new LeaderShutdown(leadership::getIfUnique, jobs.runningJobs());
 		}
 
 		@Bean

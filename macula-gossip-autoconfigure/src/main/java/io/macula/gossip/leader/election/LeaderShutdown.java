@@ -3,6 +3,7 @@ package io.macula.gossip.leader.election;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipClusterService;
@@ -14,15 +15,12 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
 /**
- * Finishes the handover of a closing context, without adding a long wait to Spring's own.
- * Spring decides how long a job may go on. The revoked listeners get the phase in which
- * it waits for the executors, so the two waits overlap. Used by the thread that closes
- * the context.
+ * Finishes the handover of a closing context. Running jobs and revoked listeners get the
+ * phase in which Spring waits for the executors, so the two waits overlap, and the
+ * lifecycle beans that a job uses still run. Used by the thread that closes the context.
  */
 @Internal
 public final class LeaderShutdown implements SmartLifecycle {
@@ -39,15 +37,15 @@ public final class LeaderShutdown implements SmartLifecycle {
 
 	private final RunningJobs jobs;
 
-	private final ListableBeanFactory beans;
+	private final OwnedThreads threads = new OwnedThreads();
+
+	private final ExecutorService waiting = this.threads.elastic("gossip-leader-stop");
 
 	private volatile @Nullable LeadershipRunner runner;
 
-	public LeaderShutdown(Supplier<@Nullable GossipLeadership> leadership, RunningJobs jobs,
-			ListableBeanFactory beans) {
+	public LeaderShutdown(Supplier<@Nullable GossipLeadership> leadership, RunningJobs jobs) {
 		this.leadership = leadership;
 		this.jobs = jobs;
-		this.beans = beans;
 	}
 
 	/**
@@ -79,6 +77,8 @@ public final class LeaderShutdown implements SmartLifecycle {
 	 */
 	public void finish() {
 		LeadershipRunner runner = Objects.requireNonNull(this.runner);
+		// Spring may have ended the phase first
+		this.threads.shutDown(this.waiting);
 		LeadershipEvents events = runner.events();
 		String listener = (!events.isListenerThread() && events.mayReturn()) ? events.leaveBehind() : null;
 		if (listener != null) {
@@ -106,30 +106,32 @@ public final class LeaderShutdown implements SmartLifecycle {
 
 	@Override
 	public void stop() {
-		LeadershipRunner runner = this.runner;
-		if (runner != null) {
-			runner.events().await(Handover.TIMEOUT);
-		}
+		CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+		stop(() -> stopped.complete(true));
+		stopped.join();
 	}
 
 	@Override
 	public void stop(Runnable callback) {
 		LeadershipRunner runner = this.runner;
-		CompletableFuture<?> catchUps = catchUpsToAwait();
-		if (runner == null || runner.events().isListenerThread() || !runner.events().mayReturn()) {
-			catchUps.thenRun(callback);
+		RunningJobs.Awaited jobs = this.jobs.toAwait();
+		boolean listeners = runner != null && !runner.events().isListenerThread() && runner.events().mayReturn();
+		if (runner == null || (!listeners && jobs.isDone())) {
+			callback.run();
 			return;
 		}
-		new OwnedThreads().start("gossip-leader-stop", this::stop, () -> catchUps.thenRun(callback));
-	}
-
-	/**
-	 * With virtual threads, Spring waits in this phase for the jobs with a fixed delay.
-	 * It does not know a catch-up run as one of those.
-	 */
-	private CompletableFuture<?> catchUpsToAwait() {
-		return (this.beans.getBeanNamesForType(SimpleAsyncTaskScheduler.class, false, false).length > 0)
-				? this.jobs.delayedCatchUps() : CompletableFuture.allOf();
+		long deadline = System.nanoTime() + Handover.TIMEOUT.toNanos();
+		this.waiting.execute(() -> {
+			try {
+				if (listeners) {
+					runner.events().await(Handover.TIMEOUT);
+				}
+				jobs.await(deadline);
+			}
+			finally {
+				callback.run();
+			}
+		});
 	}
 
 	/**

@@ -20,9 +20,8 @@ import org.springframework.util.ClassUtils;
  * @param scheduled whether it is a {@code @Scheduled} job, rather than a start-up task
  * @param scheduler the qualifier of its scheduler, or empty for the default one
  * @param recurring whether it has later runs
- * @param fixedDelay whether it has a fixed delay
  */
-public record FirstRun(boolean scheduled, String scheduler, boolean recurring, boolean fixedDelay) {
+public record FirstRun(boolean scheduled, String scheduler, boolean recurring) {
 
 	/**
 	 * By name, because most are Spring Boot's.
@@ -41,17 +40,14 @@ public record FirstRun(boolean scheduled, String scheduler, boolean recurring, b
 		boolean recurring = schedules.stream().anyMatch(FirstRun::isPeriodic);
 		return schedules.stream()
 			.filter((schedule) -> schedule.cron().isEmpty())
-			.map((schedule) -> new FirstRun(true, schedule.scheduler(), recurring, hasFixedDelay(schedule)))
+			.map((schedule) -> new FirstRun(true, schedule.scheduler(), recurring))
 			.findFirst()
-			.or(() -> Optional.ofNullable(isStartUpTask(method) ? new FirstRun(false, "", false, false) : null));
+			.or(() -> Optional.ofNullable(isStartUpTask(method) ? new FirstRun(false, "", false) : null));
 	}
 
 	private static boolean isPeriodic(Scheduled schedule) {
-		return hasFixedDelay(schedule) || schedule.fixedRate() >= 0 || !schedule.fixedRateString().isEmpty();
-	}
-
-	private static boolean hasFixedDelay(Scheduled schedule) {
-		return schedule.fixedDelay() >= 0 || !schedule.fixedDelayString().isEmpty();
+		return schedule.fixedDelay() >= 0 || !schedule.fixedDelayString().isEmpty() || schedule.fixedRate() >= 0
+				|| !schedule.fixedRateString().isEmpty();
 	}
 
 	private static boolean isStartUpTask(Method method) {

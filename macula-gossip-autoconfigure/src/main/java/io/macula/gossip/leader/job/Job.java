@@ -68,6 +68,20 @@ public final class Job {
 	}
 
 	/**
+	 * Return whether a call is the start-up task, and not a cron run of the same method.
+	 */
+	boolean isStartUpRun(Caller caller) {
+		return isStartUpTask() && !isCronRun(caller);
+	}
+
+	/**
+	 * A method with a period as well has triggers that cannot be told apart.
+	 */
+	boolean isCronRun(Caller caller) {
+		return caller == Caller.TRIGGER && (this.firstRun == null || !this.firstRun.scheduled());
+	}
+
+	/**
 	 * The next call stands for the first run.
 	 */
 	synchronized void beginCatchingUp() {

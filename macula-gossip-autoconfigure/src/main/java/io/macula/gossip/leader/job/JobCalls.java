@@ -5,6 +5,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -85,25 +86,26 @@ public final class JobCalls {
 	private @Nullable Object invoke(Job job, Caller caller, ProxyMethodInvocation call, BooleanSupplier begin)
 			throws Throwable {
 		JobRuns runs = this.statistics.of(job);
-		Runnable end = () -> {
-			runs.ended();
-			this.jobs.end(job, caller);
+		Supplier<Consumer<Boolean>> start = () -> {
+			Consumer<Boolean> untrack = this.running.begin(job, caller);
+			runs.begun();
+			return (cancelled) -> {
+				untrack.accept(cancelled);
+				runs.ended();
+				this.jobs.end(job, caller);
+			};
 		};
 		ReactiveMethod reactive = job.reactive();
 		if (reactive != null) {
 			// Spring calls a scheduled method once, and subscribes for each run
-			return reactive.guard(begin, () -> {
-				runs.begun();
-				return call.invocableClone().proceed();
-			}, runs::completed, end);
+			return reactive.guard(begin, start, () -> call.invocableClone().proceed(), runs::completed);
 		}
 		if (!begin.getAsBoolean()) {
 			return null;
 		}
 		boolean success = false;
-		boolean tracked = !caller.isDirect() && this.running.begin(job);
+		Consumer<Boolean> end = start.get();
 		try {
-			runs.begun();
 			Object result = call.proceed();
 			success = true;
 			return result;
@@ -115,11 +117,8 @@ public final class JobCalls {
 			return null;
 		}
 		finally {
-			if (tracked) {
-				this.running.end();
-			}
 			runs.completed(success);
-			end.run();
+			end.accept(false);
 		}
 	}
 
@@ -160,13 +159,7 @@ public final class JobCalls {
 	private void repeat(Job job, ProxyMethodInvocation call) {
 		FirstRun firstRun = Objects.requireNonNull(job.firstRun());
 		if (job.reactive() == null && firstRun.scheduled()) {
-			Runnable run = this.scheduling.get().observedCall(call.getProxy(), call.getMethod());
-			if (firstRun.fixedDelay()) {
-				this.running.runDelayedCatchUp(run);
-			}
-			else {
-				run.run();
-			}
+			this.scheduling.get().observedCall(call.getProxy(), call.getMethod()).run();
 			return;
 		}
 		try {

@@ -74,9 +74,7 @@ public final class LeaderJobs {
 	 * @param repeat makes the call again
 	 */
 	public boolean begin(Job job, Caller caller, Object bean, Runnable repeat) {
-		// A method with a period as well has triggers that cannot be told apart
-		FirstRun firstRun = job.firstRun();
-		boolean cron = caller == Caller.TRIGGER && (firstRun == null || !firstRun.scheduled());
+		boolean cron = job.isCronRun(caller);
 		JobGate gate = this.gate.get();
 		synchronized (job) {
 			boolean admitted = caller.isDirect() || job.admit();
@@ -98,7 +96,7 @@ public final class LeaderJobs {
 				job.endCatchingUp();
 			}
 		}
-		boolean owed = firstRun != null && !isSettled(job);
+		boolean owed = job.firstRun() != null && !isSettled(job);
 		if (!owed || !job.isStartUpTask()) {
 			reportSkipped(job, caller);
 		}

@@ -1,21 +1,26 @@
 package io.macula.gossip.leader.job;
 
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.macula.gossip.Internal;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.leader.Leadership;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The scheduled runs and start-up tasks that are in progress, for the shutdown. A direct
- * call is not among them, because whoever owns its thread may still wait for it.
+ * The calls of {@code @LeaderOnly} methods that are in progress, for the shutdown.
  * Thread-safe.
  */
 @Internal
@@ -23,68 +28,178 @@ public final class RunningJobs {
 
 	private static final Log logger = LogFactory.getLog(Leadership.class);
 
-	private final Map<Thread, Job> jobs = new HashMap<>();
+	private static final String ADVICE = "A job has spring.lifecycle.timeout-per-shutdown-phase, up to 20 s. Raise that, or let the job end when isLeader() is false.";
 
-	private final Map<Thread, CompletableFuture<?>> delayedCatchUps = new ConcurrentHashMap<>();
+	private static final Duration POLL = Duration.ofMillis(100);
 
-	/**
-	 * Note that this thread runs a job.
-	 * @return {@code false} if it is inside another; otherwise {@link #end} must follow
-	 */
-	synchronized boolean begin(Job job) {
-		return this.jobs.putIfAbsent(Thread.currentThread(), job) == null;
-	}
+	private static final Pattern REACTIVE = Pattern
+		.compile("(reactor\\.core\\.publisher|kotlin\\.coroutines|io\\.reactivex)\\..*");
 
-	synchronized void end() {
-		this.jobs.remove(Thread.currentThread());
-	}
+	/** The outermost call of each thread. */
+	private final Map<Thread, Run> calls = new HashMap<>();
+
+	/** The runs of reactive methods, which have no thread. */
+	private final Set<Run> subscriptions = new HashSet<>();
 
 	/**
-	 * Make the catch-up run of a job with a fixed delay.
+	 * Note that this thread begins a run.
+	 * @return ends the run, and takes whether it was cancelled
 	 */
-	void runDelayedCatchUp(Runnable run) {
-		CompletableFuture<Boolean> ended = new CompletableFuture<>();
-		this.delayedCatchUps.put(Thread.currentThread(), ended);
-		try {
-			run.run();
+	synchronized Consumer<Boolean> begin(Job job, Caller caller) {
+		Thread thread = Thread.currentThread();
+		Run outer = this.calls.get(thread);
+		boolean startUp = job.isStartUpRun(caller) || (outer != null && outer.startUp);
+		Run run = new Run(job.name(), (job.reactive() != null) ? null : thread, startUp, caller.isDirect());
+		if (run.thread != null) {
+			this.calls.putIfAbsent(thread, run);
 		}
-		finally {
-			this.delayedCatchUps.remove(Thread.currentThread());
-			ended.complete(true);
+		else {
+			this.subscriptions.add(run);
 		}
+		return (cancelled) -> end(run, cancelled);
+	}
+
+	private synchronized void end(Run run, boolean cancelled) {
+		if (cancelled) {
+			// Spring does that when it destroys the scheduler or the bean
+			reportUnfinished(run);
+		}
+		this.calls.remove(run.thread, run);
+		this.subscriptions.remove(run);
+		notifyAll();
+	}
+
+	private Stream<Run> runs() {
+		return Stream.concat(this.calls.values().stream(), this.subscriptions.stream());
 	}
 
 	/**
-	 * Return the end of the catch-up runs of the jobs with a fixed delay.
-	 * @return completes when those that are in progress have returned
+	 * Return the runs that the shutdown on this thread waits for. A start-up task is not
+	 * among them, because the successor repeats it.
+	 * @return the runs that are in progress now
 	 */
-	public CompletableFuture<?> delayedCatchUps() {
-		return CompletableFuture.allOf(this.delayedCatchUps.entrySet()
-			.stream()
-			.filter((run) -> !OwnedThreads.isClosing(run.getKey()))
-			.map(Map.Entry::getValue)
-			.toArray(CompletableFuture<?>[]::new));
+	public synchronized Awaited toAwait() {
+		Thread closer = Thread.currentThread();
+		boolean closedBySubscription = !this.subscriptions.isEmpty() && isReactive(closer.getStackTrace());
+		List<Run> runs = runs().filter((run) -> !run.startUp)
+			.filter((run) -> (run.thread != null) ? run.thread != closer : !closedBySubscription)
+			.toList();
+		runs.forEach((run) -> run.awaited = true);
+		return new Awaited(runs);
 	}
 
 	/**
-	 * Interrupt each job, unless it has started the shutdown.
+	 * A subscription has no thread, so any reactive code that starts the shutdown counts
+	 * as the job.
+	 */
+	private static boolean isReactive(StackTraceElement[] stack) {
+		return Stream.of(stack).anyMatch((frame) -> REACTIVE.matcher(frame.getClassName()).matches());
+	}
+
+	private static boolean isExiting(Run run) {
+		return (run.thread != null) ? OwnedThreads.isClosing(run.thread)
+				: Thread.getAllStackTraces()
+					.values()
+					.stream()
+					.anyMatch((stack) -> OwnedThreads.isExiting(stack) && isReactive(stack));
+	}
+
+	/**
+	 * Interrupt each scheduled run and start-up task, unless it has started the shutdown.
+	 * A direct call goes on, because whoever owns its thread may still wait for it. So
+	 * does a subscription, whose work need not end when it is cancelled.
 	 */
 	public synchronized void interrupt() {
-		Set<String> scheduled = new TreeSet<>();
-		this.jobs.forEach((thread, job) -> {
-			if (!OwnedThreads.isClosing(thread)) {
+		Set<String> interrupted = new TreeSet<>();
+		this.calls.forEach((thread, run) -> {
+			if (!run.direct && !OwnedThreads.isClosing(thread)) {
 				thread.interrupt();
 				// A start-up task is reported when it fails
-				if (!job.isStartUpTask()) {
-					scheduled.add(job.name());
+				if (!run.startUp) {
+					interrupted.add(run.job);
 				}
 			}
 		});
-		if (!scheduled.isEmpty()) {
-			logger.warn(
-					"Interrupting the @LeaderOnly methods %s, because this instance is stopping and Spring no longer waits for them. To give them time, raise spring.lifecycle.timeout-per-shutdown-phase, or set await-termination and its period for their scheduler or executor."
-						.formatted(scheduled));
+		if (!interrupted.isEmpty()) {
+			logger.warn("Interrupting the @LeaderOnly methods %s, because this instance is stopping. %s"
+				.formatted(interrupted, ADVICE));
 		}
+		this.subscriptions.forEach(RunningJobs::reportUnfinished);
+	}
+
+	private static void reportUnfinished(Run subscription) {
+		if (subscription.awaited && !subscription.direct && !isExiting(subscription)) {
+			subscription.awaited = false;
+			logger.warn("Stopping although the @LeaderOnly method %s has not completed. %s".formatted(subscription.job,
+					ADVICE));
+		}
+	}
+
+	/**
+	 * The runs that a shutdown waits for.
+	 */
+	public final class Awaited {
+
+		private final List<Run> runs;
+
+		private Awaited(List<Run> runs) {
+			this.runs = runs;
+		}
+
+		/**
+		 * Return whether each run has ended, or is blocked in {@link System#exit}.
+		 * @return whether there is nothing to wait for
+		 */
+		public boolean isDone() {
+			synchronized (RunningJobs.this) {
+				return runs().filter(this.runs::contains).allMatch(RunningJobs::isExiting);
+			}
+		}
+
+		/**
+		 * Wait until {@link #isDone()}.
+		 * @param deadline the latest {@link System#nanoTime()} to return at
+		 */
+		public void await(long deadline) {
+			synchronized (RunningJobs.this) {
+				try {
+					while (!isDone() && deadline - System.nanoTime() > 0) {
+						// Nothing signals that a job has called System.exit
+						TimeUnit.NANOSECONDS.timedWait(RunningJobs.this,
+								Math.min(POLL.toNanos(), deadline - System.nanoTime()));
+					}
+				}
+				catch (InterruptedException ex) {
+					Thread.currentThread().interrupt();
+				}
+			}
+		}
+
+	}
+
+	/**
+	 * Equal only to itself, because the runs of one job can overlap.
+	 */
+	private static final class Run {
+
+		private final String job;
+
+		private final @Nullable Thread thread;
+
+		private final boolean startUp;
+
+		private final boolean direct;
+
+		/** Whether the shutdown has waited for it, and has not reported it yet. */
+		private boolean awaited;
+
+		Run(String job, @Nullable Thread thread, boolean startUp, boolean direct) {
+			this.job = job;
+			this.thread = thread;
+			this.startUp = startUp;
+			this.direct = direct;
+		}
+
 	}
 
 }

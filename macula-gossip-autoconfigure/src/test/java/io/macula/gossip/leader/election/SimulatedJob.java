@@ -41,9 +41,7 @@ record SimulatedJob(String name, String work, Kind kind, long period, long durat
 
 	Job toJob() {
 		boolean recurring = this.kind != Kind.START_UP;
-		return new Job(this.name,
-				(this.kind != Kind.CRON) ? new FirstRun(recurring, "", recurring, this.kind == Kind.FIXED_DELAY) : null,
-				null, null);
+		return new Job(this.name, (this.kind != Kind.CRON) ? new FirstRun(recurring, "", recurring) : null, null, null);
 	}
 
 	DeclaredJob declaration() {

@@ -62,9 +62,11 @@ class ShopTests {
 	@AfterEach
 	void close() {
 		for (ConfigurableApplicationContext instance : List.of(this.there, this.here)) {
-			jobs(instance).getSuspendMayEnd().complete(true);
-			jobs(instance).getMonoMayEnd().complete(true);
-			instance.close();
+			if (instance.isActive()) {
+				jobs(instance).getSuspendMayEnd().complete(true);
+				jobs(instance).getMonoMayEnd().complete(true);
+				instance.close();
+			}
 		}
 	}
 
@@ -162,6 +164,19 @@ class ShopTests {
 			.untilAsserted(() -> assertThat(jobs(this.there).getRuns()).containsExactlyInAnyOrder("suspend", "mono"));
 		Awaitility.await().until(() -> jobs(this.there).getTicks().get() > 2);
 		assertThat(jobs.getRuns()).containsExactlyInAnyOrder("suspend", "mono");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true", "false" })
+	void whenStoppedShouldLetAReactiveJobFinish(boolean suspends, CapturedOutput output) {
+		Jobs jobs = jobs(this.here);
+		(suspends ? jobs.getMonoMayEnd() : jobs.getSuspendMayEnd()).complete(true);
+		CompletableFuture<Boolean> mayEnd = suspends ? jobs.getSuspendMayEnd() : jobs.getMonoMayEnd();
+		CompletableFuture<Void> closed = CompletableFuture.runAsync(this.here::close);
+		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> !closed.isDone() && !mayEnd.isDone());
+		mayEnd.complete(true);
+		assertThat(closed).succeedsWithin(Duration.ofSeconds(12));
+		assertThat(output.getOut()).doesNotContain("has not completed", "are still running");
 	}
 
 	private ConfigurableApplicationContext instance() {

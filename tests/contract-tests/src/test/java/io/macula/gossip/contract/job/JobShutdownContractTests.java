@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -28,6 +29,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.Async;
@@ -40,8 +42,8 @@ import org.springframework.util.StringUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An instance with a running job stops about as soon as one of plain Spring, and its
- * successor does not start that job meanwhile.
+ * A stop waits for a job only once, for Spring's timeout, and the successor does not
+ * start that job meanwhile.
  */
 @Tag("slow")
 @Tag("gate")
@@ -51,9 +53,9 @@ class JobShutdownContractTests {
 	private static final String TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase=2s";
 
 	/**
-	 * The promised 2 s with room for a busy machine, and far below the handover's 20 s.
+	 * Far below the 20 s of a wait that ignores Spring's timeout.
 	 */
-	private static final Duration ALLOWANCE = Duration.ofSeconds(7);
+	private static final Duration LIMIT = Duration.ofSeconds(12);
 
 	private final Cluster cluster = Cluster.onLoopback();
 
@@ -80,21 +82,30 @@ class JobShutdownContractTests {
 
 	@ParameterizedTest
 	@MethodSource("applications")
-	void stopShouldTakeAboutAsLongAsInPlainSpring(Class<?> application, Scheduler scheduler, String property) {
-		String[] properties = { TIMEOUT, property, "spring.task.scheduling.shutdown.await-termination-period="
-				+ (property.contains("await") ? "2s" : "") };
-		Duration plain = stopAlone(Alone.PLAIN_SPRING, application, scheduler, properties);
-		ConfigurableApplicationContext leader = startBoth(application, scheduler, properties);
-		assertThat(timeToClose(leader)).isLessThan(plain.plus(ALLOWANCE));
+	void whenAJobOutlastsTheTimeoutShouldInterruptItAndThenLetTheSuccessorStartIt(Class<?> application,
+			Scheduler scheduler, String property) {
+		ConfigurableApplicationContext leader = startBoth(application, scheduler, TIMEOUT, property,
+				"spring.task.scheduling.shutdown.await-termination-period=" + (property.contains("await") ? "2s" : ""));
+		assertThat(timeToClose(leader)).isLessThan(LIMIT);
+		assertThat(this.stopping.interrupted).isTrue();
 		Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> this.successor.running.get() > 0);
 		assertThat(this.successor.overlapped).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { StartUpTask.class, StartUpTaskThatCallsAJob.class })
+	void startUpTaskShouldBeInterruptedWithoutWaitingForTheTimeout(Class<?> application) {
+		ConfigurableApplicationContext leader = this.cluster.startCandidate(application, this.stopping::register);
+		Awaitility.await().until(() -> this.stopping.running.get() > 0);
+		assertThat(timeToClose(leader)).isLessThan(LIMIT);
+		assertThat(this.stopping.interrupted).isTrue();
 	}
 
 	@Test
 	void whenAJobIgnoresTheInterruptShouldStopAndKeepTheSuccessorFromStartingIt() {
 		this.stopping.interruptible = false;
 		ConfigurableApplicationContext leader = startBoth(CronJob.class, Scheduler.ONE_THREAD, TIMEOUT);
-		assertThat(timeToClose(leader)).isLessThan(ALLOWANCE.plusSeconds(2));
+		assertThat(timeToClose(leader)).isLessThan(LIMIT);
 		Awaitility.await().during(Duration.ofSeconds(3)).until(() -> this.successor.running.get() == 0);
 	}
 
@@ -129,13 +140,15 @@ class JobShutdownContractTests {
 			.during(Duration.ofSeconds(4))
 			.until(() -> this.stopping.running.get() == 1 && !closed.isDone());
 		this.stopping.end.countDown();
-		assertThat(closed).succeedsWithin(ALLOWANCE);
+		assertThat(closed).succeedsWithin(LIMIT);
 	}
 
 	@Test
 	void standaloneInstanceShouldNotWaitForAListenerAndThenForAJob() {
-		assertThat(stopAlone(Alone.STANDALONE, SlowListener.class, Scheduler.ONE_THREAD, TIMEOUT))
-			.isLessThan(ALLOWANCE.plusSeconds(2));
+		ConfigurableApplicationContext context = Alone.STANDALONE.start(SlowListener.class, this.stopping::register,
+				TIMEOUT);
+		Awaitility.await().until(() -> this.stopping.running.get() > 0);
+		assertThat(timeToClose(context)).isLessThan(LIMIT);
 	}
 
 	private ConfigurableApplicationContext startBoth(Class<?> application, Scheduler scheduler, String... properties) {
@@ -151,26 +164,6 @@ class JobShutdownContractTests {
 			this.successor.register(beans);
 		}, all);
 		return leader;
-	}
-
-	/**
-	 * In plain Spring, a start-up task blocks the thread that starts the application.
-	 */
-	private static Duration stopAlone(Alone mode, Class<?> application, Scheduler scheduler, String... properties) {
-		Work work = new Work();
-		CompletableFuture<ConfigurableApplicationContext> context = new CompletableFuture<>();
-		new Thread(() -> mode.start(application, (beans) -> {
-			scheduler.register(beans);
-			work.register(beans);
-			context.complete(beans);
-		}, StringUtils.addStringToArray(properties, scheduler.property))).start();
-		try {
-			Awaitility.await().dontCatchUncaughtExceptions().until(() -> work.running.get() > 0);
-			return timeToClose(context.join());
-		}
-		finally {
-			work.end.countDown();
-		}
 	}
 
 	private static Duration timeToClose(ConfigurableApplicationContext context) {
@@ -191,6 +184,8 @@ class JobShutdownContractTests {
 		final CountDownLatch end = new CountDownLatch(1);
 
 		volatile boolean interruptible = true;
+
+		volatile boolean interrupted;
 
 		volatile int runningAtDestruction = -1;
 
@@ -214,6 +209,7 @@ class JobShutdownContractTests {
 				this.end.await();
 			}
 			catch (InterruptedException ex) {
+				this.interrupted = true;
 				if (!this.interruptible) {
 					block();
 				}
@@ -259,6 +255,29 @@ class JobShutdownContractTests {
 		@EventListener(ApplicationReadyEvent.class)
 		void run() {
 			this.work.perform();
+		}
+
+	}
+
+	@Import(InnerJob.class)
+	static class StartUpTaskThatCallsAJob extends Application {
+
+		@Autowired
+		private InnerJob job;
+
+		@LeaderOnly
+		@EventListener(ApplicationReadyEvent.class)
+		void run() {
+			this.job.run(this.work);
+		}
+
+	}
+
+	static class InnerJob {
+
+		@LeaderOnly
+		void run(Work work) {
+			work.perform();
 		}
 
 	}
