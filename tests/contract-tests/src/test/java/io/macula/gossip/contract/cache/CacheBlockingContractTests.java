@@ -178,7 +178,8 @@ class CacheBlockingContractTests {
 		commitDuringReads(cache, false, 1, slow);
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(15))
-			.untilAsserted(() -> assertThat(Warnings.in(output)).anyMatch((line) -> line.contains("'failing'")));
+			.untilAsserted(() -> assertThat(Warnings.in(output))
+				.anyMatch((line) -> line.contains("'failing', which may now be stale")));
 	}
 
 	/**
