@@ -1,11 +1,15 @@
 package io.macula.gossip.cloud;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.macula.gossip.support.OptionalClass;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.context.ApplicationContext;
 
 /**
@@ -32,11 +36,15 @@ final class GatewayRoutes {
 	}
 
 	/**
-	 * A scoped proxy's own class says nothing about the locator.
+	 * A proxy's own class says nothing about the locator.
 	 */
 	private static Optional<String> typeOf(ApplicationContext context, String name) {
 		String target = ScopedProxyUtils.getTargetBeanName(name);
-		Class<?> type = context.getType(context.containsBean(target) ? target : name, false);
+		String bean = context.containsBean(target) ? target : name;
+		Object singleton = (context.getAutowireCapableBeanFactory() instanceof SingletonBeanRegistry registry)
+				? registry.getSingleton(bean) : null;
+		Class<?> type = AopUtils.isAopProxy(singleton)
+				? AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(singleton)) : context.getType(bean, false);
 		return (type != null) ? Optional.of(type.getName()) : Optional.empty();
 	}
 

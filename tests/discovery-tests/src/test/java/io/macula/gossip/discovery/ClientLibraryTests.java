@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -254,6 +255,13 @@ class ClientLibraryTests {
 		@Bean
 		RouteLocator routes(RouteLocatorBuilder builder) {
 			return builder.routes().route((route) -> route.path("/orders").uri("lb://orders")).build();
+		}
+
+		@Bean
+		RouteLocator advisedRoutes(RouteLocatorBuilder builder) {
+			return (RouteLocator) new ProxyFactory(
+					builder.routes().route((route) -> route.path("/bills").uri("lb://bills")).build())
+				.getProxy();
 		}
 
 		@Bean
