@@ -143,9 +143,9 @@ public record ReactiveMethod(Method method, boolean suspending) {
 		}
 
 		private static Flux<Object> run(Supplier<Consumer<Boolean>> start, Call call) {
-			AtomicBoolean terminated = new AtomicBoolean();
-			return Flux.using(start::get, (end) -> make(call).doOnTerminate(() -> terminated.set(true)),
-					(end) -> end.accept(!terminated.get()));
+			AtomicBoolean cancelled = new AtomicBoolean();
+			return Flux.using(start::get, (end) -> make(call), (end) -> end.accept(cancelled.get()))
+				.doOnCancel(() -> cancelled.set(true));
 		}
 
 		private static Flux<Object> make(Call call) {

@@ -93,6 +93,7 @@ public enum Caller {
 
 	static @Nullable Object mark(MethodInvocation call) throws Throwable {
 		of((ProxyMethodInvocation) call);
+		StartUpScope.includes((ProxyMethodInvocation) call);
 		return call.proceed();
 	}
 

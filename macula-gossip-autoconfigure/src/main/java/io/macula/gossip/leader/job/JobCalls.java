@@ -86,8 +86,9 @@ public final class JobCalls {
 	private @Nullable Object invoke(Job job, Caller caller, ProxyMethodInvocation call, BooleanSupplier begin)
 			throws Throwable {
 		JobRuns runs = this.statistics.of(job);
+		boolean startUp = job.isStartUpRun(caller) || StartUpScope.includes(call);
 		Supplier<Consumer<Boolean>> start = () -> {
-			Consumer<Boolean> untrack = this.running.begin(job, caller);
+			Consumer<Boolean> untrack = this.running.begin(job, caller, startUp);
 			runs.begun();
 			return (cancelled) -> {
 				untrack.accept(cancelled);
@@ -98,7 +99,8 @@ public final class JobCalls {
 		ReactiveMethod reactive = job.reactive();
 		if (reactive != null) {
 			// Spring calls a scheduled method once, and subscribes for each run
-			return reactive.guard(begin, start, () -> call.invocableClone().proceed(), runs::completed);
+			return reactive.guard(begin, start, () -> StartUpScope.proceed(call.invocableClone(), startUp),
+					runs::completed);
 		}
 		if (!begin.getAsBoolean()) {
 			return null;
@@ -106,7 +108,7 @@ public final class JobCalls {
 		boolean success = false;
 		Consumer<Boolean> end = start.get();
 		try {
-			Object result = call.proceed();
+			Object result = StartUpScope.proceed(call, startUp);
 			success = true;
 			return result;
 		}

@@ -17,7 +17,6 @@ import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.leader.Leadership;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of {@code @LeaderOnly} methods that are in progress, for the shutdown.
@@ -43,15 +42,13 @@ public final class RunningJobs {
 
 	/**
 	 * Note that this thread begins a run.
+	 * @param startUp whether it is a start-up task, or part of one
 	 * @return ends the run, and takes whether it was cancelled
 	 */
-	synchronized Consumer<Boolean> begin(Job job, Caller caller) {
-		Thread thread = Thread.currentThread();
-		Run outer = this.calls.get(thread);
-		boolean startUp = job.isStartUpRun(caller) || (outer != null && outer.startUp);
-		Run run = new Run(job.name(), (job.reactive() != null) ? null : thread, startUp, caller.isDirect());
-		if (run.thread != null) {
-			this.calls.putIfAbsent(thread, run);
+	synchronized Consumer<Boolean> begin(Job job, Caller caller, boolean startUp) {
+		Run run = new Run(job, caller, startUp);
+		if (!run.isReactive()) {
+			this.calls.putIfAbsent(run.thread, run);
 		}
 		else {
 			this.subscriptions.add(run);
@@ -60,8 +57,8 @@ public final class RunningJobs {
 	}
 
 	private synchronized void end(Run run, boolean cancelled) {
-		if (cancelled) {
-			// Spring does that when it destroys the scheduler or the bean
+		// Spring does that when it destroys the scheduler or the bean
+		if (cancelled && run.caller == Caller.TRIGGER) {
 			reportUnfinished(run);
 		}
 		this.calls.remove(run.thread, run);
@@ -82,7 +79,7 @@ public final class RunningJobs {
 		Thread closer = Thread.currentThread();
 		boolean closedBySubscription = !this.subscriptions.isEmpty() && isReactive(closer.getStackTrace());
 		List<Run> runs = runs().filter((run) -> !run.startUp)
-			.filter((run) -> (run.thread != null) ? run.thread != closer : !closedBySubscription)
+			.filter((run) -> run.isReactive() ? !closedBySubscription : run.thread != closer)
 			.toList();
 		runs.forEach((run) -> run.awaited = true);
 		return new Awaited(runs);
@@ -97,11 +94,14 @@ public final class RunningJobs {
 	}
 
 	private static boolean isExiting(Run run) {
-		return (run.thread != null) ? OwnedThreads.isClosing(run.thread)
-				: Thread.getAllStackTraces()
-					.values()
-					.stream()
-					.anyMatch((stack) -> OwnedThreads.isExiting(stack) && isReactive(stack));
+		if (!run.isReactive()) {
+			return OwnedThreads.isClosing(run.thread);
+		}
+		// The thread that has subscribed may be a virtual one, which is not listed
+		return Stream
+			.concat(Stream.<StackTraceElement[]>of(run.thread.getStackTrace()),
+					Thread.getAllStackTraces().values().stream())
+			.anyMatch((stack) -> OwnedThreads.isExiting(stack) && isReactive(stack));
 	}
 
 	/**
@@ -112,11 +112,11 @@ public final class RunningJobs {
 	public synchronized void interrupt() {
 		Set<String> interrupted = new TreeSet<>();
 		this.calls.forEach((thread, run) -> {
-			if (!run.direct && !OwnedThreads.isClosing(thread)) {
+			if (!run.caller.isDirect() && !OwnedThreads.isClosing(thread)) {
 				thread.interrupt();
 				// A start-up task is reported when it fails
-				if (!run.startUp) {
-					interrupted.add(run.job);
+				if (!run.job.isStartUpRun(run.caller)) {
+					interrupted.add(run.job.name());
 				}
 			}
 		});
@@ -128,10 +128,10 @@ public final class RunningJobs {
 	}
 
 	private static void reportUnfinished(Run subscription) {
-		if (subscription.awaited && !subscription.direct && !isExiting(subscription)) {
+		if (subscription.awaited && !subscription.caller.isDirect() && !isExiting(subscription)) {
 			subscription.awaited = false;
-			logger.warn("Stopping although the @LeaderOnly method %s has not completed. %s".formatted(subscription.job,
-					ADVICE));
+			logger.warn("Stopping although the @LeaderOnly method %s has not completed. %s"
+				.formatted(subscription.job.name(), ADVICE));
 		}
 	}
 
@@ -182,22 +182,26 @@ public final class RunningJobs {
 	 */
 	private static final class Run {
 
-		private final String job;
+		private final Job job;
 
-		private final @Nullable Thread thread;
+		private final Caller caller;
 
 		private final boolean startUp;
 
-		private final boolean direct;
+		/** The thread that has made the call, or has subscribed. */
+		private final Thread thread = Thread.currentThread();
 
 		/** Whether the shutdown has waited for it, and has not reported it yet. */
 		private boolean awaited;
 
-		Run(String job, @Nullable Thread thread, boolean startUp, boolean direct) {
+		Run(Job job, Caller caller, boolean startUp) {
 			this.job = job;
-			this.thread = thread;
+			this.caller = caller;
 			this.startUp = startUp;
-			this.direct = direct;
+		}
+
+		boolean isReactive() {
+			return this.job.reactive() != null;
 		}
 
 	}

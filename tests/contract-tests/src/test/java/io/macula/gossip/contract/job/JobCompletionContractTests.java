@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -94,6 +95,7 @@ class JobCompletionContractTests {
 				Arguments.of(CronJobAndStartUpTask.class, Scheduler.VIRTUAL_THREADS, List.of()),
 				Arguments.of(OnAnExecutorService.class, Scheduler.ONE_THREAD, List.of()),
 				Arguments.of(OnAConfiguredScheduler.class, Scheduler.ONE_THREAD, List.of()),
+				Arguments.of(JobThatCancelsAnother.class, Scheduler.ONE_THREAD, List.of()),
 				Arguments.of(Listener.class, Scheduler.ONE_THREAD, List.of()));
 	}
 
@@ -330,7 +332,25 @@ class JobCompletionContractTests {
 
 	}
 
+	@Import(Archive.class)
+	static class JobThatCancelsAnother extends Application {
+
+		@Autowired
+		private Archive archive;
+
+		@Scheduled(cron = "* * * * * *")
+		void run() {
+			this.archive.stream(this.work).blockFirst();
+		}
+
+	}
+
 	static class Archive {
+
+		@LeaderOnly
+		Flux<Boolean> stream(Work work) {
+			return Mono.fromRunnable(work::perform).thenReturn(true).concatWith(Flux.never());
+		}
 
 		@LeaderOnly
 		void run(Work work) {

@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -32,6 +34,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -99,6 +102,17 @@ class JobShutdownContractTests {
 		Awaitility.await().until(() -> this.stopping.running.get() > 0);
 		assertThat(timeToClose(leader)).isLessThan(LIMIT);
 		assertThat(this.stopping.interrupted).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "mono", "async" })
+	void workThatAStartUpTaskHasPassedOnShouldNotBeAwaited(String way) {
+		ConfigurableApplicationContext leader = this.cluster.startCandidate(DelegatingStartUpTask.class, (beans) -> {
+			this.stopping.register(beans);
+			beans.registerBean("taskExecutor", SimpleAsyncTaskExecutor.class);
+		}, "way=" + way);
+		Awaitility.await().until(() -> this.stopping.running.get() > 0);
+		assertThat(timeToClose(leader)).isLessThan(LIMIT);
 	}
 
 	@Test
@@ -273,7 +287,37 @@ class JobShutdownContractTests {
 
 	}
 
+	@Import(InnerJob.class)
+	@EnableAsync(proxyTargetClass = true)
+	static class DelegatingStartUpTask extends Application {
+
+		@Autowired
+		private InnerJob job;
+
+		@LeaderOnly
+		@EventListener
+		Mono<Void> run(ApplicationReadyEvent event) {
+			if ("mono".equals(event.getApplicationContext().getEnvironment().getProperty("way"))) {
+				return this.job.mono(this.work);
+			}
+			this.job.async(this.work);
+			return Mono.empty();
+		}
+
+	}
+
 	static class InnerJob {
+
+		@LeaderOnly
+		Mono<Void> mono(Work work) {
+			return Mono.<Void>fromRunnable(work::perform).subscribeOn(Schedulers.boundedElastic());
+		}
+
+		@Async
+		@LeaderOnly
+		void async(Work work) {
+			work.perform();
+		}
 
 		@LeaderOnly
 		void run(Work work) {
