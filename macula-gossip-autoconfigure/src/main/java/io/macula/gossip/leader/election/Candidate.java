@@ -7,9 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
@@ -153,17 +151,17 @@ final class Candidate {
 		Map<NodeName, ?> links = this.links;
 		if (election == null || !election.self().equals(view.self()) || !Objects.equals(upSince, this.upSince)) {
 			this.upSince = upSince;
-			election = new Election(view.self(), view.environment(), this.settings, this.jobs, now);
+			election = new Election(view.self(), view.cluster().environment(), this.settings, this.jobs, now);
 		}
 		this.jobs.expireLeftRunning(now);
 		election.runningJobs().forEach((node, running) -> {
-			if (!links.containsKey(node) && view.left().test(node)) {
+			if (!links.containsKey(node) && view.cluster().hasLeft(node)) {
 				this.jobs.leftRunning(running, now);
 			}
 		});
-		this.pauseCheck.step(election, links, view.gone(), now);
-		election.step(links, active && view.ready(), !election.claim().hasTicket() && view.connecting().getAsBoolean(),
-				view.joining(), now);
+		this.pauseCheck.step(election, links, view.cluster()::isGone, now);
+		election.step(links, active && view.ready(), !election.claim().hasTicket() && view.cluster().isConnecting(),
+				view.cluster().isJoining(), now);
 		return election;
 	}
 
@@ -274,16 +272,15 @@ final class Candidate {
 	}
 
 	/**
-	 * The cluster as this node sees it. The flags are those of {@link Election#step}.
+	 * The cluster as this node sees it.
 	 *
+	 * @param self this node
 	 * @param instances this instance and the connected ones, each with the time at which
 	 * it came up; the same object for as long as they do not change
-	 * @param gone tells whether a node is down because it has left or fallen silent, and
-	 * so has not closed the link on this one
-	 * @param left tells whether a node is down because it has left
+	 * @param ready whether this node accepts traffic
+	 * @param cluster has the rest
 	 */
-	record View(NodeName self, String environment, Map<NodeName, ?> instances, boolean ready,
-			BooleanSupplier connecting, boolean joining, Predicate<NodeName> gone, Predicate<NodeName> left) {
+	record View(NodeName self, Map<NodeName, ?> instances, boolean ready, ClusterState cluster) {
 	}
 
 	/**

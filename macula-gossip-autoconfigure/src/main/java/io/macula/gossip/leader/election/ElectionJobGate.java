@@ -1,8 +1,8 @@
 package io.macula.gossip.leader.election;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
-import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.job.DeclaredJob;
 import io.macula.gossip.leader.job.JobGate;
 import org.jspecify.annotations.Nullable;
@@ -13,23 +13,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class ElectionJobGate implements JobGate {
 
-	private final ElectionRunner runner;
+	private final Runner runner;
+
+	private final ElectionLoop loop;
 
 	private final Candidate candidate;
 
-	/** The bean, whose answer a test may have stubbed. */
-	private final Leadership leadership;
+	/** The bean's answer, which a test may have stubbed. */
+	private final BooleanSupplier leader;
 
-	ElectionJobGate(ElectionRunner runner, Candidate candidate, Leadership leadership) {
+	ElectionJobGate(Runner runner, ElectionLoop loop, BooleanSupplier leader) {
 		this.runner = runner;
-		this.candidate = candidate;
-		this.leadership = leadership;
+		this.loop = loop;
+		this.candidate = loop.candidate();
+		this.leader = leader;
 	}
 
 	@Override
 	public boolean mayBegin(String job) {
 		synchronized (this.runner) {
-			return this.leadership.isLeader() && !this.candidate.runsElsewhere(job);
+			return this.leader.getAsBoolean() && !this.candidate.runsElsewhere(job);
 		}
 	}
 
@@ -37,8 +40,8 @@ final class ElectionJobGate implements JobGate {
 	public boolean begin(String job, boolean cron) {
 		synchronized (this.runner) {
 			this.runner.awaitPauseCheck();
-			if (!this.candidate.begin(job, this.leadership.isLeader(), cron, System.nanoTime())) {
-				if (this.runner.isNodeOff()) {
+			if (!this.candidate.begin(job, this.leader.getAsBoolean(), cron, this.loop.now())) {
+				if (this.loop.isNodeOff()) {
 					this.candidate.missedRunTracker().notStarted(job);
 				}
 				return false;
@@ -68,7 +71,7 @@ final class ElectionJobGate implements JobGate {
 	public @Nullable CompletableFuture<Boolean> awaitOtherLeader() {
 		CompletableFuture<Boolean> confirmation;
 		synchronized (this.runner) {
-			confirmation = this.runner.mayComeToLead() ? this.candidate.awaitOtherLeader(System.nanoTime()) : null;
+			confirmation = this.loop.mayComeToLead() ? this.candidate.awaitOtherLeader(this.loop.now()) : null;
 		}
 		this.runner.sendClaims();
 		return confirmation;
@@ -77,8 +80,8 @@ final class ElectionJobGate implements JobGate {
 	@Override
 	public void dropped(String job, boolean shared) {
 		synchronized (this.runner) {
-			if (this.runner.isElecting()) {
-				this.candidate.missedRunTracker().lost(job, shared, System.nanoTime());
+			if (this.loop.isElecting()) {
+				this.candidate.missedRunTracker().lost(job, shared, this.loop.now());
 			}
 		}
 	}
@@ -95,6 +98,29 @@ final class ElectionJobGate implements JobGate {
 		synchronized (this.runner) {
 			return this.candidate.jobs().wasStartedElsewhere(job);
 		}
+	}
+
+	/**
+	 * Owns the threads and the network. It is also the lock of the election.
+	 */
+	interface Runner {
+
+		/**
+		 * Wait until a leader that was paused knows whether it still leads. The calls
+		 * that became due meanwhile would otherwise run before it notices a closed link.
+		 */
+		void awaitPauseCheck();
+
+		/**
+		 * A job has begun on this thread.
+		 */
+		void jobBegun(String job);
+
+		/**
+		 * Make the calls that are due. The caller does not hold the lock.
+		 */
+		void sendClaims();
+
 	}
 
 }

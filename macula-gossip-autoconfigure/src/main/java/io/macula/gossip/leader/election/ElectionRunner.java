@@ -1,12 +1,9 @@
 package io.macula.gossip.leader.election;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -20,13 +17,11 @@ import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipMessenger;
-import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
@@ -44,10 +39,10 @@ import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Runs the {@link Election} over the cluster's trusted nodes, and publishes its outcome.
+ * Gives the {@link ElectionLoop} its timer, lock and network, and publishes its outcome.
  * Thread-safe.
  */
-final class ElectionRunner implements LeadershipRunner {
+final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 
 	private static final String PROCESS = "macula_gossip_leader";
 
@@ -59,8 +54,6 @@ final class ElectionRunner implements LeadershipRunner {
 
 	private final ElectionSettings settings;
 
-	private final Audience instances;
-
 	private final ApplicationEventPublisher publisher;
 
 	private final OwnedThreads timerThread = new OwnedThreads();
@@ -69,7 +62,8 @@ final class ElectionRunner implements LeadershipRunner {
 
 	private final LeadershipEvents events;
 
-	private final LeaderObserver observer = new LeaderObserver((node) -> call(node, LeaderObserver.QUERY));
+	/** Guarded by this object. */
+	private final ElectionLoop loop;
 
 	/** Guarded by this object. */
 	private final Candidate candidate;
@@ -78,67 +72,45 @@ final class ElectionRunner implements LeadershipRunner {
 
 	private final AtomicBoolean stepRequested = new AtomicBoolean();
 
-	/** What the last decision was based on. Guarded by this object. */
-	private @Nullable Inputs inputs;
-
-	private Map<NodeName, Instant> links = Map.of();
-
 	private volatile boolean started;
-
-	private boolean running;
-
-	private volatile @Nullable Boolean override;
 
 	private volatile Runnable whileLeading = () -> {
 	};
-
-	/**
-	 * Read without the lock, which is held while the application's metadata is computed.
-	 */
-	private volatile Outcome outcome = new Outcome(null, false, 0);
 
 	ElectionRunner(Leadership source, GossipClusterService cluster, ElectionSettings settings,
 			@Nullable String application, ApplicationEventPublisher publisher) {
 		this.cluster = cluster;
 		this.settings = settings;
-		this.instances = Audience.of(application);
+
 		this.publisher = publisher;
 		ListenerWatch watch = ServiceInternals.of(cluster).watchListeners("leadership events");
 		this.events = new LeadershipEvents(source, (event) -> watch.run(() -> publish(event)), this::step);
 		this.candidate = new Candidate(settings, this.events, LogFactory.getLog(Leadership.class),
 				System::currentTimeMillis);
+		this.loop = new ElectionLoop(settings, new ServiceClusterState(cluster), Audience.of(application),
+				this.candidate, new LeaderObserver((node) -> call(node, LeaderObserver.QUERY)), System::nanoTime);
 	}
 
 	@Override
 	public boolean isLeader() {
-		Boolean override = this.override;
-		Outcome outcome = this.outcome;
-		return (override != null) ? override : outcome.self() && isFresh(outcome);
+		return this.loop.isLeader();
 	}
 
 	@Override
 	public Optional<NodeName> getLeader() {
-		Boolean override = this.override;
+		Boolean override = this.loop.override();
 		if (override != null) {
 			return Optional.ofNullable(override ? this.cluster.getNodeName() : null);
 		}
-		Outcome outcome = this.outcome;
-		return Optional.ofNullable(isFresh(outcome) ? outcome.leader() : null);
-	}
-
-	private boolean isFresh(Outcome outcome) {
-		return System.nanoTime() - outcome.at() <= this.settings.maxPause().toNanos();
+		return Optional.ofNullable(this.loop.leader());
 	}
 
 	@Override
 	public void stepDown(Leadership source) {
 		synchronized (this) {
-			Election election = this.candidate.election();
-			if (election != null && isLeader()) {
-				election.dropTicket();
-			}
+			this.loop.stepDown();
 		}
-		if (this.override != null) {
+		if (this.loop.override() != null) {
 			override(source, false);
 		}
 		step();
@@ -152,8 +124,8 @@ final class ElectionRunner implements LeadershipRunner {
 	public void override(Leadership source, boolean leader) {
 		boolean changed;
 		synchronized (this) {
-			changed = leader != Boolean.TRUE.equals(this.override);
-			this.override = leader;
+			changed = leader != Boolean.TRUE.equals(this.loop.override());
+			this.loop.override(leader);
 		}
 		if (changed) {
 			this.publisher
@@ -170,18 +142,14 @@ final class ElectionRunner implements LeadershipRunner {
 	@Override
 	public JobGate jobGate(Leadership leadership, Runnable whileLeading) {
 		this.whileLeading = whileLeading;
-		return new ElectionJobGate(this, this.candidate, leadership);
+		return new ElectionJobGate(this, this.loop, leadership::isLeader);
 	}
 
-	/**
-	 * Wait until a leader that was paused knows whether it still leads. The calls that
-	 * became due meanwhile would otherwise run before it notices a closed link.
-	 */
-	synchronized void awaitPauseCheck() {
+	@Override
+	public synchronized void awaitPauseCheck() {
 		long deadline = System.nanoTime() + PauseCheck.TIMEOUT.toNanos();
 		try {
-			while (this.override == null && this.candidate.isLeadInDoubt(System.nanoTime())
-					&& deadline - System.nanoTime() > 0) {
+			while (this.loop.isLeadInDoubt() && deadline - System.nanoTime() > 0) {
 				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
 			}
 		}
@@ -193,28 +161,9 @@ final class ElectionRunner implements LeadershipRunner {
 	/**
 	 * Note the thread of a job, which may start the shutdown.
 	 */
-	synchronized void jobBegun(String job) {
+	@Override
+	public synchronized void jobBegun(String job) {
 		this.jobThreads.put(job, Thread.currentThread());
-	}
-
-	/**
-	 * Return whether the node neither runs nor will start by itself, as in a test.
-	 */
-	boolean isNodeOff() {
-		return !this.cluster.isAutoStartup() && !this.cluster.isRunning();
-	}
-
-	/**
-	 * Return whether this instance is a candidate that knows of no leader, and is not
-	 * stopping.
-	 */
-	synchronized boolean isElecting() {
-		return mayComeToLead() && getLeader().isEmpty();
-	}
-
-	synchronized boolean mayComeToLead() {
-		boolean stopping = this.started && !this.running;
-		return this.override == null && this.settings.candidate() && !isNodeOff() && !stopping;
 	}
 
 	@Override
@@ -233,7 +182,7 @@ final class ElectionRunner implements LeadershipRunner {
 	}
 
 	private void start(GossipMessenger messenger) {
-		this.running = true;
+		this.loop.start();
 		if (!this.started) {
 			this.started = true;
 			if (this.settings.candidate()) {
@@ -244,21 +193,10 @@ final class ElectionRunner implements LeadershipRunner {
 		}
 	}
 
-	/**
-	 * Step down. The election continues until the node leaves, so that the successor
-	 * knows which jobs are still running.
-	 */
 	@Override
 	public void stop(Duration timeout) {
-		synchronized (this) {
-			this.running = false;
-		}
-		step();
-		synchronized (this) {
-			if (this.candidate.election() != null) {
-				this.candidate.missedRunTracker().stopping();
-			}
-		}
+		update(this.loop::stop);
+		act();
 		// If a listener is closing the context, the successor starts when the node leaves
 		if (!this.events.isListenerThread()) {
 			await(() -> this.candidate.mayLeave(System.nanoTime()), timeout);
@@ -309,7 +247,7 @@ final class ElectionRunner implements LeadershipRunner {
 
 	@Override
 	public synchronized boolean isRunning() {
-		return this.running;
+		return this.loop.isRunning();
 	}
 
 	@Override
@@ -335,11 +273,7 @@ final class ElectionRunner implements LeadershipRunner {
 	}
 
 	private void tick() {
-		synchronized (this) {
-			if (!keepAwake() || this.candidate.isStepDue(System.nanoTime())) {
-				decide();
-			}
-		}
+		update(this.loop::tick);
 		act();
 	}
 
@@ -367,84 +301,30 @@ final class ElectionRunner implements LeadershipRunner {
 
 	private void act() {
 		sendClaims();
-		if (this.outcome.self()) {
+		if (this.loop.wasElected()) {
 			this.whileLeading.run();
 		}
 	}
 
-	void sendClaims() {
-		List<Runnable> calls = new ArrayList<>();
+	@Override
+	public void sendClaims() {
+		List<ElectionLoop.Call> calls;
 		synchronized (this) {
-			Election election = this.candidate.election();
-			if (election != null) {
-				election.takeCalls(System.nanoTime()).forEach((call) -> calls.add(() -> call(election, call)));
-			}
+			calls = this.loop.takeCalls();
 		}
-		calls.forEach(Runnable::run);
+		calls.forEach(this::call);
+	}
+
+	private void decide() {
+		update(this.loop::decide);
 	}
 
 	/**
-	 * Renew the last decision, unless its inputs have changed or the process was paused.
+	 * Run a part of the loop that may decide, and wake up the threads that wait for that.
 	 */
-	private synchronized boolean keepAwake() {
-		boolean unchanged = readInputs().equals(this.inputs);
-		// After the links, as in a decision
-		long now = System.nanoTime();
-		if (!unchanged || !this.candidate.keepAwake(now)) {
-			return false;
-		}
-		this.outcome = new Outcome(this.outcome.leader(), this.outcome.self(), now);
-		return true;
-	}
-
-	private Inputs readInputs() {
-		NodeName self = (this.override == null && this.cluster.isRunning()) ? this.cluster.getNodeName() : null;
-		return (self != null) ? new Inputs(self, this.cluster.getTrustedNodes(), this.cluster.isReady())
-				: new Inputs(null, List.of(), false);
-	}
-
-	private synchronized void decide() {
-		Inputs inputs = readInputs();
-		if (!inputs.equals(this.inputs)) {
-			this.links = instancesAmong(inputs.nodes());
-		}
-		this.inputs = inputs;
-		NodeName self = inputs.self();
-		Map<NodeName, Instant> instances = this.links;
-		// After the links, so that a pause cannot close one without showing in the time
-		long now = System.nanoTime();
-		if (self != null && !this.settings.candidate()) {
-			this.observer.poll(instances.keySet().stream().filter((node) -> !node.equals(self)).toList(), now);
-			this.outcome = new Outcome(this.observer.leader(), false, now);
-			return;
-		}
-		this.candidate.step((self != null) ? new Candidate.View(self,
-				Objects.toString(this.cluster.getEnvironment(), ""), instances, inputs.ready(),
-				this.cluster::isConnecting, this.cluster.isJoining(), this::isGone, this::hasLeft) : null, this.running,
-				now);
-		Election election = this.candidate.election();
-		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
-				election != null && election.isLeader(now), now);
+	private synchronized void update(Runnable change) {
+		change.run();
 		notifyAll();
-	}
-
-	private boolean isGone(NodeName node) {
-		ServiceInternals internals = ServiceInternals.of(this.cluster);
-		return internals.hasLeft(node) || internals.wasUnresponsive(node);
-	}
-
-	private boolean hasLeft(NodeName node) {
-		return ServiceInternals.of(this.cluster).hasLeft(node);
-	}
-
-	private Map<NodeName, Instant> instancesAmong(List<GossipNode> nodes) {
-		Map<NodeName, Instant> links = new HashMap<>();
-		for (GossipNode node : nodes) {
-			if (this.instances.includes(node.application())) {
-				links.put(node.name(), Objects.requireNonNullElse(node.connectedAt(), Instant.EPOCH));
-			}
-		}
-		return links;
 	}
 
 	@SuppressWarnings("NullAway") // JDK 17 does not read the core's type annotations
@@ -452,20 +332,14 @@ final class ElectionRunner implements LeadershipRunner {
 		return this.cluster.getMessenger().call(node, PROCESS, request, Term.class, CALL_TIMEOUT);
 	}
 
-	private void call(Election election, Election.Call call) {
-		call(call.node(), call.claim().toTerm()).whenComplete((response, failure) -> {
-			Claim claim = Claim.read(response);
+	private void call(ElectionLoop.Call call) {
+		call(call.node(), call.request()).whenComplete((response, failure) -> {
 			boolean absent = failure instanceof CallException ex && ex.getReason() == CallException.Reason.NO_PROCESS;
+			boolean news;
 			synchronized (this) {
-				if (claim != null) {
-					election.confirmed(call, claim);
-				}
-				else {
-					election.failed(call, absent);
-				}
+				news = this.loop.completed(call, response, absent);
 			}
-			// Other failures are retried by the timer
-			if (claim != null || absent) {
+			if (news) {
 				requestStep();
 			}
 		});
@@ -476,40 +350,13 @@ final class ElectionRunner implements LeadershipRunner {
 		if (LeaderObserver.QUERY.equals(request)) {
 			return Term.of(isLeader());
 		}
-		Claim claim = Claim.read(request);
-		Term response = AtomTerm.UNDEFINED;
+		Term response;
 		synchronized (this) {
-			if (!keepAwake()) {
-				decide();
-			}
-			Election election = this.candidate.election();
-			Claim own = (election != null && claim != null) ? election.received(message.node(), claim) : null;
-			if (election != null && own != null) {
-				response = own.toTerm();
-				if (election.isChallenged()) {
-					decide();
-				}
-			}
+			response = this.loop.respond(message.node(), request);
 		}
+		// That step also wakes up the waiting threads
 		requestStep();
 		return response;
-	}
-
-	/**
-	 * The state of the cluster that a decision reads.
-	 *
-	 * @param self this node, or {@code null} if it takes no part
-	 */
-	private record Inputs(@Nullable NodeName self, List<GossipNode> nodes, boolean ready) {
-
-		Inputs {
-			// An application's own service may change its list in place
-			nodes = List.copyOf(nodes);
-		}
-
-	}
-
-	private record Outcome(@Nullable NodeName leader, boolean self, long at) {
 	}
 
 }

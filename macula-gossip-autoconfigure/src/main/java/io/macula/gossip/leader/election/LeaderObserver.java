@@ -29,7 +29,7 @@ final class LeaderObserver {
 
 	private final Set<NodeName> leaders = new ConcurrentSkipListSet<>();
 
-	private long polledAt = System.nanoTime() - INTERVAL.toNanos();
+	private @Nullable Long polledAt;
 
 	LeaderObserver(Function<NodeName, CompletableFuture<@Nullable Term>> query) {
 		this.query = query;
@@ -37,7 +37,7 @@ final class LeaderObserver {
 
 	void poll(Collection<NodeName> instances, long now) {
 		this.leaders.retainAll(instances);
-		if (now - this.polledAt < INTERVAL.toNanos()) {
+		if (this.polledAt != null && now - this.polledAt < INTERVAL.toNanos()) {
 			return;
 		}
 		this.polledAt = now;

@@ -246,10 +246,10 @@ class ElectionSimulationTests {
 				cluster.run(Duration.ofMillis(random.nextInt(4000)), () -> {
 					running(cluster).stream()
 						.filter((node) -> random.nextInt(60) == 0)
-						.forEach((node) -> node.end(JOB));
+						.forEach((node) -> node.gate.end(JOB));
 					cluster.leaders()
 						.stream()
-						.filter((node) -> node.jobs.running().isEmpty() && node.begin(JOB, false))
+						.filter((node) -> node.jobs.running().isEmpty() && node.gate.begin(JOB, false))
 						.forEach(runners::add);
 					assertThat(running(cluster)).hasSizeLessThan(2);
 				});
@@ -265,10 +265,11 @@ class ElectionSimulationTests {
 			List<SimulatedElection.Node> runs = new ArrayList<>();
 			Runnable catchUp = () -> cluster.leaders()
 				.stream()
-				.filter((node) -> !runs.contains(node) && !node.jobs.wasStartedElsewhere(JOB) && node.begin(JOB, false))
+				.filter((node) -> !runs.contains(node) && !node.jobs.wasStartedElsewhere(JOB)
+						&& node.gate.begin(JOB, false))
 				.forEach((node) -> {
 					runs.add(node);
-					node.end(JOB);
+					node.gate.end(JOB);
 				});
 			cluster.run(SETTLE, catchUp);
 			List<SimulatedElection.Node> old = new ArrayList<>(cluster.nodes());

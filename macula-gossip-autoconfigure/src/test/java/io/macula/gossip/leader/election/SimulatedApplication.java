@@ -44,6 +44,7 @@ final class SimulatedApplication {
 					this.history.leads(instance, this.cluster.millis());
 				}
 				if (instance.node.mayLeave()) {
+					this.cluster.left.add(instance.node.name());
 					kill(instance);
 				}
 			}

@@ -1,6 +1,7 @@
 package io.macula.gossip.leader.election;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -14,21 +15,23 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
+import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.leader.job.DeclaredJob;
+import io.macula.gossip.broadcast.Audience;
+import io.macula.gossip.etf.Term;
 import io.macula.gossip.leader.job.JobGate;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.impl.NoOpLog;
 
 /**
- * Candidates on nodes whose links, messages and pauses are simulated in steps of 50 ms.
- * The two ends of a link notice a change at different times.
+ * Runs {@link ElectionLoop} on nodes whose links, messages and pauses are simulated in
+ * steps of 50 ms. The two ends of a link notice a change at different times.
  */
 final class SimulatedElection {
 
 	static final Duration STEP = Duration.ofMillis(50);
 
-	private static final int TIMER_STEPS = 10;
+	private static final int TIMER_STEPS = 2;
 
 	private final List<Node> nodes = new ArrayList<>();
 
@@ -85,7 +88,7 @@ final class SimulatedElection {
 
 	private ElectionSettings settings() {
 		return new ElectionSettings(true, this.minimumNodes, this.interval.multipliedBy(2),
-				this.timeout.minus(this.interval.multipliedBy(4).dividedBy(3)), STEP.multipliedBy(TIMER_STEPS));
+				this.timeout.minus(this.interval.multipliedBy(4).dividedBy(3)), Duration.ofMillis(500));
 	}
 
 	List<Node> nodes() {
@@ -93,21 +96,21 @@ final class SimulatedElection {
 	}
 
 	List<Node> leaders() {
-		return this.nodes.stream().filter((node) -> node.pausedSteps == 0 && node.election.isLeader(this.now)).toList();
+		return this.nodes.stream().filter((node) -> node.pausedSteps == 0 && node.isLeader()).toList();
 	}
 
 	/**
 	 * Return the leaders that would start a job now. One that has just resumed waits.
 	 */
 	List<Node> acting() {
-		return leaders().stream().filter((node) -> !node.candidate.isLeadInDoubt(this.now)).toList();
+		return leaders().stream().filter((node) -> !node.loop.isLeadInDoubt()).toList();
 	}
 
 	/**
 	 * Return the nodes that lead, or are still finishing their jobs.
 	 */
 	List<Node> working() {
-		return this.nodes.stream().filter((node) -> node.election.claim().leading()).toList();
+		return this.nodes.stream().filter((node) -> node.candidate.election().claim().leading()).toList();
 	}
 
 	void cut(Node first, Node second) {
@@ -126,7 +129,7 @@ final class SimulatedElection {
 	}
 
 	NodeName leaderAt(Node node) {
-		return node.election.leader(this.now);
+		return node.loop.leader();
 	}
 
 	Node join(int side) {
@@ -182,37 +185,23 @@ final class SimulatedElection {
 		}
 		if (node.renamingSteps > 0 && --node.renamingSteps == 0) {
 			node.name = nextName();
-			node.changed = true;
+			node.linksChanged();
 		}
 		followLinks(node);
-		if (node.changed || (this.now / STEP.toNanos() % TIMER_STEPS == 0
-				&& (!node.candidate.keepAwake(this.now) || node.candidate.isStepDue(this.now)))) {
-			decide(node);
+		if (node.stepRequested) {
+			node.stepRequested = false;
+			node.loop.decide();
+			act(node);
 		}
-		else if (this.now / STEP.toNanos() % 2 == 0) {
+		if (this.now / STEP.toNanos() % TIMER_STEPS == 0) {
+			node.loop.tick();
 			act(node);
 		}
 	}
 
-	private void decide(Node node) {
-		Map<NodeName, Long> instances = new HashMap<>();
-		node.links.values().forEach((link) -> instances.put(link.getKey(), link.getValue()));
-		if (node.renamingSteps == 0) {
-			instances.put(node.name, 0L);
-		}
-		node.candidate.step(new Candidate.View(node.name, node.environment, instances, node.ready, () -> false, false,
-				(other) -> false, this.left::contains), node.active, this.now);
-		node.election = node.candidate.election();
-		node.changed = false;
-		act(node);
-	}
-
 	private void act(Node node) {
-		Election election = node.election;
-		List<Election.Call> calls = election.takeCalls(this.now);
-		this.calls += calls.size();
-		calls.forEach((call) -> after(this.delaySteps, () -> deliver(node, election, call)));
-		if (node.isLeader()) {
+		node.sendClaims();
+		if (node.loop.wasElected()) {
 			node.whileLeading.run();
 		}
 	}
@@ -221,19 +210,17 @@ final class SimulatedElection {
 		for (Node other : this.nodes) {
 			if (other != node && !node.links.containsKey(other) && reaches(node, other)
 					&& this.random.nextInt(4) == 0) {
-				node.links.put(other, Map.entry(other.name, this.now));
-				node.changed = true;
+				node.link(other);
 			}
 		}
 		for (Node other : List.copyOf(node.links.keySet())) {
 			int silence = reaches(node, other) ? 0 : node.silence.getOrDefault(other, 0) + 1;
 			node.silence.put(other, silence);
-			boolean closed = !this.nodes.contains(other) || !other.name.equals(node.links.get(other).getKey());
+			boolean closed = !this.nodes.contains(other) || !other.name.equals(node.links.get(other).name());
 			if (silence > node.silentSteps || (closed && this.random.nextBoolean())) {
-				node.unlink(other);
-				other.unlink(node);
-				node.changed = true;
-				other.changed = true;
+				node.unlink(other, !closed);
+				// A paused node finds the link closed
+				other.unlink(node, !closed && !other.isPaused());
 			}
 		}
 	}
@@ -245,34 +232,28 @@ final class SimulatedElection {
 				&& (from.environment.isEmpty() || to.environment.isEmpty() || from.environment.equals(to.environment));
 	}
 
-	private void deliver(Node from, Election election, Election.Call call) {
+	private void deliver(Node from, ElectionLoop.Call call) {
 		Node to = from.links.keySet()
 			.stream()
 			.filter((node) -> node.name().equals(call.node()))
 			.findFirst()
 			.orElse(null);
-		Claim own = (to != null && reaches(from, to))
-				? to.election.received(election.self(), Claim.read(call.claim().toTerm())) : null;
-		boolean counts = own != null;
-		Claim response = counts ? Claim.read(own.toTerm()) : null;
-		if (counts) {
-			to.changed = true;
+		Term response = (to != null && reaches(from, to)) ? to.loop.respond(call.election().self(), call.request())
+				: null;
+		if (response != null) {
+			to.stepRequested = true;
 		}
-		after(this.delaySteps, () -> {
-			from.changed = true;
-			if (counts) {
-				election.confirmed(call, response);
-			}
-			else {
-				election.failed(call, false);
-			}
-		});
+		after(this.delaySteps, () -> from.stepRequested |= from.loop.completed(call, response, false));
+	}
+
+	private GossipNode member(NodeName name) {
+		return GossipNode.builder(name).application("orders").connectedAt(Instant.ofEpochMilli(millis())).build();
 	}
 
 	/**
-	 * Takes the place of {@link GossipLeadership} around one candidate.
+	 * Takes the place of {@link ElectionRunner} and the service.
 	 */
-	final class Node implements JobGate, Candidate.Listeners {
+	final class Node implements ClusterState, ElectionJobGate.Runner, Candidate.Listeners {
 
 		final List<String> log = new ArrayList<>();
 
@@ -280,21 +261,30 @@ final class SimulatedElection {
 
 		final Candidate candidate = new Candidate(settings(), this, this.logger, SimulatedElection.this::millis);
 
+		final ElectionLoop loop = new ElectionLoop(settings(), this, Audience.of("orders"), this.candidate,
+				new LeaderObserver((node) -> new CompletableFuture<>()), () -> SimulatedElection.this.now);
+
+		final JobGate gate = new ElectionJobGate(this, this.loop, this.loop::isLeader);
+
 		final JobState jobs = this.candidate.jobs();
 
 		final String environment;
 
 		private final long silentSteps = SimulatedElection.this.timeout.dividedBy(STEP);
 
-		private final Map<Node, Map.Entry<NodeName, Long>> links = new LinkedHashMap<>();
+		private final Map<Node, GossipNode> links = new LinkedHashMap<>();
 
 		private final Map<Node, Integer> silence = new HashMap<>();
 
+		private final Set<NodeName> unresponsive = new HashSet<>();
+
 		private NodeName name = nextName();
 
-		private Election election;
+		private GossipNode own = member(this.name);
 
-		private boolean changed = true;
+		private List<GossipNode> trusted = List.of(this.own);
+
+		private boolean stepRequested = true;
 
 		private int pausedSteps;
 
@@ -317,6 +307,7 @@ final class SimulatedElection {
 		Node(int side, String environment) {
 			this.environment = environment;
 			this.side = side;
+			this.loop.start();
 		}
 
 		NodeName name() {
@@ -324,7 +315,7 @@ final class SimulatedElection {
 		}
 
 		boolean isLeader() {
-			return this.election.isLeader(SimulatedElection.this.now);
+			return this.loop.isLeader();
 		}
 
 		boolean mayLeave() {
@@ -332,61 +323,103 @@ final class SimulatedElection {
 		}
 
 		boolean isLinked(NodeName name) {
-			return this.links.values().stream().anyMatch((link) -> link.getKey().equals(name));
-		}
-
-		/**
-		 * The listener is called before the election sees the change.
-		 */
-		private void unlink(Node other) {
-			Map.Entry<NodeName, Long> link = this.links.remove(other);
-			if (link != null && SimulatedElection.this.nodes.contains(this)) {
-				this.downListener.accept(link.getKey());
-			}
-		}
-
-		@Override
-		public CompletableFuture<Boolean> awaitOtherLeader() {
-			this.changed = true;
-			return this.active ? this.candidate.awaitOtherLeader(SimulatedElection.this.now) : null;
+			return this.links.values().stream().anyMatch((link) -> link.name().equals(name));
 		}
 
 		boolean isPaused() {
 			return this.pausedSteps > 0;
 		}
 
-		@Override
-		public boolean mayBegin(String job) {
-			return isLeader() && !this.candidate.runsElsewhere(job);
+		private void link(Node other) {
+			this.links.put(other, member(other.name));
+			this.unresponsive.remove(other.name);
+			linksChanged();
+		}
+
+		/**
+		 * The listener is called before the election sees the change.
+		 */
+		private void unlink(Node other, boolean silent) {
+			GossipNode link = this.links.remove(other);
+			if (link != null && SimulatedElection.this.nodes.contains(this)) {
+				if (silent) {
+					this.unresponsive.add(link.name());
+				}
+				linksChanged();
+				this.downListener.accept(link.name());
+			}
+		}
+
+		private void linksChanged() {
+			if (!this.own.name().equals(this.name)) {
+				this.own = member(this.name);
+			}
+			List<GossipNode> nodes = new ArrayList<>(this.links.values());
+			if (this.renamingSteps == 0) {
+				nodes.add(this.own);
+			}
+			this.trusted = List.copyOf(nodes);
+			this.stepRequested = true;
 		}
 
 		@Override
-		public boolean begin(String job, boolean cron) {
-			this.changed |= isLeader();
-			return this.candidate.begin(job, isLeader(), cron, SimulatedElection.this.now);
+		public Inputs read() {
+			return new Inputs(this.name, this.trusted, this.ready);
 		}
 
 		@Override
-		public void end(String job) {
-			this.changed |= !isLeader();
-			this.candidate.end(job);
+		public String environment() {
+			return this.environment;
 		}
 
 		@Override
-		public void declare(DeclaredJob job) {
-			this.candidate.declare(job);
+		public boolean isOff() {
+			return false;
 		}
 
 		@Override
-		public boolean wasStartedElsewhere(String job) {
-			return this.jobs.wasStartedElsewhere(job);
+		public boolean isConnecting() {
+			return false;
+		}
+
+		@Override
+		public boolean isJoining() {
+			return false;
+		}
+
+		@Override
+		public boolean hasLeft(NodeName node) {
+			return SimulatedElection.this.left.contains(node);
+		}
+
+		@Override
+		public boolean isGone(NodeName node) {
+			return hasLeft(node) || this.unresponsive.contains(node);
+		}
+
+		@Override
+		public void awaitPauseCheck() {
+			// SimulatedInstance holds its calls back instead
+		}
+
+		@Override
+		public void jobBegun(String job) {
+			// There is no thread to note
+		}
+
+		@Override
+		public void sendClaims() {
+			for (ElectionLoop.Call call : this.loop.takeCalls()) {
+				SimulatedElection.this.calls++;
+				after(SimulatedElection.this.delaySteps, () -> deliver(this, call));
+			}
 		}
 
 		@Override
 		public CompletableFuture<?> publish(boolean granted) {
 			this.timesGranted += granted ? 1 : 0;
 			CompletableFuture<?> returned = new CompletableFuture<>();
-			after(2 * SimulatedElection.this.releaseSteps, () -> this.changed |= returned.complete(null));
+			after(2 * SimulatedElection.this.releaseSteps, () -> this.stepRequested |= returned.complete(null));
 			return returned;
 		}
 
@@ -406,28 +439,28 @@ final class SimulatedElection {
 		void rename(int steps) {
 			this.links.clear();
 			this.renamingSteps = steps;
-			this.changed = true;
+			linksChanged();
 		}
 
 		void toggleReadiness() {
 			this.ready = !this.ready;
-			this.changed = true;
 		}
 
 		void yield() {
-			this.election.dropTicket();
-			decide(this);
+			this.loop.stepDown();
+			this.loop.decide();
+			act(this);
 		}
 
 		void stop() {
 			this.active = false;
-			decide(this);
-			this.candidate.missedRunTracker().stopping();
+			this.loop.stop();
+			act(this);
 		}
 
 		@Override
 		public String toString() {
-			return name() + " " + this.election.claim();
+			return name() + " " + this.candidate.election().claim();
 		}
 
 	}

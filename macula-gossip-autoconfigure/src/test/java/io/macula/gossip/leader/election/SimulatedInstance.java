@@ -51,7 +51,7 @@ final class SimulatedInstance {
 		this.scheduler = new SimulatedScheduler(threads);
 		this.rules = new LeaderJobs((catchUp) -> {
 			this.node.whileLeading = catchUp;
-			return this.node;
+			return this.node.gate;
 		}, (firstRun, task) -> (firstRun.scheduled() ? this.scheduler : this.startUpThread).schedule(now(), task),
 				(task) -> this.listenerThread.schedule(now(), task), this.node.logger);
 		this.node.downListener = this::nodeDown;
@@ -66,7 +66,7 @@ final class SimulatedInstance {
 		if (!this.node.jobs.running().isEmpty() && !this.node.isLeader()) {
 			this.runs.forEach((run) -> run.outlastedTerm |= run.end > now());
 		}
-		if (!this.node.isPaused()) {
+		if (!this.node.isPaused() && !this.node.loop.isLeadInDoubt()) {
 			this.scheduler.step(now(), this.node.active);
 			this.startUpThread.step(now(), true);
 			this.listenerThread.step(now(), true);

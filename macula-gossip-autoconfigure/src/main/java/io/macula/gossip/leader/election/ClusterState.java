@@ -1,0 +1,68 @@
+package io.macula.gossip.leader.election;
+
+import java.util.List;
+
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.NodeName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the election reads of the cluster. No method blocks on the network.
+ */
+interface ClusterState {
+
+	/**
+	 * Return the state whose change needs a decision.
+	 */
+	Inputs read();
+
+	/**
+	 * Return this node's environment, or an empty string.
+	 */
+	String environment();
+
+	/**
+	 * Return whether the node neither runs nor will start by itself, as in a test.
+	 */
+	boolean isOff();
+
+	/**
+	 * Return whether nodes are discovered but not connected.
+	 */
+	boolean isConnecting();
+
+	/**
+	 * Return whether this node has yet to find the cluster.
+	 */
+	boolean isJoining();
+
+	/**
+	 * Return whether a node is down after its leave message.
+	 */
+	boolean hasLeft(NodeName node);
+
+	/**
+	 * Return whether a node is down because it has left or fallen silent, and so has not
+	 * closed the link on this one.
+	 */
+	boolean isGone(NodeName node);
+
+	/**
+	 * The state whose change needs a decision.
+	 *
+	 * @param self this node, or {@code null} if it takes no part
+	 * @param nodes the trusted nodes, including this one
+	 * @param ready whether this node accepts traffic
+	 */
+	record Inputs(@Nullable NodeName self, List<GossipNode> nodes, boolean ready) {
+
+		static final Inputs NONE = new Inputs(null, List.of(), false);
+
+		public Inputs {
+			// An application's own service may change its list in place
+			nodes = List.copyOf(nodes);
+		}
+
+	}
+
+}

@@ -1,0 +1,284 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.broadcast.Audience;
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.Term;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles the election's ticks and messages, and knows when they need a decision. It has
+ * no I/O or thread, and is given its clock, so the simulation runs it too. Not
+ * thread-safe, except for {@link #isLeader()} and {@link #leader()}.
+ */
+final class ElectionLoop {
+
+	private final ElectionSettings settings;
+
+	private final ClusterState cluster;
+
+	private final Audience instances;
+
+	private final Candidate candidate;
+
+	private final LeaderObserver observer;
+
+	private final LongSupplier clock;
+
+	/** What the last decision was based on. */
+	private ClusterState.@Nullable Inputs inputs;
+
+	private Map<NodeName, Instant> links = Map.of();
+
+	private boolean started;
+
+	private boolean running;
+
+	private volatile @Nullable Boolean override;
+
+	/**
+	 * Read without the lock, which is held while the application's metadata is computed.
+	 */
+	private volatile Outcome outcome = new Outcome(null, false, 0);
+
+	ElectionLoop(ElectionSettings settings, ClusterState cluster, Audience instances, Candidate candidate,
+			LeaderObserver observer, LongSupplier clock) {
+		this.settings = settings;
+		this.cluster = cluster;
+		this.instances = instances;
+		this.candidate = candidate;
+		this.observer = observer;
+		this.clock = clock;
+	}
+
+	Candidate candidate() {
+		return this.candidate;
+	}
+
+	/**
+	 * Return the time in nanoseconds.
+	 */
+	long now() {
+		return this.clock.getAsLong();
+	}
+
+	boolean isLeader() {
+		Boolean override = this.override;
+		Outcome outcome = this.outcome;
+		return (override != null) ? override : outcome.self() && isFresh(outcome);
+	}
+
+	/**
+	 * Return whether the last decision, however old, has made this node the leader.
+	 */
+	boolean wasElected() {
+		return this.outcome.self();
+	}
+
+	@Nullable NodeName leader() {
+		Outcome outcome = this.outcome;
+		return isFresh(outcome) ? outcome.leader() : null;
+	}
+
+	private boolean isFresh(Outcome outcome) {
+		return now() - outcome.at() <= this.settings.maxPause().toNanos();
+	}
+
+	/**
+	 * Return the decision of a test that has replaced the election, if any.
+	 */
+	@Nullable Boolean override() {
+		return this.override;
+	}
+
+	void override(boolean leader) {
+		this.override = leader;
+	}
+
+	/**
+	 * Return whether a job must wait, because this leader was paused and does not know
+	 * yet if it still leads.
+	 */
+	boolean isLeadInDoubt() {
+		return this.override == null && this.candidate.isLeadInDoubt(now());
+	}
+
+	/**
+	 * Return whether this instance is a candidate that knows of no leader, and is not
+	 * stopping.
+	 */
+	boolean isElecting() {
+		return mayComeToLead() && leader() == null;
+	}
+
+	boolean mayComeToLead() {
+		boolean stopping = this.started && !this.running;
+		return this.override == null && this.settings.candidate() && !isNodeOff() && !stopping;
+	}
+
+	boolean isNodeOff() {
+		return this.cluster.isOff();
+	}
+
+	boolean isRunning() {
+		return this.running;
+	}
+
+	void start() {
+		this.started = true;
+		this.running = true;
+	}
+
+	/**
+	 * Step down. The election continues until the node leaves, so that the successor
+	 * knows which jobs are still running.
+	 */
+	void stop() {
+		this.running = false;
+		decide();
+		if (this.candidate.election() != null) {
+			this.candidate.missedRunTracker().stopping();
+		}
+	}
+
+	/**
+	 * Queue behind the others, if this node leads. A decision must follow.
+	 */
+	void stepDown() {
+		Election election = this.candidate.election();
+		if (election != null && isLeader()) {
+			election.dropTicket();
+		}
+	}
+
+	void tick() {
+		if (!keepAwake() || this.candidate.isStepDue(now())) {
+			decide();
+		}
+	}
+
+	/**
+	 * Renew the last decision, unless its inputs have changed or the process was paused.
+	 */
+	private boolean keepAwake() {
+		boolean unchanged = readInputs().equals(this.inputs);
+		// After the links, as in a decision
+		long now = now();
+		if (!unchanged || !this.candidate.keepAwake(now)) {
+			return false;
+		}
+		this.outcome = new Outcome(this.outcome.leader(), this.outcome.self(), now);
+		return true;
+	}
+
+	private ClusterState.Inputs readInputs() {
+		return (this.override == null) ? this.cluster.read() : ClusterState.Inputs.NONE;
+	}
+
+	void decide() {
+		ClusterState.Inputs inputs = readInputs();
+		if (!inputs.equals(this.inputs)) {
+			this.links = instancesAmong(inputs.nodes());
+		}
+		this.inputs = inputs;
+		NodeName self = inputs.self();
+		// After the links, so that a pause cannot close one without showing in the time
+		long now = now();
+		if (self != null && !this.settings.candidate()) {
+			this.observer.poll(this.links.keySet().stream().filter((node) -> !node.equals(self)).toList(), now);
+			this.outcome = new Outcome(this.observer.leader(), false, now);
+			return;
+		}
+		this.candidate.step((self != null) ? new Candidate.View(self, this.links, inputs.ready(), this.cluster) : null,
+				this.running, now);
+		Election election = this.candidate.election();
+		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
+				election != null && election.isLeader(now), now);
+	}
+
+	private Map<NodeName, Instant> instancesAmong(List<GossipNode> nodes) {
+		Map<NodeName, Instant> links = new HashMap<>();
+		for (GossipNode node : nodes) {
+			if (this.instances.includes(node.application())) {
+				links.put(node.name(), Objects.requireNonNullElse(node.connectedAt(), Instant.EPOCH));
+			}
+		}
+		return links;
+	}
+
+	/**
+	 * Return the calls to make now. Pass the result of each to {@link #completed}.
+	 */
+	List<Call> takeCalls() {
+		Election election = this.candidate.election();
+		return (election != null) ? election.takeCalls(now()).stream().map((call) -> new Call(election, call)).toList()
+				: List.of();
+	}
+
+	/**
+	 * Record the result of a call.
+	 * @param response the response, or {@code null} if the call has failed
+	 * @param absent whether it has failed because the node is no candidate
+	 * @return whether a decision should follow soon; a tick retries other failures
+	 */
+	boolean completed(Call call, @Nullable Term response, boolean absent) {
+		Claim claim = Claim.read(response);
+		if (claim != null) {
+			call.election().confirmed(call.content(), claim);
+		}
+		else {
+			call.election().failed(call.content(), absent);
+		}
+		return claim != null || absent;
+	}
+
+	/**
+	 * Respond to another node's claim. A decision should follow soon.
+	 */
+	Term respond(NodeName node, @Nullable Term request) {
+		Claim claim = Claim.read(request);
+		if (!keepAwake()) {
+			decide();
+		}
+		Election election = this.candidate.election();
+		Claim own = (election != null && claim != null) ? election.received(node, claim) : null;
+		if (election == null || own == null) {
+			return AtomTerm.UNDEFINED;
+		}
+		Term response = own.toTerm();
+		if (election.isChallenged()) {
+			decide();
+		}
+		return response;
+	}
+
+	/**
+	 * A call that sends a claim.
+	 *
+	 * @param election the election that it belongs to, which may have ended
+	 * @param content the node and the claim
+	 */
+	record Call(Election election, Election.Call content) {
+
+		NodeName node() {
+			return this.content.node();
+		}
+
+		Term request() {
+			return this.content.claim().toTerm();
+		}
+
+	}
+
+	private record Outcome(@Nullable NodeName leader, boolean self, long at) {
+	}
+
+}

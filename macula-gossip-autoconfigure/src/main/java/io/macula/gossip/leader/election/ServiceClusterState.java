@@ -1,0 +1,56 @@
+package io.macula.gossip.leader.election;
+
+import java.util.Objects;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.support.ServiceInternals;
+
+/**
+ * Reads the {@link ClusterState} from a service. Thread-safe.
+ *
+ * @param service the service
+ */
+record ServiceClusterState(GossipClusterService service) implements ClusterState {
+
+	@Override
+	public Inputs read() {
+		NodeName self = this.service.isRunning() ? this.service.getNodeName() : null;
+		return (self != null) ? new Inputs(self, this.service.getTrustedNodes(), this.service.isReady()) : Inputs.NONE;
+	}
+
+	@Override
+	public String environment() {
+		return Objects.toString(this.service.getEnvironment(), "");
+	}
+
+	@Override
+	public boolean isOff() {
+		return !this.service.isAutoStartup() && !this.service.isRunning();
+	}
+
+	@Override
+	public boolean isConnecting() {
+		return this.service.isConnecting();
+	}
+
+	@Override
+	public boolean isJoining() {
+		return this.service.isJoining();
+	}
+
+	@Override
+	public boolean hasLeft(NodeName node) {
+		return internals().hasLeft(node);
+	}
+
+	@Override
+	public boolean isGone(NodeName node) {
+		return hasLeft(node) || internals().wasUnresponsive(node);
+	}
+
+	private ServiceInternals internals() {
+		return ServiceInternals.of(this.service);
+	}
+
+}
