@@ -74,7 +74,7 @@ final class Candidate {
 		this.logger = logger;
 		this.wallClock = wallClock;
 		this.pauseCheck = new PauseCheck(settings.minPause());
-		this.warnings = new ElectionWarnings(logger);
+		this.warnings = new ElectionWarnings(settings.minimumNodes(), logger);
 		this.missedRunTracker = new MissedRunTracker(this.jobs, logger);
 	}
 
@@ -154,7 +154,7 @@ final class Candidate {
 			election = new Election(view.self(), view.cluster().environment(), this.settings, this.jobs, now);
 		}
 		this.jobs.expireLeftRunning(now);
-		election.runningJobs().forEach((node, running) -> {
+		election.jobs().runningJobs().forEach((node, running) -> {
 			if (!links.containsKey(node) && view.cluster().hasLeft(node)) {
 				this.jobs.leftRunning(running, now);
 			}
@@ -225,7 +225,7 @@ final class Candidate {
 	}
 
 	boolean runsElsewhere(String job) {
-		return this.election != null && (this.election.runnerOf(job) != null || this.jobs.wasLeftRunning(job));
+		return this.election != null && (this.election.jobs().runnerOf(job) != null || this.jobs.wasLeftRunning(job));
 	}
 
 	/**

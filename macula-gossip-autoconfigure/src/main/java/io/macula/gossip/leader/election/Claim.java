@@ -1,5 +1,9 @@
 package io.macula.gossip.leader.election;
 
+import java.util.Comparator;
+import java.util.Map;
+
+import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.IntegerTerm;
 import io.macula.gossip.etf.Term;
@@ -19,6 +23,13 @@ import org.jspecify.annotations.Nullable;
  * @param jobs its jobs, as they concern the receiver
  */
 record Claim(long version, long ticket, boolean isolated, boolean leading, @Nullable Vote vote, JobReport jobs) {
+
+	/** The order of the queue. */
+	static final Comparator<Map.Entry<NodeName, Claim>> RANK = Comparator.<Map.Entry<NodeName, Claim>, Boolean>comparing(
+			(entry) -> !entry.getValue().hasTicket())
+		.thenComparing((entry) -> entry.getValue().isolated())
+		.thenComparingLong((entry) -> entry.getValue().ticket())
+		.thenComparing(Map.Entry::getKey);
 
 	private static final AtomTerm TAG = AtomTerm.of("claim");
 

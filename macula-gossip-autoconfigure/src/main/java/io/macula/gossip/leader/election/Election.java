@@ -1,14 +1,9 @@
 package io.macula.gossip.leader.election;
 
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
@@ -28,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  * call or response. So a follower that joins or leaves causes no call between the other
  * nodes.
  * <p>
- * Claims also carry the jobs that a leader has started, and those that it still runs
- * after stepping down.
- * <p>
  * It has no I/O, thread or clock. Not thread-safe.
  */
 final class Election {
@@ -41,26 +33,21 @@ final class Election {
 	 */
 	private static final int MAX_DELAYS = 4;
 
-	private static final Comparator<Map.Entry<NodeName, Claim>> RANK = Comparator.<Map.Entry<NodeName, Claim>, Boolean>comparing(
-			(entry) -> !entry.getValue().hasTicket())
-		.thenComparing((entry) -> entry.getValue().isolated())
-		.thenComparingLong((entry) -> entry.getValue().ticket())
-		.thenComparing(Map.Entry::getKey);
-
 	private final NodeName self;
 
 	private final ElectionSettings settings;
 
 	private final String environment;
 
-	private final JobState jobs;
-
 	private final Peers peers = new Peers();
 
-	private final CallQueue calls;
+	private final OtherLeaders otherLeaders;
 
-	/** The other leaders that this leader has found, and not yet reported. */
-	private final Set<NodeName> rivals = new TreeSet<>();
+	private final JobExchange jobs;
+
+	private final LeaderHistory history = new LeaderHistory(this.peers);
+
+	private final CallQueue calls;
 
 	/** The version that each leader has to confirm. */
 	private long versionForLeaders;
@@ -98,13 +85,11 @@ final class Election {
 
 	private boolean leader;
 
-	/** Whether the last other leader stepped down while it was linked. */
-	private boolean handedOver;
-
 	Election(NodeName self, String environment, ElectionSettings settings, JobState jobs, long now) {
 		this.self = self;
 		this.environment = environment;
-		this.jobs = jobs;
+		this.otherLeaders = new OtherLeaders(self, this.peers);
+		this.jobs = new JobExchange(this.peers, jobs);
 		this.claim = new Claim(1, 0, false, false, new Vote(null, false, 1, false, environment), JobReport.NONE);
 		this.settings = settings;
 		this.calls = new CallQueue(self, this.peers, now);
@@ -120,13 +105,20 @@ final class Election {
 		return this.claim;
 	}
 
-	/**
-	 * Return the claim to send to a node. A leader reports no running jobs, because no
-	 * other node starts one, and a report at each run would load the network.
-	 */
+	JobExchange jobs() {
+		return this.jobs;
+	}
+
+	LeaderHistory history() {
+		return this.history;
+	}
+
+	OtherLeaders otherLeaders() {
+		return this.otherLeaders;
+	}
+
 	private Claim claimFor(Peer peer) {
-		return this.claim
-			.with(new JobReport(peer.startedJobs, this.leader ? Set.of() : this.jobs.running(), this.jobs.inventory()));
+		return this.claim.with(this.jobs.reportFor(peer, this.leader));
 	}
 
 	boolean isLeader(long now) {
@@ -137,7 +129,7 @@ final class Election {
 		if (wasPaused(now)) {
 			return null;
 		}
-		return this.leader ? this.self : otherLeaders(ownVote().environment()).findFirst().orElse(null);
+		return this.leader ? this.self : this.otherLeaders.in(ownVote().environment()).findFirst().orElse(null);
 	}
 
 	/**
@@ -145,53 +137,7 @@ final class Election {
 	 */
 	Stream<NodeName> leaders(long now) {
 		return Stream.concat(Stream.ofNullable(isLeader(now) ? this.self : null),
-				otherLeaders(ownVote().environment()));
-	}
-
-	/**
-	 * Return the other nodes that lead in an environment, as seen from here or by a peer.
-	 */
-	private Stream<NodeName> otherLeaders(String environment) {
-		Stream<NodeName> reported = reportedLeaders(environment).filter((node) -> !this.peers.names().contains(node));
-		Stream<NodeName> linked = this.peers.leaders()
-			.filter((entry) -> entry.getValue().concerns(environment))
-			.sorted(RANK)
-			.map(Map.Entry::getKey);
-		return Stream.concat(linked, reported).distinct();
-	}
-
-	private Stream<NodeName> reportedLeaders(String environment) {
-		return this.peers.claims().<NodeName>mapMulti((entry, leaders) -> {
-			Vote vote = entry.getValue().vote();
-			NodeName leader = (vote != null && vote.concerns(environment)) ? vote.leader() : null;
-			if (leader != null && !leader.equals(this.self)) {
-				leaders.accept(leader);
-			}
-		});
-	}
-
-	private boolean isRival(NodeName node) {
-		Peer peer = this.peers.get(node);
-		return peer != null && peer.rival;
-	}
-
-	/**
-	 * Return another leader that has confirmed a version of this node's claim, and is not
-	 * stepping down.
-	 */
-	Optional<NodeName> confirmedLeader(long version) {
-		return this.peers.leaders()
-			.filter((entry) -> entry.getValue().hasTicket() && entry.getValue().concerns(ownVote().environment()))
-			.map(Map.Entry::getKey)
-			.filter((node) -> Objects.requireNonNull(this.peers.get(node)).confirmed >= version)
-			.findFirst();
-	}
-
-	/**
-	 * Return whether a peer has led ever since this node received its first claim.
-	 */
-	boolean hasJoinedALeader() {
-		return this.peers.all().stream().anyMatch((peer) -> peer.claim != null && !peer.hasFollowed);
+				this.otherLeaders.in(ownVote().environment()));
 	}
 
 	/**
@@ -202,40 +148,10 @@ final class Election {
 	}
 
 	/**
-	 * Explain why this node sees no leader.
-	 */
-	String whyNoLeader() {
-		List<NodeName> silent = this.peers.names()
-			.stream()
-			.filter((node) -> !isConfirmed(Objects.requireNonNull(this.peers.get(node))))
-			.sorted()
-			.toList();
-		if (!silent.isEmpty()) {
-			return "%s do not respond to the election. Check their logs and load.".formatted(silent);
-		}
-		if (!this.listened) {
-			return "this instance is still waiting for the others. Check the peers at the gossip endpoint.";
-		}
-		if (reach() < this.settings.minimumNodes()) {
-			return "%d candidate(s) are connected, but macula.gossip.leader.minimum-nodes is %d. Start more instances, or lower the minimum."
-				.formatted(reach(), this.settings.minimumNodes());
-		}
-		NodeName preferred = preferred();
-		return (preferred != null)
-				? "%s is next, but has too few supporters. Check the network between the instances, and that all have the same macula.gossip.leader.minimum-nodes."
-					.formatted(preferred)
-				: "no candidate that could lead is ready. Check the readiness of the instances.";
-	}
-
-	/**
 	 * This node has started a job.
 	 */
 	void jobStarted(String job) {
-		boolean news = false;
-		for (Peer peer : this.peers.all()) {
-			news |= peer.startedJobs.add(job);
-		}
-		if (news) {
+		if (this.jobs.started(job)) {
 			renew();
 		}
 	}
@@ -250,52 +166,6 @@ final class Election {
 	}
 
 	/**
-	 * Return a previous leader that is still running a job, or {@code null}.
-	 */
-	@Nullable NodeName runnerOf(String job) {
-		return this.peers.claims()
-			.filter((entry) -> entry.getValue().jobs().running().contains(job))
-			.map(Map.Entry::getKey)
-			.findFirst()
-			.orElse(null);
-	}
-
-	/**
-	 * Return the jobs that each previous leader still runs.
-	 */
-	Map<NodeName, Set<String>> runningJobs() {
-		return this.peers.claims()
-			.filter((entry) -> !entry.getValue().jobs().running().isEmpty())
-			.collect(Collectors.toMap(Map.Entry::getKey, (entry) -> entry.getValue().jobs().running()));
-	}
-
-	/**
-	 * Return the nodes that have been found leading beside this one since the last call.
-	 */
-	List<NodeName> takeRivals() {
-		List<NodeName> found = List.copyOf(this.rivals);
-		this.rivals.clear();
-		return found;
-	}
-
-	/**
-	 * Return the jobs that previous leaders still run, and that this node does not have.
-	 * It may have them under another name.
-	 */
-	List<String> unknownJobs() {
-		return this.peers.all().stream().flatMap((peer) -> unknownJobs(peer).stream()).sorted().toList();
-	}
-
-	private Set<String> unknownJobs(Peer peer) {
-		JobReport report = (peer.claim != null) ? peer.claim.jobs() : JobReport.NONE;
-		Set<String> unknown = new HashSet<>(report.running());
-		unknown.removeAll(this.jobs.declared().keySet());
-		// No instance declares a method that only the application calls
-		Optional.ofNullable(report.inventory()).ifPresent((inventory) -> unknown.retainAll(inventory.jobs()));
-		return unknown;
-	}
-
-	/**
 	 * Return whether every peer has confirmed what concerns it.
 	 */
 	boolean isReported() {
@@ -303,22 +173,19 @@ final class Election {
 	}
 
 	/**
-	 * Return the jobs of another candidate, or {@code null} if they are not known.
+	 * Return the peers that have not confirmed this node's ticket.
 	 */
-	@Nullable JobInventory inventoryOf(NodeName node) {
-		Peer peer = this.peers.get(node);
-		return (peer != null && peer.claim != null) ? peer.claim.jobs().inventory() : null;
+	List<NodeName> unconfirmedPeers() {
+		return this.peers.all()
+			.stream()
+			.filter((peer) -> !isConfirmed(peer))
+			.map((peer) -> peer.name)
+			.sorted()
+			.toList();
 	}
 
-	/**
-	 * Return whether every possible successor skips the jobs that this node still runs.
-	 */
-	boolean allReadJobReports() {
-		return this.peers.claims().noneMatch((entry) -> entry.getValue().jobs().isAbsent());
-	}
-
-	boolean wasHandedOver() {
-		return this.handedOver;
+	boolean hasListened() {
+		return this.listened;
 	}
 
 	boolean lacksCandidates() {
@@ -349,7 +216,7 @@ final class Election {
 		if (this.claim.hasTicket() && (!ready || (this.claim.isolated() && isOutranked()))) {
 			if (this.leader && this.claim.isolated()) {
 				// It may step down for a follower, before it has the leader's claim
-				reportedLeaders(this.environment).filter((node) -> !isRival(node)).forEach(this.rivals::add);
+				this.otherLeaders.reportedIn(this.environment).forEach(this.history::rivalReported);
 			}
 			dropTicket();
 		}
@@ -364,11 +231,8 @@ final class Election {
 				|| this.peers.leaders().anyMatch(this::outranksSelf)) {
 			this.leader = false;
 		}
-		else if (!this.claim.leading() && isConfirmed() && otherLeaders(this.environment).findAny().isEmpty()
-				&& this.peers.all()
-					.stream()
-					.noneMatch((peer) -> now - peer.runningSince < Handover.TIMEOUT.toNanos()
-							&& !unknownJobs(peer).isEmpty())) {
+		else if (!this.claim.leading() && isConfirmed() && this.otherLeaders.in(this.environment).findAny().isEmpty()
+				&& !this.jobs.awaitsUnknownJobs(now)) {
 			this.leader = true;
 			change(this.claim.ticket(), this.claim.isolated(), true);
 			vote();
@@ -423,7 +287,7 @@ final class Election {
 	/**
 	 * Support stays with a leader until it has finished stepping down.
 	 */
-	private @Nullable NodeName preferred() {
+	@Nullable NodeName preferred() {
 		if (this.claim.leading()) {
 			return this.self;
 		}
@@ -432,10 +296,10 @@ final class Election {
 		}
 		Map.Entry<NodeName, Claim> own = Map.entry(this.self, this.claim);
 		return this.peers.leaders()
-			.min(RANK)
+			.min(Claim.RANK)
 			.or(() -> Stream.concat(this.peers.claims(), Stream.of(own))
 				.filter((entry) -> entry.getValue().hasTicket() && reachesEnough(entry))
-				.min(RANK))
+				.min(Claim.RANK))
 			.map(Map.Entry::getKey)
 			.orElse(null);
 	}
@@ -464,7 +328,7 @@ final class Election {
 		return claim.vote() == null || this.self.equals(claim.vote().candidate());
 	}
 
-	private long reach() {
+	long reach() {
 		return this.peers.candidates() + 1;
 	}
 
@@ -489,7 +353,7 @@ final class Election {
 	 * Stop leading, and queue behind the others.
 	 */
 	void dropTicket() {
-		this.handedOver = false;
+		this.history.ticketDropped();
 		this.leader = false;
 		setTicket(0, false);
 	}
@@ -561,26 +425,17 @@ final class Election {
 	private void record(Peer peer, Claim claim) {
 		peer.absent = false;
 		peer.received++;
-		if (peer.claim == null || claim.version() > peer.claim.version()) {
-			if (claim.leading() || (peer.claim != null && peer.claim.leading())) {
-				this.handedOver = !claim.leading();
-			}
-			if (peer.claim == null || peer.claim.jobs().running().isEmpty()) {
-				peer.runningSince = this.steppedAt;
-			}
+		this.jobs.received(peer, claim, this.steppedAt);
+		if (peer.isNews(claim)) {
 			boolean rival = this.leader && claim.leading() && claim.hasTicket() && claim.concerns(this.environment);
-			if (rival && !peer.rival) {
-				this.rivals.add(peer.name);
-			}
-			// It may take a new ticket before it has finished stepping down
-			peer.rival = rival || (peer.rival && claim.leading());
+			this.history.received(peer, claim, rival);
 			peer.hasFollowed |= !claim.leading();
 			this.challenged |= this.leader
 					&& (rival || (peer.claim != null && supports(peer.claim) && !supports(claim)));
 			this.peers.setClaim(peer, claim);
 		}
 		this.calls.require(peer, claim.leading() ? this.versionForLeaders : 0);
-		this.jobs.received(claim.jobs());
+
 		this.highestTicket = Math.max(this.highestTicket, claim.ticket());
 		if (this.claim.isolated() && !claim.hasTicket()) {
 			// It will queue behind this node
@@ -590,7 +445,7 @@ final class Election {
 		setVote(ownVote().candidate(), ownVote().leading(), peer);
 	}
 
-	private Vote ownVote() {
+	Vote ownVote() {
 		return Objects.requireNonNull(this.claim.vote());
 	}
 
@@ -611,7 +466,7 @@ final class Election {
 	}
 
 	private boolean outranksSelf(Map.Entry<NodeName, Claim> entry) {
-		return RANK.compare(entry, Map.entry(this.self, this.claim)) < 0;
+		return Claim.RANK.compare(entry, Map.entry(this.self, this.claim)) < 0;
 	}
 
 	private void setTicket(long ticket, boolean isolated) {

@@ -23,6 +23,8 @@ final class ElectionWarnings {
 
 	private static final Duration NO_LEADER = Duration.ofSeconds(30);
 
+	private final int minimumNodes;
+
 	private final Log logger;
 
 	private @Nullable Set<NodeName> leaders;
@@ -31,7 +33,8 @@ final class ElectionWarnings {
 
 	private volatile List<String> current = List.of();
 
-	ElectionWarnings(Log logger) {
+	ElectionWarnings(int minimumNodes, Log logger) {
+		this.minimumNodes = minimumNodes;
 		this.logger = logger;
 	}
 
@@ -60,8 +63,27 @@ final class ElectionWarnings {
 		}
 		if (leaders.isEmpty() && now - this.since >= NO_LEADER.toNanos()) {
 			report("This application has had no leader for %d s, so its @LeaderOnly methods do not run: %s"
-				.formatted(NO_LEADER.toSeconds(), election.whyNoLeader()));
+				.formatted(NO_LEADER.toSeconds(), whyNoLeader(election)));
 		}
+	}
+
+	private String whyNoLeader(Election election) {
+		List<NodeName> silent = election.unconfirmedPeers();
+		if (!silent.isEmpty()) {
+			return "%s do not respond to the election. Check their logs and load.".formatted(silent);
+		}
+		if (!election.hasListened()) {
+			return "this instance is still waiting for the others. Check the peers at the gossip endpoint.";
+		}
+		if (election.reach() < this.minimumNodes) {
+			return "%d candidate(s) are connected, but macula.gossip.leader.minimum-nodes is %d. Start more instances, or lower the minimum."
+				.formatted(election.reach(), this.minimumNodes);
+		}
+		NodeName preferred = election.preferred();
+		return (preferred != null)
+				? "%s is next, but has too few supporters. Check the network between the instances, and that all have the same macula.gossip.leader.minimum-nodes."
+					.formatted(preferred)
+				: "no candidate that could lead is ready. Check the readiness of the instances.";
 	}
 
 	/**
@@ -69,7 +91,7 @@ final class ElectionWarnings {
 	 * them.
 	 */
 	void reportRivals(Election election) {
-		for (NodeName rival : election.takeRivals()) {
+		for (NodeName rival : election.history().takeRivals()) {
 			this.logger.warn(
 					"%s and %s have both been leading, so @LeaderOnly jobs may have run twice. They were not connected. List at least two seeds in macula.gossip.peers, and set macula.gossip.leader.minimum-nodes to a majority of the instances."
 						.formatted(election.self(), rival));

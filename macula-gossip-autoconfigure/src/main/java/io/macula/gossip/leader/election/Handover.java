@@ -28,7 +28,7 @@ record Handover(Election election, long since, CompletableFuture<?> revoked) {
 	 * @return whether the handover has ended
 	 */
 	boolean tryEnd(Candidate.Listeners events, JobState jobs, Log logger, long now) {
-		if (this.revoked.isDone() && this.election.allReadJobReports()) {
+		if (this.revoked.isDone() && this.election.jobs().allReadJobReports()) {
 			this.election.released();
 		}
 		if ((!this.revoked.isDone() || !jobs.running().isEmpty()) && now - this.since < TIMEOUT.toNanos()) {
@@ -40,7 +40,7 @@ record Handover(Election election, long since, CompletableFuture<?> revoked) {
 					"Handing over leadership although %s has not returned within %d s. Run long tasks on a thread of their own."
 						.formatted(listener, TIMEOUT.toSeconds()));
 		}
-		if (!jobs.running().isEmpty() && !this.election.allReadJobReports()) {
+		if (!jobs.running().isEmpty() && !this.election.jobs().allReadJobReports()) {
 			logger.warn(
 					"Handing over leadership although the @LeaderOnly methods %s are still running. A successor of an earlier release may start them again."
 						.formatted(new TreeSet<>(jobs.running())));

@@ -39,10 +39,11 @@ final class LeaderConfirmations {
 			request.led |= election.isLeader(now);
 			// A node that links again under its name has not seen the event
 			request.linked.retainAll(election.peers());
-			election.confirmedLeader((request.election == election) ? request.version : 0)
+			election.otherLeaders()
+				.confirming((request.election == election) ? request.version : 0, election.ownVote().environment())
 				.filter((leader) -> !election.isLeader(now))
 				.ifPresent((leader) -> request.result.complete(!request.led && (request.election != election
-						|| request.linked.contains(leader) || election.hasJoinedALeader())));
+						|| request.linked.contains(leader) || election.otherLeaders().oneLedWhenItLinked())));
 		}
 	}
 

@@ -103,7 +103,7 @@ final class MissedRunTracker {
 			this.inherited.putIfAbsent(job, election.self());
 		}
 		boolean linked = election != null && leader != null && election.peers().contains(leader);
-		JobInventory inventory = (election != null && leader != null) ? election.inventoryOf(leader) : null;
+		JobInventory inventory = (election != null && leader != null) ? election.jobs().inventoryOf(leader) : null;
 		this.jobs.cronRuns()
 			.skipped(job, (schedule) -> linked && (inventory == null || !inventory.cronRuns().containsKey(schedule)),
 					wallTime);
@@ -113,14 +113,14 @@ final class MissedRunTracker {
 	 * Report it if the leader keeps lacking jobs that this instance has.
 	 */
 	void check(Election election, long now) {
-		if (election.hasJoinedALeader()) {
+		if (election.otherLeaders().oneLedWhenItLinked()) {
 			this.lostCalls.forgetShared();
 		}
 		this.lostCalls.reportDue(now);
 		NodeName leader = election.leader(now);
 		this.starting &= (leader == null || leader.equals(election.self())) && !election.lacksCandidates();
 		this.hadLeader |= leader != null && !election.peers().isEmpty();
-		JobInventory inventory = (leader != null) ? election.inventoryOf(leader) : null;
+		JobInventory inventory = (leader != null) ? election.jobs().inventoryOf(leader) : null;
 		List<String> lacking = this.jobs.declared()
 			.keySet()
 			.stream()
@@ -160,10 +160,10 @@ final class MissedRunTracker {
 	 */
 	void granted(Election election) {
 		this.jobs.declared().keySet().forEach((job) -> this.inherited.put(job, election.self()));
-		if (!election.unknownJobs().isEmpty()) {
+		if (!election.jobs().unknownJobs().isEmpty()) {
 			this.logger.warn(
 					"Taking over leadership although a previous leader still runs the @LeaderOnly methods %s. If this instance has them under another name, they may run side by side."
-						.formatted(election.unknownJobs()));
+						.formatted(election.jobs().unknownJobs()));
 		}
 	}
 
@@ -172,7 +172,7 @@ final class MissedRunTracker {
 	 */
 	void takeOverJobs(Election election, long wallTime) {
 		for (String job : List.copyOf(this.inherited.keySet())) {
-			NodeName runner = election.runnerOf(job);
+			NodeName runner = election.jobs().runnerOf(job);
 			// The runs that are due while its process may live on count as missed
 			if (runner == null && this.jobs.wasLeftRunning(job)) {
 				runner = election.self();
@@ -192,7 +192,7 @@ final class MissedRunTracker {
 
 	private void report(CronRuns.Missed missed, Election election) {
 		this.missedRuns.add(missed.count());
-		String message = describe(missed, election.wasHandedOver());
+		String message = describe(missed, election.history().wasHandedOver());
 		// Such a job falls into the first election of most starts
 		if (this.starting && !missed.schedule().next(missed.last()).isAfter(missed.last().plus(FREQUENT))) {
 			this.logger.info(message);

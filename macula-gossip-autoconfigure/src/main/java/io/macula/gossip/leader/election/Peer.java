@@ -49,6 +49,10 @@ final class Peer {
 		this.link = link;
 	}
 
+	boolean isNews(Claim received) {
+		return this.claim == null || received.version() > this.claim.version();
+	}
+
 	boolean isUpToDate() {
 		return this.absent || this.confirmed >= this.required;
 	}

@@ -1,0 +1,120 @@
+package io.macula.gossip.leader.election;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import io.macula.gossip.NodeName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes and reads the job reports that travel with the claims: the jobs that a leader
+ * has started, and those that it still runs after stepping down. Used under the
+ * election's lock.
+ */
+final class JobExchange {
+
+	private final Peers peers;
+
+	private final JobState jobs;
+
+	JobExchange(Peers peers, JobState jobs) {
+		this.peers = peers;
+		this.jobs = jobs;
+	}
+
+	/**
+	 * Return the report to send to a peer. A leader reports no running jobs, because no
+	 * other node starts one, and a report at each run would load the network.
+	 */
+	JobReport reportFor(Peer peer, boolean leader) {
+		return new JobReport(peer.startedJobs, leader ? Set.of() : this.jobs.running(), this.jobs.inventory());
+	}
+
+	/**
+	 * This node has started a job.
+	 * @return whether a peer does not know that yet
+	 */
+	boolean started(String job) {
+		boolean news = false;
+		for (Peer peer : this.peers.all()) {
+			news |= peer.startedJobs.add(job);
+		}
+		return news;
+	}
+
+	/**
+	 * A peer has sent a claim, which has not been stored yet.
+	 */
+	void received(Peer peer, Claim claim, long now) {
+		if (peer.isNews(claim) && (peer.claim == null || peer.claim.jobs().running().isEmpty())) {
+			peer.runningSince = now;
+		}
+		this.jobs.received(claim.jobs());
+	}
+
+	/**
+	 * Return a previous leader that is still running a job, or {@code null}.
+	 */
+	@Nullable NodeName runnerOf(String job) {
+		return this.peers.claims()
+			.filter((entry) -> entry.getValue().jobs().running().contains(job))
+			.map(Map.Entry::getKey)
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * Return the jobs that each previous leader still runs.
+	 */
+	Map<NodeName, Set<String>> runningJobs() {
+		return this.peers.claims()
+			.filter((entry) -> !entry.getValue().jobs().running().isEmpty())
+			.collect(Collectors.toMap(Map.Entry::getKey, (entry) -> entry.getValue().jobs().running()));
+	}
+
+	/**
+	 * Return the jobs that previous leaders still run, and that this node does not have.
+	 * It may have them under another name.
+	 */
+	List<String> unknownJobs() {
+		return this.peers.all().stream().flatMap((peer) -> unknownJobs(peer).stream()).sorted().toList();
+	}
+
+	/**
+	 * Return whether this node still waits for such a job before it leads.
+	 */
+	boolean awaitsUnknownJobs(long now) {
+		return this.peers.all()
+			.stream()
+			.anyMatch((peer) -> now - peer.runningSince < Handover.TIMEOUT.toNanos() && !unknownJobs(peer).isEmpty());
+	}
+
+	private Set<String> unknownJobs(Peer peer) {
+		JobReport report = (peer.claim != null) ? peer.claim.jobs() : JobReport.NONE;
+		Set<String> unknown = new HashSet<>(report.running());
+		unknown.removeAll(this.jobs.declared().keySet());
+		// No instance declares a method that only the application calls
+		Optional.ofNullable(report.inventory()).ifPresent((inventory) -> unknown.retainAll(inventory.jobs()));
+		return unknown;
+	}
+
+	/**
+	 * Return the jobs of another candidate, or {@code null} if they are not known.
+	 */
+	@Nullable JobInventory inventoryOf(NodeName node) {
+		Peer peer = this.peers.get(node);
+		return (peer != null && peer.claim != null) ? peer.claim.jobs().inventory() : null;
+	}
+
+	/**
+	 * Return whether every possible successor skips the jobs that this node still runs.
+	 */
+	boolean allReadJobReports() {
+		return this.peers.claims().noneMatch((entry) -> entry.getValue().jobs().isAbsent());
+	}
+
+}

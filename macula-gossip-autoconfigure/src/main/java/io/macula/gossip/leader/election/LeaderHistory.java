@@ -1,0 +1,70 @@
+package io.macula.gossip.leader.election;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+import io.macula.gossip.NodeName;
+
+/**
+ * Remembers what the warnings need to know of other leaders: whether one has led beside
+ * this node, and how the last one ended. No decision depends on it. Used under the
+ * election's lock.
+ */
+final class LeaderHistory {
+
+	private final Peers peers;
+
+	/** The other leaders that this leader has found, and not yet reported. */
+	private final Set<NodeName> rivals = new TreeSet<>();
+
+	/** Whether the last other leader stepped down while it was linked. */
+	private boolean handedOver;
+
+	LeaderHistory(Peers peers) {
+		this.peers = peers;
+	}
+
+	/**
+	 * A peer has sent a new claim, which has not been stored yet.
+	 * @param rival whether it leads beside this node
+	 */
+	void received(Peer peer, Claim claim, boolean rival) {
+		if (claim.leading() || (peer.claim != null && peer.claim.leading())) {
+			this.handedOver = !claim.leading();
+		}
+		if (rival && !peer.rival) {
+			this.rivals.add(peer.name);
+		}
+		// It may take a new ticket before it has finished stepping down
+		peer.rival = rival || (peer.rival && claim.leading());
+	}
+
+	/**
+	 * A peer's vote names a node that leads beside this one.
+	 */
+	void rivalReported(NodeName node) {
+		Peer peer = this.peers.get(node);
+		if (peer == null || !peer.rival) {
+			this.rivals.add(node);
+		}
+	}
+
+	void ticketDropped() {
+		this.handedOver = false;
+	}
+
+	/**
+	 * Return the nodes that have been found leading beside this one since the last call.
+	 */
+	List<NodeName> takeRivals() {
+		List<NodeName> found = List.copyOf(this.rivals);
+		this.rivals.clear();
+		return found;
+	}
+
+	boolean wasHandedOver() {
+		return this.handedOver;
+	}
+
+}
