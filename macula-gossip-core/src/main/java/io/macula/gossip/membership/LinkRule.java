@@ -67,6 +67,17 @@ final class LinkRule implements ConnectionRule {
 	 */
 	private static final long MIN_CONNECT_TIMEOUT = Duration.ofSeconds(10).toNanos();
 
+	/**
+	 * The delay before a closed link is dialled again. It lets the other end notice the
+	 * close too.
+	 */
+	private static final long REDIAL_DELAY = Duration.ofMillis(20).toNanos();
+
+	/**
+	 * How long a link must last to earn another immediate redial.
+	 */
+	private static final long STABLE_LINK = Duration.ofSeconds(1).toNanos();
+
 	private final Transitions transitions;
 
 	private final RandomGenerator random;
@@ -157,6 +168,8 @@ final class LinkRule implements ConnectionRule {
 		entry.lost = false;
 		entry.excluded = false;
 		entry.failedConnects = 0;
+		entry.afterRedialAt = null;
+		entry.sendsLeave = sendsMetadata;
 		entry.lastAliveAt = now;
 		boolean sameAddress = entry.isAt(address) || isBehindProxy(entry, entry.snapshot().address());
 		entry.announces = sendsMetadata || (entry.announces && sameAddress);
@@ -187,8 +200,22 @@ final class LinkRule implements ConnectionRule {
 	public void linkDown(MemberEntry entry, NodeDownReason reason, String cause, long now) {
 		if (entry.isUp()) {
 			lost(entry, now);
+			if (reason == NodeDownReason.LINK_CLOSED && mayRedialAtOnce(entry, now)) {
+				entry.redialled = true;
+				entry.afterRedialAt = entry.reconnectAt;
+				entry.reconnectAt = MonotonicTime.earlier(entry.reconnectAt, now + REDIAL_DELAY);
+			}
 		}
 		this.transitions.down(entry, reason, cause);
+	}
+
+	/**
+	 * A proxy or firewall may have reset the link of a healthy node. A BEAM node sends no
+	 * leave message, so its closed link is usually a stop.
+	 */
+	private static boolean mayRedialAtOnce(MemberEntry entry, long now) {
+		Long connectedAt = entry.snapshot().connectedAt();
+		return entry.sendsLeave && connectedAt != null && (!entry.redialled || now - connectedAt >= STABLE_LINK);
 	}
 
 	/**
@@ -222,17 +249,23 @@ final class LinkRule implements ConnectionRule {
 
 	/**
 	 * End the current attempt, and start another at once if the node came back during it.
-	 * An outcome reported after its attempt has ended does not affect the next one.
-	 * @return whether another attempt was started
+	 * An outcome reported after its attempt has ended does not affect the next one, and
+	 * an immediate redial does not count towards the back-off.
+	 * @return whether the next attempt has been started or scheduled
 	 */
 	private boolean endAttempt(MemberEntry entry, String cause, long now) {
 		boolean cameBack = entry.connecting && entry.reconnectRequested;
+		Long afterRedialAt = entry.afterRedialAt;
+		entry.afterRedialAt = null;
 		entry.connecting = false;
 		linkRefused(entry, cause);
 		if (cameBack) {
 			connect(entry, now);
 		}
-		return cameBack;
+		else if (afterRedialAt != null) {
+			entry.reconnectAt = afterRedialAt;
+		}
+		return cameBack || afterRedialAt != null;
 	}
 
 	@Override

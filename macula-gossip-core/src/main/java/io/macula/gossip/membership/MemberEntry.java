@@ -121,6 +121,21 @@ final class MemberEntry {
 	boolean lost;
 
 	/**
+	 * Whether it sends a leave message before it closes its link, as JVM nodes do.
+	 */
+	boolean sendsLeave;
+
+	/**
+	 * Whether it has ever been dialled at once after a closed link.
+	 */
+	boolean redialled;
+
+	/**
+	 * During such a redial, when to reconnect if it fails.
+	 */
+	@Nullable Long afterRedialAt;
+
+	/**
 	 * When the link was lost.
 	 */
 	private long lostAt;
