@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.support.OptionalClass;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -16,11 +17,6 @@ import org.springframework.context.event.SmartApplicationListener;
  * Cloud refreshes the environment.
  */
 class ConfiguredMetadata implements SmartApplicationListener {
-
-	/**
-	 * Matched by name, because Spring Cloud is optional.
-	 */
-	private static final String ENVIRONMENT_CHANGE = "org.springframework.cloud.context.environment.EnvironmentChangeEvent";
 
 	private final ApplicationContext context;
 
@@ -37,7 +33,7 @@ class ConfiguredMetadata implements SmartApplicationListener {
 
 	@Override
 	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
-		return type.getName().equals(ENVIRONMENT_CHANGE);
+		return type.getName().equals(OptionalClass.ENVIRONMENT_CHANGE.className());
 	}
 
 	/**

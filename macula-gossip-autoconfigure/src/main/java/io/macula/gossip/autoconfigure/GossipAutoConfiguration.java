@@ -13,6 +13,7 @@ import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.autoconfigure.binding.PropertyChecks;
+import io.macula.gossip.autoconfigure.binding.RefreshCheck;
 import io.macula.gossip.autoconfigure.handler.GossipHandlers;
 import io.macula.gossip.cloud.Rotation;
 import io.macula.gossip.concurrent.IsolatedThreads;
@@ -44,6 +45,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
@@ -244,6 +246,12 @@ public final class GossipAutoConfiguration {
 	@Bean
 	LeaveLast gossipLeaveLast(ApplicationContext context, ConfigurableListableBeanFactory beans) {
 		return new LeaveLast(context, beans);
+	}
+
+	@Bean
+	@Lazy(false)
+	RefreshCheck gossipRefreshCheck(ConfigurableEnvironment environment) {
+		return new RefreshCheck(GossipProperties.class, environment);
 	}
 
 	@Bean

@@ -37,6 +37,8 @@ public enum OptionalClass {
 
 	GATEWAY_ROUTE_LOCATOR("org.springframework.cloud.gateway.route.RouteLocator"),
 
+	ENVIRONMENT_CHANGE("org.springframework.cloud.context.environment.EnvironmentChangeEvent"),
+
 	SPRING_BOOT_3_5("org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty");
 
 	private final String className;

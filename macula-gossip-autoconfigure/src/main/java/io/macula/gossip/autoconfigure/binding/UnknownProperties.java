@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -109,14 +110,19 @@ final class UnknownProperties {
 		return EditDistance.between(typed, prefix) <= MAX_PREFIX_TYPOS || (!variables && typed.equals("macula"));
 	}
 
-	/**
-	 * An environment variable may have an underscore in place of each dash.
-	 */
 	private boolean isKnown(ConfigurationPropertyName name, boolean variables) {
+		return realName(name, variables).isPresent();
+	}
+
+	/**
+	 * Return the property that a name belongs to, without the prefix. An environment
+	 * variable may have an underscore in place of each dash.
+	 */
+	Optional<String> realName(ConfigurationPropertyName name, boolean variables) {
 		return this.known.keySet()
 			.stream()
-			.anyMatch(
-					(real) -> matches(name, real, real) || (variables && matches(name, real, real.replace('-', '.'))));
+			.filter((real) -> matches(name, real, real) || (variables && matches(name, real, real.replace('-', '.'))))
+			.findFirst();
 	}
 
 	private boolean matches(ConfigurationPropertyName name, String real, String spelling) {

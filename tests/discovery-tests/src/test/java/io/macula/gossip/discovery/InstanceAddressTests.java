@@ -17,13 +17,17 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
@@ -135,6 +139,33 @@ class InstanceAddressTests {
 			Awaitility.await()
 				.untilAsserted(() -> assertThat(instance("refreshed").getMetadata()).containsEntry("zone", "south")
 					.doesNotContainKey("canary"));
+		}
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void whenARefreshChangesOtherPropertiesShouldNameThemOnceWithoutTheirValues(@TempDir Path directory,
+			CapturedOutput output) throws IOException {
+		String unchanged = """
+				macula.gossip.accepted-secrets=${vault.next}
+				macula.gossip.node-name=n${random.int(1000000)}@127.0.0.1
+				""";
+		Path file = Files.writeString(directory.resolve("extra.properties"),
+				unchanged + "vault.next=the first long text");
+		try (ConfigurableApplicationContext server = applications.start("rotated", OrdersApplication.class,
+				"spring.config.import=" + file.toUri())) {
+			ContextRefresher refresher = server.getBean(ContextRefresher.class);
+			Files.writeString(file, unchanged + "vault.next=the first long text\nmacula.gossip.metadata.zone=south");
+			refresher.refresh();
+			assertThat(output.getOut()).doesNotContain("A refresh has changed");
+			Files.writeString(file,
+					unchanged + "vault.next=the second long text\nmacula.gossip.leader.candidate=false");
+			refresher.refresh();
+			refresher.refresh();
+			assertThat(output.getOut())
+				.containsOnlyOnce(
+						"A refresh has changed macula.gossip.accepted-secrets, macula.gossip.leader.candidate.")
+				.doesNotContain("long text");
 		}
 	}
 
