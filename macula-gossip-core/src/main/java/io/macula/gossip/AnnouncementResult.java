@@ -21,7 +21,8 @@ public enum AnnouncementResult {
 	ACCEPTED(Direction.RECEIVED),
 
 	/**
-	 * Accepted: a challenge to prove possession of the key, or a response to one.
+	 * Accepted: a challenge to prove possession of the key, or a response to one. A
+	 * challenge for another node counts too, whatever its key.
 	 */
 	PROOF(Direction.RECEIVED),
 

@@ -223,6 +223,24 @@ public final class ChallengeFormat {
 		}
 
 		/**
+		 * Read a challenge without checking its signature. It must not be answered.
+		 * @param buffer the datagram, starting at offset 0
+		 * @param length the length of the datagram in bytes
+		 * @return the challenge with the key -1, or {@code null} if it is not one
+		 */
+		public static Decoded.@Nullable Challenge readUnverified(byte[] buffer, int length) {
+			int nonceEnd = CHALLENGE_PREFIX.length + NONCE_DIGITS;
+			int mac = length - MAC_DIGITS;
+			int name = afterPadding(buffer, nonceEnd, mac);
+			if (!MaculaDecoder.startsWith(buffer, length, CHALLENGE_PREFIX) || mac <= name) {
+				return null;
+			}
+			String text = MaculaDecoder.text(buffer, name, mac);
+			return NodeName.isValid(text) ? new Decoded.Challenge(new NodeName(text),
+					MaculaDecoder.text(buffer, CHALLENGE_PREFIX.length, nonceEnd), -1) : null;
+		}
+
+		/**
 		 * Return the offset of the name, or the end if the padding is not terminated.
 		 */
 		private static int afterPadding(byte[] buffer, int start, int end) {

@@ -28,6 +28,7 @@ public record ConnectFailure(Kind kind, String description, @Nullable NodeName r
 		}
 		Kind kind = switch (handshake.getReason()) {
 			case WRONG_COOKIE -> Kind.WRONG_COOKIE;
+			case NOT_ALLOWED -> Kind.NOT_ALLOWED;
 			case TLS_REFUSED -> Kind.TLS_REFUSED;
 			case ENCRYPTION_REQUIRED -> Kind.ENCRYPTION_REQUIRED;
 			default -> Kind.OTHER;
@@ -59,6 +60,9 @@ public record ConnectFailure(Kind kind, String description, @Nullable NodeName r
 
 		/** The other node does not encrypt, which this one requires. */
 		ENCRYPTION_REQUIRED,
+
+		/** One node has refused the other on purpose. */
+		NOT_ALLOWED,
 
 		/** Anything else. */
 		OTHER

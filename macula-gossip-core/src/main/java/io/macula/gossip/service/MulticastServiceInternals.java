@@ -1,5 +1,7 @@
 package io.macula.gossip.service;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -7,11 +9,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.tls.LinkEncryption;
+import io.macula.gossip.membership.Readiness;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.dispatch.EventDispatchers;
@@ -117,6 +119,27 @@ final class MulticastServiceInternals implements ServiceInternals {
 	}
 
 	@Override
+	public void prepareRefusalCheck(NodeName node) {
+		GossipSession current = this.session.get();
+		if (current != null) {
+			current.prepareRefusalCheck(node);
+		}
+	}
+
+	@Override
+	public CompletableFuture<?> awaitRefusal(NodeName node, Duration timeout) {
+		GossipSession current = this.session.get();
+		return (current != null) ? current.links().awaitRefusal(node, timeout)
+				: CompletableFuture.completedFuture(true);
+	}
+
+	@Override
+	public boolean hasBeenReady() {
+		Readiness readiness = this.local.readiness();
+		return readiness.ready() || readiness.serial() > 0;
+	}
+
+	@Override
 	public boolean wasUntrusted(NodeDownEvent event) {
 		return query((queries) -> queries.wasUntrusted(event));
 	}
@@ -135,9 +158,16 @@ final class MulticastServiceInternals implements ServiceInternals {
 	public List<String> limitations() {
 		LinkEncryption encryption = this.settings.collaborators().encryption();
 		String problem = encryption.problem();
-		return Stream
-			.concat(Stream.ofNullable(encryption.isRequired() ? null : problem), this.openHandlers.warnings().stream())
-			.toList();
+		GossipSession current = this.session.get();
+		List<String> limitations = new ArrayList<>();
+		if (problem != null && !encryption.isRequired()) {
+			limitations.add(problem);
+		}
+		limitations.addAll(this.openHandlers.warnings());
+		if (current != null) {
+			limitations.addAll(current.links().warnings());
+		}
+		return limitations;
 	}
 
 	private boolean query(Predicate<SessionQueries> query) {

@@ -1,6 +1,8 @@
 package io.macula.gossip.support;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
@@ -89,6 +91,29 @@ public interface ServiceInternals {
 	 */
 	default boolean wasUnresponsive(NodeName node) {
 		return false;
+	}
+
+	/**
+	 * Prepare {@link #awaitRefusal} while a node is linked. Call this every second or so;
+	 * it costs nothing once the node has responded.
+	 */
+	default void prepareRefusalCheck(NodeName node) {
+	}
+
+	/**
+	 * Check whether a node whose link has closed refuses connections, as after a crash.
+	 * @return completes only if it does within the timeout, or if the service has no
+	 * sockets to check; cancel it to end the check
+	 */
+	default CompletableFuture<?> awaitRefusal(NodeName node, Duration timeout) {
+		return CompletableFuture.completedFuture(true);
+	}
+
+	/**
+	 * Return whether this node is ready, or has ever been.
+	 */
+	default boolean hasBeenReady() {
+		return true;
 	}
 
 	/**

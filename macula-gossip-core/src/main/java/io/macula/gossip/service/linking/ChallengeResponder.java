@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
@@ -54,6 +55,8 @@ public final class ChallengeResponder {
 
 	private final @Nullable PendingChallenges pending;
 
+	private final Consumer<Decoded.Response> responses;
+
 	private final LongSupplier clock;
 
 	private final HostRateLimiter limiter;
@@ -74,10 +77,12 @@ public final class ChallengeResponder {
 	 * @param channel the channel that receives challenges and sends responses
 	 * @param pending the challenges that this node sent before dialling; {@code null} in
 	 * an open cluster
+	 * @param responses also takes each verified response
 	 * @param clock a monotonic clock, in nanoseconds
 	 */
 	ChallengeResponder(ChallengeFormat format, NodeName self, IntSupplier linkPort, LinkLayer node,
-			AnnouncementChannel channel, @Nullable PendingChallenges pending, LongSupplier clock) {
+			AnnouncementChannel channel, @Nullable PendingChallenges pending, Consumer<Decoded.Response> responses,
+			LongSupplier clock) {
 		this.format = format;
 		this.decoder = format.newDecoder();
 		this.self = self;
@@ -85,6 +90,7 @@ public final class ChallengeResponder {
 		this.node = node;
 		this.channel = channel;
 		this.pending = pending;
+		this.responses = responses;
 		this.clock = clock;
 		this.limiter = new HostRateLimiter(PER_SECOND_AND_HOST, PER_SECOND, clock.getAsLong());
 		this.replayLimiter = new HostRateLimiter(REPEATED_PER_SECOND_AND_HOST, REPEATED_PER_SECOND, clock.getAsLong());
@@ -109,10 +115,25 @@ public final class ChallengeResponder {
 			if (this.pending != null) {
 				this.pending.responseReceived(response, source.getAddress());
 			}
+			this.responses.accept(response);
 			alive.accept(response.node(), source);
 			return AnnouncementResult.PROOF;
 		}
-		return (this.pending != null && decoded instanceof Decoded.Refusal refusal) ? Refusals.result(refusal) : null;
+		if (this.pending == null || !(decoded instanceof Decoded.Refusal refusal)) {
+			return null;
+		}
+		return (refusal == Decoded.Refusal.FORGED && isRetry(buffer, length)) ? AnnouncementResult.PROOF
+				: Refusals.result(refusal);
+	}
+
+	/**
+	 * A node tries each of its keys, and on each route. So during a rotation, an unknown
+	 * key is normal in a challenge for another node, or in one that has been answered.
+	 */
+	private boolean isRetry(byte[] buffer, int length) {
+		Decoded.Challenge challenge = ChallengeFormat.Decoder.readUnverified(buffer, length);
+		return challenge != null
+				&& (!challenge.node().equals(this.self) || this.answeredNonces.contains(challenge.nonce()));
 	}
 
 	/**

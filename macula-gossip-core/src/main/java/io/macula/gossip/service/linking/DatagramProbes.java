@@ -10,7 +10,7 @@ import io.macula.gossip.multicast.AnnouncementChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes suspected nodes with UDP challenges. Thread-safe.
+ * Probes linked nodes with UDP challenges. Thread-safe.
  */
 final class DatagramProbes {
 
@@ -30,17 +30,37 @@ final class DatagramProbes {
 	}
 
 	/**
-	 * Send a challenge to the node's source socket and also to the cluster's port, which
-	 * may be the only one that a firewall allows.
+	 * Probe a suspected node, which may accept only another of this node's keys. This
+	 * node's own key goes first, so that the other does not count as forged.
 	 */
 	void probe(Member member) {
 		ChallengeFormat challengeFormat = this.challengeFormat;
 		if (challengeFormat != null) {
-			int key = ThreadLocalRandom.current().nextInt(challengeFormat.keys());
-			byte[] challenge = challengeFormat.challenge(member.name(), ChallengeFormat.newNonce(), key);
-			send(member.source(), challenge);
-			send(new InetSocketAddress(member.address(), this.groupPort), challenge);
+			byte[] nonce = ChallengeFormat.newNonce();
+			send(member, challengeFormat.challenge(member.name(), nonce, 0));
+			if (challengeFormat.keys() > 1) {
+				send(member, challengeFormat.challenge(member.name(), nonce,
+						ThreadLocalRandom.current().nextInt(1, challengeFormat.keys())));
+			}
 		}
+	}
+
+	/**
+	 * Challenge a node with this node's own key.
+	 */
+	void challenge(Member member) {
+		if (this.challengeFormat != null) {
+			send(member, this.challengeFormat.challenge(member.name(), ChallengeFormat.newNonce(), 0));
+		}
+	}
+
+	/**
+	 * Send to the node's source socket and also to the cluster's port, which may be the
+	 * only one that a firewall allows.
+	 */
+	private void send(Member member, byte[] challenge) {
+		send(member.source(), challenge);
+		send(new InetSocketAddress(member.address(), this.groupPort), challenge);
 	}
 
 	private void send(@Nullable InetSocketAddress to, byte[] challenge) {

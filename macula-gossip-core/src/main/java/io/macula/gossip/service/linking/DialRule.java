@@ -3,6 +3,7 @@ package io.macula.gossip.service.linking;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.ConnectTo;
@@ -45,6 +46,10 @@ final class DialRule {
 
 	private final PreviouslyLinkedNodes previous;
 
+	private final Predicate<InetAddress> trusted;
+
+	private final BiConsumer<NodeName, Destination> dialled;
+
 	/**
 	 * Create a rule.
 	 * @param settings the settings
@@ -52,9 +57,11 @@ final class DialRule {
 	 * @param node the link layer that dials
 	 * @param challenges sends challenges; {@code null} if there is no key
 	 * @param keys the accepted keys, indexed by the key number in a response
+	 * @param trusted tells whether a node at an address is trusted without a key
+	 * @param dialled takes each attempt at a node that has proved the key or is trusted
 	 */
 	DialRule(GossipSettings settings, NodeName self, LinkLayer node, @Nullable PendingChallenges challenges,
-			List<CookieChoice.Key> keys) {
+			List<CookieChoice.Key> keys, Predicate<InetAddress> trusted, BiConsumer<NodeName, Destination> dialled) {
 		this.self = self;
 		this.node = node;
 		this.hosts = new HostCheck(settings.transport(), settings.threads());
@@ -63,6 +70,8 @@ final class DialRule {
 		this.authenticated = settings.authenticated();
 		this.challenges = (this.connectTo != ConnectTo.ANNOUNCED) ? challenges : null;
 		this.keys = keys;
+		this.trusted = trusted;
+		this.dialled = dialled;
 		this.previous = new PreviouslyLinkedNodes(settings.membership().maxNodes());
 	}
 
@@ -82,10 +91,10 @@ final class DialRule {
 		}
 		NodeLink previous = this.previous.linkWithoutChallenge(name);
 		if (this.challenges != null && previous != null && this.connectTo == ConnectTo.PROVEN) {
-			connect(name, Destination.at(previous.remote()).withCookie(previous.cookie()));
+			connect(name, Destination.at(previous.remote()).withCookie(previous.cookie()), false);
 		}
 		else if (this.challenges == null && this.authenticated) {
-			connect(name, Destination.announcedFrom(member.address()));
+			connect(name, Destination.announcedFrom(member.address()), true);
 		}
 		else {
 			boolean known = this.previous.wasLinked(name, member.address());
@@ -134,7 +143,10 @@ final class DialRule {
 		this.hosts.close();
 	}
 
-	private void connect(NodeName name, Destination destination) {
+	private void connect(NodeName name, Destination destination, boolean genuine) {
+		if (genuine) {
+			this.dialled.accept(name, destination);
+		}
 		boolean known = this.previous.wasLinked(name, destination.address());
 		this.node.connect(name, destination.known(known));
 	}
@@ -144,7 +156,7 @@ final class DialRule {
 		PendingChallenges challenges = this.challenges;
 		if (challenges == null) {
 			connect(member.name(), (linkPort != 0 && this.keys.isEmpty()) ? Destination.at(address, linkPort, 0)
-					: Destination.at(address));
+					: Destination.at(address), this.keys.isEmpty() && this.trusted.test(address));
 		}
 		else if (!challenges.challenge(member.name(), member.address(), member.source(),
 				new ResponseHandler(challenges, member, address, refused))) {
@@ -195,7 +207,8 @@ final class DialRule {
 				DialRule.this.connect(response.node(),
 						Destination.at(address, response.port(), response.incarnation())
 							.withCookie(cookie)
-							.encrypting(response.encrypts()));
+							.encrypting(response.encrypts()),
+						true);
 			}
 		}
 

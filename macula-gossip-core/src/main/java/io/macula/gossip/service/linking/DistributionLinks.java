@@ -1,14 +1,17 @@
 package io.macula.gossip.service.linking;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.GossipConfigurationException;
@@ -56,6 +59,10 @@ public final class DistributionLinks implements Links {
 
 	private final StalledLinks stalls;
 
+	private final UnlinkableNodes unlinkable;
+
+	private final RefusalCheck refusals;
+
 	private final ErlangNodes erlangNodes;
 
 	private final LearnedPeers learned;
@@ -82,11 +89,12 @@ public final class DistributionLinks implements Links {
 	 * @param reporting receives warnings
 	 * @param learned receives the peers that other nodes report
 	 * @param announceSoon called when there are new peers
+	 * @param trusted tells whether a node at an address is trusted
 	 * @throws GossipConfigurationException if this node cannot link under its name
 	 */
 	public DistributionLinks(GossipSettings settings, CookieChoice cookies, NodeName self, AnnouncementChannel channel,
 			DistributionListener listener, LocalState local, Registration registration, Reporting reporting,
-			LearnedPeers learned, Runnable announceSoon) {
+			LearnedPeers learned, Runnable announceSoon, Predicate<InetAddress> trusted) {
 		this.learned = learned;
 		this.registration = registration;
 		this.time = settings.transport()::nanoTime;
@@ -102,12 +110,15 @@ public final class DistributionLinks implements Links {
 		ChallengeFormat format = settings.transport().requiresChallenge() ? new ChallengeFormat(cookies.secrets())
 				: null;
 		this.probes = new DatagramProbes(format, channel, this.groupPort);
+		this.refusals = new RefusalCheck(this.probes, settings.threads(), settings.cluster());
+		this.unlinkable = new UnlinkableNodes(settings.cluster(), reporting.logger());
 		this.challenges = (format != null && !cookies.keys().isEmpty()) ? new PendingChallenges(format, channel,
 				this.groupPort, settings.threads().timer("gossip-" + settings.cluster() + "-ask"), reporting.warnings())
 				: null;
 		this.responder = (format != null) ? new ChallengeResponder(format, self, this::port, this.node, channel,
-				this.challenges, settings.transport()::nanoTime) : null;
-		this.rule = new DialRule(settings, self, this.node, this.challenges, cookies.keys());
+				this.challenges, this.refusals::responseReceived, settings.transport()::nanoTime) : null;
+		this.rule = new DialRule(settings, self, this.node, this.challenges, cookies.keys(), trusted,
+				this.unlinkable::dialled);
 		this.peerExchange = (settings.peerExchange() && !settings.open() && format != null)
 				? new PeerExchange(settings, self, this.node, learned, announceSoon) : null;
 		this.erlangNodes = new ErlangNodes(settings, self, this.node, this.rule::wasLinked, reporting.logger());
@@ -155,17 +166,20 @@ public final class DistributionLinks implements Links {
 	@Override
 	public void connectFailed(NodeName node, ConnectFailure failure) {
 		this.erlangNodes.connectFailed(node, failure);
+		this.unlinkable.failed(node, failure);
 	}
 
 	@Override
 	public void linked(NodeLink link) {
 		this.rule.linked(link);
+		this.unlinkable.linked(link.node());
 		this.state.linked(link);
 	}
 
 	@Override
 	public void exclude(NodeLink link, String reason) {
 		this.learned.exclude(link.node(), new InetSocketAddress(link.remote(), this.groupPort));
+		this.unlinkable.linked(link.node());
 		this.node.closeGracefully(link.node(), reason);
 	}
 
@@ -196,12 +210,33 @@ public final class DistributionLinks implements Links {
 			this.peerExchange.review(members, now);
 		}
 		this.stalls.review(members, now);
+		this.unlinkable.review(members, now);
+		this.refusals.review(members);
 		this.erlangNodes.review();
 	}
 
 	@Override
 	public @Nullable String stall(NodeName node) {
 		return this.stalls.describe(node);
+	}
+
+	@Override
+	public List<String> warnings() {
+		return this.unlinkable.warnings();
+	}
+
+	@Override
+	public void prepareRefusalCheck(Member member) {
+		long incarnation = incarnation(member.name());
+		if (incarnation != 0) {
+			this.refusals.prepare(member, incarnation, this.time.getAsLong());
+		}
+	}
+
+	@Override
+	public CompletableFuture<?> awaitRefusal(NodeName node, Duration timeout) {
+		// Without sockets, nothing resets a link
+		return (this.responder != null) ? this.refusals.start(node, timeout) : CompletableFuture.completedFuture(true);
 	}
 
 	@Override
@@ -258,11 +293,12 @@ public final class DistributionLinks implements Links {
 
 	@Override
 	public void close() {
-		Teardown.run(this.erlangNodes::close, this.state::close, this.node::close, this.rule::close, () -> {
-			if (this.challenges != null) {
-				this.challenges.close();
-			}
-		}, this.handlers::shutdown);
+		Teardown.run(this.erlangNodes::close, this.state::close, this.node::close, this.rule::close,
+				this.refusals::close, () -> {
+					if (this.challenges != null) {
+						this.challenges.close();
+					}
+				}, this.handlers::shutdown);
 	}
 
 	private static ListeningScope scope(GossipSettings settings, AnnouncementChannel channel) {

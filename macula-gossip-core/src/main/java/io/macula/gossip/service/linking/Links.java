@@ -3,6 +3,7 @@ package io.macula.gossip.service.linking;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -77,6 +78,22 @@ public interface Links {
 	 * Return why a node's link delivers no data, or {@code null} if it does.
 	 */
 	@Nullable String stall(NodeName node);
+
+	/**
+	 * Return a warning for each node that keeps announcing itself, but cannot be linked.
+	 */
+	List<String> warnings();
+
+	/**
+	 * Find out the port of a linked node, for {@link #awaitRefusal}.
+	 */
+	void prepareRefusalCheck(Member member);
+
+	/**
+	 * Check whether a node whose link has closed refuses connections.
+	 * @return completes only if it does within the timeout; cancel it to end the check
+	 */
+	CompletableFuture<?> awaitRefusal(NodeName node, Duration timeout);
 
 	/**
 	 * Send this node's metadata to all linked nodes of its environment.

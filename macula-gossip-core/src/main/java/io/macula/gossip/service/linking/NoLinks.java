@@ -3,6 +3,7 @@ package io.macula.gossip.service.linking;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -70,6 +71,20 @@ public final class NoLinks implements Links {
 	@Override
 	public @Nullable String stall(NodeName node) {
 		return null;
+	}
+
+	@Override
+	public List<String> warnings() {
+		return List.of();
+	}
+
+	@Override
+	public void prepareRefusalCheck(Member member) {
+	}
+
+	@Override
+	public CompletableFuture<?> awaitRefusal(NodeName node, Duration timeout) {
+		return CompletableFuture.completedFuture(true);
 	}
 
 	@Override

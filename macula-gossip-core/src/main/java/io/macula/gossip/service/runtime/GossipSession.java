@@ -8,6 +8,7 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.Teardown;
+import io.macula.gossip.membership.Member;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.multicast.InterfaceBinding;
 import io.macula.gossip.service.config.CookieChoice;
@@ -63,10 +64,9 @@ public final class GossipSession {
 		LinkInputs inputs = new LinkInputs(this, this.state);
 		this.loop = new GossipLoop(settings, (cookies != null) ? now + REGISTRATION_NANOS : now, reporting,
 				new SessionEffects(this, this.state, inputs, now), now);
-		this.links = (cookies != null)
-				? new DistributionLinks(settings, cookies, self, channel, inputs, local,
-						this.state.diagnosis().registration(), reporting, peers.learned(), this.loop::announceSoon)
-				: new NoLinks();
+		this.links = (cookies != null) ? new DistributionLinks(settings, cookies, self, channel, inputs, local,
+				this.state.diagnosis().registration(), reporting, peers.learned(), this.loop::announceSoon,
+				this.state.trusted()::isTrusted) : new NoLinks();
 		this.queries = new SessionQueries(this.state, this.loop, this.links, peers);
 		this.announcer = new Announcer(settings, channel, self, this.links::port, peers, this.state.diagnosis(),
 				reporting, pollNetwork);
@@ -138,6 +138,13 @@ public final class GossipSession {
 
 	void localAddresses(List<InetAddress> addresses) {
 		this.state.trusted().localAddresses(addresses);
+	}
+
+	public void prepareRefusalCheck(NodeName node) {
+		Member member = this.loop.view().member(node);
+		if (member != null) {
+			this.links.prepareRefusalCheck(member);
+		}
 	}
 
 	public void publishMetadata() {

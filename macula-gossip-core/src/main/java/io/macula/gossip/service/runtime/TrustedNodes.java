@@ -192,7 +192,7 @@ final class TrustedNodes {
 		return this.snapshot.nodes();
 	}
 
-	private boolean isTrusted(InetAddress address) {
+	boolean isTrusted(InetAddress address) {
 		return trustsAll() || isLocal(address);
 	}
 

@@ -41,7 +41,7 @@ class ChallengeResponderTests {
 	private final LinkLayer node = mock(LinkLayer.class);
 
 	private final ChallengeResponder answers = new ChallengeResponder(this.format, SELF, () -> 4711, this.node,
-			mock(AnnouncementChannel.class), mock(PendingChallenges.class), () -> 0);
+			mock(AnnouncementChannel.class), mock(PendingChallenges.class), mock(), () -> 0);
 
 	private final List<NodeName> alive = new ArrayList<>();
 
@@ -102,7 +102,8 @@ class ChallengeResponderTests {
 	@Test
 	void whenClusterIsOpenShouldAnswerOnlyChallengesWithoutAKey() {
 		ChallengeFormat open = new ChallengeFormat(new CookieChoice(null, "", true, List.of()).secrets());
-		ChallengeResponder answers = new ChallengeResponder(open, SELF, () -> 4711, this.node, mock(), null, () -> 0);
+		ChallengeResponder answers = new ChallengeResponder(open, SELF, () -> 4711, this.node, mock(), null, mock(),
+				() -> 0);
 		byte[] question = open.challenge(SELF, ChallengeFormat.newNonce(), 0);
 		assertThat(ask(answers, question, "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
 		assertThat(ask(answers, question(), "10.0.0.2")).isNull();
@@ -112,7 +113,7 @@ class ChallengeResponderTests {
 	void whenTooManyChallengesAreRememberedShouldTreatTheOldestAsNew() {
 		AtomicLong now = new AtomicLong();
 		ChallengeResponder answers = new ChallengeResponder(this.format, SELF, () -> 4711, this.node, mock(), mock(),
-				now::get);
+				mock(), now::get);
 		byte[] first = question();
 		byte[] last = first;
 		for (int i = 0; i <= 4096; i++) {
@@ -125,6 +126,18 @@ class ChallengeResponderTests {
 		}
 		assertThat(ask(answers, last, "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
 		assertThat(ask(answers, first, "10.0.0.2")).as("as if it were new").isEqualTo(AnnouncementResult.PROOF);
+	}
+
+	@Test
+	void whenAChallengeHasAnUnknownKeyShouldCountItAsForgedOnlyIfItIsNewAndForThisNode() {
+		ChallengeFormat rotating = new ChallengeFormat(
+				List.of(ChallengeFormat.key("", "cookie"), ChallengeFormat.key("", "next")));
+		byte[] nonce = ChallengeFormat.newNonce();
+		assertThat(ask(rotating.challenge(NodeName.of("stopped@10.0.0.3"), nonce, 1), "10.0.0.2"))
+			.isEqualTo(AnnouncementResult.PROOF);
+		assertThat(ask(rotating.challenge(SELF, nonce, 1), "10.0.0.2")).isEqualTo(AnnouncementResult.FORGED);
+		ask(rotating.challenge(SELF, nonce, 0), "10.0.0.2");
+		assertThat(ask(rotating.challenge(SELF, nonce, 1), "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
 	}
 
 	private byte[] question() {

@@ -61,7 +61,8 @@ class DialRuleTests {
 
 	private final DialRule rule = new DialRule(TestSettings.of("230.1.1.251", null), NodeName.of("self@127.0.0.1"),
 			this.links, this.asks,
-			List.of(new CookieChoice.Key(ChallengeFormat.key("", "cookie"), Cookie.of("cookie"))));
+			List.of(new CookieChoice.Key(ChallengeFormat.key("", "cookie"), Cookie.of("cookie"))), (address) -> true,
+			mock());
 
 	private final BlockingQueue<Decoded.Challenge> questions = new LinkedBlockingQueue<>();
 
@@ -193,7 +194,7 @@ class DialRuleTests {
 	@CsvSource({ "4711", "0" })
 	void whenClusterIsOpenShouldDialTheAnnouncedPort(int port) throws Exception {
 		DialRule open = new DialRule(TestSettings.of("230.1.1.251", null), NodeName.of("self@127.0.0.1"), this.links,
-				null, List.of());
+				null, List.of(), (address) -> true, mock());
 		open.connect(member(NODE, ANNOUNCING), port, (reason, words) -> this.refused.add(words));
 		assertThat(this.dialled.poll(20, TimeUnit.SECONDS)).isEqualTo(Destination.at(ANNOUNCING.getAddress(), port, 0));
 		open.close();
