@@ -41,6 +41,10 @@ final class Candidate {
 
 	private final PauseCheck pauseCheck;
 
+	private final LostLeaders lostLeaders;
+
+	private final ElectionLog log;
+
 	private final ElectionWarnings warnings;
 
 	private final MissedRunTracker missedRunTracker;
@@ -73,6 +77,8 @@ final class Candidate {
 		this.listeners = listeners;
 		this.logger = logger;
 		this.wallClock = wallClock;
+		this.lostLeaders = new LostLeaders(logger);
+		this.log = new ElectionLog(logger);
 		this.pauseCheck = new PauseCheck(settings.minPause());
 		this.warnings = new ElectionWarnings(settings.minimumNodes(), logger);
 		this.missedRunTracker = new MissedRunTracker(this.jobs, logger);
@@ -102,10 +108,14 @@ final class Candidate {
 	void step(@Nullable View view, boolean active, long now) {
 		Election election = (view != null) ? elect(view, active, now) : null;
 		this.election = election;
-		if (election != null) {
+		if (view != null && election != null) {
 			this.confirmations.check(election, now);
-			this.warnings.reportRivals(election);
+			this.warnings.reportRivals(election, view.cluster()::hasPeers);
 		}
+		else {
+			this.lostLeaders.clear();
+		}
+		this.log.leaderIs((election != null) ? election.leader(now) : null);
 		if (election != null && active) {
 			this.warnings.check(election, now);
 			this.missedRunTracker.check(election, now);
@@ -116,7 +126,7 @@ final class Candidate {
 		publishChange((election != null && election.isLeader(now)) ? election : null, now);
 		this.steppedAt = now;
 		this.settled = election != null && election.claim().hasTicket() && election.leader(now) != null
-				&& this.handover == null && !this.pauseCheck.isPending(now);
+				&& this.handover == null && !this.pauseCheck.isPending(now) && this.lostLeaders.isEmpty();
 	}
 
 	/**
@@ -151,7 +161,8 @@ final class Candidate {
 		Map<NodeName, ?> links = this.links;
 		if (election == null || !election.self().equals(view.self()) || !Objects.equals(upSince, this.upSince)) {
 			this.upSince = upSince;
-			election = new Election(view.self(), view.cluster().environment(), this.settings, this.jobs, now);
+			election = new Election(view.self(), view.cluster().environment(), this.settings, this.jobs, this.log, now);
+			this.lostLeaders.clear();
 		}
 		this.jobs.expireLeftRunning(now);
 		election.jobs().runningJobs().forEach((node, running) -> {
@@ -160,7 +171,10 @@ final class Candidate {
 			}
 		});
 		this.pauseCheck.step(election, links, view.cluster()::isGone, now);
-		election.step(links, active && view.ready(), !election.claim().hasTicket() && view.cluster().isConnecting(),
+		Map<NodeName, ?> peers = this.lostLeaders.addTo(links, election, view.cluster(), now);
+		election.history().linksChange(peers, view.cluster()::hasLeft);
+		election.setStopping(!active);
+		election.step(peers, active && view.ready(), !election.claim().hasTicket() && view.cluster().isConnecting(),
 				view.cluster().isJoining(), now);
 		return election;
 	}
@@ -224,6 +238,13 @@ final class Candidate {
 		return this.election != null && this.election.isLeader(now) && this.pauseCheck.isPending(now);
 	}
 
+	/**
+	 * Return whether the leader's link has closed, and it may have ended.
+	 */
+	boolean hasLostLeader() {
+		return !this.lostLeaders.isEmpty();
+	}
+
 	boolean runsElsewhere(String job) {
 		return this.election != null && (this.election.jobs().runnerOf(job) != null || this.jobs.wasLeftRunning(job));
 	}
@@ -240,6 +261,7 @@ final class Candidate {
 		}
 		boolean repetition = cron && this.jobs.cronRuns().triggered(job, time);
 		if (!leading || repetition || runsElsewhere(job)) {
+			this.log.skipped(job, leading, repetition);
 			this.missedRunTracker.skipped(job, this.election, now, time);
 			return false;
 		}

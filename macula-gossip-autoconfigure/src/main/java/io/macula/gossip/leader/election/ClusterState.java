@@ -1,6 +1,8 @@
 package io.macula.gossip.leader.election;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
@@ -46,6 +48,28 @@ interface ClusterState {
 	 * closed the link on this one.
 	 */
 	boolean isGone(NodeName node);
+
+	/**
+	 * Prepare {@link #awaitRefusal} while a node is linked.
+	 */
+	void prepareRefusalCheck(NodeName node);
+
+	/**
+	 * Check whether a node whose link has closed refuses connections. If it does, a
+	 * decision follows.
+	 * @return completes only if it does; cancel it to end the check
+	 */
+	CompletableFuture<?> awaitRefusal(NodeName node, Duration timeout);
+
+	/**
+	 * Return whether peers or peer sources are configured.
+	 */
+	boolean hasPeers();
+
+	/**
+	 * Return whether this node is ready, or has ever been.
+	 */
+	boolean hasBeenReady();
 
 	/**
 	 * The state whose change needs a decision.

@@ -49,6 +49,8 @@ final class Election {
 
 	private final CallQueue calls;
 
+	private final ElectionLog log;
+
 	/** The version that each leader has to confirm. */
 	private long versionForLeaders;
 
@@ -85,7 +87,10 @@ final class Election {
 
 	private boolean leader;
 
-	Election(NodeName self, String environment, ElectionSettings settings, JobState jobs, long now) {
+	private boolean stopping;
+
+	Election(NodeName self, String environment, ElectionSettings settings, JobState jobs, ElectionLog log, long now) {
+		this.log = log;
 		this.self = self;
 		this.environment = environment;
 		this.otherLeaders = new OtherLeaders(self, this.peers);
@@ -240,6 +245,13 @@ final class Election {
 	}
 
 	/**
+	 * Say whether the application is stopping, before a step.
+	 */
+	void setStopping(boolean stopping) {
+		this.stopping = stopping;
+	}
+
+	/**
 	 * This node is running, and has nothing to decide.
 	 */
 	void keepAwake(long now) {
@@ -270,6 +282,9 @@ final class Election {
 
 	private void vote() {
 		NodeName preferred = preferred();
+		if (preferred != null && abstains() && !isLeading(preferred)) {
+			preferred = null;
+		}
 		Peer previous = (this.supported != null) ? this.peers.get(this.supported) : null;
 		boolean free = previous == null || previous.claim == null
 				|| (this.withdrawnVersion != 0 && previous.confirmed >= this.withdrawnVersion);
@@ -282,6 +297,14 @@ final class Election {
 			setVote(null, false, null);
 			this.withdrawnVersion = (this.withdrawnVersion != 0) ? this.withdrawnVersion : this.claim.version();
 		}
+	}
+
+	/**
+	 * A stopping node elects no one if the others are enough. A successor that won with
+	 * its vote would lose the lead when it leaves, unless another vote had come by then.
+	 */
+	private boolean abstains() {
+		return this.stopping && this.settings.minimumNodes() > 1 && reach() > this.settings.minimumNodes();
 	}
 
 	/**
@@ -488,12 +511,17 @@ final class Election {
 		this.claim = this.claim.next(this.claim.ticket(), this.claim.isolated(), this.claim.leading(),
 				this.claim.vote());
 		this.versionForLeaders = this.claim.version();
-		this.peers.leaders().forEach((leader) -> require(Objects.requireNonNull(this.peers.get(leader.getKey()))));
+		this.otherLeaders.linked().forEach(this::require);
 	}
 
 	private void change(long ticket, boolean isolated, boolean leading) {
-		this.claim = this.claim.next(ticket, isolated, leading, this.claim.vote());
+		setClaim(this.claim.next(ticket, isolated, leading, this.claim.vote()));
 		this.peers.all().forEach(this::require);
+	}
+
+	private void setClaim(Claim claim) {
+		this.log.claimChanged(this.claim, claim);
+		this.claim = claim;
 	}
 
 	/**
@@ -507,7 +535,7 @@ final class Election {
 		if (vote.equals(before)) {
 			return;
 		}
-		this.claim = this.claim.next(this.claim.ticket(), this.claim.isolated(), this.claim.leading(), vote);
+		setClaim(this.claim.next(this.claim.ticket(), this.claim.isolated(), this.claim.leading(), vote));
 		if (vote.differsForAll(before, this.self)) {
 			this.peers.all().forEach(this::require);
 			return;

@@ -112,11 +112,11 @@ final class ElectionLoop {
 	}
 
 	/**
-	 * Return whether this instance is a candidate that knows of no leader, and is not
+	 * Return whether this instance is a candidate that is sure of no leader, and is not
 	 * stopping.
 	 */
 	boolean isElecting() {
-		return mayComeToLead() && leader() == null;
+		return mayComeToLead() && (leader() == null || this.candidate.hasLostLeader());
 	}
 
 	boolean mayComeToLead() {
@@ -145,7 +145,7 @@ final class ElectionLoop {
 		this.running = false;
 		decide();
 		if (this.candidate.election() != null) {
-			this.candidate.missedRunTracker().stopping();
+			this.candidate.missedRunTracker().stopping(this.cluster.hasBeenReady());
 		}
 	}
 

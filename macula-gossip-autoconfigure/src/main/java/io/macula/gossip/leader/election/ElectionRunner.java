@@ -87,8 +87,9 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 		this.events = new LeadershipEvents(source, (event) -> watch.run(() -> publish(event)), this::step);
 		this.candidate = new Candidate(settings, this.events, LogFactory.getLog(Leadership.class),
 				System::currentTimeMillis);
-		this.loop = new ElectionLoop(settings, new ServiceClusterState(cluster), Audience.of(application),
-				this.candidate, new LeaderObserver((node) -> call(node, LeaderObserver.QUERY)), System::nanoTime);
+		this.loop = new ElectionLoop(settings, new ServiceClusterState(cluster, this::requestStep),
+				Audience.of(application), this.candidate,
+				new LeaderObserver((node) -> call(node, LeaderObserver.QUERY)), System::nanoTime);
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 import io.macula.gossip.NodeName;
@@ -90,11 +91,12 @@ final class ElectionWarnings {
 	 * One of two leaders steps down as soon as they meet, so {@link #check} does not see
 	 * them.
 	 */
-	void reportRivals(Election election) {
+	void reportRivals(Election election, BooleanSupplier hasPeers) {
 		for (NodeName rival : election.history().takeRivals()) {
 			this.logger.warn(
-					"%s and %s have both been leading, so @LeaderOnly jobs may have run twice. They were not connected. List at least two seeds in macula.gossip.peers, and set macula.gossip.leader.minimum-nodes to a majority of the instances."
-						.formatted(election.self(), rival));
+					"%s and %s have both been leading, so @LeaderOnly jobs may have run twice. They were not connected. %s, and set macula.gossip.leader.minimum-nodes to a majority of the instances."
+						.formatted(election.self(), rival, hasPeers.getAsBoolean()
+								? "List at least two seeds in macula.gossip.peers" : "Check the network between them"));
 		}
 	}
 

@@ -1,8 +1,11 @@
 package io.macula.gossip.leader.election;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 import io.macula.gossip.NodeName;
 
@@ -13,7 +16,14 @@ import io.macula.gossip.NodeName;
  */
 final class LeaderHistory {
 
+	private static final int MAX_LOST = 1024;
+
 	private final Peers peers;
+
+	/** The candidates that went down without leaving. They may lead elsewhere. */
+	private final Set<NodeName> lost = new HashSet<>();
+
+	private Map<NodeName, ?> links = Map.of();
 
 	/** The other leaders that this leader has found, and not yet reported. */
 	private final Set<NodeName> rivals = new TreeSet<>();
@@ -50,6 +60,22 @@ final class LeaderHistory {
 		}
 	}
 
+	/**
+	 * Take the links of the next step, before the peers do.
+	 */
+	void linksChange(Map<NodeName, ?> links, Predicate<NodeName> left) {
+		if (links == this.links) {
+			return;
+		}
+		this.links = links;
+		this.lost.removeIf(links::containsKey);
+		for (Peer peer : this.peers.all()) {
+			if (!peer.absent && !links.containsKey(peer.name) && !left.test(peer.name) && this.lost.size() < MAX_LOST) {
+				this.lost.add(peer.name);
+			}
+		}
+	}
+
 	void ticketDropped() {
 		this.handedOver = false;
 	}
@@ -63,8 +89,12 @@ final class LeaderHistory {
 		return found;
 	}
 
-	boolean wasHandedOver() {
-		return this.handedOver;
+	/**
+	 * Return whether the last leader has handed over, and no other candidate can have run
+	 * the jobs.
+	 */
+	boolean knowsAllRuns() {
+		return this.handedOver && this.lost.isEmpty();
 	}
 
 }

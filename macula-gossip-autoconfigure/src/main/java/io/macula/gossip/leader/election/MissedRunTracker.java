@@ -192,7 +192,7 @@ final class MissedRunTracker {
 
 	private void report(CronRuns.Missed missed, Election election) {
 		this.missedRuns.add(missed.count());
-		String message = describe(missed, election.history().wasHandedOver());
+		String message = describe(missed, election.history().knowsAllRuns());
 		// Such a job falls into the first election of most starts
 		if (this.starting && !missed.schedule().next(missed.last()).isAfter(missed.last().plus(FREQUENT))) {
 			this.logger.info(message);
@@ -213,14 +213,17 @@ final class MissedRunTracker {
 
 	/**
 	 * This instance is stopping.
+	 * @param wasReady whether it has been ready
 	 */
-	void stopping() {
+	void stopping(boolean wasReady) {
 		this.lostCalls.reportAll();
 		this.startUpTasksRun.values().removeIf((ran) -> ran);
 		if (!this.hadLeader && !this.startUpTasksRun.isEmpty()) {
-			this.logger.warn(
-					"This instance stops before a leader has run the @LeaderOnly start-up tasks %s. In an application that exits after start-up, remove @LeaderOnly or set spring.main.keep-alive=true."
-						.formatted(this.startUpTasksRun.keySet()));
+			String advice = wasReady
+					? "In an application that exits after start-up, remove @LeaderOnly or set spring.main.keep-alive=true."
+					: "It has never been ready, and only a ready instance can lead. Check for a runner that does not return.";
+			this.logger.warn("This instance stops before a leader has run the @LeaderOnly start-up tasks %s. %s"
+				.formatted(this.startUpTasksRun.keySet(), advice));
 			this.startUpTasksRun.clear();
 		}
 	}

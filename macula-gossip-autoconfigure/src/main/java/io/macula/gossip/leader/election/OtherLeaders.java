@@ -1,5 +1,6 @@
 package io.macula.gossip.leader.election;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,6 +33,13 @@ final class OtherLeaders {
 			.sorted(Claim.RANK)
 			.map(Map.Entry::getKey);
 		return Stream.concat(linked, reported).distinct();
+	}
+
+	/**
+	 * Return the peers that lead, or are still stepping down.
+	 */
+	List<Peer> linked() {
+		return this.peers.leaders().map((entry) -> Objects.requireNonNull(this.peers.get(entry.getKey()))).toList();
 	}
 
 	/**

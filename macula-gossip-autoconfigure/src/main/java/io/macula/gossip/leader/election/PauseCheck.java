@@ -58,12 +58,20 @@ final class PauseCheck {
 		this.steppedAt = now;
 		this.lastLinks = links;
 		this.unconfirmed.keySet()
-			.removeIf((node) -> now - this.resumedAt > TIMEOUT.toNanos() || election.hasConfirmed(node, this.version)
-					|| gone.test(node));
+			.removeIf((node) -> now - this.resumedAt > TIMEOUT.toNanos() || gone.test(node)
+					|| (election.hasConfirmed(node, this.version) && !hasLinkedAgain(node, links)));
 		if (!this.unconfirmed.isEmpty() && !links.entrySet().containsAll(this.unconfirmed.entrySet())) {
 			election.listenAgain(now);
 			this.unconfirmed.clear();
 		}
+	}
+
+	/**
+	 * A confirmation over a new link says nothing about the old one.
+	 */
+	private boolean hasLinkedAgain(NodeName node, Map<NodeName, ?> links) {
+		Object link = links.get(node);
+		return link != null && !link.equals(this.unconfirmed.get(node));
 	}
 
 	/**

@@ -1,6 +1,8 @@
 package io.macula.gossip.leader.election;
 
+import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
@@ -10,8 +12,9 @@ import io.macula.gossip.support.ServiceInternals;
  * Reads the {@link ClusterState} from a service. Thread-safe.
  *
  * @param service the service
+ * @param requestStep makes the election decide soon
  */
-record ServiceClusterState(GossipClusterService service) implements ClusterState {
+record ServiceClusterState(GossipClusterService service, Runnable requestStep) implements ClusterState {
 
 	@Override
 	public Inputs read() {
@@ -47,6 +50,28 @@ record ServiceClusterState(GossipClusterService service) implements ClusterState
 	@Override
 	public boolean isGone(NodeName node) {
 		return hasLeft(node) || internals().wasUnresponsive(node);
+	}
+
+	@Override
+	public void prepareRefusalCheck(NodeName node) {
+		internals().prepareRefusalCheck(node);
+	}
+
+	@Override
+	public CompletableFuture<?> awaitRefusal(NodeName node, Duration timeout) {
+		CompletableFuture<?> refused = internals().awaitRefusal(node, timeout);
+		refused.thenRun(this.requestStep);
+		return refused;
+	}
+
+	@Override
+	public boolean hasPeers() {
+		return internals().hasPeers();
+	}
+
+	@Override
+	public boolean hasBeenReady() {
+		return internals().hasBeenReady();
 	}
 
 	private ServiceInternals internals() {

@@ -85,6 +85,7 @@ public final class LeaderJobs {
 			}
 			this.skipped.increment();
 			if (!admitted) {
+				debug("Skipped %s, because its catch-up run is in progress", job);
 				if (caller == Caller.NESTED && this.logged.add(job.name())) {
 					this.logger.warn(
 							"Skipped a call of %s from a job, because its catch-up run is in progress. Move the shared work to a method without @LeaderOnly."
@@ -148,8 +149,15 @@ public final class LeaderJobs {
 			return true;
 		}
 		this.skipped.increment();
+		debug("Holding a call of %s until it is known who leads", job);
 		queue.hold(job.name(), down, later);
 		return false;
+	}
+
+	private void debug(String message, Job job) {
+		if (this.logger.isDebugEnabled()) {
+			this.logger.debug(message.formatted(job.name()));
+		}
 	}
 
 	public void end(Job job, Caller caller) {

@@ -80,6 +80,7 @@ class ElectionSimulationTests {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, SimulatedElection.size(random) - random.nextInt(2), 1);
 			cluster.releaseSteps = 20;
+			cluster.hasPeers = random.nextBoolean();
 			SimulatedElection.Node apart = random.nextBoolean() ? cluster.join(1) : any(cluster, random);
 			apart.side = 1;
 			cluster.run(SETTLE, NOTHING);
@@ -92,7 +93,8 @@ class ElectionSimulationTests {
 				.flatMap(ElectionSimulationTests::rivalWarnings)
 				.isNotEmpty()
 				.allSatisfy((warning) -> assertThat(warning).contains("WARN", "may have run twice",
-						leaders.get(0).name().value(), leaders.get(1).name().value()));
+						leaders.get(0).name().value(), leaders.get(1).name().value()))
+				.allMatch((warning) -> warning.contains("two seeds") == cluster.hasPeers);
 		});
 	}
 
@@ -323,6 +325,55 @@ class ElectionSimulationTests {
 		});
 	}
 
+	@Test
+	void whenLinksAreResetShouldKeepTheLeader() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, SimulatedElection.size(random) - random.nextInt(2), 1);
+			SimulatedElection.Node leader = cluster.nodes().get(0);
+			for (int round = 0; round < 4; round++) {
+				cluster.reset(random.nextBoolean() ? leader : any(cluster, random));
+				cluster.run(Duration.ofMillis(2500 + random.nextInt(500)),
+						() -> assertThat(cluster.working()).containsExactly(leader));
+			}
+			assertThat(cluster.nodes()).extracting(cluster::leaderAt).containsOnly(leader.name());
+			assertThat(cluster.nodes()).flatMap((node) -> node.log).isEmpty();
+			assertThat(leader.timesGranted).isOne();
+		});
+	}
+
+	@Test
+	void whenTheLeaderCrashesShouldWaitOnlyIfItsHostDropsConnections() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 2 + random.nextInt(2), 1);
+			cluster.delaySteps = 1;
+			cluster.refuses = random.nextBoolean();
+			cluster.nodes().remove(0);
+			cluster.run(LostLeaders.TIMEOUT.minus(SimulatedElection.STEP), NOTHING);
+			assertThat(cluster.leaders()).hasSize(cluster.refuses ? 1 : 0);
+			cluster.run(LostLeaders.TIMEOUT, NOTHING);
+			assertThat(cluster.leaders()).hasSize(1);
+		});
+	}
+
+	@Test
+	void whenTheLeaderStopsShouldGrantItsSuccessorOnce() {
+		forSeeds((random) -> {
+			int size = SimulatedElection.size(random);
+			SimulatedElection cluster = joined(random, size, size / 2 + 1);
+			SimulatedElection.Node leader = cluster.leaders().get(0);
+			cluster.nodes().forEach((node) -> node.timesGranted = 0);
+			leader.stop();
+			cluster.run(Duration.ofSeconds(6), () -> {
+				if (leader.mayLeave() && random.nextBoolean()) {
+					cluster.left.add(leader.name());
+					cluster.nodes().remove(leader);
+				}
+			});
+			assertThat(cluster.leaders()).hasSize(1);
+			assertThat(cluster.nodes().stream().mapToInt((node) -> node.timesGranted).sum()).isOne();
+		});
+	}
+
 	private static List<String> rivalWarnings(SimulatedElection.Node node) {
 		return node.log.stream().filter((line) -> line.contains("have both been leading")).toList();
 	}
@@ -344,13 +395,14 @@ class ElectionSimulationTests {
 	}
 
 	private static void inject(SimulatedElection cluster, Random random) {
-		int fault = (cluster.nodes().size() < 2) ? 0 : random.nextInt(7);
+		int fault = (cluster.nodes().size() < 2) ? 0 : random.nextInt(8);
 		switch (fault) {
 			case 0, 1 -> cluster.join(random.nextInt(2));
 			case 2 -> cluster.nodes().remove(any(cluster, random));
 			case 3 -> any(cluster, random).pause(random.nextInt(140));
 			case 4 -> cluster.nodes().forEach((node) -> node.side = random.nextInt(2));
 			case 5 -> cluster.nodes().forEach((node) -> node.side = 0);
+			case 6 -> cluster.reset(any(cluster, random));
 			default -> any(cluster, random).toggleReadiness();
 		}
 	}

@@ -22,7 +22,8 @@ class HandoverTests {
 	void whenAJobIsRunningShouldHoldBackOnlyASuccessorThatReportsNoJobs(boolean reportsJobs) {
 		JobState jobs = new JobState();
 		Election election = new Election(NodeName.of("a@host"), "",
-				new ElectionSettings(true, 1, Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1)), jobs, 0);
+				new ElectionSettings(true, 1, Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1)), jobs,
+				new ElectionLog(new NoOpLog()), 0);
 		election.step(Map.of(), true, false, false, 0);
 		election.step(Map.of(SUCCESSOR, "link"), true, false, false, 0);
 		election.received(SUCCESSOR, new Claim(1, 0, false, false, null,

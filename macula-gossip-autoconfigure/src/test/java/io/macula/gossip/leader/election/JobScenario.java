@@ -81,12 +81,13 @@ final class JobScenario {
 			.filter((each) -> each.node.isLeader() && this.random.nextInt(3) != 0)
 			.findFirst()
 			.orElseGet(() -> any(active()));
-		switch (this.random.nextInt(this.faulty ? 10 : 8)) {
+		switch (this.random.nextInt(this.faulty ? 11 : 9)) {
 			case 0, 1 -> start();
 			case 2, 3 -> stop(instance);
 			case 4, 5 -> this.cluster.leaders().forEach(SimulatedElection.Node::yield);
 			case 6 -> deploy();
 			case 7 -> renameFollower();
+			case 8 -> reset(instance);
 			default -> fault(instance);
 		}
 	}
@@ -153,6 +154,19 @@ final class JobScenario {
 			node.rename(2 + this.random.nextInt(8));
 			this.application.run(4_000);
 			assertThat(node.timesGranted).as("Terms of a renamed follower").isEqualTo(granted);
+		}
+	}
+
+	/**
+	 * A reset in a settled cluster is no fault: it repeats and loses no run.
+	 */
+	private void reset(SimulatedInstance instance) {
+		this.application.run(3_000);
+		if (this.minimum == 1 && this.cluster.isFullyLinked() && this.cluster.leaders().size() == 1
+				&& this.cluster.working().equals(this.cluster.leaders()) && this.application.running.stream()
+					.allMatch((each) -> each.node.isLeader() || each.node.candidate.hasReportedLastRun())) {
+			this.cluster.reset(instance.node);
+			this.application.run(3_000);
 		}
 	}
 

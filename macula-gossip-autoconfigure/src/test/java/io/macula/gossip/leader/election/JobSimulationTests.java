@@ -126,6 +126,19 @@ class JobSimulationTests {
 	}
 
 	@Test
+	void whenTheLeaderIsPausedDuringAPartitionShouldNotCallARunCertainlyMissed() {
+		SimulatedInstance leader = start(CRON);
+		SimulatedInstance successor = start(CRON);
+		SimulatedInstance apart = start(CRON);
+		apart.node.side = 1;
+		this.application.run(23_000);
+		leader.node.pause(80);
+		this.application.run(8_000);
+		assertThat(apart.runs).hasSize(1);
+		assertThat(successor.node.log).singleElement().asString().contains("may have been missed");
+	}
+
+	@Test
 	void whenTheLeaderLacksAJobShouldInformAfter25SecondsAndWarnAfterTenMinutes() {
 		SimulatedInstance old = start();
 		SimulatedElection.Node added = start(CRON).node;

@@ -33,6 +33,8 @@ final class SimulatedElection {
 
 	private static final int TIMER_STEPS = 2;
 
+	private static final int REDIAL_STEPS = 10;
+
 	private final List<Node> nodes = new ArrayList<>();
 
 	private final Map<Long, List<Runnable>> inFlight = new HashMap<>();
@@ -52,6 +54,12 @@ final class SimulatedElection {
 
 	/** The number of calls that the nodes have made. */
 	int calls;
+
+	/** Whether the nodes have seeds. */
+	boolean hasPeers;
+
+	/** Whether the host of a crashed node refuses connections, or drops them. */
+	boolean refuses = true;
 
 	/**
 	 * How long revoked listeners take, on average.
@@ -115,6 +123,32 @@ final class SimulatedElection {
 
 	void cut(Node first, Node second) {
 		this.cuts.add(Set.of(first, second));
+	}
+
+	/**
+	 * Reset the link of two healthy nodes. Each end notices that, and links again, at its
+	 * own time.
+	 */
+	void reset(Node first, Node second) {
+		for (List<Node> ends : List.of(List.of(first, second), List.of(second, first))) {
+			Node node = ends.get(0);
+			Node other = ends.get(1);
+			after(2, () -> {
+				node.unlink(other, false);
+				after(REDIAL_STEPS, () -> {
+					if (!node.links.containsKey(other) && reaches(node, other) && !node.isPaused()) {
+						node.link(other);
+					}
+				});
+			});
+		}
+	}
+
+	/**
+	 * Reset all links of a node.
+	 */
+	void reset(Node node) {
+		List.copyOf(node.links.keySet()).forEach((other) -> reset(node, other));
 	}
 
 	void heal() {
@@ -278,6 +312,8 @@ final class SimulatedElection {
 
 		private final Set<NodeName> unresponsive = new HashSet<>();
 
+		private final Set<NodeName> knownPorts = new HashSet<>();
+
 		private NodeName name = nextName();
 
 		private GossipNode own = member(this.name);
@@ -395,6 +431,32 @@ final class SimulatedElection {
 		@Override
 		public boolean isGone(NodeName node) {
 			return hasLeft(node) || this.unresponsive.contains(node);
+		}
+
+		@Override
+		public void prepareRefusalCheck(NodeName node) {
+			this.knownPorts.add(node);
+		}
+
+		@Override
+		public CompletableFuture<?> awaitRefusal(NodeName node, Duration timeout) {
+			CompletableFuture<?> refused = new CompletableFuture<>();
+			if (SimulatedElection.this.refuses && this.knownPorts.contains(node)
+					&& SimulatedElection.this.nodes.stream()
+						.noneMatch((other) -> other.name.equals(node) && other.renamingSteps == 0)) {
+				after(1, () -> this.stepRequested |= refused.complete(null));
+			}
+			return refused;
+		}
+
+		@Override
+		public boolean hasPeers() {
+			return SimulatedElection.this.hasPeers;
+		}
+
+		@Override
+		public boolean hasBeenReady() {
+			return true;
 		}
 
 		@Override

@@ -21,6 +21,7 @@ import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
 import io.macula.gossip.service.diagnostics.ClusterHealth;
+import io.macula.gossip.support.WarningSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -70,6 +71,10 @@ public class InstanceApplication {
 				context.getBean(ClusterEventPublisher.class).publish(new Note(words[1])).join().unreachable();
 			case "flood" -> flood(context.getBean(ClusterEventPublisher.class), Integer.parseInt(words[1]));
 			case "health" -> new ClusterHealth(context.getBean(GossipClusterService.class), 0).check();
+			case "warnings" -> context.getBeanProvider(WarningSource.class)
+				.stream()
+				.flatMap((source) -> source.warnings(context.getBean(GossipClusterService.class)).stream())
+				.toList();
 			case "yield-and-exit" -> yieldAndExit(context.getBean(Leadership.class));
 			case "exit-in-job" -> exitInJob(context.getBean(Job.class));
 			case "chatter" -> chatter(context.getBean(GossipClusterService.class));
