@@ -1,13 +1,16 @@
 package io.macula.gossip.autoconfigure.binding;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.support.Advisory;
@@ -17,18 +20,19 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PlaceholdersResolver;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
-import org.springframework.boot.context.properties.source.ConfigurationProperty;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
-import org.springframework.boot.env.RandomValuePropertySource;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.env.PropertySource;
 
 /**
  * Warns when Spring Cloud refreshes a property that is read only at start-up, which is
@@ -38,6 +42,10 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 public final class RefreshCheck implements SmartApplicationListener, WarningSource {
 
 	private static final Log logger = LogFactory.getLog(RefreshCheck.class);
+
+	private static final Pattern DASH = Pattern.compile("-(.)");
+
+	private static final Pattern UNSTABLE = Pattern.compile("(cachedrandom|random)\\..*|local\\..*\\.port");
 
 	private final Class<?> propertiesType;
 
@@ -83,7 +91,7 @@ public final class RefreshCheck implements SmartApplicationListener, WarningSour
 	}
 
 	private static String describe(Set<String> changed) {
-		return "A refresh has changed %s. This instance keeps the values from its start-up. Restart it to apply the new ones."
+		return "A refresh has changed %s. A running instance applies only macula.gossip.metadata, so restart this one."
 			.formatted(String.join(", ", changed));
 	}
 
@@ -97,51 +105,47 @@ public final class RefreshCheck implements SmartApplicationListener, WarningSour
 		return values.isEmpty() ? null : values.get(0);
 	}
 
+	/**
+	 * Bind the values, so that another spelling or an overridden source is no change.
+	 */
 	private Values readValues() {
-		UnknownProperties names = new UnknownProperties(this.propertiesType);
-		// A random value would differ at each refresh
-		PlaceholdersResolver placeholders = new PropertySourcesPlaceholdersResolver(
-				this.environment.getPropertySources()
-					.stream()
-					.filter((source) -> !source.getName().equals(RandomValuePropertySource.RANDOM_PROPERTY_SOURCE_NAME)
-							&& !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
-					.toList());
-		Values values = new Values(new HashMap<>());
-		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
-			if (source instanceof IterableConfigurationPropertySource iterable) {
-				boolean variables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
-				for (ConfigurationPropertyName name : iterable.stream().filter(Setting.PREFIX::isAncestorOf).toList()) {
-					String real = names.realName(name, variables).orElse(null);
-					ConfigurationProperty property = source.getConfigurationProperty(name);
-					if (real != null && !real.equals("metadata") && property != null) {
-						values.add(real, name, String.valueOf(placeholders.resolvePlaceholders(property.getValue())));
-					}
-				}
+		Object properties = BeanUtils.instantiateClass(this.propertiesType);
+		new Binder(ConfigurationPropertySources.get(this.environment), stablePlaceholders()).bind(Setting.PREFIX,
+				Bindable.ofInstance(properties), new IgnoreErrorsBindHandler());
+		BeanWrapper bean = PropertyAccessorFactory.forBeanPropertyAccess(properties);
+		Map<String, Optional<Object>> values = new HashMap<>();
+		for (String name : new UnknownProperties(this.propertiesType).realNames()) {
+			String path = DASH.matcher(name).replaceAll((dash) -> dash.group(1).toUpperCase(Locale.ROOT));
+			if (!name.equals("metadata") && bean.isReadableProperty(path)) {
+				values.put(Setting.PREFIX + "." + name, Optional.ofNullable(bean.getPropertyValue(path)));
 			}
 		}
-		return values;
+		return new Values(values);
 	}
 
 	/**
-	 * The configured values.
-	 *
-	 * @param byProperty the value or the list entries of each property, by index
+	 * Random values and the ports of the running servers would differ without any change.
 	 */
-	private record Values(Map<String, Map<String, String>> byProperty) {
+	private PlaceholdersResolver stablePlaceholders() {
+		List<PropertySource<?>> sources = new ArrayList<>();
+		sources.add(new PropertySource<Object>("stable") {
 
-		/**
-		 * The first source wins.
-		 */
-		void add(String property, ConfigurationPropertyName name, String value) {
-			String index = name.isLastElementIndexed() ? name.getLastElement(ConfigurationPropertyName.Form.UNIFORM)
-					: "";
-			this.byProperty.computeIfAbsent(property, (key) -> new HashMap<>()).putIfAbsent(index, value);
-		}
+			@Override
+			public @Nullable Object getProperty(String name) {
+				return UNSTABLE.matcher(name).matches() ? "1" : null;
+			}
+
+		});
+		this.environment.getPropertySources().forEach(sources::add);
+		return new PropertySourcesPlaceholdersResolver(sources);
+	}
+
+	private record Values(Map<String, Optional<Object>> byName) {
 
 		Set<String> differingFrom(Values other) {
-			return Stream.concat(this.byProperty.keySet().stream(), other.byProperty.keySet().stream())
-				.filter((property) -> !Objects.equals(this.byProperty.get(property), other.byProperty.get(property)))
-				.map((property) -> Setting.PREFIX + "." + property)
+			return this.byName.keySet()
+				.stream()
+				.filter((name) -> !Objects.equals(this.byName.get(name), other.byName.get(name)))
 				.collect(Collectors.toCollection(TreeSet::new));
 		}
 

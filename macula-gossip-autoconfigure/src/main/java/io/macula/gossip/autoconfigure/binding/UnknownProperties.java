@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -63,6 +63,13 @@ final class UnknownProperties {
 	}
 
 	/**
+	 * Return the real names, without the prefix.
+	 */
+	Set<String> realNames() {
+		return this.known.keySet();
+	}
+
+	/**
 	 * Return a warning for each unknown name.
 	 * @param sources the property sources
 	 * @param referenced tests whether a name is used in a placeholder, and so is not
@@ -110,19 +117,14 @@ final class UnknownProperties {
 		return EditDistance.between(typed, prefix) <= MAX_PREFIX_TYPOS || (!variables && typed.equals("macula"));
 	}
 
-	private boolean isKnown(ConfigurationPropertyName name, boolean variables) {
-		return realName(name, variables).isPresent();
-	}
-
 	/**
-	 * Return the property that a name belongs to, without the prefix. An environment
-	 * variable may have an underscore in place of each dash.
+	 * An environment variable may have an underscore in place of each dash.
 	 */
-	Optional<String> realName(ConfigurationPropertyName name, boolean variables) {
+	private boolean isKnown(ConfigurationPropertyName name, boolean variables) {
 		return this.known.keySet()
 			.stream()
-			.filter((real) -> matches(name, real, real) || (variables && matches(name, real, real.replace('-', '.'))))
-			.findFirst();
+			.anyMatch(
+					(real) -> matches(name, real, real) || (variables && matches(name, real, real.replace('-', '.'))));
 	}
 
 	private boolean matches(ConfigurationPropertyName name, String real, String spelling) {

@@ -149,13 +149,15 @@ class InstanceAddressTests {
 		String unchanged = """
 				macula.gossip.accepted-secrets=${vault.next}
 				macula.gossip.node-name=n${random.int(1000000)}@127.0.0.1
+				macula.gossip.discovery.port=${local.server.port:8080}
 				""";
 		Path file = Files.writeString(directory.resolve("extra.properties"),
 				unchanged + "vault.next=the first long text");
 		try (ConfigurableApplicationContext server = applications.start("rotated", OrdersApplication.class,
 				"spring.config.import=" + file.toUri())) {
 			ContextRefresher refresher = server.getBean(ContextRefresher.class);
-			Files.writeString(file, unchanged + "vault.next=the first long text\nmacula.gossip.metadata.zone=south");
+			Files.writeString(file, unchanged
+					+ "vault.next=the first long text\nmacula.gossip.metadata.zone=south\nmacula.gossip.drain.timeout=2000");
 			refresher.refresh();
 			assertThat(output.getOut()).doesNotContain("A refresh has changed");
 			Files.writeString(file,
