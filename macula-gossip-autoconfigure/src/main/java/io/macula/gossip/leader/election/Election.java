@@ -60,7 +60,8 @@ final class Election {
 	private Claim claim;
 
 	/**
-	 * The version with which the ticket last changed.
+	 * The version that the peers must confirm before this node takes a ticket or the
+	 * lead.
 	 */
 	private long ticketVersion = 1;
 
@@ -304,7 +305,10 @@ final class Election {
 	 * its vote would lose the lead when it leaves, unless another vote had come by then.
 	 */
 	private boolean abstains() {
-		return this.stopping && this.settings.minimumNodes() > 1 && reach() > this.settings.minimumNodes();
+		// A newcomer counts before its first claim, because no one leads until it
+		// responds
+		return this.stopping && this.settings.minimumNodes() > 1
+				&& this.peers.all().stream().filter((peer) -> !peer.absent).count() >= this.settings.minimumNodes();
 	}
 
 	/**
@@ -387,6 +391,11 @@ final class Election {
 	void released() {
 		if (!this.leader && this.claim.leading()) {
 			change(this.claim.ticket(), this.claim.isolated(), false);
+			if (this.claim.hasTicket()) {
+				// Its supporters may move now. Leading again with their old votes could
+				// repeat for long.
+				this.ticketVersion = this.claim.version();
+			}
 		}
 	}
 

@@ -83,6 +83,16 @@ class ElectionLoopTests {
 		assertThat(vote()).isEqualTo(B);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "false,a@host", "true," })
+	void whenStoppingShouldVoteOnlyIfTheOthersAreTooFew(boolean newcomer, String candidate) {
+		start(2, newcomer ? new NodeName[] { A, B } : new NodeName[] { A });
+		this.responses.put(A, claim(1, false, A));
+		this.loop.stop();
+		run(5);
+		assertThat(vote()).isEqualTo((candidate != null) ? NodeName.of(candidate) : null);
+	}
+
 	@Test
 	void whenANewPeerHasNotConfirmedTheTicketShouldNotLead() {
 		start(1, A);

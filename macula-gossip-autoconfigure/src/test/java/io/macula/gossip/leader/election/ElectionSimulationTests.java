@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -179,7 +180,8 @@ class ElectionSimulationTests {
 
 	@Test
 	void whenConnectivityIsArbitraryAMajorityShouldHaveOneLeaderIfAnyNodeReachesIt() {
-		forSeeds((random) -> {
+		// In that history, a leader has just enough supporters, who prefer another
+		forSeeds(List.of(3729), (random) -> {
 			int size = SimulatedElection.size(random);
 			SimulatedElection cluster = joined(random, size, size / 2 + 1);
 			for (int round = 0; round < 6; round++) {
@@ -422,8 +424,13 @@ class ElectionSimulationTests {
 	}
 
 	private static void forSeeds(Consumer<Random> history) {
+		forSeeds(List.of(), history);
+	}
+
+	private static void forSeeds(List<Integer> known, Consumer<Random> history) {
 		int first = Integer.getInteger("gossip.test.seed", 0);
-		for (int seed = first; seed < first + Integer.getInteger("gossip.test.seeds", 60); seed++) {
+		IntStream seeds = IntStream.range(first, first + Integer.getInteger("gossip.test.seeds", 60));
+		for (int seed : Stream.concat(known.stream(), seeds.boxed()).toList()) {
 			try {
 				history.accept(new Random(new SplittableRandom(seed).nextLong()));
 			}
