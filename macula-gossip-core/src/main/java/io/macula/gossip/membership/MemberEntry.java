@@ -84,7 +84,7 @@ final class MemberEntry {
 	/**
 	 * The last announced TCP port, or 0.
 	 */
-	int linkPort;
+	volatile int linkPort;
 
 	boolean connecting;
 

@@ -46,6 +46,16 @@ public final class MembershipView {
 	}
 
 	/**
+	 * Return the TCP port in a node's announcements.
+	 * @param node name of the node
+	 * @return the port, or 0 if they have none
+	 */
+	public int linkPort(NodeName node) {
+		MemberEntry entry = this.entries.get(node);
+		return (entry != null) ? entry.linkPort : 0;
+	}
+
+	/**
 	 * Return whether a node belongs to another environment.
 	 * @param node name of the node
 	 * @return {@code false} also if it is not in the table

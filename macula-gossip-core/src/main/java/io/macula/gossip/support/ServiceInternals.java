@@ -102,8 +102,8 @@ public interface ServiceInternals {
 
 	/**
 	 * Check whether a node whose link has closed refuses connections, as after a crash.
-	 * @return completes only if it does within the timeout, or if the service has no
-	 * sockets to check; cancel it to end the check
+	 * @return completes if it does within the timeout, and at once if its port is
+	 * unknown; cancel it to end the check
 	 */
 	default CompletableFuture<?> awaitRefusal(NodeName node, Duration timeout) {
 		return CompletableFuture.completedFuture(true);

@@ -57,7 +57,8 @@ interface ClusterState {
 	/**
 	 * Check whether a node whose link has closed refuses connections. If it does, a
 	 * decision follows.
-	 * @return completes only if it does; cancel it to end the check
+	 * @return completes if it does, and at once if its port is unknown; cancel it to end
+	 * the check
 	 */
 	CompletableFuture<?> awaitRefusal(NodeName node, Duration timeout);
 

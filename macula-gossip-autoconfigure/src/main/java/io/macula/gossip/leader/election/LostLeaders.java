@@ -55,7 +55,7 @@ final class LostLeaders {
 			debug("%s has linked again", node);
 		}
 		else if (hold.refused().isDone()) {
-			debug("%s refuses connections, so it no longer leads", node);
+			debug("%s refuses connections, or its port is unknown", node);
 		}
 		else if (now - hold.since() >= TIMEOUT.toNanos()) {
 			debug("%s has not linked again in time", node);

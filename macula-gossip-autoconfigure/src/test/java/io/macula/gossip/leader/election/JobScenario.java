@@ -162,12 +162,24 @@ final class JobScenario {
 	 */
 	private void reset(SimulatedInstance instance) {
 		this.application.run(3_000);
-		if (this.minimum == 1 && this.cluster.isFullyLinked() && this.cluster.leaders().size() == 1
-				&& this.cluster.working().equals(this.cluster.leaders()) && this.application.running.stream()
-					.allMatch((each) -> each.node.isLeader() || each.node.candidate.hasReportedLastRun())) {
+		List<SimulatedElection.Node> leaders = this.cluster.leaders();
+		if (this.minimum == 1 && this.cluster.isFullyLinked() && leaders.size() == 1
+				&& this.cluster.working().equals(leaders)
+				&& this.cluster.nodes().stream().allMatch((node) -> node.isLeader() || follows(node, leaders.get(0)))) {
 			this.cluster.reset(instance.node);
 			this.application.run(3_000);
 		}
+	}
+
+	/**
+	 * A follower waits only for a leader whose own claim it has.
+	 */
+	private static boolean follows(SimulatedElection.Node node, SimulatedElection.Node leader) {
+		return node.candidate.hasReportedLastRun() && node.candidate.election()
+			.otherLeaders()
+			.linked()
+			.stream()
+			.anyMatch((peer) -> peer.name.equals(leader.name()));
 	}
 
 	private void fault(SimulatedInstance instance) {

@@ -440,10 +440,12 @@ final class SimulatedElection {
 
 		@Override
 		public CompletableFuture<?> awaitRefusal(NodeName node, Duration timeout) {
+			if (!this.knownPorts.contains(node)) {
+				return CompletableFuture.completedFuture(true);
+			}
 			CompletableFuture<?> refused = new CompletableFuture<>();
-			if (SimulatedElection.this.refuses && this.knownPorts.contains(node)
-					&& SimulatedElection.this.nodes.stream()
-						.noneMatch((other) -> other.name.equals(node) && other.renamingSteps == 0)) {
+			if (SimulatedElection.this.refuses && SimulatedElection.this.nodes.stream()
+				.noneMatch((other) -> other.name.equals(node) && other.renamingSteps == 0)) {
 				after(1, () -> this.stepRequested |= refused.complete(null));
 			}
 			return refused;

@@ -18,6 +18,7 @@ import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.ChallengeFormat;
+import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.ConnectFailure;
@@ -75,6 +76,12 @@ public final class DistributionLinks implements Links {
 
 	private final int groupPort;
 
+	/**
+	 * If so, a node without an announced port has a key, and would count this open node's
+	 * challenge as forged.
+	 */
+	private final boolean portsAreAnnounced;
+
 	private final ThreadPoolExecutor handlers;
 
 	/**
@@ -100,6 +107,7 @@ public final class DistributionLinks implements Links {
 		this.time = settings.transport()::nanoTime;
 		this.configuredPort = settings.links().getPort();
 		this.groupPort = settings.group().getPort();
+		this.portsAreAnnounced = settings.open() && settings.collaborators().format() instanceof MaculaFormat;
 		// Separate from the application's pools. A handler may wait for another, so each
 		// has a thread while it has messages. Pending messages queue in the mailboxes.
 		this.handlers = settings.threads().elastic("gossip-" + settings.cluster() + "-handler");
@@ -226,17 +234,22 @@ public final class DistributionLinks implements Links {
 	}
 
 	@Override
-	public void prepareRefusalCheck(Member member) {
+	public void prepareRefusalCheck(Member member, int linkPort) {
 		long incarnation = incarnation(member.name());
-		if (incarnation != 0) {
-			this.refusals.prepare(member, incarnation, this.time.getAsLong());
+		if (incarnation == 0 || this.responder == null) {
+			return;
+		}
+		if (this.portsAreAnnounced) {
+			this.refusals.announced(member, linkPort);
+		}
+		else {
+			this.refusals.challenge(member, incarnation, this.time.getAsLong());
 		}
 	}
 
 	@Override
 	public CompletableFuture<?> awaitRefusal(NodeName node, Duration timeout) {
-		// Without sockets, nothing resets a link
-		return (this.responder != null) ? this.refusals.start(node, timeout) : CompletableFuture.completedFuture(true);
+		return this.refusals.start(node, timeout);
 	}
 
 	@Override

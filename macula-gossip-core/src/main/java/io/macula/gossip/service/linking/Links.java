@@ -86,12 +86,14 @@ public interface Links {
 
 	/**
 	 * Find out the port of a linked node, for {@link #awaitRefusal}.
+	 * @param linkPort the announced TCP port, or 0
 	 */
-	void prepareRefusalCheck(Member member);
+	void prepareRefusalCheck(Member member, int linkPort);
 
 	/**
 	 * Check whether a node whose link has closed refuses connections.
-	 * @return completes only if it does within the timeout; cancel it to end the check
+	 * @return completes if it does within the timeout, and at once if its port is
+	 * unknown; cancel it to end the check
 	 */
 	CompletableFuture<?> awaitRefusal(NodeName node, Duration timeout);
 

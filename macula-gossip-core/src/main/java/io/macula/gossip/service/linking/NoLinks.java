@@ -79,7 +79,7 @@ public final class NoLinks implements Links {
 	}
 
 	@Override
-	public void prepareRefusalCheck(Member member) {
+	public void prepareRefusalCheck(Member member, int linkPort) {
 	}
 
 	@Override

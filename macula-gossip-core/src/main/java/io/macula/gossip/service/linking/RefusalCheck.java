@@ -54,13 +54,21 @@ final class RefusalCheck {
 	 * Ask a linked node for its port, unless that is known. A node that has dialled this
 	 * one has not named it.
 	 */
-	void prepare(Member member, long incarnation, long now) {
+	void challenge(Member member, long incarnation, long now) {
 		LinkPort known = this.ports.get(member.name());
 		if (known == null || known.incarnation() != incarnation || !known.address().equals(member.address())
 				|| (known.port() == 0 && now - known.askedAt() >= CHALLENGE_INTERVAL)) {
 			this.ports.put(member.name(), new LinkPort(member.address(), 0, incarnation, now));
 			this.probes.challenge(member);
 		}
+	}
+
+	/**
+	 * Take the port from the announcements of a linked node.
+	 * @param port the port, or 0 if they have none
+	 */
+	void announced(Member member, int port) {
+		this.ports.put(member.name(), new LinkPort(member.address(), port, 0, 0));
 	}
 
 	void responseReceived(Decoded.Response response) {
@@ -74,18 +82,20 @@ final class RefusalCheck {
 
 	/**
 	 * Begin a check. The caller cancels one that it no longer needs.
-	 * @return completes only if the node refuses the connection within the timeout
+	 * @return completes if the node refuses the connection within the timeout, and at
+	 * once if its port is unknown
 	 */
 	CompletableFuture<?> start(NodeName node, Duration timeout) {
-		CompletableFuture<Boolean> refused = new CompletableFuture<>();
 		LinkPort known = this.ports.get(node);
-		if (known != null && known.port() != 0) {
-			long deadline = System.nanoTime() + timeout.toNanos();
-			this.checks.add(refused);
-			refused.whenComplete((result, failure) -> this.checks.remove(refused));
-			this.threads.start(this.threadName,
-					() -> check(new InetSocketAddress(known.address(), known.port()), deadline, refused));
+		if (known == null || known.port() == 0) {
+			return CompletableFuture.completedFuture(true);
 		}
+		long deadline = System.nanoTime() + timeout.toNanos();
+		CompletableFuture<Boolean> refused = new CompletableFuture<>();
+		this.checks.add(refused);
+		refused.whenComplete((result, failure) -> this.checks.remove(refused));
+		this.threads.start(this.threadName,
+				() -> check(new InetSocketAddress(known.address(), known.port()), deadline, refused));
 		return refused;
 	}
 

@@ -143,7 +143,7 @@ public final class GossipSession {
 	public void prepareRefusalCheck(NodeName node) {
 		Member member = this.loop.view().member(node);
 		if (member != null) {
-			this.links.prepareRefusalCheck(member);
+			this.links.prepareRefusalCheck(member, this.loop.view().linkPort(node));
 		}
 	}
 

@@ -76,8 +76,15 @@ final class Cluster implements AutoCloseable {
 	 * Launch a process on a host of a LAN.
 	 */
 	Instance launch(Lan lan, int host, String... properties) {
-		Instance instance = new Instance(lan.command(host),
-				Stream.concat(Stream.of("macula.gossip.secret=hush"), Stream.of(properties)).toList());
+		return launchOpen(lan, host,
+				Stream.concat(Stream.of("macula.gossip.secret=hush"), Stream.of(properties)).toArray(String[]::new));
+	}
+
+	/**
+	 * Launch a process without a key on a host of a LAN.
+	 */
+	Instance launchOpen(Lan lan, int host, String... properties) {
+		Instance instance = new Instance(lan.command(host), List.of(properties));
 		this.closers.push(instance::close);
 		return instance;
 	}

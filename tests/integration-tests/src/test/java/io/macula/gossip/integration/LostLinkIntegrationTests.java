@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.util.StringUtils;
 
@@ -32,6 +33,8 @@ class LostLinkIntegrationTests {
 	private static final String LEADER = "macula.gossip.leader.enabled=true";
 
 	private static final String GRANTED = "is now the leader";
+
+	private static final String DEBUG = "logging.level.io.macula.gossip.leader.Leadership=debug";
 
 	private static final int ROUNDS = Integer.getInteger("gossip.test.rounds", 3);
 
@@ -56,6 +59,9 @@ class LostLinkIntegrationTests {
 				"macula.gossip.peers=" + (seeds ? "10.77.0.1,10.77.0.2" : ""));
 		Instance leader = instances.get(0);
 		List<Instance> followers = instances.subList(1, size);
+		// A seed that starts slowly causes one
+		List<Long> warnings = countWarnings(instances);
+		awaitPortOfLeader(instances.get(size - 1));
 		for (int round = 1; round <= ROUNDS; round++) {
 			int resets = round;
 			// A link that closes again at once counts as a node that keeps closing
@@ -73,16 +79,44 @@ class LostLinkIntegrationTests {
 			assertThat(follower.printed("job")).isEmpty();
 		});
 		assertThat(leader.log()).containsOnlyOnce(GRANTED);
-		assertThat(instances)
-			.allSatisfy((instance) -> assertThat(instance.log().split("Started InstanceApplication")[1])
-				.doesNotContain("WARN"));
+		assertThat(countWarnings(instances)).isEqualTo(warnings);
 	}
 
 	@Test
 	@Tag("gate")
 	void followerShouldSurviveAResetAndTakeOverAtOnceAfterACrash() throws Exception {
-		List<Instance> instances = start(2, "logging.level.io.macula.gossip.leader.Leadership=debug");
+		resetAndCrash(start(2, DEBUG));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "macula", "libcluster" })
+	void whenTheClusterIsOpenAFollowerShouldSurviveAResetToo(String protocol) throws Exception {
+		String[] open = { LEADER, DEBUG, "macula.gossip.trust-open-cluster=true",
+				"macula.gossip.protocol=" + protocol };
+		Instance leader = this.cluster.launchOpen(this.lan, 1, open);
+		leader.awaitAnswer("leader", leader.name());
+		Instance follower = this.cluster.launchOpen(this.lan, 2, open);
+		follower.awaitAnswer("leader", leader.name());
+		resetAndCrash(List.of(leader, follower));
+	}
+
+	@Test
+	void whenTheLeaderHasAFirstKeyAnOpenFollowerShouldNeitherCauseAWarningNorWait() throws Exception {
+		Instance leader = this.cluster.launch(this.lan, 1, LEADER, "macula.gossip.distribution.accepted-cookies=macula",
+				"macula.gossip.trust-open-cluster=true");
+		leader.awaitAnswer("leader", leader.name());
+		Instance follower = this.cluster.launchOpen(this.lan, 2, LEADER, DEBUG,
+				"macula.gossip.trust-open-cluster=true");
+		follower.awaitAnswer("leader", leader.name());
+		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> !leader.log().contains("different secret"));
+		leader.kill();
+		follower.awaitAnswer("leader", follower.name());
+		assertThat(follower.log()).doesNotContain("has not linked again in time");
+	}
+
+	private void resetAndCrash(List<Instance> instances) throws Exception {
 		Instance follower = instances.get(1);
+		awaitPortOfLeader(follower);
 		this.lan.run("reset", 1);
 		Awaitility.await().until(() -> follower.printed("down").size() == 1);
 		Awaitility.await().during(Duration.ofSeconds(3)).until(() -> !follower.log().contains(GRANTED));
@@ -93,9 +127,8 @@ class LostLinkIntegrationTests {
 
 	@Test
 	void whenTheLeaderNeitherLinksNorRefusesShouldTakeOver() {
-		Instance follower = start(2, "logging.level.io.macula.gossip.leader.Leadership=debug").get(1);
-		// Until the follower has asked for the leader's port
-		Awaitility.await().during(Duration.ofSeconds(2)).until(follower::isAlive);
+		Instance follower = start(2, DEBUG).get(1);
+		awaitPortOfLeader(follower);
 		this.lan.run("no-tcp");
 		this.lan.run("reset", 2);
 		follower.awaitAnswer("leader", follower.name());
@@ -104,7 +137,7 @@ class LostLinkIntegrationTests {
 
 	@Test
 	void whenTheLeaderStopsWithAMinimumOfTwoShouldGrantItsSuccessorOnce() throws Exception {
-		String[] settings = { LEADER, "macula.gossip.leader.minimum-nodes=2" };
+		String[] settings = { LEADER, DEBUG, "macula.gossip.leader.minimum-nodes=2" };
 		List<Instance> hosts = new ArrayList<>();
 		for (int host = 1; host <= 3; host++) {
 			hosts.add(this.cluster.launch(this.lan, host, settings));
@@ -161,6 +194,19 @@ class LostLinkIntegrationTests {
 		}
 		instances.forEach((instance) -> instance.awaitAnswer("members", size));
 		return instances;
+	}
+
+	/**
+	 * A follower learns it within an announcement and a step of the election.
+	 */
+	private static void awaitPortOfLeader(Instance follower) {
+		Awaitility.await().during(Duration.ofSeconds(3)).until(follower::isAlive);
+	}
+
+	private static List<Long> countWarnings(List<Instance> instances) {
+		return instances.stream()
+			.map((instance) -> instance.log().lines().filter((line) -> line.contains(" WARN ")).count())
+			.toList();
 	}
 
 	/**
