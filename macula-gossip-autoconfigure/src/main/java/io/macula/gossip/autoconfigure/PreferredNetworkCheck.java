@@ -26,9 +26,10 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.Environment;
 
 /**
- * Warns if Spring Cloud's settings for the choice of an address exclude the interface
- * that the node has chosen. They do not change that choice, because running clusters
- * depend on it. Thread-safe.
+ * Warns if the node uses a network interface that the application's
+ * {@code spring.cloud.inetutils} properties exclude. The starter does not apply those
+ * properties, because that would move the nodes of existing clusters to another
+ * interface. Thread-safe.
  */
 final class PreferredNetworkCheck implements ApplicationListener<ApplicationReadyEvent>, WarningSource {
 

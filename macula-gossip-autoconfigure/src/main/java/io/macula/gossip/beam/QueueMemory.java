@@ -1,8 +1,9 @@
 package io.macula.gossip.beam;
 
 /**
- * The memory that the queues of all listeners share. A queue may grow only while it is
- * smaller than what is free, so a stuck listener leaves room for the others. Thread-safe.
+ * Limits the total size of the messages that wait for Phoenix listeners. A listener gets
+ * no more room once its queue is as large as the room that is left, so one stuck listener
+ * takes only about half. Thread-safe.
  */
 final class QueueMemory {
 

@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
 /**
- * Sends what the application evicts through a {@link CacheWrapper}. While the beans are
- * being created it holds the evictions, because sending needs every cache manager.
- * Thread-safe.
+ * Passes the evictions that application code makes on a {@link CacheWrapper}, rather than
+ * with an annotation, to {@link BroadcastCaches}. That bean needs every cache manager, so
+ * it does not exist yet during start-up. Until {@link #open} is called, the evictions
+ * wait in a list. Thread-safe.
  */
 final class DirectEvictions {
 

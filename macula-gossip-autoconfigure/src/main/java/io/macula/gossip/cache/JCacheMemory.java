@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
 /**
- * The memory of a JCache. Spring's adapter evicts with {@code remove} and
- * {@code removeAll}, which call the writer. JCache's iterator reads each entry, so the
- * keys come from the provider's own cache.
+ * Lists and clears the entries of a JCache without side effects on the data behind it.
+ * Spring's {@code JCacheCache} cannot be used for that: its {@code evict} and
+ * {@code clear} call the cache's writer, which may delete rows. The keys come from the
+ * provider's own API, because JCache's iterator counts as a read of each entry.
  */
 final class JCacheMemory extends CacheMemory {
 

@@ -17,9 +17,10 @@ import io.macula.gossip.net.ServiceAddresses;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for the addresses in a node's {@link ServiceMetadata}. They need no Spring
- * Cloud. Each method throws an {@link IllegalArgumentException} that says what is
- * invalid.
+ * Validates the hosts, ports and paths that a node publishes as {@link ServiceMetadata},
+ * and builds its gRPC and Prometheus addresses from them. An invalid value causes an
+ * {@link IllegalArgumentException} that names its key. This class must load without
+ * Spring Cloud.
  */
 public final class NodeAddresses {
 

@@ -227,7 +227,11 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 	private synchronized void await(BooleanSupplier condition, Duration timeout) {
 		long deadline = System.nanoTime() + timeout.toNanos();
 		try {
-			while (!condition.getAsBoolean() && !waitsOnlyForShutdown() && deadline - System.nanoTime() > 0) {
+			while (!condition.getAsBoolean() && deadline - System.nanoTime() > 0) {
+				this.events.skipClosingListener();
+				if (waitsOnlyForShutdown()) {
+					return;
+				}
 				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
 			}
 		}
@@ -242,7 +246,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 	 */
 	private boolean waitsOnlyForShutdown() {
 		Set<String> jobs = this.candidate.jobs().running();
-		return !(jobs.isEmpty() && this.events.isIdle()) && !this.events.mayReturn()
+		return !(jobs.isEmpty() && this.events.isIdle()) && !this.events.hasListenersToAwait()
 				&& jobs.stream().map(this.jobThreads::get).allMatch(JobCalls::isClosingInAJob);
 	}
 

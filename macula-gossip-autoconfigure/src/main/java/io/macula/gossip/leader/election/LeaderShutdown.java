@@ -80,7 +80,7 @@ public final class LeaderShutdown implements SmartLifecycle {
 		// Spring may have ended the phase first
 		this.threads.shutDown(this.waiting);
 		LeadershipEvents events = runner.events();
-		String listener = (!events.isListenerThread() && events.mayReturn()) ? events.leaveBehind() : null;
+		String listener = prepareToAwait(events) ? events.leaveBehind() : null;
 		if (listener != null) {
 			logger.warn(
 					"Stopping although %s has not returned. It has spring.lifecycle.timeout-per-shutdown-phase, up to %d s. Raise that, or shorten the listener."
@@ -115,7 +115,7 @@ public final class LeaderShutdown implements SmartLifecycle {
 	public void stop(Runnable callback) {
 		LeadershipRunner runner = this.runner;
 		RunningJobs.Awaited jobs = this.jobs.toAwait();
-		boolean listeners = runner != null && !runner.events().isListenerThread() && runner.events().mayReturn();
+		boolean listeners = runner != null && prepareToAwait(runner.events());
 		if (runner == null || (!listeners && jobs.isDone())) {
 			callback.run();
 			return;
@@ -132,6 +132,19 @@ public final class LeaderShutdown implements SmartLifecycle {
 				callback.run();
 			}
 		});
+	}
+
+	/**
+	 * Let the revoked event pass a listener that is blocked in {@link System#exit}, and
+	 * return whether any listener remains. A listener that closes the context waits for
+	 * none.
+	 */
+	private static boolean prepareToAwait(LeadershipEvents events) {
+		if (events.isListenerThread()) {
+			return false;
+		}
+		events.skipClosingListener();
+		return events.hasListenersToAwait();
 	}
 
 	/**

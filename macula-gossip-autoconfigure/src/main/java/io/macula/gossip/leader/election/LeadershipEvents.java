@@ -97,29 +97,36 @@ final class LeadershipEvents implements Candidate.Listeners {
 	}
 
 	/**
-	 * Return whether listeners are due or running that have not started the shutdown. An
-	 * event does not wait behind one that has.
+	 * Return whether listeners are due or running that have not started the shutdown.
 	 */
-	synchronized boolean mayReturn() {
+	synchronized boolean hasListenersToAwait() {
 		Delivery delivery = this.current;
-		if (delivery == null || !OwnedThreads.isClosing(delivery.thread())) {
-			return !isIdle();
-		}
-		if (delivery.done() != this.last) {
-			delivery.done().complete(false);
-		}
-		return delivery.done() != this.last;
+		return (delivery != null && OwnedThreads.isClosing(delivery.thread())) ? delivery.done() != this.last
+				: !isIdle();
 	}
 
 	/**
-	 * Wait for the listeners that {@linkplain #mayReturn() may return}.
+	 * Deliver the next event, if it waits behind a listener that has started the
+	 * shutdown. That listener cannot return before the shutdown ends.
+	 */
+	synchronized void skipClosingListener() {
+		Delivery delivery = this.current;
+		if (delivery != null && delivery.done() != this.last && OwnedThreads.isClosing(delivery.thread())) {
+			delivery.done().complete(false);
+		}
+	}
+
+	/**
+	 * Wait for the listeners that have not started the shutdown.
 	 */
 	synchronized void await(Duration timeout) {
 		long deadline = System.nanoTime() + timeout.toNanos();
 		try {
-			while (mayReturn() && deadline - System.nanoTime() > 0) {
+			skipClosingListener();
+			while (hasListenersToAwait() && deadline - System.nanoTime() > 0) {
 				// Nothing signals that a listener has called System.exit
 				TimeUnit.NANOSECONDS.timedWait(this, Math.min(POLL.toNanos(), deadline - System.nanoTime()));
+				skipClosingListener();
 			}
 		}
 		catch (InterruptedException ex) {
