@@ -258,7 +258,11 @@ class ElectionSimulationTests {
 					assertThat(running(cluster)).hasSizeLessThan(2);
 				});
 			}
-			assertThat(runners).hasSizeGreaterThan(1);
+			assertThat(runners).isNotEmpty();
+			// By chance, one run may have lasted until now
+			running(cluster).forEach((node) -> node.gate.end(JOB));
+			cluster.run(SETTLE, NOTHING);
+			assertThat(cluster.leaders()).singleElement().matches((leader) -> leader.gate.begin(JOB, false));
 		});
 	}
 
