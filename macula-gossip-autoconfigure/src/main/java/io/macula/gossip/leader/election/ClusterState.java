@@ -19,6 +19,11 @@ interface ClusterState {
 	Inputs read();
 
 	/**
+	 * Return whether another node is up.
+	 */
+	boolean isConnected(NodeName node);
+
+	/**
 	 * Return this node's environment, or an empty string.
 	 */
 	String environment();

@@ -80,7 +80,8 @@ final class ElectionJobGate implements JobGate {
 	@Override
 	public void dropped(String job, boolean shared) {
 		synchronized (this.runner) {
-			if (this.loop.isElecting()) {
+			// This instance may have come to lead since it skipped the call
+			if (this.loop.isElecting() || (this.loop.mayComeToLead() && mayBegin(job))) {
 				this.candidate.missedRunTracker().lost(job, shared, this.loop.now());
 			}
 		}

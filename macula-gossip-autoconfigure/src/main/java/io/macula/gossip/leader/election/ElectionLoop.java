@@ -116,7 +116,15 @@ final class ElectionLoop {
 	 * stopping.
 	 */
 	boolean isElecting() {
-		return mayComeToLead() && (leader() == null || this.candidate.hasLostLeader());
+		NodeName leader = leader();
+		return mayComeToLead() && (leader == null || this.candidate.hasLostLeader() || hasJustGoneDown(leader));
+	}
+
+	/**
+	 * The application's listeners can learn of a departure before the next decision.
+	 */
+	private boolean hasJustGoneDown(NodeName leader) {
+		return !wasElected() && this.links.containsKey(leader) && !this.cluster.isConnected(leader);
 	}
 
 	boolean mayComeToLead() {

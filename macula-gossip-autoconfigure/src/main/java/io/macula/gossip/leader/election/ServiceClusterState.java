@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.support.ServiceInternals;
 
@@ -20,6 +21,11 @@ record ServiceClusterState(GossipClusterService service, Runnable requestStep) i
 	public Inputs read() {
 		NodeName self = this.service.isRunning() ? this.service.getNodeName() : null;
 		return (self != null) ? new Inputs(self, this.service.getTrustedNodes(), this.service.isReady()) : Inputs.NONE;
+	}
+
+	@Override
+	public boolean isConnected(NodeName node) {
+		return this.service.getNode(node).filter(GossipNode::isConnected).isPresent();
 	}
 
 	@Override

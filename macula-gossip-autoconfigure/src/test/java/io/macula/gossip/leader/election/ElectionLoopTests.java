@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Audience;
+import io.macula.gossip.leader.job.JobGate;
 import org.apache.commons.logging.Log;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,10 +22,12 @@ import org.mockito.ArgumentCaptor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
 
 /**
  * Tests for the rules that matter only for one order of messages, which a random
@@ -155,6 +158,27 @@ class ElectionLoopTests {
 		assertThat(warning.getValue()).contains("migrate", advice).doesNotContain(other);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "false,false,0", "true,false,1", "true,true,1" })
+	void skippedCallShouldBeReportedIfTheLeaderWasDown(boolean down, boolean leadsMeanwhile, int warnings) {
+		start(1, A);
+		this.responses.put(A, claim(1, true, A));
+		run(10);
+		JobGate gate = new ElectionJobGate(mock(), this.loop, this.loop::isLeader);
+		if (down) {
+			given(this.cluster.isGone(A)).willReturn(true);
+			link();
+		}
+		assertThat(gate.begin("orders.release()", false)).isFalse();
+		if (leadsMeanwhile) {
+			run(1);
+			assertThat(this.loop.isLeader()).isTrue();
+		}
+		gate.dropped("orders.release()", true);
+		this.loop.stop();
+		then(this.logger).should(times(warnings)).warn(contains("orders.release() was skipped"));
+	}
+
 	private void start(int minimum, NodeName... others) {
 		ElectionSettings settings = new ElectionSettings(true, minimum, TICK.multipliedBy(3), Duration.ofSeconds(30),
 				Duration.ofSeconds(1));
@@ -181,6 +205,7 @@ class ElectionLoopTests {
 				.build())
 			.toList();
 		given(this.cluster.read()).willReturn(new ClusterState.Inputs(SELF, nodes, true));
+		willAnswer((call) -> List.of(others).contains(call.getArgument(0))).given(this.cluster).isConnected(any());
 	}
 
 	private void run(int ticks) {

@@ -404,6 +404,11 @@ final class SimulatedElection {
 		}
 
 		@Override
+		public boolean isConnected(NodeName node) {
+			return isLinked(node);
+		}
+
+		@Override
 		public String environment() {
 			return this.environment;
 		}
