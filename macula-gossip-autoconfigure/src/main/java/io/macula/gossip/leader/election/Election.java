@@ -301,14 +301,13 @@ final class Election {
 	}
 
 	/**
-	 * A stopping node elects no one if the others are enough. A successor that won with
-	 * its vote would lose the lead when it leaves, unless another vote had come by then.
+	 * A stopping node elects no one if those that stay are enough. A successor that won
+	 * with its vote would lose the lead when it leaves, unless another vote had come by
+	 * then.
 	 */
 	private boolean abstains() {
-		// A newcomer counts before its first claim, because no one leads until it
-		// responds
 		return this.stopping && this.settings.minimumNodes() > 1
-				&& this.peers.all().stream().filter((peer) -> !peer.absent).count() >= this.settings.minimumNodes();
+				&& this.peers.all().stream().filter(Peer::isStaying).count() >= this.settings.minimumNodes();
 	}
 
 	/**
@@ -462,6 +461,7 @@ final class Election {
 			boolean rival = this.leader && claim.leading() && claim.hasTicket() && claim.concerns(this.environment);
 			this.history.received(peer, claim, rival);
 			peer.hasFollowed |= !claim.leading();
+			peer.hasQueued |= claim.hasTicket();
 			this.challenged |= this.leader
 					&& (rival || (peer.claim != null && supports(peer.claim) && !supports(claim)));
 			this.peers.setClaim(peer, claim);

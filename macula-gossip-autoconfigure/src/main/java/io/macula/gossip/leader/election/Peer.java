@@ -36,6 +36,8 @@ final class Peer {
 
 	boolean hasFollowed;
 
+	boolean hasQueued;
+
 	/** Whether its last claim said that it leads, while this node did. */
 	boolean rival;
 
@@ -51,6 +53,15 @@ final class Peer {
 
 	boolean isNews(Claim received) {
 		return this.claim == null || received.version() > this.claim.version();
+	}
+
+	/**
+	 * Return whether it is a candidate that has not left the queue, as a stopping one
+	 * does. A newcomer counts before its first claim, because no one leads until it
+	 * responds.
+	 */
+	boolean isStaying() {
+		return !this.absent && (!this.hasQueued || (this.claim != null && this.claim.hasTicket()));
 	}
 
 	boolean isUpToDate() {

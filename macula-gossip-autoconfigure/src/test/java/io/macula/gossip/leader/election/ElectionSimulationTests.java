@@ -380,6 +380,23 @@ class ElectionSimulationTests {
 		});
 	}
 
+	@Test
+	void whenTooFewWouldRemainTheStoppingNodesShouldStillVote() {
+		forSeeds((random) -> {
+			int size = SimulatedElection.size(random);
+			int minimum = size / 2 + 1;
+			SimulatedElection cluster = joined(random, size, minimum);
+			List<SimulatedElection.Node> stopping = new ArrayList<>(cluster.nodes().subList(0, size - minimum + 1));
+			Collections.shuffle(stopping, random);
+			for (SimulatedElection.Node node : stopping) {
+				node.stop();
+				cluster.run(Duration.ofMillis(random.nextInt(500)), NOTHING);
+			}
+			cluster.run(SETTLE, NOTHING);
+			assertThat(cluster.leaders()).hasSize(1).doesNotContainAnyElementsOf(stopping);
+		});
+	}
+
 	private static List<String> rivalWarnings(SimulatedElection.Node node) {
 		return node.log.stream().filter((line) -> line.contains("have both been leading")).toList();
 	}

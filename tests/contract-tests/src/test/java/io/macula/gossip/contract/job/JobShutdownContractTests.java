@@ -31,6 +31,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
@@ -39,6 +40,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.util.StringUtils;
 
@@ -155,6 +157,18 @@ class JobShutdownContractTests {
 			.until(() -> this.stopping.running.get() == 1 && !closed.isDone());
 		this.stopping.end.countDown();
 		assertThat(closed).succeedsWithin(LIMIT);
+	}
+
+	@Test
+	void whenTwoOfThreeInstancesAreStoppingTheThirdShouldLeadUntilTheyLeave() {
+		String minimum = "macula.gossip.leader.minimum-nodes=2";
+		ConfigurableApplicationContext first = this.cluster.start(SlowToStop.class, this.stopping::register, minimum,
+				"spring.profiles.active=candidate");
+		ConfigurableApplicationContext second = this.cluster.startCandidate(SlowToStop.class, this.stopping::register,
+				minimum);
+		this.cluster.startCandidate(CronJob.class, this.successor::register, minimum);
+		Stream.of(second, first).forEach((context) -> new Thread(context::close).start());
+		Awaitility.await().until(() -> this.stopping.running.get() == 2 && this.successor.running.get() > 0);
 	}
 
 	@Test
@@ -353,6 +367,29 @@ class JobShutdownContractTests {
 		@EventListener(LeadershipRevokedEvent.class)
 		void revoked() {
 			this.work.block();
+		}
+
+	}
+
+	static class SlowToStop extends Application implements SmartLifecycle {
+
+		@Override
+		public void start() {
+		}
+
+		@Override
+		public void stop() {
+			this.work.perform();
+		}
+
+		@Override
+		public boolean isRunning() {
+			return true;
+		}
+
+		@Override
+		public int getPhase() {
+			return ExecutorConfigurationSupport.DEFAULT_PHASE;
 		}
 
 	}
