@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
@@ -13,6 +14,9 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded.Announcement;
 import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.peers.FixedPeers;
+import io.macula.gossip.service.peers.PeerAddress;
+import io.macula.gossip.support.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +88,9 @@ public final class DistinctClusters {
 					+ "share UDP port %d and have peers, so a unicast datagram from another host reaches only one of them. Give one of them a different port, unless every node to be discovered replies to this node's announcements"
 						.formatted(first.group().getPort()));
 		}
+		else {
+			Advisory.check("the peers of the clusters", () -> checkPeers(both, first, second));
+		}
 		if (first.cookies() == null || second.cookies() == null) {
 			return;
 		}
@@ -101,6 +108,36 @@ public final class DistinctClusters {
 					both + "both accept links on TCP port %d.".formatted(port),
 					"Set a different port on one of the builders. links((links) -> links.setPort(0)) lets the system choose.");
 		}
+	}
+
+	/**
+	 * Each builder starts with the configured peers, and an entry with a port keeps that
+	 * port in every cluster.
+	 */
+	private static void checkPeers(String both, GossipSettings first, GossipSettings second) {
+		List<PeerAddress> others = fixedPeers(second);
+		List<String> shared = fixedPeers(first).stream()
+			.filter((peer) -> others.stream()
+				.anyMatch((other) -> other.port() == peer.port() && other.host().equalsIgnoreCase(peer.host())))
+			.map(PeerAddress::text)
+			.toList();
+		if (!shared.isEmpty()) {
+			logger.warn(both
+					+ "both announce to %s, so they merge if they share a key. Remove the ports from macula.gossip.peers, so that each cluster uses its own port, or give each builder its own peers(...)"
+						.formatted(String.join(", ", shared)));
+		}
+	}
+
+	/**
+	 * Other sources are the application's code, which a check must not run.
+	 */
+	private static List<PeerAddress> fixedPeers(GossipSettings settings) {
+		return settings.callbacks()
+			.peerSources()
+			.stream()
+			.flatMap((source) -> (source instanceof FixedPeers fixed) ? fixed.peers().stream() : Stream.<String>empty())
+			.map((peer) -> PeerAddress.parse(peer, settings.group().getPort()))
+			.toList();
 	}
 
 	private static boolean wouldMerge(GossipSettings first, GossipSettings second) {
