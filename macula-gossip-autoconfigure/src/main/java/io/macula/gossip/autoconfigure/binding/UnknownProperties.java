@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -29,6 +30,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 final class UnknownProperties {
 
 	private static final String PREFIX = Setting.PREFIX + ".";
+
+	private static final String METADATA = "metadata";
 
 	private static final Pattern NOT_A_LETTER = Pattern.compile("[^a-z]");
 
@@ -97,16 +100,26 @@ final class UnknownProperties {
 	 * own.
 	 */
 	private boolean isIntendedForGossip(ConfigurationPropertyName name, boolean variables) {
-		if (Setting.PREFIX.isAncestorOf(name)) {
-			return true;
-		}
+		return Setting.PREFIX.isAncestorOf(name) || realNameIn(name, variables).isPresent();
+	}
+
+	/**
+	 * Return the real name that follows a mistyped prefix. Outside the environment, a
+	 * variable's name arrives as one word, such as {@code maculagossipsecret}.
+	 */
+	private Optional<String> realNameIn(ConfigurationPropertyName name, boolean variables) {
 		String text = letters(name.toString());
-		return (text.contains("macula") || text.contains("gossip")) && this.known.keySet()
+		if (!text.contains("macula") && !text.contains("gossip")) {
+			return Optional.empty();
+		}
+		if (text.startsWith(letters(PREFIX + METADATA))) {
+			return Optional.of(METADATA);
+		}
+		return this.known.keySet()
 			.stream()
-			.map(UnknownProperties::letters)
-			.filter(text::endsWith)
-			.map((real) -> text.substring(0, text.length() - real.length()))
-			.anyMatch((prefix) -> isMistypedPrefix(prefix, variables));
+			.filter((real) -> text.endsWith(letters(real)))
+			.filter((real) -> isMistypedPrefix(text.substring(0, text.length() - letters(real).length()), variables))
+			.findFirst();
 	}
 
 	private static boolean isMistypedPrefix(String typed, boolean variables) {
@@ -141,7 +154,8 @@ final class UnknownProperties {
 			text = key.group(1);
 			subject = "that starts with '" + text + "'";
 		}
-		return "Unknown property %s is ignored. Did you mean '%s'?".formatted(subject, PREFIX + nearest(text));
+		return "Unknown property %s is ignored. Did you mean '%s'?".formatted(subject,
+				PREFIX + realNameIn(name, false).orElse(nearest(text)));
 	}
 
 	private String nearest(String name) {
