@@ -108,6 +108,14 @@ public final class ChallengeFormat {
 	}
 
 	/**
+	 * Return whether a datagram begins as a challenge or a response does.
+	 */
+	public static boolean hasPrefix(byte[] buffer, int length) {
+		return MaculaDecoder.startsWith(buffer, length, CHALLENGE_PREFIX)
+				|| MaculaDecoder.startsWith(buffer, length, RESPONSE_PREFIX);
+	}
+
+	/**
 	 * Return the number of keys.
 	 * @return one or more
 	 */

@@ -77,6 +77,14 @@ public final class MaculaFormat implements AnnouncementFormat {
 		return new CachingDecoder(new MaculaDecoder(this.secrets), this.cacheSize);
 	}
 
+	/**
+	 * Return whether a datagram begins as those of this format do.
+	 */
+	public static boolean hasPrefix(byte[] buffer, int length) {
+		return MaculaDecoder.startsWith(buffer, length, ANNOUNCEMENT_PREFIX)
+				|| MaculaDecoder.startsWith(buffer, length, LEAVE_PREFIX);
+	}
+
 	private byte[] signed(byte[] content, byte separator) {
 		if (this.secrets.isEmpty()) {
 			return content;

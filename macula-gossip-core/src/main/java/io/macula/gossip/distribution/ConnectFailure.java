@@ -1,10 +1,12 @@
 package io.macula.gossip.distribution;
 
 import java.io.IOException;
+import java.net.ConnectException;
 
 import javax.net.ssl.SSLException;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.distribution.epmd.EpmdException;
 import io.macula.gossip.distribution.handshake.HandshakeException;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,9 @@ public record ConnectFailure(Kind kind, String description, @Nullable NodeName r
 	}
 
 	public static ConnectFailure of(IOException failure) {
+		if (failure instanceof EpmdException epmd) {
+			return new ConnectFailure(kindOf(epmd), String.valueOf(epmd.getMessage()), null);
+		}
 		if (!(failure instanceof HandshakeException handshake)) {
 			return new ConnectFailure((failure.getCause() instanceof SSLException) ? Kind.TLS_FAILED : Kind.OTHER,
 					String.valueOf(failure.getMessage()), null);
@@ -36,8 +41,21 @@ public record ConnectFailure(Kind kind, String description, @Nullable NodeName r
 		return new ConnectFailure(kind, handshake.description(), handshake.responder());
 	}
 
+	private static Kind kindOf(EpmdException failure) {
+		return switch (failure.getReason()) {
+			case UNREACHABLE ->
+				(failure.getCause() instanceof ConnectException) ? Kind.NOT_IN_EPMD : Kind.EPMD_UNREACHABLE;
+			case REFUSED -> Kind.NOT_IN_EPMD;
+			default -> Kind.OTHER;
+		};
+	}
+
 	public ConnectFailure describedAs(String description) {
 		return new ConnectFailure(this.kind, description, this.responder);
+	}
+
+	public boolean isInEpmd() {
+		return this.kind == Kind.EPMD_UNREACHABLE || this.kind == Kind.NOT_IN_EPMD;
 	}
 
 	public boolean isInTls() {
@@ -63,6 +81,12 @@ public record ConnectFailure(Kind kind, String description, @Nullable NodeName r
 
 		/** One node has refused the other on purpose. */
 		NOT_ALLOWED,
+
+		/** A connection to EPMD has timed out, or has no route. */
+		EPMD_UNREACHABLE,
+
+		/** The host has no EPMD, or the node is not registered there. */
+		NOT_IN_EPMD,
 
 		/** Anything else. */
 		OTHER

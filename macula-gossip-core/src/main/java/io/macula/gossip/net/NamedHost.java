@@ -34,6 +34,15 @@ public record NamedHost(String name) {
 	}
 
 	/**
+	 * Return the fix for another node whose name has this host, if it does not resolve.
+	 */
+	public String adviceIfUnknown() {
+		return (this.name.endsWith("\"") || this.name.endsWith("'"))
+				? "remove the quotes from macula.gossip.node-name on that node"
+				: "add it to DNS or the hosts file, or name that node by its address, which is the default without macula.gossip.node-name";
+	}
+
+	/**
 	 * Choose the address at which to reach a host, provided that the source address
 	 * belongs to that host. May query the local interfaces, but never DNS.
 	 * @param addresses the addresses of the host

@@ -76,7 +76,7 @@ class BeamDeploymentTests {
 		try (BeamPeer beam = BeamPeer.onHost(this.directory, this.lan, 2, "-name", "app@10.77.0.2", "-erl_epmd_port",
 				"6789")) {
 			JvmPeer randomPort = this.lan.start(1, "secret=hush");
-			randomPort.awaitStatus("member app@10.77.0.2 DISCOVERED", "1) it is an Erlang or Elixir node",
+			randomPort.awaitStatus("explanation app@10.77.0.2", "it is an Erlang or Elixir node",
 					"macula.gossip.distribution.port to its -erl_epmd_port");
 			randomPort.stop();
 

@@ -7,6 +7,7 @@ import java.util.List;
 
 import io.macula.gossip.testing.Beam;
 import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.Project;
 
 /**
  * A live Erlang or Elixir node on 127.0.0.1 that announces itself, dials the nodes that
@@ -69,7 +70,9 @@ final class BeamPeer extends ChildProcess {
 
 	private static Path compiled(Path directory) {
 		if (!Files.exists(directory.resolve("gossip_peer.beam"))) {
-			String source = Path.of("src/test/resources/erlang/gossip_peer.erl").toAbsolutePath().toString();
+			String source = Project.ROOT.resolve("tests/fixtures/src/main/erlang/gossip_peer.erl")
+				.toAbsolutePath()
+				.toString();
 			ChildProcess.Result result = ChildProcess
 				.run(new ProcessBuilder("erlc", source).directory(directory.toFile()));
 			if (result.status() != 0) {

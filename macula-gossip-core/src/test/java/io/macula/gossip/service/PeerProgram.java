@@ -252,6 +252,7 @@ public final class PeerProgram implements GossipListener {
 		for (GossipNode node : this.service.getNodes()) {
 			print("member " + node.name() + " " + node.state() + ((node.lastError() != null) ? " " : "")
 					+ Objects.requireNonNullElse(node.lastError(), ""));
+			print("explanation " + node.name() + " " + this.service.explain(node.name()));
 			print("address " + node.name() + " " + node.address().getHostAddress());
 		}
 		for (GossipNode node : this.service.getTrustedNodes()) {

@@ -57,7 +57,7 @@ public final class ConnectingHandshake {
 		}
 		if (status == HandshakeStatus.NOT_ALLOWED) {
 			throw new HandshakeException(Reason.NOT_ALLOWED,
-					"the remote node rejected %s (status not_allowed): its settings exclude this name or require encryption, or another live node uses it"
+					"the remote node rejected %s (status not_allowed): its settings exclude this name or require encryption, or another live node uses it. Its log has the reason"
 						.formatted(this.self.name()));
 		}
 		throw new HandshakeException(Reason.MALFORMED,

@@ -5,6 +5,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -47,9 +48,12 @@ final class Connector {
 
 	private static final String TRANSLATED = "its port or address is translated: set macula.gossip.distribution.advertised-port and macula.gossip.advertised-host on that node";
 
-	static final String NO_ANSWER = "Likely causes: 1) a firewall drops TCP: set macula.gossip.distribution.port on that node and open it; 2) "
-			+ TRANSLATED
-			+ "; 3) the node is paused or its host is down; 4) with TLS, the path drops large packets: check the MTU";
+	private static final String OPEN_PORT = "set macula.gossip.distribution.port on that node and open it";
+
+	private static final String BUNDLE = "check that both nodes set macula.gossip.distribution.ssl.bundle and trust each other";
+
+	static final String NO_ANSWER = "Likely causes: 1) a firewall drops TCP: " + OPEN_PORT + "; 2) " + TRANSLATED
+			+ "; 3) it is paused or down; 4) the MTU is too high";
 
 	private final DistributionSettings settings;
 
@@ -101,9 +105,7 @@ final class Connector {
 				return;
 			}
 			catch (HandshakeException ex) {
-				String hint = (ex.getReason() == Reason.NAME_MISMATCH)
-						? ". Likely causes: 1) " + TRANSLATED + "; 2) the node has restarted" : "";
-				refusal = ex.describedAs(messagePrefix + ex.description() + hint);
+				refusal = ex.describedAs(messagePrefix + ex.description() + hint(ex, encrypted));
 				if (ex.getReason() != Reason.WRONG_COOKIE && ex.getReason() != Reason.TLS_REFUSED) {
 					throw refusal;
 				}
@@ -113,10 +115,10 @@ final class Connector {
 				throw new IOException(messagePrefix
 						+ "connection refused at the port that %s gave. Likely causes: 1) "
 							.formatted(dial.isPortAdvertised() ? "the node" : "EPMD")
-						+ TRANSLATED + "; 2) a firewall rejects it; 3) the node is stopping", ex);
+						+ TRANSLATED + "; 2) a firewall rejects it: " + OPEN_PORT + "; 3) the node is stopping", ex);
 			}
 			catch (SocketException ex) {
-				throw new IOException(messagePrefix + "connection failed: " + SocketErrors.describe(ex), ex);
+				throw new IOException(messagePrefix + "connection failed: " + SocketErrors.describe(ex) + hint(ex), ex);
 			}
 			catch (SocketTimeoutException ex) {
 				throw new IOException(messagePrefix + "connection timed out. " + NO_ANSWER, ex);
@@ -125,14 +127,32 @@ final class Connector {
 				if (encrypted) {
 					throw new IOException(messagePrefix + "TLS handshake failed: " + ex.getMessage(), ex);
 				}
-				throw new IOException(messagePrefix
-						+ "TLS handshake failed; check that both nodes set macula.gossip.distribution.ssl.bundle and trust each other: "
-						+ ex.getMessage(), ex);
+				throw new IOException(messagePrefix + "TLS handshake failed; " + BUNDLE + ": " + ex.getMessage(), ex);
 			}
 		}
 		if (refusal != null) {
 			throw refusal;
 		}
+	}
+
+	private String hint(HandshakeException failure, boolean encrypted) {
+		return switch (failure.getReason()) {
+			case NAME_MISMATCH -> ". Likely causes: 1) " + TRANSLATED + "; 2) the node has restarted";
+			// A node that encrypts with derived keys has no bundle
+			case MALFORMED, CLOSED ->
+				encrypted ? ". See its log" : ". If a node uses certificates, " + BUNDLE + "; otherwise see its log";
+			default -> "";
+		};
+	}
+
+	/**
+	 * A firewall that rejects with ICMP, as firewalld does, causes "No route to host". A
+	 * node that fails in a TLS handshake may reset the connection.
+	 */
+	private String hint(SocketException failure) {
+		String firewall = "a firewall rejects it: " + OPEN_PORT;
+		return (failure instanceof NoRouteToHostException || this.settings.links().tls() == null)
+				? ". Likely cause: " + firewall : ". Likely causes: 1) TLS failed: " + BUNDLE + "; 2) " + firewall;
 	}
 
 	/**
@@ -158,7 +178,7 @@ final class Connector {
 		// A node that has responded to a challenge has the key
 		Destination destination = dial.destination();
 		String keys = (destination != null && destination.encrypts()) ? ""
-				: "The nodes have no algorithm or no key in common. ";
+				: "The nodes have no algorithm or no key in common. Set the same macula.gossip.distribution.cookie. ";
 		return new HandshakeException(Reason.TLS_REFUSED,
 				"TLS handshake failed: %s. %s%s".formatted(alert.getMessage(), keys, LinkEncryption.TLS_ADVICE), alert);
 	}

@@ -24,6 +24,7 @@ import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.distribution.link.Dial;
 import io.macula.gossip.distribution.link.LinkTable;
 import io.macula.gossip.net.FairHostExecutor;
+import io.macula.gossip.net.NamedHost;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -193,8 +194,8 @@ final class Dialer {
 			this.table.fail(dial, ConnectFailure.of(ex));
 		}
 		catch (UnknownHostException ex) {
-			this.table.fail(dial,
-					"its host '%s' does not resolve: add it to DNS or the hosts file".formatted(dial.peer().host()));
+			this.table.fail(dial, "its host '%s' does not resolve: %s".formatted(dial.peer().host(),
+					new NamedHost(dial.peer().host()).adviceIfUnknown()));
 		}
 		catch (IOException ex) {
 			this.table.fail(dial, ConnectFailure.of(ex));
@@ -211,8 +212,10 @@ final class Dialer {
 	}
 
 	private void timedOut(Dial dial, Deadline deadline) {
+		Destination destination = dial.destination();
+		String port = (destination != null && destination.port() != 0) ? " at TCP port " + destination.port() : "";
 		this.table.expire(dial, ConnectFailure
-			.of("no link within %d ms. %s".formatted(deadline.limit().toMillis(), Connector.NO_ANSWER)));
+			.of("no link within %d ms%s. %s".formatted(deadline.limit().toMillis(), port, Connector.NO_ANSWER)));
 	}
 
 	private void yieldToIncoming(Dial dial, ConnectFailure reason) {

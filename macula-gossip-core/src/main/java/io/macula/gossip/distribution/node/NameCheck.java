@@ -53,12 +53,11 @@ final class NameCheck {
 		try {
 			InetAddress[] addresses = host.addresses();
 			return (NamedHost.choose(addresses, remote) != null) ? null
-					: "the node connects from %s, but its host '%s' resolves to %s; use the source address in its node name, or set macula.gossip.secret"
+					: "the node connects from %s, but its host '%s' resolves to %s; use the source address in its macula.gossip.node-name or macula.gossip.advertised-host, or set macula.gossip.secret"
 						.formatted(remote.getHostAddress(), host.name(), addresses[0].getHostAddress());
 		}
 		catch (UnknownHostException ex) {
-			return "the node's host '%s' does not resolve; add it to DNS or the hosts file, or use an IP address in the node name"
-				.formatted(host.name());
+			return "the node's host '%s' does not resolve; %s".formatted(host.name(), host.adviceIfUnknown());
 		}
 	}
 

@@ -53,6 +53,8 @@ public final class Diagnosis {
 
 	private final Registration registration;
 
+	private final KeyMismatch keyMismatch;
+
 	private volatile @Nullable Long fullAt;
 
 	/**
@@ -66,6 +68,7 @@ public final class Diagnosis {
 		this.refusals = refusals;
 		this.tolerance = Math.max(TOLERATED_INTERVALS * settings.interval().toNanos(), MIN_TOLERANCE_NANOS);
 		this.registration = new Registration(settings.interval());
+		this.keyMismatch = new KeyMismatch(settings);
 		this.expectsLoopback = settings.callbacks().peerSources().isEmpty();
 		this.lastTickAt = now;
 	}
@@ -89,11 +92,15 @@ public final class Diagnosis {
 	/**
 	 * Record a received datagram. Very cheap if the datagram was accepted.
 	 */
-	public void received(AnnouncementResult result, InetSocketAddress source, Origin origin) {
+	public void received(AnnouncementResult result, @Nullable RefusalCause cause, InetSocketAddress source,
+			Origin origin) {
 		if (this.receiveFailure != null) {
 			this.receiveFailure = null;
 		}
-		this.refusals.received(result, source);
+		this.refusals.received(result, cause, source);
+		if (cause == RefusalCause.COOKIE) {
+			this.keyMismatch.seenFrom(source.getAddress());
+		}
 		if (result == AnnouncementResult.OWN && origin.sentBy() != null) {
 			ownReceived(origin.sentBy(), this.settings.transport().nanoTime());
 		}
@@ -135,6 +142,10 @@ public final class Diagnosis {
 
 	public Registration registration() {
 		return this.registration;
+	}
+
+	public KeyMismatch keyMismatch() {
+		return this.keyMismatch;
 	}
 
 	public List<GossipInterface> interfaces(WallClock wallClock) {

@@ -7,7 +7,9 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.GossipRefusal;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class Refusals {
 
 	private static final int MAX_REMEMBERED = 64;
+
+	/** The number of foreign datagrams that tells a node from a stray packet. */
+	private static final int PERSISTENT = 10;
 
 	/**
 	 * The description of each result that is a refusal.
@@ -42,6 +47,10 @@ public final class Refusals {
 
 	private final Map<Source, Count> counts = new LinkedHashMap<>(MAX_REMEMBERED, 0.75f, true);
 
+	private final AtomicBoolean foreignNoticed = new AtomicBoolean();
+
+	private final AtomicReference<@Nullable String> notice = new AtomicReference<>();
+
 	public Refusals(RateLimitedLog warnings, WallClock wallClock) {
 		this.warnings = warnings;
 		this.wallClock = wallClock;
@@ -50,18 +59,31 @@ public final class Refusals {
 	/**
 	 * Record a received datagram. Does nothing unless it was refused.
 	 */
-	void received(AnnouncementResult result, InetSocketAddress from) {
+	void received(AnnouncementResult result, @Nullable RefusalCause cause, InetSocketAddress from) {
 		Description description = DESCRIPTIONS.get(result);
 		if (description == null) {
 			return;
 		}
 		InetAddress source = from.getAddress();
-		count(result, source, System.nanoTime());
+		String explanation = (cause != null) ? cause.explanation() : description.explanation();
+		long count = count(result, source, explanation);
+		Supplier<String> line = () -> "Refused a datagram from %s: %s".formatted(source.getHostAddress(), explanation);
 		RateLimitedLog.Kind kind = description.kind();
 		if (kind != null) {
-			this.warnings.defer(kind, () -> "Refused a datagram from %s: %s".formatted(source.getHostAddress(),
-					description.explanation()));
+			this.warnings.defer((cause != null) ? cause.kind() : kind, line);
 		}
+		else if (result == AnnouncementResult.FOREIGN && (cause == null || cause == RefusalCause.PROTOCOL)
+				&& count >= PERSISTENT && this.foreignNoticed.compareAndSet(false, true)) {
+			this.notice.set(line.get());
+		}
+	}
+
+	/**
+	 * Return the line about the first host that keeps sending in another format, only
+	 * once. It is no warning, because other programs may use the group and port.
+	 */
+	public @Nullable String takeNotice() {
+		return this.notice.getAndSet(null);
 	}
 
 	/**
@@ -70,7 +92,7 @@ public final class Refusals {
 	public synchronized List<GossipRefusal> list() {
 		List<GossipRefusal> refusals = new ArrayList<>();
 		this.counts.forEach((source, count) -> refusals.add(new GossipRefusal(source.reason(), source.address(),
-				count.number, this.wallClock.toInstant(count.lastAt), explanation(source.reason()))));
+				count.number, this.wallClock.toInstant(count.lastAt), count.explanation)));
 		return refusals;
 	}
 
@@ -83,19 +105,20 @@ public final class Refusals {
 		};
 	}
 
-	private synchronized void count(AnnouncementResult reason, InetAddress address, long now) {
+	private synchronized long count(AnnouncementResult reason, InetAddress address, String explanation) {
 		Count count = this.counts.computeIfAbsent(new Source(reason, address), (source) -> new Count());
 		count.number++;
-		count.lastAt = now;
+		count.lastAt = System.nanoTime();
+		count.explanation = explanation;
 		if (this.counts.size() > MAX_REMEMBERED) {
 			this.counts.remove(this.counts.keySet().iterator().next());
 		}
+		return count.number;
 	}
 
 	private static @Nullable Description description(AnnouncementResult result) {
 		return switch (result) {
 			case SENT, FAILED, ACCEPTED, PROOF, OWN -> null;
-			// No warning for foreign datagrams: other programs may use the group and port
 			case FOREIGN -> new Description(null,
 					"the datagram is not an announcement in this cluster's protocol. Another program uses this "
 							+ "port, or the sender has a different macula.gossip.protocol.");
@@ -105,7 +128,7 @@ public final class Refusals {
 					"the announcement is not signed, but this node has a secret. If the sender belongs to this "
 							+ "cluster, set the same macula.gossip.secret there.");
 			case FORGED -> new Description(RateLimitedLog.Kind.FORGED,
-					"the announcement was signed with a different secret or cookie. If the sender belongs to this "
+					"the announcement was signed with a different secret. If the sender belongs to this "
 							+ "cluster, set the same macula.gossip.secret on both nodes.");
 			case STALE -> new Description(RateLimitedLog.Kind.STALE,
 					"the leave message is stale, or came from a host other than the node's. Check that both clocks are synchronized.");
@@ -116,10 +139,6 @@ public final class Refusals {
 			case CONFLICT -> new Description(RateLimitedLog.Kind.CONFLICT,
 					"the announcement has this node's own name. Set a unique macula.gossip.node-name on each node.");
 		};
-	}
-
-	private static String explanation(AnnouncementResult refusal) {
-		return Objects.requireNonNull(DESCRIPTIONS.get(refusal)).explanation();
 	}
 
 	/**
@@ -141,6 +160,8 @@ public final class Refusals {
 		private long number;
 
 		private long lastAt;
+
+		private String explanation = "";
 
 	}
 

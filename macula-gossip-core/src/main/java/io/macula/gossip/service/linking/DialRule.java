@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DialRule {
 
-	private final NodeName self;
+	private final UnansweredChallenge unanswered;
 
 	private final LinkLayer node;
 
@@ -37,8 +37,6 @@ final class DialRule {
 	private final ConnectTo connectTo;
 
 	private final boolean authenticated;
-
-	private final boolean encryptionRequired;
 
 	private final @Nullable PendingChallenges challenges;
 
@@ -53,20 +51,21 @@ final class DialRule {
 	/**
 	 * Create a rule.
 	 * @param settings the settings
-	 * @param self the name of this node
+	 * @param unanswered explains why a node has not responded
 	 * @param node the link layer that dials
 	 * @param challenges sends challenges; {@code null} if there is no key
 	 * @param keys the accepted keys, indexed by the key number in a response
 	 * @param trusted tells whether a node at an address is trusted without a key
 	 * @param dialled takes each attempt at a node that has proved the key or is trusted
 	 */
-	DialRule(GossipSettings settings, NodeName self, LinkLayer node, @Nullable PendingChallenges challenges,
-			List<CookieChoice.Key> keys, Predicate<InetAddress> trusted, BiConsumer<NodeName, Destination> dialled) {
-		this.self = self;
+	DialRule(GossipSettings settings, UnansweredChallenge unanswered, LinkLayer node,
+			@Nullable PendingChallenges challenges, List<CookieChoice.Key> keys, Predicate<InetAddress> trusted,
+			BiConsumer<NodeName, Destination> dialled) {
+		this.unanswered = unanswered;
 		this.node = node;
-		this.hosts = new HostCheck(settings.transport(), settings.threads());
+		this.hosts = new HostCheck(settings.transport(), settings.threads(),
+				!settings.callbacks().peerSources().isEmpty());
 		this.connectTo = settings.links().getConnectTo();
-		this.encryptionRequired = settings.collaborators().encryption().isRequired();
 		this.authenticated = settings.authenticated();
 		this.challenges = (this.connectTo != ConnectTo.ANNOUNCED) ? challenges : null;
 		this.keys = keys;
@@ -100,8 +99,8 @@ final class DialRule {
 			boolean known = this.previous.wasLinked(name, member.address());
 			this.hosts.check(name, member.address(), known,
 					(address) -> hostVerified(member, address, linkPort, refused), (reason, problem) -> {
-						String shortName = (reason != ConnectRefusal.LIMITED)
-								? UnansweredChallenge.shortNameCause(name, this.self) : null;
+						String shortName = (reason != ConnectRefusal.LIMITED && !name.host().equals("localhost"))
+								? this.unanswered.shortNameCause(name) : null;
 						refused.accept(reason,
 								(shortName != null) ? problem + ". Another possible cause: " + shortName : problem);
 					});
@@ -219,8 +218,7 @@ final class DialRule {
 				this.refused.accept(ConnectRefusal.WRONG_HOST, wrongHostProblem);
 				return;
 			}
-			this.refused.accept(ConnectRefusal.UNPROVEN, UnansweredChallenge.explain(this.member.name(),
-					DialRule.this.self, DialRule.this.encryptionRequired));
+			this.refused.accept(ConnectRefusal.UNPROVEN, DialRule.this.unanswered.explain(this.member));
 		}
 
 	}

@@ -17,6 +17,7 @@ import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeState;
 import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.concurrent.Teardown;
@@ -27,6 +28,7 @@ import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.NodeLink;
+import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.MembershipView;
 import io.macula.gossip.multicast.AnnouncementChannel;
@@ -34,6 +36,7 @@ import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
+import io.macula.gossip.service.diagnostics.Diagnosis;
 import io.macula.gossip.service.diagnostics.Registration;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.peers.LearnedPeers;
@@ -70,6 +73,8 @@ public final class DistributionLinks implements Links {
 
 	private final Registration registration;
 
+	private final LinkEncryption encryption;
+
 	private final LongSupplier time;
 
 	private final int configuredPort;
@@ -92,7 +97,7 @@ public final class DistributionLinks implements Links {
 	 * @param channel the channel for challenges and responses
 	 * @param listener receives link events, on one thread, one call at a time
 	 * @param local the metadata and readiness of this node
-	 * @param registration reports whether another node has this node's name
+	 * @param diagnosis knows of nodes with this node's name, or with another key
 	 * @param reporting receives warnings
 	 * @param learned receives the peers that other nodes report
 	 * @param announceSoon called when there are new peers
@@ -100,10 +105,11 @@ public final class DistributionLinks implements Links {
 	 * @throws GossipConfigurationException if this node cannot link under its name
 	 */
 	public DistributionLinks(GossipSettings settings, CookieChoice cookies, NodeName self, AnnouncementChannel channel,
-			DistributionListener listener, LocalState local, Registration registration, Reporting reporting,
+			DistributionListener listener, LocalState local, Diagnosis diagnosis, Reporting reporting,
 			LearnedPeers learned, Runnable announceSoon, Predicate<InetAddress> trusted) {
 		this.learned = learned;
-		this.registration = registration;
+		this.registration = diagnosis.registration();
+		this.encryption = settings.collaborators().encryption();
 		this.time = settings.transport()::nanoTime;
 		this.configuredPort = settings.links().getPort();
 		this.groupPort = settings.group().getPort();
@@ -112,21 +118,23 @@ public final class DistributionLinks implements Links {
 		// has a thread while it has messages. Pending messages queue in the mailboxes.
 		this.handlers = settings.threads().elastic("gossip-" + settings.cluster() + "-handler");
 		this.node = settings.transport()
-			.createLinks(new DistributionSettings(self, cookies.cookies(), settings.links(), limits(settings),
-					this.handlers, cookies.open(), scope(settings, channel), settings.environment(),
-					settings.collaborators().encryption()), listener);
+			.createLinks(
+					new DistributionSettings(self, cookies.cookies(), settings.links(), limits(settings), this.handlers,
+							cookies.open(), scope(settings, channel), settings.environment(), this.encryption),
+					listener);
 		ChallengeFormat format = settings.transport().requiresChallenge() ? new ChallengeFormat(cookies.secrets())
 				: null;
 		this.probes = new DatagramProbes(format, channel, this.groupPort);
 		this.refusals = new RefusalCheck(this.probes, settings.threads(), settings.cluster());
-		this.unlinkable = new UnlinkableNodes(settings.cluster(), reporting.logger());
+		this.unlinkable = new UnlinkableNodes(settings.cluster(), reporting.logger(),
+				(address) -> settings.authenticated() || (cookies.open() && trusted.test(address)));
 		this.challenges = (format != null && !cookies.keys().isEmpty()) ? new PendingChallenges(format, channel,
 				this.groupPort, settings.threads().timer("gossip-" + settings.cluster() + "-ask"), reporting.warnings())
 				: null;
 		this.responder = (format != null) ? new ChallengeResponder(format, self, this::port, this.node, channel,
 				this.challenges, this.refusals::responseReceived, settings.transport()::nanoTime) : null;
-		this.rule = new DialRule(settings, self, this.node, this.challenges, cookies.keys(), trusted,
-				this.unlinkable::dialled);
+		this.rule = new DialRule(settings, new UnansweredChallenge(settings, self, diagnosis.keyMismatch()), this.node,
+				this.challenges, cookies.keys(), trusted, this.unlinkable::dialled);
 		this.peerExchange = (settings.peerExchange() && !settings.open() && format != null)
 				? new PeerExchange(settings, self, this.node, learned, announceSoon) : null;
 		this.erlangNodes = new ErlangNodes(settings, self, this.node, this.rule::wasLinked, reporting.logger());
@@ -168,7 +176,9 @@ public final class DistributionLinks implements Links {
 			refused.accept(ConnectRefusal.NAME_TAKEN, "another node on this host has the same name as this node");
 			return;
 		}
-		ThreadFaults.recordingErrors(() -> this.rule.connect(member, linkPort, refused)).run();
+		ThreadFaults.recordingErrors(() -> this.rule.connect(member, linkPort,
+				refused.andThen((reason, problem) -> this.unlinkable.refused(member.name(), reason))))
+			.run();
 	}
 
 	@Override
@@ -213,19 +223,37 @@ public final class DistributionLinks implements Links {
 	}
 
 	@Override
-	public void review(Collection<Member> members, long now) {
+	public void review(MembershipView view, long now) {
+		Collection<Member> members = view.members();
 		if (this.peerExchange != null) {
 			this.peerExchange.review(members, now);
 		}
 		this.stalls.review(members, now);
-		this.unlinkable.review(members, now);
+		this.unlinkable.review(members.stream()
+			.filter((member) -> member.state() == NodeState.DISCOVERED && !hasOwnWarning(member.name(), view))
+			.toList(), now);
 		this.refusals.review(members);
 		this.erlangNodes.review();
+	}
+
+	private boolean hasOwnWarning(NodeName node, MembershipView view) {
+		return view.isExcluded(node) || this.stalls.describe(node) != null || this.erlangNodes.hasReported(node)
+				|| isNameTaken() || (this.encryption.isRequired() && this.encryption.problem() != null);
 	}
 
 	@Override
 	public @Nullable String stall(NodeName node) {
 		return this.stalls.describe(node);
+	}
+
+	@Override
+	public void warned(NodeName node, String reason) {
+		this.unlinkable.warnedElsewhere(node, reason);
+	}
+
+	@Override
+	public List<String> rareCauses(NodeName node) {
+		return this.unlinkable.isUnproven(node) ? List.of(UnansweredChallenge.rareCauses()) : List.of();
 	}
 
 	@Override

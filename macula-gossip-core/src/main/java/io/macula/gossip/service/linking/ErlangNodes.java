@@ -125,6 +125,13 @@ final class ErlangNodes {
 		});
 	}
 
+	/**
+	 * Return whether a warning has said that a node cannot be linked.
+	 */
+	boolean hasReported(NodeName name) {
+		return this.attempts.values().stream().anyMatch((attempts) -> attempts.reported && attempts.name.equals(name));
+	}
+
 	void close() {
 		this.thread.shutdownNow();
 		this.listings.close();
@@ -280,7 +287,7 @@ final class ErlangNodes {
 
 		private long since = ErlangNodes.this.settings.transport().nanoTime();
 
-		private boolean reported;
+		private volatile boolean reported;
 
 		Attempts(NodeName name) {
 			this.name = name;

@@ -42,7 +42,10 @@ final class HostCheck {
 
 	private final Transport transport;
 
-	HostCheck(Transport transport, OwnedThreads threads) {
+	private final boolean hasPeers;
+
+	HostCheck(Transport transport, OwnedThreads threads, boolean hasPeers) {
+		this.hasPeers = hasPeers;
 		this.transport = transport;
 		this.resolvers = threads.pool("gossip-resolve", THREADS, Integer.MAX_VALUE);
 		this.comparers = threads.pool("gossip-compare", 1, Integer.MAX_VALUE);
@@ -103,9 +106,8 @@ final class HostCheck {
 			address = NamedHost.choose(addresses, source);
 		}
 		catch (UnknownHostException ex) {
-			rejected.accept(ConnectRefusal.UNKNOWN_HOST,
-					"its host '%s' does not resolve: add it to DNS or the hosts file, or name the node by its address"
-						.formatted(node.host()));
+			rejected.accept(ConnectRefusal.UNKNOWN_HOST, "its host '%s' does not resolve: %s".formatted(node.host(),
+					new NamedHost(node.host()).adviceIfUnknown()));
 			return;
 		}
 		catch (RuntimeException | Error ex) {
@@ -118,9 +120,25 @@ final class HostCheck {
 		}
 		else {
 			rejected.accept(ConnectRefusal.WRONG_HOST,
-					"its announcement came from %s, but its host '%s' is %s. Likely causes: 1) it is named by the wrong interface: set macula.gossip.interfaces on that node; 2) it is behind NAT: set macula.gossip.advertised-host on it, and list its published UDP port in macula.gossip.peers"
-						.formatted(source.getHostAddress(), node.host(), addresses[0].getHostAddress()));
+					"its announcement came from %s, but its host '%s' is %s. %s".formatted(source.getHostAddress(),
+							node.host(), addresses[0].getHostAddress(), wrongHostCauses(node, addresses[0])));
 		}
+	}
+
+	/**
+	 * A node with peers chooses the interface that reaches them, so NAT is then likelier
+	 * than a wrong interface.
+	 */
+	private String wrongHostCauses(NodeName node, InetAddress named) {
+		if (named.isLoopbackAddress() || named.isAnyLocalAddress()) {
+			// A default name has the address of the interface, which may be loopback
+			boolean mayBeDefault = named.isLoopbackAddress() && IpLiteral.parse(node.host()) != null;
+			return "Other hosts cannot reach it there: remove or correct macula.gossip.node-name%s on that node"
+				.formatted(mayBeDefault ? " or macula.gossip.interfaces" : "");
+		}
+		String nat = "it is behind NAT: set macula.gossip.advertised-host on it, and list its published UDP port in macula.gossip.peers";
+		String name = "it is named by the wrong interface: set macula.gossip.interfaces on that node, or correct its macula.gossip.node-name";
+		return "Likely causes: 1) %s; 2) %s".formatted(this.hasPeers ? nat : name, this.hasPeers ? name : nat);
 	}
 
 }

@@ -1,7 +1,6 @@
 package io.macula.gossip.service.linking;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -43,6 +42,11 @@ public interface Links {
 	void connectFailed(NodeName node, ConnectFailure failure);
 
 	/**
+	 * Record that a warning has said why a member is not linked, so that no other does.
+	 */
+	void warned(NodeName node, String reason);
+
+	/**
 	 * Handle a new link, before it is reported elsewhere, and send this node's metadata
 	 * over it.
 	 */
@@ -72,7 +76,7 @@ public interface Links {
 	/**
 	 * Do the periodic work. Called about once per interval.
 	 */
-	void review(Collection<Member> members, long now);
+	void review(MembershipView view, long now);
 
 	/**
 	 * Return why a node's link delivers no data, or {@code null} if it does.
@@ -83,6 +87,11 @@ public interface Links {
 	 * Return a warning for each node that keeps announcing itself, but cannot be linked.
 	 */
 	List<String> warnings();
+
+	/**
+	 * Return sentences about the rarer causes why a node is not linked.
+	 */
+	List<String> rareCauses(NodeName node);
 
 	/**
 	 * Find out the port of a linked node, for {@link #awaitRefusal}.

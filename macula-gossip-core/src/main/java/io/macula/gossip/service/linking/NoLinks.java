@@ -1,7 +1,6 @@
 package io.macula.gossip.service.linking;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -65,12 +64,21 @@ public final class NoLinks implements Links {
 	}
 
 	@Override
-	public void review(Collection<Member> members, long now) {
+	public void review(MembershipView view, long now) {
 	}
 
 	@Override
 	public @Nullable String stall(NodeName node) {
 		return null;
+	}
+
+	@Override
+	public void warned(NodeName node, String reason) {
+	}
+
+	@Override
+	public List<String> rareCauses(NodeName node) {
+		return List.of();
 	}
 
 	@Override

@@ -2,53 +2,75 @@ package io.macula.gossip.service.linking;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.membership.Member;
+import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.diagnostics.KeyMismatch;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why an announced node neither answered the challenge nor connected. JVM and
- * BEAM nodes send the same announcement, so the causes of both are listed.
+ * BEAM nodes send the same announcement, so the causes of both are listed. Thread-safe.
  */
 final class UnansweredChallenge {
 
-	private UnansweredChallenge() {
+	private final GossipSettings settings;
+
+	private final NodeName self;
+
+	private final KeyMismatch keys;
+
+	UnansweredChallenge(GossipSettings settings, NodeName self, KeyMismatch keys) {
+		this.settings = settings;
+		this.self = self;
+		this.keys = keys;
 	}
 
-	static String explain(NodeName node, NodeName self, boolean encryptionRequired) {
+	/**
+	 * Return the reason, with the likely causes.
+	 */
+	String explain(Member member) {
 		List<String> causes = new ArrayList<>();
-		if (encryptionRequired) {
-			causes.add(
-					"it is an Erlang or Elixir node, which is refused because macula.gossip.distribution.encryption is 'required'");
-		}
-		String shortName = shortNameCause(node, self);
-		if (shortName != null) {
-			causes.add(shortName);
-		}
-		causes.add(
-				"it is an Erlang or Elixir node, which must connect first, and runs without EPMD: set macula.gossip.distribution.port to its -erl_epmd_port");
 		causes
-			.add("it has another cookie or secret: compare macula.gossip.distribution.cookie and macula.gossip.secret");
-		causes.add("a firewall drops UDP to it, or TCP to this node's EPMD or macula.gossip.distribution.port");
-		causes.add(
-				"its address is translated: list its published UDP port in macula.gossip.peers, and set macula.gossip.advertised-host on it");
-		causes.add(
-				"macula_cluster_gossip does not reconnect to a hidden node: set macula.gossip.distribution.hidden=false");
-		return "%s did not answer the UDP challenge and has not connected to this node. Likely causes: %s".formatted(
-				node,
-				IntStream.range(0, causes.size())
-					.mapToObj((i) -> (i + 1) + ") " + causes.get(i))
-					.collect(Collectors.joining("; ")));
+			.add("a firewall on its host drops UDP: open UDP port %s there".formatted(this.settings.group().getPort()));
+		causes.add(FailedDial.HEARTBEAT_MODE);
+		causes.add(this.keys.wasSeenFrom(member.address()) ? 0 : causes.size(), this.settings.authenticated()
+				? "it has another cookie: set the same macula.gossip.distribution.cookie"
+				: "it has another cookie or secret: set the same macula.gossip.distribution.cookie and macula.gossip.secret");
+		causes.add(beamCause(member.name()));
+		return "it did not answer the UDP challenge and has not connected to this node. Likely causes: "
+				+ number(causes);
+	}
+
+	private String beamCause(NodeName node) {
+		if (this.settings.collaborators().encryption().isRequired()) {
+			return "it is an Erlang or Elixir node, which is refused because macula.gossip.distribution.encryption is 'required'";
+		}
+		return Objects.requireNonNullElse(shortNameCause(node),
+				"it is an Erlang or Elixir node that cannot reach this node's EPMD or macula.gossip.distribution.port");
+	}
+
+	/**
+	 * Return a sentence with the causes that are too rare for the log.
+	 */
+	static String rareCauses() {
+		return "Less likely causes: " + number(List.of(
+				"its address is translated: list its published UDP port in macula.gossip.peers, and set macula.gossip.advertised-host on it",
+				"it is an Erlang or Elixir node that runs without EPMD: set macula.gossip.distribution.port to its -erl_epmd_port",
+				"macula_cluster_gossip does not reconnect to a hidden node: set macula.gossip.distribution.hidden=false"))
+				+ ".";
 	}
 
 	/**
 	 * Return the cause if one name is short and the other long. A BEAM node connects only
 	 * to names of its own kind.
 	 */
-	static @Nullable String shortNameCause(NodeName node, NodeName self) {
-		if (isShort(node) == isShort(self)) {
+	@Nullable String shortNameCause(NodeName node) {
+		if (isShort(node) == isShort(this.self)) {
 			return null;
 		}
 		return isShort(node)
@@ -58,6 +80,12 @@ final class UnansweredChallenge {
 
 	private static boolean isShort(NodeName node) {
 		return !node.host().contains(".") && !node.host().contains(":");
+	}
+
+	private static String number(List<String> causes) {
+		return IntStream.range(0, causes.size())
+			.mapToObj((i) -> (i + 1) + ") " + causes.get(i))
+			.collect(Collectors.joining("; "));
 	}
 
 }

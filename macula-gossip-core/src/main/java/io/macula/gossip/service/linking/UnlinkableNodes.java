@@ -1,17 +1,18 @@
 package io.macula.gossip.service.linking;
 
+import java.net.InetAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.NodeState;
 import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.membership.Member;
@@ -19,93 +20,112 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns about nodes that keep announcing themselves, but cannot be linked from either
- * side. It knows only nodes that have proved the key or are trusted. Thread-safe.
+ * Logs the nodes that keep announcing themselves and stay unlinked, at whatever stage the
+ * attempts end. The reason is the member's own, which the endpoint shows too.
+ * Thread-safe.
  */
 final class UnlinkableNodes {
 
-	/** A node that starts, stops or crashes fails fewer attempts, and for less time. */
-	private static final int MIN_FAILURES = 3;
+	/** How long a node must announce itself in vain. One that starts needs less. */
+	private static final long MIN_DURATION = Duration.ofSeconds(30).toNanos();
 
-	private static final long MIN_DURATION = Duration.ofSeconds(15).toNanos();
+	/**
+	 * The most that the time between two announcements counts, because the node may have
+	 * been down.
+	 */
+	private static final long MAX_GAP = Duration.ofSeconds(10).toNanos();
 
-	private final String cluster;
+	private final UnlinkableLog log;
 
-	private final Log logger;
+	private final Predicate<InetAddress> belongs;
 
 	private final Map<NodeName, Attempts> nodes = new HashMap<>();
 
-	UnlinkableNodes(String cluster, Log logger) {
-		this.cluster = cluster;
-		this.logger = logger;
-	}
-
-	synchronized void dialled(NodeName node, Destination destination) {
-		Attempts attempts = this.nodes.computeIfAbsent(node, (name) -> new Attempts());
-		// An attempt through EPMD has no port
-		if (destination.port() != 0 || attempts.port == 0) {
-			attempts.host = destination.address().getHostAddress();
-			attempts.port = destination.port();
-		}
+	/**
+	 * Create an instance.
+	 * @param belongs tests whether an accepted announcement from an address shows that
+	 * its node is meant to be in this cluster
+	 */
+	UnlinkableNodes(String cluster, Log logger, Predicate<InetAddress> belongs) {
+		this.log = new UnlinkableLog(cluster, logger);
+		this.belongs = belongs;
 	}
 
 	/**
-	 * The other kinds of failure are deliberate, or have warnings of their own.
+	 * Record an attempt at a node that has proved the key or is trusted.
 	 */
+	synchronized void dialled(NodeName node, Destination destination) {
+		Attempts attempts = attemptsOf(node);
+		attempts.belongs = true;
+		// An attempt through EPMD has no port
+		if (destination.port() != 0) {
+			attempts.target = " at " + destination.address().getHostAddress() + ", TCP port " + destination.port();
+		}
+	}
+
 	synchronized void failed(NodeName node, ConnectFailure failure) {
-		Attempts attempts = this.nodes.get(node);
-		if (attempts == null) {
-			return;
-		}
-		if (failure.kind() != ConnectFailure.Kind.OTHER && failure.kind() != ConnectFailure.Kind.TLS_FAILED) {
-			this.nodes.remove(node);
-			return;
-		}
-		attempts.failed = true;
-		attempts.cause = failure.description();
+		attemptsOf(node).stage = failure.kind();
+	}
+
+	synchronized void refused(NodeName node, ConnectRefusal refusal) {
+		Attempts attempts = attemptsOf(node);
+		attempts.stage = refusal;
+		attempts.target = "";
+	}
+
+	/**
+	 * Record that another warning has given a node's reason. This class stays quiet about
+	 * the node while that reason lasts or recurs.
+	 */
+	synchronized void warnedElsewhere(NodeName node, String reason) {
+		Attempts attempts = attemptsOf(node);
+		attempts.warnedReason = reason;
+		attempts.duration = 0;
 	}
 
 	synchronized void linked(NodeName node) {
 		this.nodes.remove(node);
 	}
 
-	void review(Collection<Member> members, long now) {
-		newWarnings(members, now).forEach(this.logger::warn);
+	/**
+	 * Return whether the last attempt ended with an unanswered challenge.
+	 */
+	synchronized boolean isUnproven(NodeName node) {
+		Attempts attempts = this.nodes.get(node);
+		return attempts != null && attempts.stage == ConnectRefusal.UNPROVEN;
 	}
 
-	private synchronized List<String> newWarnings(Collection<Member> members, long now) {
-		if (this.nodes.isEmpty()) {
-			return List.of();
-		}
-		List<String> warnings = new ArrayList<>();
-		Set<NodeName> unlinked = new HashSet<>();
-		for (Member member : members) {
-			Attempts attempts = this.nodes.get(member.name());
-			if (attempts != null && member.state() == NodeState.DISCOVERED) {
-				unlinked.add(member.name());
-				if (attempts.count(member, now) && attempts.warning == null) {
-					attempts.warning = describe(member.name(), attempts);
-					warnings.add("Cluster '%s': %s".formatted(this.cluster, attempts.warning));
-				}
-			}
-		}
-		this.nodes.keySet().retainAll(unlinked);
-		return warnings;
+	private Attempts attemptsOf(NodeName node) {
+		return this.nodes.computeIfAbsent(node, (name) -> new Attempts());
 	}
 
-	private static String describe(NodeName node, Attempts attempts) {
-		return "%s keeps announcing itself, but cannot be linked at %s, %s. The two nodes share no events, evictions or leader. Set macula.gossip.distribution.port on that node, and allow that TCP port in the firewalls. Last error: %s"
-			.formatted(node, attempts.host,
-					(attempts.port != 0) ? "TCP port " + attempts.port : "on the TCP port that its EPMD has",
-					attempts.cause);
+	/**
+	 * Log the nodes that have been unlinked for long enough.
+	 * @param unlinked the members that are not up; all others are forgotten
+	 */
+	void review(Collection<Member> unlinked, long now) {
+		this.log.write(update(unlinked), now);
+	}
+
+	private synchronized List<UnlinkableLog.Entry> update(Collection<Member> unlinked) {
+		this.nodes.keySet().retainAll(unlinked.stream().map(Member::name).collect(Collectors.toSet()));
+		for (Member member : unlinked) {
+			Attempts attempts = attemptsOf(member.name());
+			attempts.belongs |= this.belongs.test(member.address());
+			attempts.update(member);
+		}
+		return entries().toList();
 	}
 
 	synchronized List<String> warnings() {
+		return entries().filter(UnlinkableLog.Entry::warning).map(UnlinkableLog.Entry::text).toList();
+	}
+
+	private Stream<UnlinkableLog.Entry> entries() {
 		return this.nodes.values()
 			.stream()
-			.flatMap((attempts) -> Stream.ofNullable(attempts.warning))
-			.sorted()
-			.toList();
+			.flatMap((attempts) -> Stream.ofNullable(attempts.entry))
+			.sorted(Comparator.comparing(UnlinkableLog.Entry::node));
 	}
 
 	/**
@@ -113,38 +133,35 @@ final class UnlinkableNodes {
 	 */
 	private static final class Attempts {
 
-		private String host = "";
+		private boolean belongs;
 
-		private int port;
+		private String target = "";
 
-		private String cause = "";
+		private Enum<?> stage = ConnectFailure.Kind.OTHER;
 
-		/** Whether an attempt has failed since the last review. */
-		private boolean failed;
+		private @Nullable String warnedReason;
 
-		private int failures;
+		private @Nullable Long announcedAt;
 
-		private long firstFailureAt;
+		/** How long the node has announced itself since an attempt failed. */
+		private long duration;
 
-		private long lastFailureAt;
+		private UnlinkableLog.@Nullable Entry entry;
 
-		private @Nullable String warning;
-
-		/**
-		 * Count a new failure if the node has announced itself since the previous one.
-		 * @return whether it has been counted, and the node has failed for long enough
-		 */
-		boolean count(Member member, long now) {
-			boolean counts = this.failed && (this.failures == 0 || member.lastHeardAt() - this.lastFailureAt > 0);
-			this.failed = false;
-			if (!counts) {
-				return false;
+		void update(Member member) {
+			String reason = member.downCause();
+			if (reason == null) {
+				return;
 			}
-			if (this.failures++ == 0) {
-				this.firstFailureAt = now;
+			if (this.announcedAt != null && !reason.equals(this.warnedReason)) {
+				this.duration += Math.min(member.lastHeardAt() - this.announcedAt, MAX_GAP);
 			}
-			this.lastFailureAt = now;
-			return this.failures >= MIN_FAILURES && now - this.firstFailureAt >= MIN_DURATION;
+			this.announcedAt = member.lastHeardAt();
+			if (this.duration >= MIN_DURATION || this.entry != null) {
+				this.entry = new UnlinkableLog.Entry(member.name(), this.belongs, this.stage,
+						"%s keeps announcing itself, but cannot be linked%s: %s.".formatted(member.name(), this.target,
+								reason));
+			}
 		}
 
 	}

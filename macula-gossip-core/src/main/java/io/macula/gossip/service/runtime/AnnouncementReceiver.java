@@ -19,6 +19,7 @@ import io.macula.gossip.multicast.Origin;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.diagnostics.Diagnosis;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
+import io.macula.gossip.service.diagnostics.RefusalCause;
 import io.macula.gossip.service.diagnostics.Refusals;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.linking.ChallengeResponder;
@@ -78,7 +79,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		Decoded decoded = this.decoder.decode(datagram.array(), datagram.position());
 		AnnouncementResult result = (decoded instanceof Decoded.Refusal refusal) ? refused(refusal, datagram, source)
 				: handle(decoded, source, arrival, origin);
-		this.diagnosis.received(result, source, origin);
+		this.diagnosis.received(result, RefusalCause.of(result, datagram, arrival, this.settings), source, origin);
 		this.reporting.counters().count(result);
 	}
 

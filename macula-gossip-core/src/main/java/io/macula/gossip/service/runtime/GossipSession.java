@@ -64,9 +64,10 @@ public final class GossipSession {
 		LinkInputs inputs = new LinkInputs(this, this.state);
 		this.loop = new GossipLoop(settings, (cookies != null) ? now + REGISTRATION_NANOS : now, reporting,
 				new SessionEffects(this, this.state, inputs, now), now);
-		this.links = (cookies != null) ? new DistributionLinks(settings, cookies, self, channel, inputs, local,
-				this.state.diagnosis().registration(), reporting, peers.learned(), this.loop::announceSoon,
-				this.state.trusted()::isTrusted) : new NoLinks();
+		this.links = (cookies != null)
+				? new DistributionLinks(settings, cookies, self, channel, inputs, local, this.state.diagnosis(),
+						reporting, peers.learned(), this.loop::announceSoon, this.state.trusted()::isTrusted)
+				: new NoLinks();
 		this.queries = new SessionQueries(this.state, this.loop, this.links, peers);
 		this.announcer = new Announcer(settings, channel, self, this.links::port, peers, this.state.diagnosis(),
 				reporting, pollNetwork);

@@ -1,7 +1,6 @@
 package io.macula.gossip.service.runtime;
 
 import java.net.InetAddress;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,12 +11,14 @@ import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.handshake.HandshakeException;
 import io.macula.gossip.etf.Term;
+import io.macula.gossip.membership.MembershipView;
 import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.service.config.Metadata;
 import io.macula.gossip.service.diagnostics.Departures;
 import io.macula.gossip.service.diagnostics.DroppedMessageLog;
 import io.macula.gossip.service.diagnostics.KeyMismatch;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
+import io.macula.gossip.service.linking.FailedDial;
 
 /**
  * Passes what the link layer reports to the gossip loop. Thread-safe.
@@ -94,14 +95,14 @@ final class LinkInputs implements DistributionListener {
 	@Override
 	public void connectFailed(NodeName node, ConnectFailure failure) {
 		this.state.reporting().connectTimes().failed(node);
-		String mismatch = (failure.kind() == ConnectFailure.Kind.WRONG_COOKIE)
-				? KeyMismatch.explain(this.state.settings().cookies()) : null;
-		String cause = (mismatch != null) ? mismatch : failure.description();
-		if (mismatch != null || failure.kind() == ConnectFailure.Kind.ENCRYPTION_REQUIRED
+		MembershipView view = this.session.loop().view();
+		KeyMismatch keys = this.state.diagnosis().keyMismatch();
+		boolean wrongCookie = failure.kind() == ConnectFailure.Kind.WRONG_COOKIE;
+		String cause = wrongCookie ? keys.explain(view.member(node), failure.description())
+				: FailedDial.explain(node, failure, view, this.state.settings());
+		if ((wrongCookie && !keys.hasExplicitCookie()) || failure.kind() == ConnectFailure.Kind.ENCRYPTION_REQUIRED
 				|| failure.kind() == ConnectFailure.Kind.TLS_REFUSED) {
-			this.state.reporting()
-				.warnings()
-				.warn(RateLimitedLog.Kind.LINK, () -> "Cannot link with " + node + ": " + cause);
+			warn(node, "Cannot link with " + node, cause);
 		}
 		this.session.links().connectFailed(node, failure.describedAs(cause));
 		this.session.loop().input((membership, now) -> membership.connectFailed(node, cause, now));
@@ -114,13 +115,22 @@ final class LinkInputs implements DistributionListener {
 
 	@Override
 	public void refused(NodeName node, InetAddress remote, HandshakeException.Reason cause, String detail) {
-		String reason = (cause == HandshakeException.Reason.WRONG_COOKIE)
-				? Objects.requireNonNullElse(KeyMismatch.explain(this.state.settings().cookies()), detail) : detail;
-		this.state.reporting()
-			.warnings()
-			.warn(RateLimitedLog.Kind.LINK,
-					() -> "Refused a link to " + node + " from " + remote.getHostAddress() + ": " + reason);
+		KeyMismatch keys = this.state.diagnosis().keyMismatch();
+		boolean wrongCookie = cause == HandshakeException.Reason.WRONG_COOKIE;
+		if (wrongCookie) {
+			keys.seenFrom(remote);
+		}
+		String reason = wrongCookie ? keys.explain(this.session.loop().view().member(node), detail) : detail;
+		warn(node, "Refused a link to " + node + " from " + remote.getHostAddress(), reason);
 		this.session.loop().input((membership, now) -> membership.linkRefused(node, reason));
+	}
+
+	private void warn(NodeName node, String problem, String reason) {
+		this.state.reporting().warnings().warn(RateLimitedLog.Kind.LINK, () -> problem + ": " + reason);
+		// Any host can claim a name, and only the member table is bounded
+		if (this.session.loop().view().member(node) != null) {
+			this.session.links().warned(node, reason);
+		}
 	}
 
 	@Override

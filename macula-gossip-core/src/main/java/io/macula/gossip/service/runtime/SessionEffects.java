@@ -45,9 +45,13 @@ final class SessionEffects implements GossipLoop.Owner {
 		long before = this.reviewedAt.get();
 		if (now - before >= this.state.settings().interval().toNanos() / 2
 				&& this.reviewedAt.compareAndSet(before, now)) {
-			this.session.links().review(this.session.loop().view().members(), now);
+			this.session.links().review(this.session.loop().view(), now);
 		}
 		this.state.diagnosis().takeUnreportedLoopbackProblems(now).forEach(this.state.reporting().logger()::warn);
+		String notice = this.state.refusals().takeNotice();
+		if (notice != null) {
+			this.state.reporting().logger().info(notice);
+		}
 		String unregistered = this.state.diagnosis().registration().takeUnreportedProblem(now);
 		if (unregistered != null) {
 			this.state.reporting().warnings().warn(RateLimitedLog.Kind.REGISTRATION, () -> unregistered);

@@ -80,7 +80,7 @@ class DiagnosisTests {
 	@CsvSource({ "127.0.0.1, true", "10.0.0.9, false" })
 	void whenConflictComesFromAnotherHostShouldNotConsiderTheNameTaken(String from, boolean taken) {
 		this.diagnosis.registration().unregistered("the name is taken", true, System.nanoTime() - seconds(60));
-		this.diagnosis.received(AnnouncementResult.CONFLICT, new InetSocketAddress(from, 5), Origin.OTHER);
+		this.diagnosis.received(AnnouncementResult.CONFLICT, null, new InetSocketAddress(from, 5), Origin.OTHER);
 		assertThat(this.diagnosis.registration().isNameTaken(System.nanoTime())).isEqualTo(taken);
 	}
 
@@ -88,7 +88,7 @@ class DiagnosisTests {
 	void whenReceivingFailsShouldSaySoUntilItWorks() {
 		this.diagnosis.receiveFailed("it broke");
 		assertThat(this.diagnosis.problems(0)).containsExactly("Announcements cannot be received: it broke.");
-		this.diagnosis.received(AnnouncementResult.ACCEPTED, new InetSocketAddress("10.0.0.9", 5), Origin.OTHER);
+		this.diagnosis.received(AnnouncementResult.ACCEPTED, null, new InetSocketAddress("10.0.0.9", 5), Origin.OTHER);
 		assertThat(this.diagnosis.problems(1)).isEmpty();
 	}
 

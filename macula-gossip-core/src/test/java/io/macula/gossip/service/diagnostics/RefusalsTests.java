@@ -28,11 +28,11 @@ class RefusalsTests {
 
 	@Test
 	void refusalsShouldBeCountedByHostAndReason() {
-		this.refusals.received(AnnouncementResult.FORGED, HERE);
-		this.refusals.received(AnnouncementResult.FORGED, new InetSocketAddress("10.0.0.1", 50000));
-		this.refusals.received(AnnouncementResult.UNSIGNED, HERE);
-		this.refusals.received(AnnouncementResult.ACCEPTED, HERE);
-		this.refusals.received(AnnouncementResult.OWN, HERE);
+		this.refusals.received(AnnouncementResult.FORGED, null, HERE);
+		this.refusals.received(AnnouncementResult.FORGED, null, new InetSocketAddress("10.0.0.1", 50000));
+		this.refusals.received(AnnouncementResult.UNSIGNED, null, HERE);
+		this.refusals.received(AnnouncementResult.ACCEPTED, null, HERE);
+		this.refusals.received(AnnouncementResult.OWN, null, HERE);
 		assertThat(this.refusals.list()).extracting(GossipRefusal::reason, GossipRefusal::source, GossipRefusal::count)
 			.containsExactly(tuple(AnnouncementResult.FORGED, 2), tuple(AnnouncementResult.UNSIGNED, 1));
 	}
@@ -41,13 +41,13 @@ class RefusalsTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			MALFORMED | no valid node name
 			UNSIGNED | not signed.*macula.gossip.secret
-			FORGED | different secret or cookie.*macula.gossip.secret
+			FORGED | different secret.*macula.gossip.secret
 			STALE | leave message.*clocks
 			FULL | macula.gossip.max-nodes.*macula.gossip.secret
 			CONFLICT | own name.*macula.gossip.node-name
 			""")
 	void whenDatagramIsRefusedShouldLogTheCauseAndTheFix(AnnouncementResult result, String facts) {
-		this.refusals.received(result, HERE);
+		this.refusals.received(result, null, HERE);
 		then(this.log).shouldHaveNoInteractions();
 		this.warnings.flush();
 		assertThat(this.refusals.list()).hasSize(1);
@@ -58,7 +58,7 @@ class RefusalsTests {
 
 	@Test
 	void whenDatagramIsForeignShouldListItWithoutLogging() {
-		this.refusals.received(AnnouncementResult.FOREIGN, HERE);
+		this.refusals.received(AnnouncementResult.FOREIGN, null, HERE);
 		this.warnings.flush();
 		then(this.log).shouldHaveNoInteractions();
 		assertThat(this.refusals.list()).singleElement()
@@ -70,8 +70,8 @@ class RefusalsTests {
 	@Test
 	void whenManyHostsAreRefusedShouldKeepOnlyTheMostRecent() {
 		for (int i = 0; i < 1000; i++) {
-			this.refusals.received(AnnouncementResult.FOREIGN, HERE);
-			this.refusals.received(AnnouncementResult.FORGED,
+			this.refusals.received(AnnouncementResult.FOREIGN, null, HERE);
+			this.refusals.received(AnnouncementResult.FORGED, null,
 					new InetSocketAddress("10.1." + i / 256 + "." + i % 256, 1));
 		}
 		List<GossipRefusal> list = this.refusals.list();

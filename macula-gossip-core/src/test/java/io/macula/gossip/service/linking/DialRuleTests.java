@@ -22,6 +22,8 @@ import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.service.TestSettings;
 import io.macula.gossip.service.config.CookieChoice;
+import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.diagnostics.KeyMismatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,8 +61,12 @@ class DialRuleTests {
 	private final PendingChallenges asks = new PendingChallenges(this.format, this.channel, 9, this.timer,
 			ChallengesFixture.WARNINGS);
 
-	private final DialRule rule = new DialRule(TestSettings.of("230.1.1.251", null), NodeName.of("self@127.0.0.1"),
-			this.links, this.asks,
+	private final GossipSettings settings = TestSettings.of("230.1.1.251", null);
+
+	private final UnansweredChallenge unanswered = new UnansweredChallenge(this.settings, NodeName.of("self@127.0.0.1"),
+			new KeyMismatch(this.settings));
+
+	private final DialRule rule = new DialRule(this.settings, this.unanswered, this.links, this.asks,
 			List.of(new CookieChoice.Key(ChallengeFormat.key("", "cookie"), Cookie.of("cookie"))), (address) -> true,
 			mock());
 
@@ -147,8 +153,7 @@ class DialRuleTests {
 	@Test
 	void whenNodeDoesNotRespondShouldNotDial() throws Exception {
 		askAndProve();
-		assertThat(this.refused.poll(20, TimeUnit.SECONDS))
-			.startsWith("UNPROVEN: orders@10.0.0.2 did not answer the UDP challenge");
+		assertThat(this.refused.poll(20, TimeUnit.SECONDS)).startsWith("UNPROVEN: it did not answer the UDP challenge");
 		assertThat(this.dialled).isEmpty();
 	}
 
@@ -193,8 +198,8 @@ class DialRuleTests {
 	@ParameterizedTest
 	@CsvSource({ "4711", "0" })
 	void whenClusterIsOpenShouldDialTheAnnouncedPort(int port) throws Exception {
-		DialRule open = new DialRule(TestSettings.of("230.1.1.251", null), NodeName.of("self@127.0.0.1"), this.links,
-				null, List.of(), (address) -> true, mock());
+		DialRule open = new DialRule(this.settings, this.unanswered, this.links, null, List.of(), (address) -> true,
+				mock());
 		open.connect(member(NODE, ANNOUNCING), port, (reason, words) -> this.refused.add(words));
 		assertThat(this.dialled.poll(20, TimeUnit.SECONDS)).isEqualTo(Destination.at(ANNOUNCING.getAddress(), port, 0));
 		open.close();

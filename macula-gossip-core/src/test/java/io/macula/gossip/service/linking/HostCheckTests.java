@@ -42,7 +42,7 @@ class HostCheckTests {
 	void create() throws Exception {
 		given(this.transport.tracked(any())).willAnswer((invocation) -> invocation.getArgument(0));
 		given(this.transport.lookUp(any())).willAnswer((invocation) -> lookUp(invocation.getArgument(0)));
-		this.check = new HostCheck(this.transport, new OwnedThreads(Thread::new));
+		this.check = new HostCheck(this.transport, new OwnedThreads(Thread::new), false);
 	}
 
 	@AfterEach

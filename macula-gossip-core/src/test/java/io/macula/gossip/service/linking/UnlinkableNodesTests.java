@@ -2,22 +2,25 @@ package io.macula.gossip.service.linking;
 
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
+import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
-import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.net.IpLiteral;
 import org.apache.commons.logging.Log;
 import org.junit.jupiter.api.Test;
+import org.mockito.ArgumentMatchers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
 
 class UnlinkableNodesTests {
 
@@ -25,45 +28,66 @@ class UnlinkableNodesTests {
 
 	private static final InetAddress ADDRESS = IpLiteral.parse("10.0.0.2");
 
-	private static final ConnectFailure TIMEOUT = ConnectFailure.of("no link within 5000 ms");
-
 	private final Log logger = mock();
 
-	private final UnlinkableNodes nodes = new UnlinkableNodes("default", this.logger);
+	private final UnlinkableNodes nodes = new UnlinkableNodes("default", this.logger, (address) -> false);
+
+	private final List<NodeName> names = new ArrayList<>(List.of(NODE));
 
 	private long now;
 
+	private long announcedAt;
+
 	@Test
-	void whenANodeKeepsAnnouncingAndFailingShouldWarnOnceUntilItLinks() {
-		fail(10, TIMEOUT, true);
-		assertThat(this.nodes.warnings()).singleElement()
-			.asString()
-			.contains(NODE.value(), "TCP port 4711", "macula.gossip.distribution.port");
+	void whenAProvenNodeKeepsAnnouncingShouldWarnOnceAndListItsCurrentReasonUntilItLinks() {
+		this.nodes.dialled(NODE, Destination.at(ADDRESS, 4711, 1));
+		pass(40, "timed out", true);
+		pass(100, "refused", true);
+		assertThat(this.nodes.warnings()).singleElement().asString().contains(NODE.value(), "TCP port 4711", "refused");
 		then(this.logger).should().warn(any());
 		this.nodes.linked(NODE);
 		assertThat(this.nodes.warnings()).isEmpty();
 	}
 
 	@Test
-	void whenANodeHasCrashedAndThenStartsAgainShouldNotWarn() {
-		fail(10, TIMEOUT, false);
-		fail(1, TIMEOUT, true);
+	void whenANodeHasCrashedAndThenStartsSlowlyShouldLogNothing() {
+		pass(100, "timed out", false);
+		pass(15, "timed out", true);
 		then(this.logger).shouldHaveNoInteractions();
 	}
 
 	@Test
-	void whenANodeIsRefusedOnPurposeShouldNotWarn() {
-		fail(10, new ConnectFailure(ConnectFailure.Kind.NOT_ALLOWED, "not allowed", null), true);
+	void whenAReasonHasItsOwnWarningShouldLogOnlyALaterReason() {
+		this.nodes.warnedElsewhere(NODE, "another cookie");
+		pass(100, "another cookie", true);
 		then(this.logger).shouldHaveNoInteractions();
+		pass(40, "timed out", true);
+		then(this.logger).should().info(ArgumentMatchers.contains("timed out"));
 	}
 
-	private void fail(int attempts, ConnectFailure failure, boolean announces) {
-		for (int attempt = 0; attempt < attempts; attempt++) {
-			this.now += Duration.ofSeconds(6).toNanos();
-			this.nodes.dialled(NODE, Destination.at(ADDRESS, 4711, 1));
-			this.nodes.failed(NODE, failure);
-			this.nodes.review(List.of(new Member(NODE, NodeState.DISCOVERED, ADDRESS, 9, 0, null,
-					announces ? this.now : 0, null, PublishedMetadata.NONE)), this.now);
+	@Test
+	void whenNewNamesKeepArrivingShouldLogOneLinePerMinuteAndStillReportAnotherStage() {
+		for (int i = 0; i < 300; i++) {
+			this.names.add(NodeName.of("forged-" + i + "@10.0.0.2"));
+			pass(1, "timed out", true);
+		}
+		then(this.logger).should(times(7)).info(any());
+		NodeName other = NodeName.of("other@box");
+		this.names.add(other);
+		this.nodes.refused(other, ConnectRefusal.UNKNOWN_HOST);
+		pass(31, "timed out", true);
+		then(this.logger).should().info(ArgumentMatchers.contains("other@box keeps announcing"));
+		assertThat(this.nodes.warnings()).isEmpty();
+	}
+
+	private void pass(int seconds, String reason, boolean announces) {
+		for (int second = 0; second < seconds; second++) {
+			this.now += Duration.ofSeconds(1).toNanos();
+			this.announcedAt = announces ? this.now : this.announcedAt;
+			this.nodes.review(this.names.stream()
+				.map((name) -> new Member(name, NodeState.DISCOVERED, ADDRESS, 9, 0, null, this.announcedAt, reason,
+						PublishedMetadata.NONE))
+				.toList(), this.now);
 		}
 	}
 

@@ -108,7 +108,7 @@ class LostLinkIntegrationTests {
 		Instance follower = this.cluster.launchOpen(this.lan, 2, LEADER, DEBUG,
 				"macula.gossip.trust-open-cluster=true");
 		follower.awaitAnswer("leader", leader.name());
-		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> !leader.log().contains("different secret"));
+		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> !leader.log().contains("signed with a different"));
 		leader.kill();
 		follower.awaitAnswer("leader", follower.name());
 		assertThat(follower.log()).doesNotContain("has not linked again in time");
@@ -180,7 +180,7 @@ class LostLinkIntegrationTests {
 		rotating.awaitAnswer("members", 3);
 		stopping.terminate();
 		Awaitility.await().during(Duration.ofSeconds(6)).until(() -> third.ask("members").equals("2"));
-		assertThat(third.log()).doesNotContain("different secret");
+		assertThat(third.log()).doesNotContain("signed with a different");
 	}
 
 	/**

@@ -1,0 +1,75 @@
+package io.macula.gossip.service.diagnostics;
+
+import java.nio.ByteBuffer;
+
+import io.macula.gossip.AnnouncementResult;
+import io.macula.gossip.Protocol;
+import io.macula.gossip.announcement.ChallengeFormat;
+import io.macula.gossip.announcement.MaculaFormat;
+import io.macula.gossip.multicast.GroupChannel.Arrival;
+import io.macula.gossip.service.config.GossipSettings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cause of a refused datagram that is more exact than its {@link AnnouncementResult}.
+ */
+public enum RefusalCause {
+
+	/** A challenge is signed with the cookie too, and an announcement is not. */
+	COOKIE(RateLimitedLog.Kind.CHALLENGE,
+			"the challenge was signed with a different cookie or secret. If the sender belongs to this cluster and has the same secret, set the same macula.gossip.distribution.cookie on both nodes."),
+
+	/** A node in heartbeat mode reads no challenge. */
+	CONNECTION_MODE(RateLimitedLog.Kind.CHALLENGE,
+			"the sender tries to link, but this node has macula.gossip.connection-mode=heartbeat. If the sender belongs to this cluster, use one mode on both nodes."),
+
+	/** With a secret, libcluster's format takes any other datagram as forged. */
+	PROTOCOL(RateLimitedLog.Kind.PROTOCOL,
+			"the announcement is in the macula format, but this node uses libcluster's. If the sender belongs to this cluster, set the same macula.gossip.protocol on both nodes."),
+
+	/** Another node is unlikely to have this node's generated name. */
+	NAT(RateLimitedLog.Kind.CONFLICT,
+			"the announcement has this node's own name, so it has probably returned through NAT. Set macula.gossip.advertised-host to this node's host in macula.gossip.peers, and macula.gossip.advertised-port if that port is translated."),
+
+	/** A configured name may well be on two nodes. */
+	NAME_OR_NAT(RateLimitedLog.Kind.CONFLICT,
+			"the announcement has this node's own name. Likely causes: 1) another node has it: make macula.gossip.node-name unique; 2) it has returned through NAT: set macula.gossip.advertised-host and macula.gossip.advertised-port to this node's entry in macula.gossip.peers.");
+
+	private final RateLimitedLog.Kind kind;
+
+	private final String explanation;
+
+	RefusalCause(RateLimitedLog.Kind kind, String explanation) {
+		this.kind = kind;
+		this.explanation = explanation;
+	}
+
+	RateLimitedLog.Kind kind() {
+		return this.kind;
+	}
+
+	String explanation() {
+		return this.explanation;
+	}
+
+	/**
+	 * Return the cause, or {@code null} if the result says all that is known.
+	 * @param datagram the received bytes, up to the buffer's position
+	 */
+	public static @Nullable RefusalCause of(AnnouncementResult result, ByteBuffer datagram, Arrival arrival,
+			GossipSettings settings) {
+		if (result == AnnouncementResult.CONFLICT && arrival != Arrival.GROUP
+				&& !settings.callbacks().peerSources().isEmpty()) {
+			return (settings.nodeName() != null) ? NAME_OR_NAT : NAT;
+		}
+		if (result != AnnouncementResult.FORGED && result != AnnouncementResult.FOREIGN) {
+			return null;
+		}
+		if (ChallengeFormat.hasPrefix(datagram.array(), datagram.position())) {
+			return (settings.cookies() != null) ? COOKIE : CONNECTION_MODE;
+		}
+		return (settings.protocol() == Protocol.LIBCLUSTER
+				&& MaculaFormat.hasPrefix(datagram.array(), datagram.position())) ? PROTOCOL : null;
+	}
+
+}
