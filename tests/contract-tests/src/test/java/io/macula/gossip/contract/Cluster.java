@@ -19,6 +19,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -125,6 +126,13 @@ public final class Cluster implements AutoCloseable {
 
 	public static GossipClusterService service(ApplicationContext context) {
 		return context.getBean(GossipClusterService.class);
+	}
+
+	/**
+	 * The type of the indicator differs between Spring Boot 3.5 and 4.
+	 */
+	public static String health(ApplicationContext context) {
+		return ReflectionTestUtils.invokeMethod(context.getBean("gossipHealthContributor"), "health").toString();
 	}
 
 	@Override

@@ -12,7 +12,6 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.test.util.ReflectionTestUtils;
 
 /**
  * The applications of one {@link Row}, on loopback sockets of their own.
@@ -79,14 +78,8 @@ final class RowCluster implements AutoCloseable {
 		this.contexts.remove(0).close();
 	}
 
-	/**
-	 * The type of the indicator differs between Spring Boot 3.5 and 4.
-	 */
 	List<String> health() {
-		return this.contexts.stream()
-			.map((context) -> ReflectionTestUtils.invokeMethod(context.getBean("gossipHealthContributor"), "health")
-				.toString())
-			.toList();
+		return this.contexts.stream().map(Cluster::health).toList();
 	}
 
 	List<Integer> links() {

@@ -1,17 +1,14 @@
 package io.macula.gossip.contract.settings;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import com.jayway.jsonpath.JsonPath;
+import io.macula.gossip.contract.SettingNames;
 import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.testing.Project;
@@ -28,8 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.core.io.Resource;
-import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.util.PatternMatchUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -53,15 +48,8 @@ class SettingsContractTests {
 
 	@Test
 	void everyPropertyShouldHaveARowOrAnExemption() throws IOException {
-		List<String> properties = new ArrayList<>();
-		for (Resource metadata : new PathMatchingResourcePatternResolver()
-			.getResources("classpath*:META-INF/spring-configuration-metadata.json")) {
-			properties
-				.addAll(JsonPath.read(metadata.getContentAsString(StandardCharsets.UTF_8), "$..properties[*].name"));
-		}
 		String[] covered = Row.all().stream().map((row) -> "macula.gossip." + row.property()).toArray(String[]::new);
-		assertThat(properties).filteredOn((name) -> name.startsWith("macula.gossip."))
-			.hasSizeGreaterThan(40)
+		assertThat(SettingNames.all()).hasSizeGreaterThan(40)
 			.allMatch((name) -> PatternMatchUtils.simpleMatch(covered, name));
 	}
 

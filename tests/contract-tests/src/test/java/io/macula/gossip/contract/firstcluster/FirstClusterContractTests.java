@@ -1,0 +1,284 @@
+package io.macula.gossip.contract.firstcluster;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+import io.macula.gossip.contract.Warnings;
+import io.macula.gossip.testing.Lan;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.RequiresBeam;
+import io.macula.gossip.testing.TestCertificates;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Two nodes on two hosts link, or within a minute the first one logs a fix that works. A
+ * correct set-up logs no such line.
+ */
+@Tag("slow")
+@Tag("once")
+@Requires(Lan.Possible.class)
+class FirstClusterContractTests {
+
+	private static final String UNLINKED = "keeps announcing itself";
+
+	private static final String DROPS_TCP = "at TCP port \\d+. Likely causes: 1\\) a firewall drops TCP: set macula.gossip.distribution.port|port \\d+: connection timed out";
+
+	private static final String REJECT = "iifname eth0 tcp flags == syn reject with icmp type host-prohibited";
+
+	private static final String BUNDLE = "distribution.ssl.bundle=links";
+
+	/** Longer than a node takes to report an unlinked one. */
+	private static final Duration QUIET = Duration.ofSeconds(40);
+
+	private static final int MAX_LINE_LENGTH = 700;
+
+	/** The rows mostly wait, so they run together. */
+	private final ExecutorService rows = Executors.newFixedThreadPool(12);
+
+	@TempDir
+	private static Path directory;
+
+	private static Path keyStore;
+
+	@BeforeAll
+	static void createCertificates() throws Exception {
+		keyStore = TestCertificates.create(directory).store();
+	}
+
+	@AfterEach
+	void close() {
+		this.rows.shutdownNow();
+	}
+
+	@TestFactory
+	List<DynamicTest> whenANodeStaysUnlinkedOneLineShouldNameTheFix() {
+		return List.of(
+				unlinked("a name that only its host resolves", (hosts) -> hosts.startBoth("node-name=app@box{n}"),
+						"WARN", "'box2' does not resolve: add it to DNS.* default without macula.gossip.node-name",
+						(hosts) -> hosts.restartBoth("node-name=")),
+				unlinked("a name at localhost", (hosts) -> hosts.startBoth("node-name=app{n}@localhost"), "WARN",
+						"is 127.0.0.1. Other hosts cannot reach it there: remove or correct macula.gossip.node-name",
+						(hosts) -> hosts.restartBoth("node-name=")),
+				unlinked("a name at 0.0.0.0", (hosts) -> hosts.startBoth("node-name=app{n}@0.0.0.0"), "WARN",
+						"remove or correct macula.gossip.node-name", (hosts) -> hosts.restartBoth("node-name=")),
+				unlinked("a name in quotes", (hosts) -> hosts.startBoth("node-name=\"app@10.77.0.{n}\""), "WARN",
+						"remove the quotes from macula.gossip.node-name",
+						(hosts) -> hosts.restartBoth("node-name=app@10.77.0.{n}")),
+				unlinked("a name with the address of another interface",
+						(hosts) -> hosts.startBoth("node-name=app@10.78.0.{n}"), "WARN",
+						"1\\) it is named by the wrong interface[^;]*node-name",
+						(hosts) -> hosts.restartBoth("node-name=app@10.77.0.{n}")),
+				unlinked("containers without advertised-host", (hosts) -> hosts.startContainers(9100), "WARN",
+						"1\\) it is behind NAT: set macula.gossip.advertised-host",
+						(hosts) -> hosts.restartBoth("advertised-host=10.77.0.{n}")),
+				unlinked("a link port that is published under another number",
+						(hosts) -> hosts.startContainers(31001, "advertised-host=10.77.0.{n}"), "WARN",
+						"1\\)[^;]*macula.gossip.distribution.advertised-port",
+						(hosts) -> hosts.restartBoth("distribution.advertised-port=31001")),
+				unlinked("a firewall that drops UDP from other hosts",
+						(hosts) -> hosts.filter(2, "ip saddr 10.77.0.1 meta l4proto udp drop").startBoth(), "WARN",
+						"1\\) a firewall on its host drops UDP: open UDP port 45892",
+						(hosts) -> hosts.network("exec", 2, "nft",
+								"insert rule inet faults input udp dport 45892 accept")),
+				unlinked("firewalls that drop TCP", (hosts) -> hosts.firewalls("22").startBoth(), "WARN", DROPS_TCP,
+						(hosts) -> hosts.restartBoth("distribution.port=9100").firewalls("9100")),
+				unlinked("firewalls that drop TCP, without a secret",
+						(hosts) -> hosts.firewalls("22").startBoth("secret="), "INFO", DROPS_TCP,
+						(hosts) -> hosts.restartBoth("distribution.port=9100").firewalls("9100")),
+				unlinked("firewalls that drop TCP, with only a cookie",
+						(hosts) -> hosts.firewalls("22").startBoth("secret=", "distribution.cookie=chocolate"), "WARN",
+						DROPS_TCP, (hosts) -> hosts.restartBoth("distribution.port=9100").firewalls("9100")),
+				unlinked("firewalls that reject TCP", (hosts) -> hosts.filter(1, REJECT).filter(2, REJECT).startBoth(),
+						"WARN", "a firewall (rejects it|drops TCP): set macula.gossip.distribution.port",
+						(hosts) -> hosts.restartBoth("distribution.port=9100").network("heal").firewalls("9100")),
+				unlinked("firewalls that drop TCP, where EPMD has the port",
+						(hosts) -> hosts.firewalls("22").startBoth("secret=", "protocol=libcluster"), "INFO",
+						"port 4369. Likely causes: 1\\) a firewall[^;]*distribution.port",
+						(hosts) -> hosts.restartBoth("distribution.port=9100").firewalls("4369, 9100")),
+				unlinked("two EPMD ports",
+						(hosts) -> hosts.startBoth("distribution.connect-to=announced",
+								"distribution.epmd-port=437{n}"),
+						"WARN", "set the same macula.gossip.distribution.epmd-port",
+						(hosts) -> hosts.restartBoth("distribution.epmd-port=4371")),
+				unlinked("heartbeat mode on one node", (hosts) -> hosts.start(1).start(2, "connection-mode=heartbeat"),
+						"WARN", "connection-mode=heartbeat", (hosts) -> hosts.second().start("connection-mode=")),
+				unlinked("heartbeat mode on one node, without a secret",
+						(hosts) -> hosts.start(1, "secret=").start(2, "secret=", "connection-mode=heartbeat"), "INFO",
+						"1\\) it has macula.gossip.connection-mode=heartbeat",
+						(hosts) -> hosts.second().start("connection-mode=")),
+				unlinked("a bundle on this node", (hosts) -> hosts.start(1, BUNDLE).start(2), "WARN",
+						"both nodes set macula.gossip.distribution.ssl.bundle",
+						(hosts) -> hosts.second().start(BUNDLE)),
+				unlinked("a bundle on the other node", (hosts) -> hosts.start(1).start(2, BUNDLE), "WARN",
+						"both nodes set macula.gossip.distribution.ssl.bundle", (hosts) -> hosts.first().start(BUNDLE)),
+				unlinked("two cookies", (hosts) -> hosts.startBoth("distribution.cookie=cookie{n}"), "WARN",
+						"1\\) it has another cookie: set the same macula.gossip.distribution.cookie",
+						(hosts) -> hosts.restartBoth("distribution.cookie=cookie1")));
+	}
+
+	@TestFactory
+	List<DynamicTest> whenACauseHasItsOwnWarningOnlyThatShouldNameTheFix() {
+		return List.of(
+				ownWarning("a name at localhost on one node, without a secret",
+						(hosts) -> hosts.start(1, "secret=").start(2, "secret=", "node-name=app@localhost"),
+						"macula.gossip.node-name", (hosts) -> hosts.second().start("node-name=app@10.77.0.2")),
+				ownWarning("two cookies that are dialled unproven",
+						(hosts) -> hosts.startBoth("distribution.cookie=cookie{n}", "distribution.connect-to=announced",
+								"distribution.encryption=off"),
+						"the cookies differ.*macula.gossip.distribution.cookie",
+						(hosts) -> hosts.restartBoth("distribution.cookie=cookie1")),
+				ownWarning("two protocols",
+						(hosts) -> hosts.start(1, "protocol=libcluster", "addr=230.1.1.251").start(2),
+						"set the same macula.gossip.protocol", (hosts) -> hosts.first().start("protocol=")),
+				ownWarning("a secret on the other node only", (hosts) -> hosts.start(1, "secret=").start(2),
+						"has no secret.*set the same one here", (hosts) -> hosts.first().start("secret=hush")),
+				ownWarning("two environments", (hosts) -> hosts.startBoth("environment=stage{n}"),
+						"its macula.gossip.environment is 'stage2'",
+						(hosts) -> hosts.second().start("environment=stage1")),
+				ownWarning("encryption that is required here and off there",
+						(hosts) -> hosts.start(1, "distribution.encryption=required")
+							.start(2, "distribution.encryption=off"),
+						"it does not encrypt links.*'preferred'",
+						(hosts) -> hosts.first().start("distribution.encryption=preferred")),
+				ownWarning("one name twice on a host",
+						(hosts) -> hosts.start(1, "node-name=app@10.77.0.1").start(1, "node-name=app@10.77.0.1"),
+						"unique macula.gossip.node-name", (hosts) -> hosts.second().start("node-name=")),
+				ownWarning("a path that drops large packets",
+						(hosts) -> hosts.network("drop-large", 1400)
+							.start(1)
+							.start(2, "metadata.a=" + "x".repeat(900), "metadata.b=" + "x".repeat(900)),
+						"lower the MTU", (hosts) -> hosts.network("exec", 1, "ip", "link", "set", "eth0", "mtu", 1400)
+							.network("exec", 2, "ip", "link", "set", "eth0", "mtu", 1400)));
+	}
+
+	@TestFactory
+	List<DynamicTest> whenTheSetUpIsCorrectShouldLogNoProblem() {
+		return List.of(
+				quiet("a rolling restart",
+						(hosts) -> hosts.startBoth().awaitLink().restartBoth().awaitLink().restartBoth().awaitLink()),
+				quiet("a slow start", FirstClusterContractTests::startSlowly),
+				quiet("a key rotation",
+						(hosts) -> hosts.startBoth()
+							.restartBoth("accepted-secrets=next")
+							.awaitLink()
+							.restartBoth("secret=next", "accepted-secrets=hush")
+							.awaitLink()
+							.restartBoth("accepted-secrets=")
+							.awaitLink()),
+				quiet("a firewall that lets only one side dial",
+						(hosts) -> hosts.network("firewall", 1, 45892, 22).startBoth().awaitLink()),
+				quiet("a name that does not resolve, on one node",
+						(hosts) -> hosts.start(1).start(2, "node-name=app@box2").awaitLink()),
+				quiet("a crash",
+						(hosts) -> hosts.startBoth("failure-detection.forget-after=5m").awaitLink().second().kill()));
+	}
+
+	@TestFactory
+	@RequiresBeam
+	List<DynamicTest> whenAnErlangNodeDialsShouldLinkOrNameTheCookie() {
+		return List.of(
+				ownWarning("an Erlang node with its own cookie", (hosts) -> hosts.start(1).startErlang(),
+						"another cookie.*macula.gossip.distribution.cookie",
+						(hosts) -> hosts.first().start("distribution.cookie=chocolate")),
+				quiet("an Erlang node with the same cookie",
+						(hosts) -> hosts.start(1, "distribution.cookie=chocolate").startErlang().awaitLink()));
+	}
+
+	/**
+	 * The nodes announce themselves before their links work, as beside a proxy that is
+	 * still starting.
+	 */
+	private static void startSlowly(Hosts hosts) throws Exception {
+		hosts.network("no-tcp").startBoth();
+		assertQuiet(hosts::log, Duration.ofSeconds(10));
+		hosts.network("heal").awaitLink();
+	}
+
+	private DynamicTest unlinked(String name, Step mistake, String level, String reason, Step fix) {
+		return row(name, (hosts) -> {
+			mistake.run(hosts);
+			Host host = hosts.first();
+			String line = awaitLine(host, level + " .*" + UNLINKED, reason);
+			assertThat(line.substring(line.indexOf("Cluster '"))).hasSizeLessThan(MAX_LINE_LENGTH);
+			assertThat(host.ask("warnings").contains(UNLINKED)).isEqualTo(level.equals("WARN"));
+			assertThat(host.ask("problems")).isEqualTo("[]");
+			assertThat(host.log()).containsOnlyOnce(UNLINKED);
+			assertThat(hosts.log()).doesNotContain("Set a unique", "set the same macula.gossip.secret", "start EPMD");
+			fix.run(hosts);
+			hosts.awaitLink();
+		});
+	}
+
+	private DynamicTest ownWarning(String name, Step mistake, String reason, Step fix) {
+		return row(name, (hosts) -> {
+			mistake.run(hosts);
+			awaitLine(hosts.first(), "WARN ", reason);
+			assertQuiet(hosts.first()::log, QUIET);
+			assertThat(hosts.log()).doesNotContain("different secret");
+			fix.run(hosts);
+			hosts.awaitLink();
+		});
+	}
+
+	private DynamicTest quiet(String name, Step setUp) {
+		return row(name, (hosts) -> {
+			setUp.run(hosts);
+			assertQuiet(hosts::log, QUIET);
+			assertThat(Warnings.in(hosts.log())).isEmpty();
+			assertThat(hosts.log()).doesNotContain("Refused");
+		});
+	}
+
+	/**
+	 * Wait for a line with a reason that the endpoint shows too.
+	 */
+	private static String awaitLine(Host host, String start, String reason) throws InterruptedException {
+		Pattern pattern = Pattern.compile(start + ".*(" + reason + ")");
+		Awaitility.await()
+			.pollInterval(Duration.ofMillis(500))
+			.atMost(Duration.ofMinutes(1))
+			.untilAsserted(() -> assertThat(host.log()).containsPattern(pattern));
+		assertThat(host.ask("reasons")).containsPattern(reason);
+		return host.lines().stream().filter(pattern.asPredicate()).findFirst().orElseThrow();
+	}
+
+	private static void assertQuiet(Supplier<String> log, Duration time) {
+		Awaitility.await()
+			.pollInterval(Duration.ofSeconds(1))
+			.during(time)
+			.untilAsserted(() -> assertThat(log.get()).doesNotContain(UNLINKED));
+	}
+
+	private DynamicTest row(String name, Step steps) {
+		Future<?> result = this.rows.submit(() -> {
+			try (Hosts hosts = new Hosts(Files.createTempDirectory(directory, "row"), keyStore)) {
+				steps.run(hosts);
+				System.out.println("The log of " + name + ":\n" + hosts.log());
+			}
+			return null;
+		});
+		return DynamicTest.dynamicTest(name, () -> assertThat(result).as(name).succeedsWithin(Duration.ofMinutes(5)));
+	}
+
+	private interface Step {
+
+		void run(Hosts hosts) throws Exception;
+
+	}
+
+}

@@ -1,0 +1,37 @@
+package io.macula.gossip.contract.firstcluster;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import io.macula.gossip.testing.ApplicationProcess;
+
+/**
+ * A {@link HostApplication} and its settings, which begin with a secret.
+ */
+final class Host extends ApplicationProcess {
+
+	private final Map<String, String> settings = new HashMap<>(Map.of("secret", "hush"));
+
+	Host(List<String> command) {
+		super(command);
+	}
+
+	/**
+	 * Start or restart the application.
+	 * @param changes properties without the prefix; an empty value removes one
+	 */
+	void start(String... changes) throws InterruptedException {
+		for (String change : changes) {
+			String[] parts = change.split("=", 2);
+			this.settings.put(parts[0], parts[1]);
+		}
+		this.settings.values().removeIf(String::isEmpty);
+		ask(this.settings.entrySet()
+			.stream()
+			.map((setting) -> "--macula.gossip." + setting)
+			.collect(Collectors.joining(" ", "start ", "")));
+	}
+
+}

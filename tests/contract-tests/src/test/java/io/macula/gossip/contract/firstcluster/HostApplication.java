@@ -1,0 +1,61 @@
+package io.macula.gossip.contract.firstcluster;
+
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+
+import io.macula.gossip.NodeName;
+import io.macula.gossip.actuate.GossipEndpoint;
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.GossipEndpointAutoConfiguration;
+import io.macula.gossip.contract.Cluster;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * The application on one host. It has few auto-configurations and restarts within its
+ * JVM, because the contract runs dozens of them.
+ */
+@ImportAutoConfiguration({ SslAutoConfiguration.class, GossipAutoConfiguration.class,
+		GossipEndpointAutoConfiguration.class })
+class HostApplication {
+
+	private static ConfigurableApplicationContext context;
+
+	public static void main(String[] args) {
+		System.out.println("> started host");
+		new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
+			.forEach((line) -> System.out.println("> = " + answer(line.split(" "))));
+	}
+
+	private static Object answer(String[] command) {
+		return switch (command[0]) {
+			case "start" -> restart(command);
+			case "links" -> Cluster.service(context).getConnected().size();
+			case "problems" -> endpoint().problems();
+			case "warnings" -> endpoint().warnings();
+			case "reasons" -> endpoint().members() + " " + endpoint().refused() + " " + endpoint().problems();
+			default -> throw new IllegalArgumentException(command[0]);
+		};
+	}
+
+	private static NodeName restart(String[] arguments) {
+		if (context != null) {
+			context.close();
+		}
+		context = new SpringApplicationBuilder(HostApplication.class).web(WebApplicationType.NONE)
+			.properties("spring.config.name=none", "spring.main.keep-alive=true", "spring.main.banner-mode=off",
+					"spring.application.name=orders", "management.endpoints.web.exposure.include=gossip")
+			.run(arguments);
+		return Cluster.service(context).getNodeName();
+	}
+
+	private static GossipEndpoint.ClusterDescriptor endpoint() {
+		return context.getBean(GossipEndpoint.class).cluster("default");
+	}
+
+}

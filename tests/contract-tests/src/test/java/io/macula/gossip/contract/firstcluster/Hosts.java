@@ -1,0 +1,181 @@
+package io.macula.gossip.contract.firstcluster;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.Lan;
+import io.macula.gossip.testing.Project;
+import org.awaitility.Awaitility;
+
+import org.springframework.util.StringUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The LAN of one row. Its hosts are 10.77.0.1 and 10.77.0.2, and each resolves only its
+ * own name, box1 or box2.
+ */
+final class Hosts implements AutoCloseable {
+
+	/** More JVMs that start together would starve the running nodes. */
+	private static final Semaphore starts = new Semaphore(2);
+
+	private final Lan lan = new Lan(2);
+
+	private final List<Host> applications = new ArrayList<>();
+
+	private final List<ChildProcess> others = new ArrayList<>();
+
+	private final Path directory;
+
+	private final Path keyStore;
+
+	Hosts(Path directory, Path keyStore) {
+		this.directory = directory;
+		this.keyStore = keyStore;
+	}
+
+	/**
+	 * Run a command of {@code hosts.sh}.
+	 */
+	Hosts network(String command, Object... arguments) {
+		this.lan.run(command, arguments);
+		return this;
+	}
+
+	/**
+	 * Let both hosts accept only announcements and these TCP ports.
+	 */
+	Hosts firewalls(String tcpPorts) {
+		return network("firewall", 1, 45892, tcpPorts).network("firewall", 2, 45892, tcpPorts);
+	}
+
+	/**
+	 * Add a rule for the packets that arrive at a host. The command {@code heal} removes
+	 * it.
+	 */
+	Hosts filter(int host, String rule) {
+		return network("exec", host, "nft",
+				"add table inet faults; add chain inet faults input { type filter hook input priority 0; }; add rule inet faults input "
+						+ rule);
+	}
+
+	/**
+	 * Start an application in a container on each host, with both hosts as its peers.
+	 */
+	Hosts startContainers(int publishedLinkPort, String... settings) throws Exception {
+		network("up", 4);
+		for (int host = 1; host <= 2; host++) {
+			network("container", host, host + 2, "udp:45892:45892", "tcp:" + publishedLinkPort + ":9100");
+			// As with Docker, a container reaches its own published ports
+			network("exec", host, "ip", "link", "set", "veth" + (host + 2), "type", "bridge_slave", "hairpin", "on");
+			start(host + 2, StringUtils.concatenateStringArrays(forHost(host, settings),
+					new String[] { "peers=10.77.0.1,10.77.0.2", "distribution.port=9100" }));
+		}
+		return this;
+	}
+
+	Hosts startBoth(String... settings) throws Exception {
+		return start(1, forHost(1, settings)).start(2, forHost(2, settings));
+	}
+
+	Hosts start(int host, String... settings) throws Exception {
+		Path names = Files.writeString(this.directory.resolve("hosts" + host),
+				"127.0.0.1 localhost\n10.77.0.%1$s box%1$s\n".formatted(host));
+		List<String> command = new ArrayList<>(this.lan.command(host));
+		String bundle = "-Dspring.ssl.bundle.jks.links.";
+		command.addAll(ChildProcess.java("-Xmx128m", "-XX:+UseSerialGC", "-Djdk.net.hosts.file=" + names,
+				bundle + "key.alias=node"));
+		for (String store : List.of("keystore", "truststore")) {
+			command.addAll(List.of(bundle + store + ".location=" + this.keyStore.toUri(),
+					bundle + store + ".password=changeit"));
+		}
+		command.add(HostApplication.class.getName());
+		starts.acquire();
+		try {
+			Host application = new Host(command);
+			this.applications.add(application);
+			application.start(settings);
+		}
+		finally {
+			starts.release();
+		}
+		return this;
+	}
+
+	/**
+	 * Start an Erlang node on host 2, with the secret and the cookie {@code chocolate}.
+	 */
+	Hosts startErlang() throws InterruptedException {
+		network("exec", 2, "erlc", "-o", this.directory,
+				Project.ROOT.resolve("tests/fixtures/src/main/erlang/gossip_peer.erl"));
+		runOnSecondHost("epmd");
+		Awaitility.await()
+			.ignoreExceptions()
+			.until(() -> this.lan.run("exec", 2, "epmd", "-names").contains("running"));
+		runOnSecondHost("erl", "-noshell", "-name", "app@10.77.0.2", "-setcookie", "chocolate", "-start_epmd", "false",
+				"-pa", this.directory.toString(), "-eval",
+				"gossip_peer:start(macula, {230,1,1,251}, 45892, <<\"hush\">>, {10,77,0,2}, 1).")
+			.awaitLine("ready"::equals);
+		return this;
+	}
+
+	private ChildProcess runOnSecondHost(String... command) {
+		ChildProcess process = new ChildProcess(
+				Stream.concat(this.lan.command(2).stream(), Stream.of(command)).toList());
+		this.others.add(process);
+		return process;
+	}
+
+	/**
+	 * Restart the applications with changed settings, one after the other.
+	 */
+	Hosts restartBoth(String... changes) throws InterruptedException {
+		first().start(forHost(1, changes));
+		second().start(forHost(2, changes));
+		return this;
+	}
+
+	private static String[] forHost(int host, String... settings) {
+		return Stream.of(settings)
+			.map((setting) -> setting.replace("{n}", String.valueOf(host)))
+			.toArray(String[]::new);
+	}
+
+	Host first() {
+		return this.applications.get(0);
+	}
+
+	Host second() {
+		return this.applications.get(1);
+	}
+
+	Hosts awaitLink() {
+		for (Host application : this.applications) {
+			Awaitility.await().pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
+				assertThat(application.ask("links")).as(this::log).isEqualTo("1");
+				assertThat(application.ask("warnings")).doesNotContain("cannot be linked");
+			});
+		}
+		return this;
+	}
+
+	String log() {
+		return this.applications.stream().map(Host::log).collect(Collectors.joining("\n\n"));
+	}
+
+	@Override
+	public void close() {
+		this.applications.forEach(Host::close);
+		this.others.forEach(ChildProcess::close);
+		this.lan.close();
+	}
+
+}
