@@ -1,17 +1,15 @@
 package io.macula.gossip.autoconfigure;
 
-import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.ServiceMetadata;
-import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.net.ServiceAddresses;
+import io.macula.gossip.support.Advisory;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
@@ -24,8 +22,8 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 
 	private final WebServers servers;
 
-	/** The context with the web server: the owner, or one of its children. */
-	private volatile ApplicationContext context;
+	/** Those of the context with the web server: the owner, or one of its children. */
+	private final AtomicReference<ServerSettings> settings;
 
 	private final @Nullable String host;
 
@@ -34,7 +32,7 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 	WebServerMetadata(ApplicationContext context, GossipProperties.Discovery properties,
 			@Nullable String advertisedHost) {
 		this.servers = new WebServers(context);
-		this.context = context;
+		this.settings = new AtomicReference<>(new ServerSettings(context));
 		this.host = (properties.getHost() != null) ? properties.getHost() : advertisedHost;
 		this.port = properties.getPort();
 		if (properties.getHost() != null && !ServiceAddresses.isHost(properties.getHost())) {
@@ -50,7 +48,19 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
-		this.servers.started(event.getApplicationContext());
+		ApplicationContext context = event.getApplicationContext();
+		this.servers.started(context);
+		if (this.servers.isPublished(context)) {
+			settingsOf(context).started();
+			// Read them before a refresh can change them. A publication reports a
+			// failure.
+			Advisory.check("the settings of the web server", this::get);
+		}
+	}
+
+	private ServerSettings settingsOf(ApplicationContext context) {
+		return this.settings
+			.updateAndGet((known) -> (known.context() == context) ? known : new ServerSettings(context));
 	}
 
 	@Override
@@ -67,38 +77,38 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 		if (published == null) {
 			return Map.of();
 		}
-		this.context = published;
-		String serverPort = property("local.server.port",
-				WebServers.isEmbedded(this.context) ? fixedPort("server.port", "8080") : "");
+		ServerSettings server = settingsOf(published);
+		String serverPort = server.port("local.server.port", "server.port", "8080");
 		if (serverPort.isEmpty() && this.port == null) {
 			return Map.of();
 		}
 		Map<String, String> metadata = new HashMap<>();
-		String scheme = scheme("server.ssl", "http");
-		boolean servlet = this.context.containsBean("servletContext");
-		String contextPath = isInContainer(this.context) ? this.context.getApplicationName()
-				: path(servlet ? "server.servlet.context-path" : "spring.webflux.base-path", "");
+		String scheme = server.scheme("server.ssl", "http");
+		boolean servlet = published.containsBean("servletContext");
+		String contextPath = isInContainer(published) ? published.getApplicationName()
+				: server.path(servlet ? "server.servlet.context-path" : "spring.webflux.base-path", "");
 		// A server that is turned off reports the port -1
 		put(metadata, ServiceMetadata.HTTP_PORT, (this.port != null) ? this.port.toString() : serverPort, "-1");
-		put(metadata, ServiceMetadata.HTTP_HOST, (this.host != null) ? this.host : address("server.address"), "");
+		put(metadata, ServiceMetadata.HTTP_HOST, (this.host != null) ? this.host : server.address("server.address"),
+				"");
 		put(metadata, ServiceMetadata.HTTP_SCHEME, scheme, "http");
 		put(metadata, ServiceMetadata.HTTP_CONTEXT_PATH, contextPath, "");
-		String managementPort = property("local.management.port",
-				WebServers.isEmbedded(this.context) ? fixedPort("management.server.port", "") : "");
-		String managementPath = contextPath + (servlet ? path("spring.mvc.servlet.path", "") : "");
+		String managementPort = server.port("local.management.port", "management.server.port", "");
+		String managementPath = contextPath + (servlet ? server.path("spring.mvc.servlet.path", "") : "");
 		if (!managementPort.isEmpty() && !managementPort.equals(serverPort)) {
-			managementPath = path("management.server.base-path", "");
+			managementPath = server.path("management.server.base-path", "");
 			metadata.put(ServiceMetadata.MANAGEMENT_PORT, managementPort);
-			put(metadata, ServiceMetadata.MANAGEMENT_SCHEME, scheme("management.server.ssl", scheme), scheme);
+			put(metadata, ServiceMetadata.MANAGEMENT_SCHEME, server.scheme("management.server.ssl", scheme), scheme);
 			put(metadata, ServiceMetadata.MANAGEMENT_ADDRESS,
-					(this.host != null) ? "" : address("management.server.address"), "");
+					(this.host != null) ? "" : server.address("management.server.address"), "");
 		}
 		put(metadata, ServiceMetadata.MANAGEMENT_CONTEXT_PATH,
-				managementPath + path("management.endpoints.web.base-path", "/actuator"), "/actuator");
+				managementPath + server.path("management.endpoints.web.base-path", "/actuator"), "/actuator");
 		put(metadata, ServiceMetadata.HEALTH_PATH,
-				path("management.endpoints.web.path-mapping.health", "/health").replaceFirst("^/", ""), "health");
+				server.path("management.endpoints.web.path-mapping.health", "/health").replaceFirst("^/", ""),
+				"health");
 		put(metadata, ServiceMetadata.PROMETHEUS_PATH,
-				path("management.endpoints.web.path-mapping.prometheus", "/prometheus").replaceFirst("^/", ""),
+				server.path("management.endpoints.web.path-mapping.prometheus", "/prometheus").replaceFirst("^/", ""),
 				"prometheus");
 		return metadata;
 	}
@@ -111,47 +121,10 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 				&& !context.getEnvironment().containsProperty("local.server.port");
 	}
 
-	private String fixedPort(String name, String defaultPort) {
-		String port = property(name, defaultPort);
-		return port.matches("[1-9]\\d*") ? port : "";
-	}
-
 	private static void put(Map<String, String> metadata, String key, String value, String defaultValue) {
 		if (!value.equals(defaultValue)) {
 			metadata.put(key, value);
 		}
-	}
-
-	/**
-	 * As in Spring Boot, any SSL property turns SSL on unless {@code enabled} is false.
-	 */
-	private String scheme(String sslPrefix, String defaultScheme) {
-		Binder binder = Binder.get(this.context.getEnvironment());
-		if (!binder.bind(sslPrefix, Bindable.mapOf(String.class, Object.class)).isBound()) {
-			return defaultScheme;
-		}
-		return binder.bind(sslPrefix + ".enabled", Boolean.class).orElseGet(() -> true) ? "https" : "http";
-	}
-
-	/**
-	 * Return the address that a server is bound to, or an empty text for all addresses.
-	 */
-	private String address(String property) {
-		String address = property(property, "");
-		InetAddress literal = IpLiteral.parse(address.replaceAll("[\\[\\]]", ""));
-		return (literal != null && literal.isAnyLocalAddress()) ? "" : IpLiteral.withoutScope(address);
-	}
-
-	/**
-	 * Return a path with a leading slash and without a trailing one.
-	 */
-	private String path(String property, String defaultPath) {
-		String path = property(property, defaultPath).replaceAll("^/+|/+$", "");
-		return path.isEmpty() ? "" : "/" + path;
-	}
-
-	private String property(String name, String defaultValue) {
-		return this.context.getEnvironment().getProperty(name, defaultValue).strip();
 	}
 
 }

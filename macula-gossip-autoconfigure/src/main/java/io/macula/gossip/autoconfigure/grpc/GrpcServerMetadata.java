@@ -21,13 +21,18 @@ final class GrpcServerMetadata implements ServerMetadata, ApplicationListener<Gr
 
 	private final ApplicationContext context;
 
-	private final GossipProperties properties;
+	private final @Nullable String host;
+
+	private final @Nullable Integer mappedPort;
 
 	private volatile @Nullable InetSocketAddress bound;
 
 	GrpcServerMetadata(ApplicationContext context, GossipProperties properties) {
 		this.context = context;
-		this.properties = properties;
+		// Copied, because a refresh rebinds the properties
+		this.host = (properties.getDiscovery().getHost() != null) ? properties.getDiscovery().getHost()
+				: properties.getAdvertisedHost();
+		this.mappedPort = properties.getDiscovery().getPort();
 	}
 
 	@Override
@@ -56,8 +61,7 @@ final class GrpcServerMetadata implements ServerMetadata, ApplicationListener<Gr
 		if (port == null) {
 			return Map.of();
 		}
-		String host = (this.properties.getDiscovery().getHost() != null) ? this.properties.getDiscovery().getHost()
-				: this.properties.getAdvertisedHost();
+		String host = this.host;
 		if (host == null && bound != null && !bound.getAddress().isAnyLocalAddress()) {
 			host = IpLiteral.withoutScope(bound.getAddress().getHostAddress());
 		}
@@ -70,8 +74,8 @@ final class GrpcServerMetadata implements ServerMetadata, ApplicationListener<Gr
 		if (!this.context.containsBean("grpcServletRegistration") && !this.context.containsBean("grpcServlet")) {
 			return null;
 		}
-		Integer mapped = this.properties.getDiscovery().getPort();
-		return (mapped != null) ? mapped.toString() : this.context.getEnvironment().getProperty("local.server.port");
+		return (this.mappedPort != null) ? this.mappedPort.toString()
+				: this.context.getEnvironment().getProperty("local.server.port");
 	}
 
 }

@@ -30,6 +30,8 @@ import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.ServiceMetadata;
+import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.cloud.Rotation;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -128,6 +130,16 @@ class GrpcTests {
 		assertThat(Duration.between(warnings.get(0), warnings.get(4))).isGreaterThan(Duration.ofSeconds(2));
 		awaitLabels(caller.getBean(Client.class),
 				"UNAVAILABLE: The cluster has no ready instance of 'orders' with a gRPC server");
+	}
+
+	@Test
+	void whenThePropertiesAreReboundShouldPublishTheHostThatTheServerStartedWith() {
+		ConfigurableApplicationContext server = server("a");
+		GossipClusterService cluster = server.getBean(GossipClusterService.class);
+		Map<String, String> started = cluster.getMetadata();
+		server.getBean(GossipProperties.class).getDiscovery().setHost("127.0.0.9");
+		cluster.refreshMetadata();
+		assertThat(cluster.getMetadata()).containsKey(ServiceMetadata.GRPC_PORT).isEqualTo(started);
 	}
 
 	@Test

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,9 +31,11 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.web.servlet.support.SpringBootServletInitializer;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -104,6 +107,57 @@ class AddressContractTests {
 				assertCallable();
 			}
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, false", "false, true", "true, true" })
+	void whenARefreshChangesTheServersSettingsShouldPublishWhatItStartedWith(boolean inChild, boolean managementPort) {
+		Form form = new Form("/shop", managementPort);
+		try (ConfigurableApplicationContext owner = inChild ? cluster.start(Parent.class)
+				: cluster.start(Shop.class, form.properties("server.servlet.context-path=/shop"));
+				ConfigurableApplicationContext web = inChild ? child(owner, form) : owner) {
+			refresh(owner, web);
+			assertCallable();
+		}
+	}
+
+	@Test
+	void whenAWarIsRefreshedShouldPublishWhatItStartedWith() throws Exception {
+		int port = Loopback.freePort();
+		AtomicReference<ConfigurableApplicationContext> war = new AtomicReference<>();
+		try (AutoCloseable container = deploy(new Form("/shop", false), port, "macula.gossip.discovery.port=" + port,
+				war::set)) {
+			refresh(war.get(), war.get());
+			assertCallable();
+		}
+	}
+
+	@Test
+	void whenARefreshedContextRestartsOnARandomPortShouldBeCallable() {
+		try (ConfigurableApplicationContext context = cluster.start(Shop.class, WEB)) {
+			refresh(context, context);
+			context.stop();
+			awaitNoInstance();
+			context.start();
+			AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+			assertCallable();
+		}
+	}
+
+	private static void refresh(ConfigurableApplicationContext owner, ConfigurableApplicationContext web) {
+		Map<String, Object> changes = Map.of("macula.gossip.metadata.weight", "2", "server.servlet.context-path", "/v2",
+				"server.ssl.bundle", "web", "management.server.base-path", "/admin",
+				"management.endpoints.web.base-path", "/manage");
+		Stream.of(owner, web)
+			.forEach((context) -> context.getEnvironment()
+				.getPropertySources()
+				.addFirst(new MapPropertySource("changes", changes)));
+		web.publishEvent(new EnvironmentChangeEvent(web, changes.keySet()));
+		cluster.awaitLinks();
+		Awaitility.await()
+			.until(() -> discovery.getInstances("orders")
+				.stream()
+				.anyMatch((found) -> found.getMetadata().containsKey("weight")));
 	}
 
 	@Test
