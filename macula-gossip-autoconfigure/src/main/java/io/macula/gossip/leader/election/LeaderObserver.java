@@ -2,8 +2,11 @@ package io.macula.gossip.leader.election;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 
@@ -14,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the leader for an instance that is no candidate. It sends no claim, so candidates
- * of no release count it. Polled by one thread at a time, and read on any.
+ * of no release count it. While a leader responds, it asks no other instance. Polled by
+ * one thread at a time, and read on any.
  */
 final class LeaderObserver {
 
@@ -29,6 +33,10 @@ final class LeaderObserver {
 
 	private final Set<NodeName> leaders = new ConcurrentSkipListSet<>();
 
+	private final Set<NodeName> unanswered = ConcurrentHashMap.newKeySet();
+
+	private volatile Collection<NodeName> instances = List.of();
+
 	private @Nullable Long polledAt;
 
 	LeaderObserver(Function<NodeName, CompletableFuture<@Nullable Term>> query) {
@@ -36,21 +44,30 @@ final class LeaderObserver {
 	}
 
 	void poll(Collection<NodeName> instances, long now) {
-		this.leaders.retainAll(instances);
-		if (this.polledAt != null && now - this.polledAt < INTERVAL.toNanos()) {
-			return;
+		this.instances = instances;
+		boolean lost = this.leaders.retainAll(instances);
+		boolean due = this.polledAt == null || now - this.polledAt >= INTERVAL.toNanos();
+		if (due) {
+			this.polledAt = now;
 		}
-		this.polledAt = now;
-		for (NodeName node : instances) {
-			this.query.apply(node).whenComplete((response, failure) -> {
-				if (AtomTerm.TRUE.equals(response)) {
-					this.leaders.add(node);
-				}
-				else {
-					this.leaders.remove(node);
-				}
-			});
+		if (due || lost) {
+			List<NodeName> known = List.copyOf(this.leaders);
+			boolean settled = !lost && !known.isEmpty() && Collections.disjoint(this.unanswered, known);
+			(settled ? known : instances).forEach(this::ask);
 		}
+	}
+
+	private void ask(NodeName node) {
+		this.unanswered.add(node);
+		this.query.apply(node).whenComplete((response, failure) -> {
+			this.unanswered.remove(node);
+			if (AtomTerm.TRUE.equals(response)) {
+				this.leaders.add(node);
+			}
+			else if (this.leaders.remove(node)) {
+				this.instances.stream().filter((other) -> !other.equals(node)).forEach(this::ask);
+			}
+		});
 	}
 
 	@Nullable NodeName leader() {

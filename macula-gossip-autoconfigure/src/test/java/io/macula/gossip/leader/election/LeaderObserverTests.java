@@ -29,36 +29,52 @@ class LeaderObserverTests {
 
 	@BeforeEach
 	void findTheLeaderAndPollAgain() {
-		long now = System.nanoTime();
-		this.observer.poll(NODES, now);
+		poll(NODES, 0);
 		IntStream.range(0, 3).forEach((i) -> answer(i, i == 1));
-		this.observer.poll(NODES, now + Duration.ofSeconds(1).toNanos());
+		poll(NODES, 1000);
 	}
 
 	@Test
-	void afterAHandoverShouldNameTheSuccessor() {
-		answer(2, true);
+	void whileTheLeaderRespondsShouldAskNoOther() {
+		answer(1, true);
+		poll(NODES, 2000);
+		assertThat(this.asked).containsOnlyKeys(NODES.get(1));
+	}
+
+	@Test
+	void whenTheLeaderStepsDownShouldForgetItAndAskTheOthersAtOnce() {
 		answer(1, false);
+		assertThat(this.observer.leader()).isNull();
+		answer(2, true);
 		assertThat(this.observer.leader()).isEqualTo(NODES.get(2));
 	}
 
 	@Test
-	void whenTheLeaderStepsDownShouldForgetIt() {
-		answer(1, false);
-		assertThat(this.observer.leader()).isNull();
+	void whenTheLeaderIsDownShouldAskTheOthersAtOnceAndAgainAtTheUsualTime() {
+		poll(List.of(NODES.get(2)), 1900);
+		answer(2, false);
+		poll(List.of(NODES.get(2)), 2000);
+		answer(2, true);
+		assertThat(this.observer.leader()).isEqualTo(NODES.get(2));
 	}
 
 	@Test
-	void whenTheLeaderDoesNotRespondShouldStillAskTheOthers() {
+	void whenTheLeaderDoesNotRespondShouldAskTheOthers() {
+		poll(NODES, 2000);
 		answer(0, true);
 		assertThat(this.observer.leader()).isEqualTo(NODES.get(0));
 	}
 
 	@Test
 	void whenTwoLeadShouldNameTheFirstByName() {
-		answer(1, true);
+		answer(1, false);
+		answer(2, true);
 		answer(0, true);
 		assertThat(this.observer.leader()).isEqualTo(NODES.get(0));
+	}
+
+	private void poll(List<NodeName> instances, long millis) {
+		this.observer.poll(instances, Duration.ofMillis(millis).toNanos());
 	}
 
 	private void answer(int node, boolean leading) {

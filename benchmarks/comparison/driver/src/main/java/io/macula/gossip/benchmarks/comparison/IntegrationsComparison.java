@@ -19,8 +19,7 @@ import java.util.stream.Stream;
  */
 public final class IntegrationsComparison {
 
-	private static final List<String> PARTS = List.of("events", "caches", "leader", "hazelcast", "size", "mesh",
-			"rolling", "phoenix");
+	private static final List<String> PARTS = List.of("events", "caches", "leader", "hazelcast", "size", "mesh", "idle", "rolling", "phoenix");
 
 	private static final int NODES = 5;
 
@@ -43,7 +42,7 @@ public final class IntegrationsComparison {
 		List<String> parts = Stream.of(args).filter((argument) -> !argument.equals("--short")).toList();
 		if (!PARTS.containsAll(parts)) {
 			System.err.println(
-					"Usage: integrations.sh [--short] [events] [caches] [leader] [hazelcast] [size] [mesh] [rolling] [phoenix]");
+					"Usage: integrations.sh [--short] [events] [caches] [leader] [hazelcast] [size] [mesh] [idle] [rolling] [phoenix]");
 			System.exit(2);
 		}
 		if (!NetworkNamespace.here()) {
@@ -58,7 +57,8 @@ public final class IntegrationsComparison {
 				case "leader" -> new LeaderChange(comparison.brief).measure();
 				case "size" -> new ClusterSize(comparison.brief).measure();
 				case "mesh" -> new MeshCost(comparison.brief).measureSmall();
-				case "rolling" -> new MeshCost(comparison.brief).measureLarge();
+				case "idle" -> new MeshCost(comparison.brief).measureIdle();
+case "rolling" -> new MeshCost(comparison.brief).measureLarge();
 				case "phoenix" -> comparison.phoenix();
 				default -> comparison.hazelcast();
 			}

@@ -56,6 +56,28 @@ final class MeshCost {
 		measure(table, "JGroups", jgroups());
 	}
 
+	/**
+	 * Compare an idle mesh of 40 candidates with one of two candidates and 38 others.
+	 */
+	void measureIdle() throws IOException, InterruptedException {
+		Table table = new Table("Candidates", "Idle (segments/s)", "Idle (% of a core)");
+		int size = this.brief ? 3 : 40;
+		for (boolean all : List.of(true, false)) {
+			try (MeshProcesses mesh = new MeshProcesses(ours(all ? "leader" : "two"), 1, this.ports.next())) {
+				mesh.grow(size);
+				// The keep-alives of new links have not begun
+				idle(mesh);
+				List<Usage> rounds = List.of(idle(mesh), idle(mesh), idle(mesh));
+				table.row((all ? size : 2) + " of " + size, median(rounds, (usage) -> usage.segments() / usage.seconds()),
+						median(rounds, (usage) -> 100 * usage.cpu() / usage.seconds()));
+			}
+		}
+	}
+
+	private Usage idle(MeshProcesses mesh) throws IOException, InterruptedException {
+		return Usage.of(mesh, () -> mesh.idle(this.brief ? Duration.ZERO : IDLE.minus(AFTERMATH)));
+	}
+
 	private void measure(Table table, String system, JavaProgram program) throws IOException, InterruptedException {
 		try (MeshProcesses mesh = new MeshProcesses(program, 1, this.ports.next())) {
 			for (int size : this.brief ? List.of(3) : List.of(10, 40)) {
@@ -101,7 +123,7 @@ final class MeshCost {
 			mesh.grow(mesh.size() + 1);
 		}
 		mesh.idle(AFTERMATH);
-		Usage idle = Usage.of(mesh, () -> mesh.idle(this.brief ? Duration.ZERO : IDLE.minus(AFTERMATH)));
+		Usage idle = idle(mesh);
 		List<Usage> stops = new ArrayList<>();
 		List<Usage> joins = new ArrayList<>();
 		List<Usage> leaderStops = new ArrayList<>();
