@@ -11,6 +11,7 @@ import io.macula.gossip.Internal;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.job.RunningJobs;
+import io.macula.gossip.leader.job.StopLog;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,14 @@ public final class LeaderShutdown implements SmartLifecycle {
 	}
 
 	/**
+	 * Warn about the jobs that have outlasted the wait.
+	 * @param scheduled whether to include those that a scheduler has called
+	 */
+	public void reportUnfinished(boolean scheduled) {
+		this.jobs.reportUnfinished(scheduled);
+	}
+
+	/**
 	 * End what Spring no longer waits for, so that the successor can start it.
 	 */
 	public void finish() {
@@ -82,13 +91,13 @@ public final class LeaderShutdown implements SmartLifecycle {
 		LeadershipEvents events = runner.events();
 		String listener = prepareToAwait(events) ? events.leaveBehind() : null;
 		if (listener != null) {
-			logger.warn(
-					"Stopping although %s has not returned. It has spring.lifecycle.timeout-per-shutdown-phase, up to %d s. Raise that, or shorten the listener."
-						.formatted(listener, Handover.TIMEOUT.toSeconds()));
+			logger.warn("Stopping although %s has not returned. %s Shorten the listener.".formatted(listener,
+					StopLog.LIMIT));
 		}
 		if (runner.hasRunningJobs()) {
 			this.jobs.interrupt();
 		}
+		reportUnfinished(true);
 		// As in the stop itself, a listener that closes the context waits for nothing
 		if (!events.isListenerThread()) {
 			runner.awaitJobs(GRACE);
@@ -120,18 +129,27 @@ public final class LeaderShutdown implements SmartLifecycle {
 			callback.run();
 			return;
 		}
-		long deadline = System.nanoTime() + Handover.TIMEOUT.toNanos();
+		long start = System.nanoTime();
+		LeadershipEvents events = listeners ? runner.events() : null;
 		this.waiting.execute(() -> {
 			try {
-				if (listeners) {
-					runner.events().await(Handover.TIMEOUT);
+				await(events, jobs, start + StopLog.DELAY.toNanos());
+				if (!Thread.currentThread().isInterrupted()) {
+					StopLog.waitingFor(jobs.remaining(), (events != null) ? events.awaitedListener() : null);
+					await(events, jobs, start + Handover.TIMEOUT.toNanos());
 				}
-				jobs.await(deadline);
 			}
 			finally {
 				callback.run();
 			}
 		});
+	}
+
+	private static void await(@Nullable LeadershipEvents events, RunningJobs.Awaited jobs, long deadline) {
+		if (events != null) {
+			events.await(Duration.ofNanos(deadline - System.nanoTime()));
+		}
+		jobs.await(deadline);
 	}
 
 	/**

@@ -86,14 +86,26 @@ final class LeadershipEvents implements Candidate.Listeners {
 		if (delivery == null) {
 			return null;
 		}
-		String listener = Stream.of(delivery.thread().getStackTrace())
+		String listener = describe(delivery);
+		return delivery.done().complete(false) ? listener : null;
+	}
+
+	/**
+	 * Describe the listener that a stop has to wait for, if any.
+	 */
+	@Nullable String awaitedListener() {
+		Delivery delivery = this.current;
+		return (delivery != null && hasListenersToAwait()) ? describe(delivery) : null;
+	}
+
+	private static String describe(Delivery delivery) {
+		String place = Stream.of(delivery.thread().getStackTrace())
 			.takeWhile((frame) -> !frame.getMethodName().equals("doInvokeListener"))
 			.filter((frame) -> LIBRARIES.stream().noneMatch(frame.getClassName()::startsWith))
 			.reduce((inner, outer) -> outer)
 			.map((frame) -> " (" + frame + ")")
 			.orElse("");
-		return delivery.done().complete(false)
-				? "a listener of " + delivery.event().getClass().getSimpleName() + listener : null;
+		return "a listener of " + delivery.event().getClass().getSimpleName() + place;
 	}
 
 	/**

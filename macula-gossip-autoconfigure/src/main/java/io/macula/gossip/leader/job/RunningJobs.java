@@ -14,9 +14,6 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.Internal;
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.leader.Leadership;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * The calls of {@code @LeaderOnly} methods that are in progress, for the shutdown.
@@ -24,10 +21,6 @@ import org.apache.commons.logging.LogFactory;
  */
 @Internal
 public final class RunningJobs {
-
-	private static final Log logger = LogFactory.getLog(Leadership.class);
-
-	private static final String ADVICE = "A job has spring.lifecycle.timeout-per-shutdown-phase, up to 20 s. Raise that, or let the job end when isLeader() is false.";
 
 	private static final Duration POLL = Duration.ofMillis(100);
 
@@ -39,6 +32,9 @@ public final class RunningJobs {
 
 	/** The runs of reactive methods, which have no thread. */
 	private final Set<Run> subscriptions = new HashSet<>();
+
+	/** The jobs that a warning about the shutdown has named. */
+	private final Set<String> reported = new HashSet<>();
 
 	/**
 	 * Note that this thread begins a run.
@@ -115,23 +111,27 @@ public final class RunningJobs {
 			if (!run.caller.isDirect() && !OwnedThreads.isClosing(thread)) {
 				thread.interrupt();
 				// A start-up task is reported when it fails
-				if (!run.job.isStartUpRun(run.caller)) {
+				if (!run.job.isStartUpRun(run.caller) && this.reported.add(run.job.name())) {
 					interrupted.add(run.job.name());
 				}
 			}
 		});
 		if (!interrupted.isEmpty()) {
-			logger.warn("Interrupting the @LeaderOnly methods %s, because this instance is stopping. %s"
-				.formatted(interrupted, ADVICE));
+			StopLog.interrupting(interrupted);
 		}
-		this.subscriptions.forEach(RunningJobs::reportUnfinished);
 	}
 
-	private static void reportUnfinished(Run subscription) {
-		if (subscription.awaited && !subscription.caller.isDirect() && !isExiting(subscription)) {
-			subscription.awaited = false;
-			logger.warn("Stopping although the @LeaderOnly method %s has not completed. %s"
-				.formatted(subscription.job.name(), ADVICE));
+	/**
+	 * Warn about each job that has outlasted the shutdown's wait, once.
+	 * @param scheduled whether to include those that a scheduler has called
+	 */
+	public synchronized void reportUnfinished(boolean scheduled) {
+		runs().filter((run) -> scheduled || run.caller.isDirect()).forEach(this::reportUnfinished);
+	}
+
+	private void reportUnfinished(Run run) {
+		if (run.awaited && !isExiting(run) && this.reported.add(run.job.name())) {
+			StopLog.unfinished(run.job.name());
 		}
 	}
 
@@ -153,6 +153,18 @@ public final class RunningJobs {
 		public boolean isDone() {
 			synchronized (RunningJobs.this) {
 				return runs().filter(this.runs::contains).allMatch(RunningJobs::isExiting);
+			}
+		}
+
+		/**
+		 * Return what remains to wait for.
+		 * @return the names of the jobs
+		 */
+		public List<String> remaining() {
+			synchronized (RunningJobs.this) {
+				return runs().filter((run) -> this.runs.contains(run) && !isExiting(run))
+					.map((run) -> run.job.name())
+					.toList();
 			}
 		}
 
@@ -191,7 +203,7 @@ public final class RunningJobs {
 		/** The thread that has made the call, or has subscribed. */
 		private final Thread thread = Thread.currentThread();
 
-		/** Whether the shutdown has waited for it, and has not reported it yet. */
+		/** Whether the shutdown has waited for it. */
 		private boolean awaited;
 
 		Run(Job job, Caller caller, boolean startUp) {
