@@ -130,6 +130,20 @@ final class Candidate {
 	}
 
 	/**
+	 * Take the leader in place of a step, because this instance is no candidate.
+	 * @param active whether the application has not begun to stop
+	 */
+	void observe(@Nullable NodeName leader, boolean active, long now) {
+		this.log.leaderIs(leader);
+		if (active) {
+			this.warnings.checkObserved(leader, now);
+		}
+		else {
+			this.warnings.clear();
+		}
+	}
+
+	/**
 	 * Note that this process is running, in place of a step. The caller knows that its
 	 * view has not changed.
 	 * @return {@code false} if the process may have been paused, which needs a step

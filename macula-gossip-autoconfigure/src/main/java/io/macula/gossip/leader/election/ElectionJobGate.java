@@ -53,6 +53,11 @@ final class ElectionJobGate implements JobGate {
 	}
 
 	@Override
+	public void awaitLostLeader() {
+		this.runner.awaitLostLeader();
+	}
+
+	@Override
 	public void end(String job) {
 		synchronized (this.runner) {
 			this.candidate.end(job);
@@ -111,6 +116,11 @@ final class ElectionJobGate implements JobGate {
 		 * that became due meanwhile would otherwise run before it notices a closed link.
 		 */
 		void awaitPauseCheck();
+
+		/**
+		 * Wait until a leader whose link has closed has linked again, or counts as ended.
+		 */
+		void awaitLostLeader();
 
 		/**
 		 * A job has begun on this thread.

@@ -116,8 +116,16 @@ final class ElectionLoop {
 	 * stopping.
 	 */
 	boolean isElecting() {
+		return (mayComeToLead() && leader() == null) || hasLostLeader();
+	}
+
+	/**
+	 * Return whether the leader's link has closed, and this instance may have to take
+	 * over.
+	 */
+	boolean hasLostLeader() {
 		NodeName leader = leader();
-		return mayComeToLead() && (leader == null || this.candidate.hasLostLeader() || hasJustGoneDown(leader));
+		return mayComeToLead() && (this.candidate.hasLostLeader() || (leader != null && hasJustGoneDown(leader)));
 	}
 
 	/**
@@ -203,6 +211,7 @@ final class ElectionLoop {
 		if (self != null && !this.settings.candidate()) {
 			this.observer.poll(this.links.keySet().stream().filter((node) -> !node.equals(self)).toList(), now);
 			this.outcome = new Outcome(this.observer.leader(), false, now);
+			this.candidate.observe(this.outcome.leader(), this.running, now);
 			return;
 		}
 		this.candidate.step((self != null) ? new Candidate.View(self, this.links, inputs.ready(), this.cluster) : null,

@@ -28,6 +28,7 @@ import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
 import io.macula.gossip.leader.job.JobCalls;
 import io.macula.gossip.leader.job.JobGate;
+import io.macula.gossip.leader.job.StopLog;
 import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
@@ -147,10 +148,20 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 	}
 
 	@Override
-	public synchronized void awaitPauseCheck() {
-		long deadline = System.nanoTime() + PauseCheck.TIMEOUT.toNanos();
+	public void awaitPauseCheck() {
+		waitWhile(this.loop::isLeadInDoubt, PauseCheck.TIMEOUT);
+	}
+
+	@Override
+	public void awaitLostLeader() {
+		// A step ends the hold, and may come late
+		waitWhile(this.loop::hasLostLeader, LostLeaders.TIMEOUT.multipliedBy(2));
+	}
+
+	private synchronized void waitWhile(BooleanSupplier condition, Duration timeout) {
+		long deadline = System.nanoTime() + timeout.toNanos();
 		try {
-			while (this.loop.isLeadInDoubt() && deadline - System.nanoTime() > 0) {
+			while (condition.getAsBoolean() && deadline - System.nanoTime() > 0) {
 				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
 			}
 		}
@@ -200,9 +211,34 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 		act();
 		// If a listener is closing the context, the successor starts when the node leaves
 		if (!this.events.isListenerThread()) {
-			await(() -> this.candidate.mayLeave(System.nanoTime()), timeout);
+			awaitHandover(timeout);
 			step();
 		}
+	}
+
+	/**
+	 * The timeout is short if {@link LeaderShutdown} waits for the jobs afterwards.
+	 */
+	private synchronized void awaitHandover(Duration timeout) {
+		BooleanSupplier done = () -> this.candidate.mayLeave(System.nanoTime());
+		if (timeout.compareTo(StopLog.DELAY) <= 0) {
+			await(done, timeout);
+			return;
+		}
+		await(done, StopLog.DELAY);
+		if (!done.getAsBoolean()) {
+			StopLog.waitingFor(awaitedJobs(), this.events.awaitedListener());
+			await(done, timeout.minus(StopLog.DELAY));
+			awaitedJobs().forEach(StopLog::unfinished);
+		}
+	}
+
+	private List<String> awaitedJobs() {
+		return this.candidate.jobs()
+			.running()
+			.stream()
+			.filter((job) -> !JobCalls.isClosingInAJob(this.jobThreads.get(job)))
+			.toList();
 	}
 
 	@Override

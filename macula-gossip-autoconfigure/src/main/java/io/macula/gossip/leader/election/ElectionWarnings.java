@@ -24,6 +24,9 @@ final class ElectionWarnings {
 
 	private static final Duration NO_LEADER = Duration.ofSeconds(30);
 
+	/** Longer, because a single worker may be restarting. */
+	private static final Duration NO_OBSERVED_LEADER = Duration.ofMinutes(1);
+
 	private final int minimumNodes;
 
 	private final Log logger;
@@ -31,6 +34,8 @@ final class ElectionWarnings {
 	private @Nullable Set<NodeName> leaders;
 
 	private long since;
+
+	private boolean hasObservedLeader;
 
 	private volatile List<String> current = List.of();
 
@@ -50,11 +55,7 @@ final class ElectionWarnings {
 
 	void check(Election election, long now) {
 		Set<NodeName> leaders = election.leaders(now).collect(Collectors.toCollection(TreeSet::new));
-		if (!leaders.equals(this.leaders)) {
-			clear();
-			this.leaders = leaders;
-			this.since = now;
-		}
+		leadersAre(leaders, now);
 		// Some followers report the previous leader for a while
 		Duration several = SEVERAL_LEADERS.plus(
 				election.peers().containsAll(leaders) ? Duration.ZERO : CallQueue.reportTime(election.peers().size()));
@@ -65,6 +66,34 @@ final class ElectionWarnings {
 		if (leaders.isEmpty() && now - this.since >= NO_LEADER.toNanos()) {
 			report("This application has had no leader for %d s, so its @LeaderOnly methods do not run: %s"
 				.formatted(NO_LEADER.toSeconds(), whyNoLeader(election)));
+		}
+	}
+
+	/**
+	 * Check an instance that is no candidate. One that has never seen a leader may be
+	 * alone on purpose, as on a laptop.
+	 */
+	void checkObserved(@Nullable NodeName leader, long now) {
+		leadersAre((leader != null) ? Set.of(leader) : Set.of(), now);
+		this.hasObservedLeader |= leader != null;
+		if (leader == null && this.current.isEmpty() && now - this.since >= NO_OBSERVED_LEADER.toNanos()) {
+			String message = "This instance has seen no leader for %d s, and runs no @LeaderOnly method itself, because macula.gossip.leader.candidate is false. Check that a candidate with the same spring.application.name is running, ready and connected."
+				.formatted(NO_OBSERVED_LEADER.toSeconds());
+			if (this.hasObservedLeader) {
+				this.logger.warn(message);
+			}
+			else {
+				this.logger.info(message);
+			}
+			this.current = List.of(message);
+		}
+	}
+
+	private void leadersAre(Set<NodeName> leaders, long now) {
+		if (!leaders.equals(this.leaders)) {
+			clear();
+			this.leaders = leaders;
+			this.since = now;
 		}
 	}
 

@@ -38,10 +38,12 @@ public enum Caller {
 
 	private static final String ATTRIBUTE = Caller.class.getName();
 
+	private static final String DISPATCHER = "io.macula.gossip.service.dispatch.EventDispatcher";
+
 	private static final Map<String, Caller> ORIGINS = Map.of(
 			"org.springframework.scheduling.support.ScheduledMethodRunnable", TRIGGER,
-			"org.springframework.scheduling.annotation.ScheduledAnnotationReactiveSupport", TRIGGER,
-			"io.macula.gossip.service.dispatch.EventDispatcher", CLUSTER, "io.macula.gossip.event.", CLUSTER);
+			"org.springframework.scheduling.annotation.ScheduledAnnotationReactiveSupport", TRIGGER, DISPATCHER,
+			CLUSTER, "io.macula.gossip.event.", CLUSTER);
 
 	/** The classes that pass a call on. */
 	private static final Pattern BETWEEN = Pattern.compile(
@@ -66,7 +68,19 @@ public enum Caller {
 		Caller caller = Stream.of(call.getArguments()).anyMatch(GossipEvent.class::isInstance) ? CLUSTER
 				: StackWalker.getInstance().walk((frames) -> read(frames.iterator()));
 		call.setUserAttribute(ATTRIBUTE, caller);
+		if (caller == CLUSTER) {
+			call.setUserAttribute(DISPATCHER, StackWalker.getInstance()
+				.walk((frames) -> frames.anyMatch((frame) -> frame.getClassName().equals(DISPATCHER))));
+		}
 		return caller;
+	}
+
+	/**
+	 * Return whether a call was made on the thread that delivers membership events. Any
+	 * other thread may be an event loop.
+	 */
+	static boolean isMembershipListener(ProxyMethodInvocation call) {
+		return of(call) == CLUSTER && Boolean.TRUE.equals(call.getUserAttribute(DISPATCHER));
 	}
 
 	private static Caller read(Iterator<StackWalker.StackFrame> frames) {

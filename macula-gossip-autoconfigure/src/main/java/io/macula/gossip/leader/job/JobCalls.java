@@ -79,6 +79,9 @@ public final class JobCalls {
 		if (down != null) {
 			return invoke(job, caller, call, () -> this.jobs.begin(job, down, () -> resume(job, caller, call)));
 		}
+		if (job.reactive() == null && Caller.isMembershipListener(call)) {
+			this.jobs.awaitLostLeader();
+		}
 		return invoke(job, caller, call, () -> this.jobs.begin(job, caller,
 				ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())), () -> repeat(job, call)));
 	}

@@ -30,6 +30,13 @@ public interface JobGate {
 	}
 
 	/**
+	 * If the leader's link has just closed, wait until it is known whether the leader has
+	 * ended.
+	 */
+	default void awaitLostLeader() {
+	}
+
+	/**
 	 * A call that no cron trigger made was skipped, and will not be repeated.
 	 * @param shared whether a leader would have got the same call
 	 */

@@ -65,6 +65,10 @@ public final class LeaderJobs {
 		this.gate.get();
 	}
 
+	void awaitLostLeader() {
+		this.gate.get().awaitLostLeader();
+	}
+
 	long skipped() {
 		return this.skipped.sum();
 	}

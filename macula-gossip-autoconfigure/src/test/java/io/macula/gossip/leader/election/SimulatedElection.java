@@ -472,6 +472,11 @@ final class SimulatedElection {
 		}
 
 		@Override
+		public void awaitLostLeader() {
+			// The simulated listeners are held, and do not wait
+		}
+
+		@Override
 		public void jobBegun(String job) {
 			// There is no thread to note
 		}
