@@ -67,7 +67,7 @@ public final class KeyMismatch {
 		}
 		return (member != null && member.source() != null)
 				? "it announces itself with this node's secret, but has another cookie. Set macula.gossip.distribution.cookie to its cookie"
-				: "it has another cookie or secret. If it has a cookie of its own, as a BEAM node does, set macula.gossip.distribution.cookie to that; otherwise set the same macula.gossip.secret there";
+				: "it has another secret or cookie. Set the same macula.gossip.secret there. If it has that secret and another cookie, as a BEAM node may, set macula.gossip.distribution.cookie to that cookie";
 	}
 
 }

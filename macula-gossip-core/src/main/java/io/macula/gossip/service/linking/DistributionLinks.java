@@ -37,6 +37,7 @@ import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.diagnostics.Diagnosis;
+import io.macula.gossip.service.diagnostics.KeyMismatch;
 import io.macula.gossip.service.diagnostics.Registration;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.peers.LearnedPeers;
@@ -72,6 +73,8 @@ public final class DistributionLinks implements Links {
 	private final LearnedPeers learned;
 
 	private final Registration registration;
+
+	private final KeyMismatch keyMismatch;
 
 	private final LinkEncryption encryption;
 
@@ -109,6 +112,7 @@ public final class DistributionLinks implements Links {
 			LearnedPeers learned, Runnable announceSoon, Predicate<InetAddress> trusted) {
 		this.learned = learned;
 		this.registration = diagnosis.registration();
+		this.keyMismatch = diagnosis.keyMismatch();
 		this.encryption = settings.collaborators().encryption();
 		this.time = settings.transport()::nanoTime;
 		this.configuredPort = settings.links().getPort();
@@ -133,7 +137,7 @@ public final class DistributionLinks implements Links {
 				: null;
 		this.responder = (format != null) ? new ChallengeResponder(format, self, this::port, this.node, channel,
 				this.challenges, this.refusals::responseReceived, settings.transport()::nanoTime) : null;
-		this.rule = new DialRule(settings, new UnansweredChallenge(settings, self, diagnosis.keyMismatch()), this.node,
+		this.rule = new DialRule(settings, new UnansweredChallenge(settings, self, this.keyMismatch), this.node,
 				this.challenges, cookies.keys(), trusted, this.unlinkable::dialled);
 		this.peerExchange = (settings.peerExchange() && !settings.open() && format != null)
 				? new PeerExchange(settings, self, this.node, learned, announceSoon) : null;
@@ -176,9 +180,18 @@ public final class DistributionLinks implements Links {
 			refused.accept(ConnectRefusal.NAME_TAKEN, "another node on this host has the same name as this node");
 			return;
 		}
-		ThreadFaults.recordingErrors(() -> this.rule.connect(member, linkPort,
-				refused.andThen((reason, problem) -> this.unlinkable.refused(member.name(), reason))))
+		ThreadFaults
+			.recordingErrors(() -> this.rule.connect(member, linkPort,
+					refused.andThen((reason, problem) -> refused(member, reason, problem))))
 			.run();
+	}
+
+	private void refused(Member member, ConnectRefusal reason, String problem) {
+		this.unlinkable.refused(member.name(), reason);
+		if (reason == ConnectRefusal.UNPROVEN && this.keyMismatch.wasSeenFrom(member.address())) {
+			// The refusal of its own challenge or handshake has named the cookie
+			warned(member.name(), problem);
+		}
 	}
 
 	@Override

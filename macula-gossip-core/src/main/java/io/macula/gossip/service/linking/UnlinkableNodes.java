@@ -26,8 +26,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnlinkableNodes {
 
-	/** How long a node must announce itself in vain. One that starts needs less. */
-	private static final long MIN_DURATION = Duration.ofSeconds(30).toNanos();
+	/**
+	 * How long a node must announce itself before a failed attempt is logged. One that
+	 * starts needs less.
+	 */
+	private static final long MIN_DURATION = Duration.ofSeconds(20).toNanos();
+
+	/**
+	 * When it is logged without waiting for the next attempt, which the back-off delays.
+	 */
+	private static final long MAX_DURATION = Duration.ofSeconds(40).toNanos();
 
 	/**
 	 * The most that the time between two announcements counts, because the node may have
@@ -64,13 +72,11 @@ final class UnlinkableNodes {
 	}
 
 	synchronized void failed(NodeName node, ConnectFailure failure) {
-		attemptsOf(node).stage = failure.kind();
+		attemptsOf(node).failedAt(failure.kind());
 	}
 
 	synchronized void refused(NodeName node, ConnectRefusal refusal) {
-		Attempts attempts = attemptsOf(node);
-		attempts.stage = refusal;
-		attempts.target = "";
+		attemptsOf(node).failedAt(refusal);
 	}
 
 	/**
@@ -148,6 +154,14 @@ final class UnlinkableNodes {
 
 		private UnlinkableLog.@Nullable Entry entry;
 
+		/** Whether an attempt has failed since the last review. */
+		private boolean failed;
+
+		void failedAt(Enum<?> stage) {
+			this.stage = stage;
+			this.failed = true;
+		}
+
 		void update(Member member) {
 			String reason = member.downCause();
 			if (reason == null) {
@@ -157,11 +171,12 @@ final class UnlinkableNodes {
 				this.duration += Math.min(member.lastHeardAt() - this.announcedAt, MAX_GAP);
 			}
 			this.announcedAt = member.lastHeardAt();
-			if (this.duration >= MIN_DURATION || this.entry != null) {
+			if (this.duration >= (this.failed ? MIN_DURATION : MAX_DURATION) || this.entry != null) {
 				this.entry = new UnlinkableLog.Entry(member.name(), this.belongs, this.stage,
-						"%s keeps announcing itself, but cannot be linked%s: %s.".formatted(member.name(), this.target,
-								reason));
+						"%s keeps announcing itself, but cannot be linked%s: %s.".formatted(member.name(),
+								(this.stage instanceof ConnectRefusal) ? "" : this.target, reason));
 			}
+			this.failed = false;
 		}
 
 	}

@@ -8,6 +8,7 @@ import java.util.List;
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
+import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.PublishedMetadata;
@@ -41,7 +42,7 @@ class UnlinkableNodesTests {
 	@Test
 	void whenAProvenNodeKeepsAnnouncingShouldWarnOnceAndListItsCurrentReasonUntilItLinks() {
 		this.nodes.dialled(NODE, Destination.at(ADDRESS, 4711, 1));
-		pass(40, "timed out", true);
+		pass(45, "timed out", true);
 		pass(100, "refused", true);
 		assertThat(this.nodes.warnings()).singleElement().asString().contains(NODE.value(), "TCP port 4711", "refused");
 		then(this.logger).should().warn(any());
@@ -57,11 +58,20 @@ class UnlinkableNodesTests {
 	}
 
 	@Test
+	void whenAnAttemptFailsAfterTwentySecondsShouldLogAtOnce() {
+		pass(25, "timed out", true);
+		then(this.logger).shouldHaveNoInteractions();
+		this.nodes.failed(NODE, ConnectFailure.of("timed out"));
+		pass(1, "timed out", true);
+		then(this.logger).should().info(any());
+	}
+
+	@Test
 	void whenAReasonHasItsOwnWarningShouldLogOnlyALaterReason() {
 		this.nodes.warnedElsewhere(NODE, "another cookie");
 		pass(100, "another cookie", true);
 		then(this.logger).shouldHaveNoInteractions();
-		pass(40, "timed out", true);
+		pass(45, "timed out", true);
 		then(this.logger).should().info(ArgumentMatchers.contains("timed out"));
 	}
 
@@ -75,7 +85,7 @@ class UnlinkableNodesTests {
 		NodeName other = NodeName.of("other@box");
 		this.names.add(other);
 		this.nodes.refused(other, ConnectRefusal.UNKNOWN_HOST);
-		pass(31, "timed out", true);
+		pass(41, "timed out", true);
 		then(this.logger).should().info(ArgumentMatchers.contains("other@box keeps announcing"));
 		assertThat(this.nodes.warnings()).isEmpty();
 	}

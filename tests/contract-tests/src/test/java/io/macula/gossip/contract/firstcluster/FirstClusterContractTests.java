@@ -43,7 +43,7 @@ class FirstClusterContractTests {
 	private static final String BUNDLE = "distribution.ssl.bundle=links";
 
 	/** Longer than a node takes to report an unlinked one. */
-	private static final Duration QUIET = Duration.ofSeconds(40);
+	private static final Duration QUIET = Duration.ofSeconds(45);
 
 	private static final int MAX_LINE_LENGTH = 700;
 
@@ -125,10 +125,8 @@ class FirstClusterContractTests {
 						"both nodes set macula.gossip.distribution.ssl.bundle",
 						(hosts) -> hosts.second().start(BUNDLE)),
 				unlinked("a bundle on the other node", (hosts) -> hosts.start(1).start(2, BUNDLE), "WARN",
-						"both nodes set macula.gossip.distribution.ssl.bundle", (hosts) -> hosts.first().start(BUNDLE)),
-				unlinked("two cookies", (hosts) -> hosts.startBoth("distribution.cookie=cookie{n}"), "WARN",
-						"1\\) it has another cookie: set the same macula.gossip.distribution.cookie",
-						(hosts) -> hosts.restartBoth("distribution.cookie=cookie1")));
+						"both nodes set macula.gossip.distribution.ssl.bundle",
+						(hosts) -> hosts.first().start(BUNDLE)));
 	}
 
 	@TestFactory
@@ -137,6 +135,9 @@ class FirstClusterContractTests {
 				ownWarning("a name at localhost on one node, without a secret",
 						(hosts) -> hosts.start(1, "secret=").start(2, "secret=", "node-name=app@localhost"),
 						"macula.gossip.node-name", (hosts) -> hosts.second().start("node-name=app@10.77.0.2")),
+				ownWarning("two cookies", (hosts) -> hosts.startBoth("distribution.cookie=cookie{n}"),
+						"set the same macula.gossip.distribution.cookie",
+						(hosts) -> hosts.restartBoth("distribution.cookie=cookie1")),
 				ownWarning("two cookies that are dialled unproven",
 						(hosts) -> hosts.startBoth("distribution.cookie=cookie{n}", "distribution.connect-to=announced",
 								"distribution.encryption=off"),

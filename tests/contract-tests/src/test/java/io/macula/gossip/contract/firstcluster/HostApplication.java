@@ -22,9 +22,12 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 @ImportAutoConfiguration({ SslAutoConfiguration.class, GossipAutoConfiguration.class,
 		GossipEndpointAutoConfiguration.class })
-class HostApplication {
+public final class HostApplication {
 
 	private static ConfigurableApplicationContext context;
+
+	private HostApplication() {
+	}
 
 	public static void main(String[] args) {
 		System.out.println("> started host");

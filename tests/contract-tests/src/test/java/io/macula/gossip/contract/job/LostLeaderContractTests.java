@@ -94,7 +94,7 @@ class LostLeaderContractTests {
 	@ImportAutoConfiguration({ GossipAutoConfiguration.class, GossipLeaderAutoConfiguration.class })
 	@EnableAsync
 	@Import(Orders.class)
-	static class Application implements GossipListener {
+	public static class Application implements GossipListener {
 
 		@Autowired
 		private Orders orders;
