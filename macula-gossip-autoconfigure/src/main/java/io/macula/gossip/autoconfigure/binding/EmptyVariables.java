@@ -7,16 +7,20 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.macula.gossip.support.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.origin.PropertySourceOrigin;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
@@ -29,14 +33,22 @@ import org.springframework.util.StringUtils;
  * unset variable as an empty one. That is also how a value is cleared on purpose, so the
  * level is INFO. No line contains a value.
  */
-public final class EmptyVariables {
+public final class EmptyVariables implements BeanFactoryPostProcessor {
 
 	private static final Log logger = LogFactory.getLog(EmptyVariables.class);
 
-	private EmptyVariables() {
+	private static final ConfigurationPropertyName ENABLED = Setting.PREFIX.append("enabled");
+
+	/**
+	 * Runs before the application's beans, which can fail for lack of the starter's.
+	 */
+	@Override
+	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		Advisory.check("the environment variables", () -> report(
+				beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, ConfigurableEnvironment.class)));
 	}
 
-	public static void report(ConfigurableEnvironment environment) {
+	private static void report(ConfigurableEnvironment environment) {
 		if (environment.getPropertySources().stream().noneMatch(EmptyVariables::hasEmptyVariable)) {
 			return;
 		}
@@ -53,6 +65,13 @@ public final class EmptyVariables {
 				}
 			}
 			preceding.add(source);
+		}
+		// Any other empty value leaves the default in place
+		ConfigurationProperty enabled = findEmptyVariable(ENABLED, preceding);
+		if (enabled != null && !seen.contains(ENABLED)) {
+			logger.info(
+					"The environment variable %s is empty, which disables the starter. Unset the variable to join the cluster."
+						.formatted(nameOf(enabled)));
 		}
 	}
 
@@ -82,12 +101,15 @@ public final class EmptyVariables {
 			List<ConfigurationPropertySource> sources) {
 		for (ConfigurationPropertySource source : sources) {
 			ConfigurationProperty property = source.getConfigurationProperty(name);
+			if (property == null) {
+				if (source.getConfigurationProperty(name.append("[1]")) != null) {
+					return null;
+				}
+				property = source.getConfigurationProperty(name.append("[0]"));
+			}
 			if (property != null) {
 				return (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource
 						&& property.getValue().toString().isBlank()) ? property : null;
-			}
-			if (source.getConfigurationProperty(name.append("[0]")) != null) {
-				return null;
 			}
 		}
 		return null;

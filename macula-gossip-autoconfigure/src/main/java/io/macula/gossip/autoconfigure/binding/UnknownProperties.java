@@ -112,7 +112,7 @@ final class UnknownProperties {
 		if (!text.contains("macula") && !text.contains("gossip")) {
 			return Optional.empty();
 		}
-		if (text.startsWith(letters(PREFIX + METADATA))) {
+		if (name.getNumberOfElements() == 1 && text.startsWith(letters(PREFIX + METADATA))) {
 			return Optional.of(METADATA);
 		}
 		return this.known.keySet()

@@ -123,6 +123,8 @@ class InMemoryFirstClusterContractTests {
 			PORT,          port,          45900,                       1
 			PORT,          port,          ${MACULA_GOSSIP_PORT:45900}, 1
 			ENABLED,       enabled,       true,                        1
+			ENABLED,       port,          45900,                       1
+			PEERS_0,       peers[0],      10.0.0.9,                    1
 			NODENAME,      node-name,     a@127.0.0.1,                 1
 			NODE_NAME,     node-name,     a@127.0.0.1,                 1
 			METADATA_ZONE, metadata.zone, north,                       1
@@ -155,6 +157,7 @@ class InMemoryFirstClusterContractTests {
 			.map((name) -> variable(name) + (name.endsWith("metadata") ? "_ZONE=x" : "=x"))
 			.toArray(String[]::new);
 		this.contextRunner.withPropertyValues(variables)
+			.withPropertyValues("macula.gossip-metadata-cache.size=3")
 			.run((context) -> assertThat(properties)
 				.allSatisfy((name) -> assertThat(lines(output, "Did you mean '" + name + "'?")).singleElement()
 					.asString()
