@@ -18,6 +18,8 @@
 		<!-- Only for the build in this repository -->
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
+		<skipTests>false</skipTests>
+		<skipITs>${skipTests}</skipITs>
 	</properties>
 
 	<dependencyManagement>

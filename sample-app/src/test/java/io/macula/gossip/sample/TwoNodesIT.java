@@ -1,19 +1,22 @@
 package io.macula.gossip.sample;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
+import org.testcontainers.containers.startupcheck.OneShotStartupCheckStrategy;
 import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 import org.testcontainers.lifecycle.Startables;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -21,11 +24,28 @@ import static org.awaitility.Awaitility.await;
  */
 class TwoNodesIT {
 
+	/**
+	 * Docker may run and still be unable to pull or start the images.
+	 */
 	@BeforeAll
 	static void requireDocker() {
-		assumeThat("true".equals(System.getenv("CI")) || DockerClientFactory.instance().isDockerAvailable())
-			.as("Install and start Docker to run this test")
-			.isTrue();
+		if (Boolean.parseBoolean(System.getenv("GOSSIP_TEST_STRICT"))) {
+			return;
+		}
+		try (GenericContainer<?> probe = new GenericContainer<>(baseImage())) {
+			probe.withCommand("java", "-version").withStartupCheckStrategy(new OneShotStartupCheckStrategy()).start();
+		}
+		catch (RuntimeException ex) {
+			String reason = "Skipping tests that need Docker and the image %s: install and start Docker, and let it reach a registry"
+				.formatted(baseImage());
+			// Not System.out, which Maven may redirect to a file
+			new PrintStream(new FileOutputStream(FileDescriptor.err), true).println(reason);
+			Assumptions.abort(reason + " (" + ex + ")");
+		}
+	}
+
+	private static String baseImage() {
+		return System.getenv().getOrDefault("GOSSIP_TEST_BASE_IMAGE", "eclipse-temurin:17-jre");
 	}
 
 	@Test
@@ -43,8 +63,7 @@ class TwoNodesIT {
 
 	private GenericContainer<?> node(Network network, String name) {
 		ImageFromDockerfile image = new ImageFromDockerfile().withDockerfile(Path.of("Dockerfile").toAbsolutePath())
-			.withBuildArg("BASE_IMAGE",
-					System.getenv().getOrDefault("GOSSIP_TEST_BASE_IMAGE", "eclipse-temurin:17-jre"));
+			.withBuildArg("BASE_IMAGE", baseImage());
 		return new GenericContainer<>(image).withNetwork(network)
 			.withEnv("SPRING_APPLICATION_NAME", name)
 			.withEnv("MACULA_GOSSIP_SECRET", "a long random text")
