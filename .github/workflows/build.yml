@@ -22,11 +22,8 @@ jobs:
           java-version: '17'
           cache: maven
       - run: mvn -B -ntp verify
-        env:
-          # As on a contributor's machine, tests that lack Erlang or root are skipped
-          CI: 'false'
       - if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports-${{ matrix.os }}
           path: '**/target/*-reports'

@@ -42,7 +42,7 @@ jobs:
             17
             ${{ inputs.java }}
       - if: inputs.steps == 'windows'
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
@@ -50,7 +50,7 @@ jobs:
         run: |
           source .ci/paths
           printf 'maven=%s\ncache=%s\n' "$(maven_repository)" "${cache:?}" >>"$GITHUB_OUTPUT"
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             ${{ steps.paths.outputs.maven }}
@@ -61,7 +61,7 @@ jobs:
         run: JAVA_HOME="$JAVA_HOME_17_X64" .ci/baseline
       - run: JAVA_25_HOME="$JAVA_HOME_25_X64" .ci/run ${{ inputs.steps }}
       - if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports-${{ inputs.steps }}-${{ inputs.java }}
           path: |

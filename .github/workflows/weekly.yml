@@ -29,7 +29,7 @@ jobs:
         with:
           cluster_name: gossip
       - run: mvn -B -ntp package -pl sample-app -am -DskipTests
-      - run: GOSSIP_KUBE_CONTEXT=kind-gossip .ci/kubernetes
+      - run: GOSSIP_TEST_STRICT=true GOSSIP_KUBE_CONTEXT=kind-gossip .ci/kubernetes
   native:
     runs-on: ubuntu-latest
     timeout-minutes: 45
