@@ -8,8 +8,9 @@ import org.springframework.cache.Cache;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The memory of a cache2k cache. Removing an entry calls its writer, and clearing does
- * not.
+ * Lists the keys of a cache2k cache, and finds out whether it has a writer or a loader.
+ * In cache2k, removing an entry calls the writer, which may delete a database row. So
+ * another instance's eviction clears such a cache instead, which calls no writer.
  */
 final class Cache2kMemory extends CacheMemory {
 

@@ -15,8 +15,10 @@ import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
 
 /**
- * Provides the caches of one annotated operation. Nearly every call resolves the same
- * caches as the one before, and then needs neither a check nor a new object. Thread-safe.
+ * Replaces the caches that Spring has resolved for one cache annotation, such as a
+ * method's {@code @CacheEvict}, with views that send their evictions to the other
+ * instances. It remembers the last result, because nearly every call resolves the same
+ * caches. Thread-safe.
  */
 final class OperationCaches {
 

@@ -10,9 +10,10 @@ import io.macula.gossip.Internal;
 import org.springframework.aop.framework.AopProxyUtils;
 
 /**
- * Gives the auto-configuration access to options of the builder and the service that are
- * not public API. They tie a node to its application context: they filter its metadata,
- * hold its events until the listeners exist, and delay its stop.
+ * Lets the auto-configuration, which is in another package, call package-private parts of
+ * the builder and the service. It uses them to hide the port of an instance that is out
+ * of rotation, to hold events until the application's listeners exist, and to keep the
+ * node connected until late in the shutdown.
  */
 @Internal
 public final class ServiceHooks {

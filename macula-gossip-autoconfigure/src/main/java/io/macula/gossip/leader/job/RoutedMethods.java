@@ -11,8 +11,9 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
 /**
- * Finds the {@link LeaderOnly} methods whose caller may pick one instance. If that is a
- * follower, the call runs nowhere.
+ * Provides the start-up warning for {@link LeaderOnly} on a broker's listener, a request
+ * mapping or a {@link GossipHandler}. A message or request may reach only one instance.
+ * If that is a follower, it skips the call, and the leader never gets it.
  */
 final class RoutedMethods {
 

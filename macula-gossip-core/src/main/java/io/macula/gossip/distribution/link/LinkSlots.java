@@ -10,8 +10,10 @@ import java.util.function.Predicate;
 import io.macula.gossip.NodeName;
 
 /**
- * Holds a {@link LinkSlot} for each peer and guards them all with one lock. Thread-safe;
- * actions run under the lock and must not block.
+ * Maps each other node to its connection state, a {@link LinkSlot}: its link, and the
+ * attempts in both directions. Callers pass in an action, which runs under the one lock
+ * and must not block. Two nodes that dial each other at once therefore end up with one
+ * link. Thread-safe.
  */
 final class LinkSlots {
 

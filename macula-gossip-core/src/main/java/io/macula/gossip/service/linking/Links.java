@@ -17,7 +17,10 @@ import io.macula.gossip.membership.MembershipView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The links of one session. Only {@link #open()} and {@link #close()} block. Thread-safe.
+ * Everything that a running node does over TCP: it dials and probes other nodes, and
+ * sends them its metadata and readiness. {@link DistributionLinks} does that work, and
+ * {@link NoLinks} stands in for it in heartbeat mode. Only {@link #open()},
+ * {@link #awaitAcknowledgements} and {@link #close()} block. Thread-safe.
  */
 public interface Links {
 
