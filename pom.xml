@@ -45,7 +45,7 @@
 	</modules>
 
 	<properties>
-		<!-- The publisher sets these; see "Release" in CONTRIBUTING.md -->
+		<!-- The publisher sets these; see docs/maintainers/release.md -->
 		<release.url/>
 		<release.scm.url/>
 		<maven.compiler.release>17</maven.compiler.release>

@@ -30,7 +30,7 @@
 	</scm>
 
 	<properties>
-		<!-- The publisher sets these; see "Release" in CONTRIBUTING.md -->
+		<!-- The publisher sets these; see docs/maintainers/release.md -->
 		<release.url/>
 		<release.scm.url/>
 	</properties>
