@@ -111,7 +111,7 @@ final class ElectionWarnings {
 		}
 		NodeName preferred = election.preferred();
 		return (preferred != null)
-				? "%s is next, but has too few supporters. Check the network between the instances, and that all have the same macula.gossip.leader.minimum-nodes."
+				? "%s is next, but has too few votes. Check the network between the instances, and that all have the same macula.gossip.leader.minimum-nodes."
 					.formatted(preferred)
 				: "no candidate that could lead is ready. Check the readiness of the instances.";
 	}
