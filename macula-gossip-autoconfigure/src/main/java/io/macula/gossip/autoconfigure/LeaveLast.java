@@ -12,7 +12,6 @@ import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.leader.election.LeaderShutdown;
 import io.macula.gossip.service.ServiceHooks;
-import io.macula.gossip.support.Advisory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -119,7 +118,11 @@ class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 	public void stop() {
 		Runnable[] steps = this.stops.toArray(Runnable[]::new);
 		this.stops.clear();
-		Advisory.check("the running jobs", this::reportUnfinishedJobs);
+		// A pool that is still running and busy has await-termination, and cuts nothing
+		// off
+		if (activeExecutors(false).stream().noneMatch((name) -> mayRunAJob(this.beans.getSingleton(name)))) {
+			singletons(LeaderShutdown.class).values().forEach(LeaderShutdown::destroyingExecutors);
+		}
 		boolean jobs = singletons(LeaderShutdown.class).values().stream().anyMatch(LeaderShutdown::hasRunningJobs);
 		List<String> executors = activeExecutors(jobs);
 		if ((jobs || !executors.isEmpty()) && this.beans instanceof DefaultSingletonBeanRegistry registry) {
@@ -128,18 +131,6 @@ class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 		}
 		else {
 			Teardown.run(steps);
-		}
-	}
-
-	/**
-	 * Name the jobs before a destroy method ends them, unless Spring may still wait for
-	 * them. A pool that is running now has {@code await-termination}, and a scheduler
-	 * with virtual threads does not show whether it has.
-	 */
-	private void reportUnfinishedJobs() {
-		List<String> late = activeExecutors(false);
-		if (late.stream().noneMatch((name) -> mayRunAJob(this.beans.getSingleton(name)))) {
-			singletons(LeaderShutdown.class).values().forEach((leader) -> leader.reportUnfinished(late.isEmpty()));
 		}
 	}
 

@@ -74,11 +74,10 @@ public final class LeaderShutdown implements SmartLifecycle {
 	}
 
 	/**
-	 * Warn about the jobs that have outlasted the wait.
-	 * @param scheduled whether to include those that a scheduler has called
+	 * Note that the lifecycle phases are over.
 	 */
-	public void reportUnfinished(boolean scheduled) {
-		this.jobs.reportUnfinished(scheduled);
+	public void destroyingExecutors() {
+		this.jobs.destroyingExecutors();
 	}
 
 	/**
@@ -97,7 +96,7 @@ public final class LeaderShutdown implements SmartLifecycle {
 		if (runner.hasRunningJobs()) {
 			this.jobs.interrupt();
 		}
-		reportUnfinished(true);
+		this.jobs.reportUnfinished();
 		// As in the stop itself, a listener that closes the context waits for nothing
 		if (!events.isListenerThread()) {
 			runner.awaitJobs(GRACE);

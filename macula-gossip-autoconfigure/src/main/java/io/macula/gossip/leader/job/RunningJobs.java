@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.Internal;
 import io.macula.gossip.concurrent.OwnedThreads;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of {@code @LeaderOnly} methods that are in progress, for the shutdown.
@@ -23,6 +24,9 @@ import io.macula.gossip.concurrent.OwnedThreads;
 public final class RunningJobs {
 
 	private static final Duration POLL = Duration.ofMillis(100);
+
+	/** How soon a destroy method ends a job that it does not wait for. */
+	private static final Duration CUT_OFF = Duration.ofSeconds(1);
 
 	private static final Pattern REACTIVE = Pattern
 		.compile("(reactor\\.core\\.publisher|kotlin\\.coroutines|io\\.reactivex)\\..*");
@@ -35,6 +39,8 @@ public final class RunningJobs {
 
 	/** The jobs that a warning about the shutdown has named. */
 	private final Set<String> reported = new HashSet<>();
+
+	private @Nullable Long destroyingSince;
 
 	/**
 	 * Note that this thread begins a run.
@@ -53,8 +59,12 @@ public final class RunningJobs {
 	}
 
 	private synchronized void end(Run run, boolean cancelled) {
-		// Spring does that when it destroys the scheduler or the bean
-		if (cancelled && run.caller == Caller.TRIGGER) {
+		boolean cutOff = this.destroyingSince != null && System.nanoTime() - this.destroyingSince < CUT_OFF.toNanos();
+		if (run.awaited && cutOff) {
+			report(run);
+		}
+		else if (cancelled && run.caller == Caller.TRIGGER) {
+			// Spring does that when it destroys the scheduler or the bean
 			reportUnfinished(run);
 		}
 		this.calls.remove(run.thread, run);
@@ -122,15 +132,29 @@ public final class RunningJobs {
 	}
 
 	/**
-	 * Warn about each job that has outlasted the shutdown's wait, once.
-	 * @param scheduled whether to include those that a scheduler has called
+	 * The wait is over, and the executors are about to be destroyed. A job that ends
+	 * right away is reported as cut off. One that its executor goes on waiting for is
+	 * not.
 	 */
-	public synchronized void reportUnfinished(boolean scheduled) {
-		runs().filter((run) -> scheduled || run.caller.isDirect()).forEach(this::reportUnfinished);
+	public synchronized void destroyingExecutors() {
+		this.destroyingSince = System.nanoTime();
+	}
+
+	/**
+	 * Warn about each job that is still running after the shutdown's wait, once.
+	 */
+	public synchronized void reportUnfinished() {
+		runs().forEach(this::reportUnfinished);
 	}
 
 	private void reportUnfinished(Run run) {
-		if (run.awaited && !isExiting(run) && this.reported.add(run.job.name())) {
+		if (run.awaited && !isExiting(run)) {
+			report(run);
+		}
+	}
+
+	private void report(Run run) {
+		if (this.reported.add(run.job.name())) {
 			StopLog.unfinished(run.job.name());
 		}
 	}

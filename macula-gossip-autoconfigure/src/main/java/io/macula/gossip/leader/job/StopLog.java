@@ -23,7 +23,7 @@ public final class StopLog {
 	public static final String LIMIT = "The starter waits for spring.lifecycle.timeout-per-shutdown-phase, but at most 20 s.";
 
 	private static final String ADVICE = LIMIT
-			+ " Let a long job end when isLeader() is false, or on a LeadershipRevokedEvent.";
+			+ " Spring's thread pools wait for all of it. Let a long job end when isLeader() is false, or on a LeadershipRevokedEvent.";
 
 	private static final Log logger = LogFactory.getLog(Leadership.class);
 

@@ -36,6 +36,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -80,12 +83,13 @@ class SlowStopContractTests {
 			.doesNotContain("Raise");
 	}
 
-	@Test
-	void whenSpringAwaitsAJobForLongerShouldNameItWithoutAWarning(CapturedOutput output) {
-		ConfigurableApplicationContext context = start(OnTheScheduler.class, false, TIMEOUT,
+	@ParameterizedTest
+	@ValueSource(classes = { OnTheScheduler.class, OnAnExecutorThatWaits.class })
+	void whenSpringAwaitsAJobForLongerShouldNameItWithoutAWarning(Class<?> application, CapturedOutput output) {
+		ConfigurableApplicationContext context = start(application, false, TIMEOUT,
 				"spring.task.scheduling.shutdown.await-termination=true",
 				"spring.task.scheduling.shutdown.await-termination-period=30s");
-		CompletableFuture.delayedExecutor(7, TimeUnit.SECONDS).execute(() -> this.work.queue.add("end"));
+		CompletableFuture.delayedExecutor(9, TimeUnit.SECONDS).execute(() -> this.work.queue.add("end"));
 		context.close();
 		assertThat(output).containsOnlyOnce(WAITING);
 		assertThat(Warnings.in(output)).isEmpty();
@@ -179,6 +183,26 @@ class SlowStopContractTests {
 		@Bean(destroyMethod = "shutdownNow")
 		ExecutorService workers() {
 			return this.executor;
+		}
+
+	}
+
+	@EnableAsync
+	static class OnAnExecutorThatWaits extends Application {
+
+		/** As with virtual threads and {@code await-termination}. */
+		@Bean
+		static SimpleAsyncTaskExecutor taskExecutor() {
+			SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
+			executor.setTaskTerminationTimeout(30_000);
+			return executor;
+		}
+
+		@Async
+		@LeaderOnly
+		@EventListener(LeadershipGrantedEvent.class)
+		void run() {
+			this.work.take();
 		}
 
 	}
