@@ -1,5 +1,6 @@
 package io.macula.gossip.benchmarks.comparison;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -32,6 +33,17 @@ record ComparedSystem(String key, String title, Launcher launcher, Beside beside
 	interface Launcher {
 
 		List<String> command(int index, int basePort);
+
+		/**
+		 * Return a launcher with further options, for a command that starts a JVM.
+		 */
+		default Launcher adding(String... jvmOptions) {
+			return (index, basePort) -> {
+				List<String> command = new ArrayList<>(command(index, basePort));
+				command.addAll(1, List.of(jvmOptions));
+				return command;
+			};
+		}
 
 	}
 

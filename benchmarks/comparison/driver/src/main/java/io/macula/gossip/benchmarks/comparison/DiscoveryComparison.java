@@ -56,7 +56,7 @@ public final class DiscoveryComparison {
 			System.exit(2);
 		}
 		if (startUp && NetworkNamespace.here()) {
-			DiscoveryStartUp.measure(once ? 1 : 8);
+			DiscoveryStartUp.measure(once ? 1 : 14);
 			System.exit(0);
 		}
 		if (systems.isEmpty()) {

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  */
 public final class IntegrationsComparison {
 
-	private static final List<String> PARTS = List.of("events", "caches", "leader", "hazelcast", "size", "mesh", "idle", "rolling", "phoenix");
+	private static final List<String> PARTS = List.of("events", "caches", "leader", "hazelcast", "size", "mesh", "idle",
+			"rolling", "phoenix");
 
 	private static final int NODES = 5;
 
@@ -58,7 +59,7 @@ public final class IntegrationsComparison {
 				case "size" -> new ClusterSize(comparison.brief).measure();
 				case "mesh" -> new MeshCost(comparison.brief).measureSmall();
 				case "idle" -> new MeshCost(comparison.brief).measureIdle();
-case "rolling" -> new MeshCost(comparison.brief).measureLarge();
+				case "rolling" -> new MeshCost(comparison.brief).measureLarge();
 				case "phoenix" -> comparison.phoenix();
 				default -> comparison.hazelcast();
 			}

@@ -68,7 +68,8 @@ final class MeshCost {
 				// The keep-alives of new links have not begun
 				idle(mesh);
 				List<Usage> rounds = List.of(idle(mesh), idle(mesh), idle(mesh));
-				table.row((all ? size : 2) + " of " + size, median(rounds, (usage) -> usage.segments() / usage.seconds()),
+				table.row((all ? size : 2) + " of " + size,
+						median(rounds, (usage) -> usage.segments() / usage.seconds()),
 						median(rounds, (usage) -> 100 * usage.cpu() / usage.seconds()));
 			}
 		}

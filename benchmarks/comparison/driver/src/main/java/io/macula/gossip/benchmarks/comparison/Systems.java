@@ -21,6 +21,11 @@ final class Systems {
 		List<ComparedSystem> systems = new ArrayList<>(ours());
 		systems.add(java("jgroups", "JGroups", "jgroups.JGroupsNode"));
 		systems.add(java("jgroups-boot", "JGroups, in Spring Boot", "jgroups.boot.JGroupsBootNode"));
+		systems.addAll(systems.stream()
+			.filter((system) -> List.of("ours-secret", "jgroups-boot").contains(system.key()))
+			.map((system) -> new ComparedSystem(system.key() + "-cds", system.title() + ", with CDS",
+					new ClassArchive(system.launcher())))
+			.toList());
 		systems.add(java("hazelcast", "Hazelcast", "hazelcast.HazelcastNode"));
 		systems.add(java("scalecube", "ScaleCube Cluster", "scalecube.ScaleCubeNode"));
 		systems.add(java("pekko", "Pekko Cluster", "pekko.PekkoNode"));

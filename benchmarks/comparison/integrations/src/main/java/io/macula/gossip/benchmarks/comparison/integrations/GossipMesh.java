@@ -52,7 +52,8 @@ public final class GossipMesh implements Mesh {
 
 	/**
 	 * Run the mesh.
-	 * @param args see {@link Place}, followed by {@code none}, {@code leader}, {@code job}, or {@code two} for only two candidates
+	 * @param args see {@link Place}, followed by {@code none}, {@code leader},
+	 * {@code job}, or {@code two} for only two candidates
 	 * @throws Exception if a node fails
 	 */
 	public static void main(String[] args) throws Exception {
@@ -65,7 +66,7 @@ public final class GossipMesh implements Mesh {
 				"macula.gossip.distribution.encryption=preferred", "macula.gossip.cache.names=prices",
 				"macula.gossip.leader.enabled=" + !this.mode.equals("none"),
 				"macula.gossip.leader.candidate=" + (!this.mode.equals("two") || this.nodes.size() < 2),
-"macula.gossip.node-name=n%d-%d@127.0.0.1".formatted(this.names++, this.place.index()),
+				"macula.gossip.node-name=n%d-%d@127.0.0.1".formatted(this.names++, this.place.index()),
 				"macula.gossip.interfaces=127.0.0.1", "macula.gossip.port=" + this.place.basePort(),
 				"macula.gossip.distribution.epmd-port=" + this.place.firstPort(), "spring.main.banner-mode=off",
 				"logging.level.root=warn"));
