@@ -190,7 +190,8 @@ final class JvmPeer implements AutoCloseable {
 			.atMost(Duration.ofSeconds(20))
 			.until(() -> answer(cluster, start).anyMatch((line) -> line.what.equals("end")));
 		return answer(cluster, start).takeWhile((line) -> !line.what.equals("end"))
-			.filter((line) -> line.what.matches("health|problem|count|interface|member|trusted|address|learned"))
+			.filter((line) -> line.what
+				.matches("health|problem|count|interface|member|explanation|trusted|address|learned"))
 			.map((line) -> line.what + " " + line.about)
 			.toList();
 	}

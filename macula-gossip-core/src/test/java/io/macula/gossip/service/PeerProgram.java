@@ -252,9 +252,13 @@ public final class PeerProgram implements GossipListener {
 		for (GossipNode node : this.service.getNodes()) {
 			print("member " + node.name() + " " + node.state() + ((node.lastError() != null) ? " " : "")
 					+ Objects.requireNonNullElse(node.lastError(), ""));
-			print("explanation " + node.name() + " " + this.service.explain(node.name()));
 			print("address " + node.name() + " " + node.address().getHostAddress());
 		}
+		// A flood fills the table
+		this.service.getDiscovered()
+			.stream()
+			.limit(5)
+			.forEach((name) -> print("explanation " + name + " " + this.service.explain(name)));
 		for (GossipNode node : this.service.getTrustedNodes()) {
 			print("trusted " + node.name());
 			print("address trusted " + node.name() + " " + node.address().getHostAddress());

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.Protocol;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.diagnostics.KeyMismatch;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * BEAM nodes send the same announcement, so the causes of both are listed. Thread-safe.
  */
 final class UnansweredChallenge {
+
+	private static final String HIDDEN = "macula_cluster_gossip does not reconnect to a hidden node: set macula.gossip.distribution.hidden=false";
 
 	private final GossipSettings settings;
 
@@ -42,7 +45,13 @@ final class UnansweredChallenge {
 				? "it has another cookie: set the same macula.gossip.distribution.cookie"
 				: "it has another cookie or secret: set the same macula.gossip.distribution.cookie and macula.gossip.secret");
 		causes.add(beamCause(member.name()));
-		return "it did not answer the UDP challenge and has not connected to this node. Likely causes: "
+		if (this.settings.nodeName() != null && this.settings.links().isHidden()
+				&& this.settings.protocol() == Protocol.MACULA) {
+			// Only a fixed name is likely to be one that the original has been linked
+			// with
+			causes.add(HIDDEN);
+		}
+		return member.name() + " did not answer the UDP challenge and has not connected to this node. Likely causes: "
 				+ number(causes);
 	}
 
@@ -61,8 +70,7 @@ final class UnansweredChallenge {
 		return "Less likely causes: " + number(List.of(
 				"its address is translated: list its published UDP port in macula.gossip.peers, and set macula.gossip.advertised-host on it",
 				"it is an Erlang or Elixir node that runs without EPMD: set macula.gossip.distribution.port to its -erl_epmd_port",
-				"macula_cluster_gossip does not reconnect to a hidden node: set macula.gossip.distribution.hidden=false"))
-				+ ".";
+				HIDDEN)) + ".";
 	}
 
 	/**

@@ -153,7 +153,8 @@ class DialRuleTests {
 	@Test
 	void whenNodeDoesNotRespondShouldNotDial() throws Exception {
 		askAndProve();
-		assertThat(this.refused.poll(20, TimeUnit.SECONDS)).startsWith("UNPROVEN: it did not answer the UDP challenge");
+		assertThat(this.refused.poll(20, TimeUnit.SECONDS))
+			.startsWith("UNPROVEN: orders@10.0.0.2 did not answer the UDP challenge");
 		assertThat(this.dialled).isEmpty();
 	}
 
