@@ -83,6 +83,8 @@ class DeploymentIntegrationTests {
 			this.history.assertEachLeaderRanTheStartUpTaskOnce();
 			this.history.assertTheDailyJobFollowedTheRule();
 			this.history.assertEveryEventWasReceivedOrReported();
+			assertThat(this.history.processes()).allSatisfy(
+					(shop) -> assertThat(shop.log()).doesNotContain("keeps announcing itself", "Refused a datagram"));
 			assertThat(this.history.counts()).containsKeys("request", "orderly handovers", "events reported as missed",
 					"runs that outlasted a handover");
 		}
