@@ -5,10 +5,14 @@ import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.NotFoundException;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 import org.testcontainers.containers.startupcheck.OneShotStartupCheckStrategy;
@@ -28,11 +32,12 @@ class TwoNodesIT {
 	 * Docker may run and still be unable to pull or start the images.
 	 */
 	@BeforeAll
-	static void requireDocker() {
+	static void requireDocker() throws InterruptedException {
 		if (Boolean.parseBoolean(System.getenv("GOSSIP_TEST_STRICT"))) {
 			return;
 		}
 		try (GenericContainer<?> probe = new GenericContainer<>(baseImage())) {
+			pullIfMissing(baseImage());
 			probe.withCommand("java", "-version").withStartupCheckStrategy(new OneShotStartupCheckStrategy()).start();
 		}
 		catch (RuntimeException ex) {
@@ -41,6 +46,20 @@ class TwoNodesIT {
 			// Not System.out, which Maven may redirect to a file
 			new PrintStream(new FileOutputStream(FileDescriptor.err), true).println(reason);
 			Assumptions.abort(reason + " (" + ex + ")");
+		}
+	}
+
+	/**
+	 * Testcontainers would retry a failed pull for several minutes.
+	 */
+	private static void pullIfMissing(String image) throws InterruptedException {
+		DockerClient docker = DockerClientFactory.instance().client();
+		try {
+			docker.inspectImageCmd(image).exec();
+		}
+		catch (NotFoundException ex) {
+			docker.pullImageCmd(image).start().awaitCompletion(5, TimeUnit.MINUTES);
+			docker.inspectImageCmd(image).exec();
 		}
 	}
 
