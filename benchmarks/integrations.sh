@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Compares cluster events with Redis pub/sub and Hazelcast's topic, and measures leader failover, the
 # forming of a Hazelcast cluster, 300 simulated peers and a real mesh of 100. Needs redis-server and
-# openssl, and .ci/baseline for the leader and the mesh. All processes run in a network namespace that has only the
+# openssl, and .ci/baseline for the leader. All processes run in a network namespace that has only the
 # loopback interface. An unknown option prints the usage.
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -46,13 +46,12 @@ final class MeshCost {
 	}
 
 	/**
-	 * Measure 10 and 40 nodes in one JVM, with the baseline beside them.
+	 * Measure 10 and 40 nodes in one JVM.
 	 */
 	void measureSmall() throws IOException, InterruptedException {
 		Table table = new Table(COSTS.toArray(String[]::new));
 		measure(table, "with a leader", ours("leader"));
 		measure(table, "without a leader", ours("none"));
-		measure(table, "baseline, with a leader", ours("leader").withBaseline());
 		measure(table, "JGroups", jgroups());
 	}
 

@@ -17,7 +17,7 @@ record Options(Map<String, String> values) {
 
 	private static final Map<String, String> DEFAULTS = Map.ofEntries(Map.entry("--only", ""),
 			Map.entry("--nodes", "5"), Map.entry("--rounds", "5"), Map.entry("--bound", "120"),
-			Map.entry("--freezes", "3"), Map.entry("--missed-bound", "120"), Map.entry("--start-up", "20"),
+			Map.entry("--freezes", "3"), Map.entry("--missed-bound", "120"), Map.entry("--start-up", "3"),
 			Map.entry("--links", "10"), Map.entry("--original", ""), Map.entry("--libcluster", ""),
 			Map.entry("--consul", ""));
 
@@ -32,7 +32,7 @@ record Options(Map<String, String> values) {
 			  --bound TIME        timeout for a join, after which the system fails; default: 120
 			  --freezes N         rounds of freezing a node with SIGSTOP; default: 3
 			  --missed-bound TIME timeout for detecting a node as down; default: 120
-			  --start-up N        starts of a web application with and without the starter; default: 20
+			  --start-up N        starts of a web application whose allocation is measured, 0 to skip; default: 3
 			  --links N           peers of a node whose added heap is measured, 0 to skip; default: 10
 			  --original DIR      also measure macula, from this directory of compiled modules (ebin)
 			  --libcluster DIR    also measure libcluster, from this directory of compiled modules (ebin)
