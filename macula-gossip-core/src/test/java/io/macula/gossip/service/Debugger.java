@@ -1,6 +1,7 @@
 package io.macula.gossip.service;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,8 @@ final class Debugger implements AutoCloseable {
 
 	private final ObjectReference fault;
 
+	private final List<EventSet> held = new ArrayList<>();
+
 	/**
 	 * Attach to a process.
 	 * @param port where its JVM waits for debuggers
@@ -63,6 +66,15 @@ final class Debugger implements AutoCloseable {
 	}
 
 	/**
+	 * Suspend each thread that enters a method, until the next {@link #throwAt} returns.
+	 * @param type the class name
+	 * @param method the method name; the overload with the fewest parameters is used
+	 */
+	void holdAt(String type, String method) {
+		breakAt(type, method);
+	}
+
+	/**
 	 * Make the next matching thread that enters a method throw {@link PeerProgram#FAULT}.
 	 * @param type the class name
 	 * @param method the method name; the overload with the fewest parameters is used
@@ -70,13 +82,7 @@ final class Debugger implements AutoCloseable {
 	 * @param provoke causes a thread to reach the method eventually; called repeatedly
 	 */
 	void throwAt(String type, String method, String thread, Runnable provoke) throws Exception {
-		Method there = type(type).methodsByName(method)
-			.stream()
-			.min(Comparator.comparing((candidate) -> candidate.argumentTypeNames().size()))
-			.orElseThrow();
-		BreakpointRequest request = this.machine.eventRequestManager().createBreakpointRequest(there.location());
-		request.setSuspendPolicy(EventRequest.SUSPEND_EVENT_THREAD);
-		request.enable();
+		BreakpointRequest request = breakAt(type, method);
 		try {
 			long begun = System.nanoTime();
 			long provoked = begun - PROVOKE_NANOS;
@@ -90,10 +96,12 @@ final class Debugger implements AutoCloseable {
 					provoke.run();
 				}
 			}
-			while (!hasThrown(thread));
+			while (!hasThrown(request, thread));
 		}
 		finally {
-			this.machine.eventRequestManager().deleteEventRequest(request);
+			this.machine.eventRequestManager().deleteAllBreakpoints();
+			this.held.forEach(EventSet::resume);
+			this.held.clear();
 			EventSet late = this.machine.eventQueue().remove(STEP_MILLIS);
 			while (late != null) {
 				late.resume();
@@ -109,9 +117,24 @@ final class Debugger implements AutoCloseable {
 		return this.machine.allThreads().stream().map(ThreadReference::name).toList();
 	}
 
-	private boolean hasThrown(String thread) throws Exception {
+	private BreakpointRequest breakAt(String type, String method) {
+		Method there = type(type).methodsByName(method)
+			.stream()
+			.min(Comparator.comparing((candidate) -> candidate.argumentTypeNames().size()))
+			.orElseThrow();
+		BreakpointRequest request = this.machine.eventRequestManager().createBreakpointRequest(there.location());
+		request.setSuspendPolicy(EventRequest.SUSPEND_EVENT_THREAD);
+		request.enable();
+		return request;
+	}
+
+	private boolean hasThrown(BreakpointRequest request, String thread) throws Exception {
 		EventSet events = this.machine.eventQueue().remove(STEP_MILLIS);
 		if (events == null) {
+			return false;
+		}
+		if (events.stream().noneMatch((event) -> request.equals(event.request()))) {
+			this.held.add(events);
 			return false;
 		}
 		boolean thrown = false;

@@ -34,7 +34,7 @@ class ThreadErrorTests {
 	private static final String PATIENT = "patient@127.0.0.1";
 
 	/**
-	 * Of a host that has to be looked up.
+	 * Its host has to be looked up. As the lesser name, it yields when both nodes dial.
 	 */
 	private static final String OTHER = "other@localhost";
 
@@ -49,20 +49,21 @@ class ThreadErrorTests {
 			new Place("service.dispatch.EventDispatcher", "deliver", "gossip-default-events"),
 			Place.told("service.linking.HostCheck", "lookUp", "gossip-resolve"),
 			new Place("service.linking.HostCheck", "lookUp", "gossip-compare", Cause.ANNOUNCEMENT, false),
-			new Place("service.linking.PendingChallenges", "overdue", "gossip-default-ask"),
+			new Place("service.linking.PendingChallenges", "overdue", "gossip-default-ask", Cause.OUTGOING_LINK),
 			new Place("service.linking.PendingChallenges", "attempt", "gossip-default-receive", Cause.SILENT_NODE),
 			new Place("service.linking.MetadataExchange", "readMetadata", "gossip-default-metadata"),
 			new Place("service.runtime.LinkInputs", "linkUp", "gossip-links-"),
 			Place.told("distribution.node.Dialer", "run", "gossip-dial-"),
 			new Place("service.runtime.LinkInputs", "linkDown", "gossip-links-"),
 			Place.told("distribution.link.LinkTable", "reportUp", "gossip-dial-"),
-			new Place("distribution.node.PendingHandshakes", "tryAcquire", "gossip-accept-", Cause.OWN_START),
-			new Place("distribution.node.Admission", "admit", "gossip-handshake-", Cause.OWN_START),
+			// Once the patient has restarted, either node may serve EPMD
+			new Place("distribution.epmd.EpmdServerLoop", "serveReady", "macula-epmd-"),
+			new Place("distribution.node.PendingHandshakes", "tryAcquire", "gossip-accept-", Cause.INCOMING_LINK),
+			new Place("distribution.node.Admission", "admit", "gossip-handshake-", Cause.INCOMING_LINK),
 			new Place("distribution.frame.IncomingFrames", "next", "gossip-link-"),
 			new Place("distribution.process.Calls", "end", "gossip-timer-", Cause.CALL),
 			new Place("distribution.frame.OutgoingFrames", "poll", "gossip-writer-"),
 			new Place("distribution.ResponseReader", "complete", "gossip-answers-", Cause.CALL),
-			new Place("distribution.epmd.EpmdServerLoop", "serveReady", "macula-epmd-"),
 			new Place("distribution.epmd.EpmdRegistrar", "register", "gossip-epmd-", Cause.OWN_START));
 
 	private final int port = Loopback.freePort();
@@ -95,6 +96,7 @@ class ThreadErrorTests {
 		try (Debugger debugger = new Debugger(this.debugPort)) {
 			for (Place place : PLACES) {
 				long told = told();
+				holdOppositeDirection(debugger, place.cause);
 				debugger.throwAt("io.macula.gossip." + place.type, place.method, place.thread,
 						() -> bring(place.cause));
 				Stopwatch thrown = Stopwatch.start();
@@ -129,11 +131,23 @@ class ThreadErrorTests {
 		await().untilAsserted(() -> assertThat(this.patient.status()).contains("health UP"));
 	}
 
+	/**
+	 * Both nodes dial after a restart, and only one of the connections becomes the link.
+	 */
+	private static void holdOppositeDirection(Debugger debugger, Cause cause) {
+		if (cause == Cause.OUTGOING_LINK) {
+			debugger.holdAt("io.macula.gossip.distribution.node.Admission", "admit");
+		}
+		else if (cause == Cause.INCOMING_LINK) {
+			debugger.holdAt("io.macula.gossip.distribution.node.Dialer", "run");
+		}
+	}
+
 	private void bring(Cause cause) {
 		switch (cause) {
 			// Has links end and be made, names heard and registered, and events delivered
-			case START_OF_OTHER -> Objects.requireNonNull(this.other).command("restart");
-			case OWN_START -> this.patient.command("restart");
+			case START_OF_OTHER, OUTGOING_LINK -> Objects.requireNonNull(this.other).command("restart");
+			case OWN_START, INCOMING_LINK -> this.patient.command("restart");
 			case CALL -> this.patient.command("call");
 			// Its host is an address, and not the one that it is heard at
 			case ANNOUNCEMENT -> announce("stranger@127.0.0.9");
@@ -187,7 +201,7 @@ class ThreadErrorTests {
 	 */
 	private enum Cause {
 
-		START_OF_OTHER, OWN_START, CALL, ANNOUNCEMENT, SILENT_NODE
+		START_OF_OTHER, OWN_START, OUTGOING_LINK, INCOMING_LINK, CALL, ANNOUNCEMENT, SILENT_NODE
 
 	}
 
@@ -213,7 +227,7 @@ class ThreadErrorTests {
 		}
 
 		static Place told(String type, String method, String thread) {
-			return new Place(type, method, thread, Cause.START_OF_OTHER, false);
+			return new Place(type, method, thread, Cause.OUTGOING_LINK, false);
 		}
 
 	}
