@@ -39,7 +39,23 @@ public record NamedHost(String name) {
 	public String adviceIfUnknown() {
 		return (this.name.endsWith("\"") || this.name.endsWith("'"))
 				? "remove the quotes from macula.gossip.node-name on that node"
-				: "add it to DNS or the hosts file, or name that node by its address, which is the default without macula.gossip.node-name";
+				: "add it to DNS or the hosts file, or name that node by its address, which is the default without macula.gossip.node-name or macula.gossip.advertised-host";
+	}
+
+	/**
+	 * Return a clause that gives this host's address, for a message about its node.
+	 */
+	public String describe(InetAddress address) {
+		return (IpLiteral.parse(IpLiteral.withoutScope(this.name)) != null) ? "its host is " + this.name
+				: "its host '%s' is %s".formatted(this.name, address.getHostAddress());
+	}
+
+	/**
+	 * Describe a dialled port for a message that names the node. The address is left out
+	 * if the node's name already has it.
+	 */
+	public String describePort(InetAddress address, int port) {
+		return "TCP port " + port + (isLiteralOf(address) ? "" : " of " + address.getHostAddress());
 	}
 
 	/**

@@ -123,7 +123,7 @@ public final class DistinctClusters {
 			.toList();
 		if (!shared.isEmpty()) {
 			logger.warn(both
-					+ "both announce to %s, so they may merge. Remove the ports from macula.gossip.peers, so that each cluster uses its own port, or give each builder its own peers(...)"
+					+ "both announce to %s. Remove the ports from macula.gossip.peers, so that each cluster uses its own port, or give each builder its own peers(...)"
 						.formatted(String.join(", ", shared)));
 		}
 	}

@@ -116,6 +116,8 @@ final class GossipOptions {
 
 	boolean trustOpenCluster;
 
+	boolean phoenix;
+
 	@Nullable GossipMessageConverter messageConverter;
 
 	MessageObserver messageObserver = MessageObserver.NONE;
@@ -158,7 +160,7 @@ final class GossipOptions {
 				AdvertisedAddress.of(this.advertisedHost, this.advertisedPort, name), this.protocol, !secrets.isEmpty(),
 				SettingChecks.membership(this.connectionMode, this.interval, this.failureDetection, this.protocol,
 						this.maxNodes, !secrets.isEmpty()),
-				links, cookies, this.ready, this.trustOpenCluster,
+				links, cookies, this.ready, this.trustOpenCluster, this.phoenix,
 				new Collaborators(transport, SettingChecks.format(this.protocol, secrets, 2 * this.maxNodes),
 						SettingChecks.encryption(links, cookies, transport.requiresChallenge()),
 						new MessageCodec(this.messageConverter), this.taskScheduler, threads, this.clock),

@@ -35,6 +35,14 @@ public final class ServiceHooks {
 	}
 
 	/**
+	 * Note that the application joins a Phoenix.PubSub, whose nodes need EPMD.
+	 * @param builder the builder of the service
+	 */
+	public static void usePhoenix(GossipClusterBuilder builder) {
+		builder.options.phoenix = true;
+	}
+
+	/**
 	 * Make a service ignore the stop that Spring requests in the service's phase, because
 	 * a node has to join late and leave late. The caller must call
 	 * {@link GossipClusterService#stop()} instead.

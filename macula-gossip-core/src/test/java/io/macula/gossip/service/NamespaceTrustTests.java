@@ -74,18 +74,18 @@ class NamespaceTrustTests {
 	@Test
 	void whenClusterIsOpenShouldNeitherDialNorAcceptANameOfAnotherHost() {
 		awaitErrors("open",
-				"local@127.0.0.1 DISCOVERED its announcement came from 10.77.0.2, but its host '127.0.0.1' is",
-				"local@127.0.0.1 DISCOVERED the node connects from 10.77.0.2, but its host '127.0.0.1'",
-				"billing@10.77.0.9 DISCOVERED its announcement came from 10.77.0.2, but its host '10.77.0.9' is",
-				"billing@10.77.0.9 DISCOVERED the node connects from 10.77.0.2, but its host '10.77.0.9'");
+				"local@127.0.0.1 DISCOVERED its announcement came from 10.77.0.2, but its host is 127.0.0.1",
+				"local@127.0.0.1 DISCOVERED the node connects from 10.77.0.2, but its host is 127.0.0.1",
+				"billing@10.77.0.9 DISCOVERED its announcement came from 10.77.0.2, but its host is 10.77.0.9",
+				"billing@10.77.0.9 DISCOVERED the node connects from 10.77.0.2, but its host is 10.77.0.9");
 		assertThat(victim.up("open")).containsExactly("good@10.77.0.2");
 	}
 
 	@Test
 	void whenClusterHasASecretShouldNotDialANameOfAnotherHost() {
 		awaitErrors("keyed",
-				"keyed-local@127.0.0.1 DISCOVERED its announcement came from 10.77.0.2, but its host '127.0.0.1' is",
-				"keyed-billing@10.77.0.9 DISCOVERED its announcement came from 10.77.0.2, but its host '10.77.0.9' is");
+				"keyed-local@127.0.0.1 DISCOVERED its announcement came from 10.77.0.2, but its host is 127.0.0.1",
+				"keyed-billing@10.77.0.9 DISCOVERED its announcement came from 10.77.0.2, but its host is 10.77.0.9");
 		assertThat(victim.up("keyed")).containsExactly("keyed-good@10.77.0.2");
 	}
 

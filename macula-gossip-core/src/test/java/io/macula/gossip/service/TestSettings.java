@@ -59,7 +59,7 @@ public final class TestSettings {
 				new InetSocketAddress(IpLiteral.parse(group), PORT), 1, List.of(), true, List.of(),
 				AdvertisedAddress.NONE, Protocol.MACULA, false,
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 10),
-				new LinkSettings(), null, true, false,
+				new LinkSettings(), null, true, false, false,
 				new Collaborators(transport, new MaculaFormat(List.of(), 10), LinkEncryption.NONE,
 						new MessageCodec(null), new ThreadPoolTaskScheduler(), new OwnedThreads(Thread::new),
 						Clock.systemUTC()),

@@ -146,7 +146,7 @@ final class EpmdExchange implements AutoCloseable {
 		}
 		catch (SocketTimeoutException ex) {
 			throw new EpmdException(Reason.TIMED_OUT,
-					"EPMD at %s did not send a complete response within %d ms; restart it if it hangs"
+					"EPMD at %s did not send a complete response within %d ms; its process may be paused, as in a debugger; otherwise restart it"
 						.formatted(this.peer, this.readTimeout.toMillis()),
 					ex);
 		}
@@ -192,7 +192,8 @@ final class EpmdExchange implements AutoCloseable {
 
 	private EpmdException closed(String cause, @Nullable IOException ex) {
 		return new EpmdException(Reason.CLOSED,
-				"Lost the connection to EPMD at %s: %s; check that EPMD is running".formatted(this.peer, cause), ex);
+				"Lost the connection to EPMD at %s: %s; check which program uses that port".formatted(this.peer, cause),
+				ex);
 	}
 
 }

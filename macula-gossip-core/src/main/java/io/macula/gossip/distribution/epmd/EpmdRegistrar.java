@@ -213,7 +213,9 @@ public final class EpmdRegistrar implements AutoCloseable {
 		try {
 			this.embedded = EmbeddedEpmd.start(this.settings.port(), this.settings.bindAddresses(),
 					this.settings.scope(), this.settings.limits());
-			logger.debug("No EPMD answered on port " + this.settings.port() + "; started the embedded EPMD");
+			logger.info(
+					"This node serves EPMD, Erlang's port mapper, on TCP port %s. If a container or another program needs that port, set macula.gossip.distribution.embedded-epmd=false."
+						.formatted(this.settings.port()));
 			return null;
 		}
 		catch (EpmdException ex) {

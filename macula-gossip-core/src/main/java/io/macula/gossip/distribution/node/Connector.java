@@ -36,6 +36,8 @@ import io.macula.gossip.distribution.link.Link;
 import io.macula.gossip.distribution.link.LinkReceiver;
 import io.macula.gossip.distribution.link.LinkTable;
 import io.macula.gossip.distribution.tls.LinkEncryption;
+import io.macula.gossip.net.LikelyCauses;
+import io.macula.gossip.net.NamedHost;
 import io.macula.gossip.net.SocketErrors;
 import io.macula.gossip.net.Sockets;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +53,6 @@ final class Connector {
 	private static final String OPEN_PORT = "set macula.gossip.distribution.port on that node and open it";
 
 	private static final String BUNDLE = "check that both nodes set macula.gossip.distribution.ssl.bundle and trust each other";
-
-	static final String NO_ANSWER = "Likely causes: 1) a firewall drops TCP: " + OPEN_PORT + "; 2) " + TRANSLATED
-			+ "; 3) it is paused or down; 4) the MTU is too high";
 
 	private final DistributionSettings settings;
 
@@ -96,8 +95,8 @@ final class Connector {
 
 	private void connect(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline, boolean encrypted)
 			throws IOException, InterruptedException {
-		String messagePrefix = dial.peer() + " at " + address.getAddress().getHostAddress() + " port "
-				+ address.getPort() + ": ";
+		String messagePrefix = new NamedHost(dial.peer().host()).describePort(address.getAddress(), address.getPort())
+				+ ": ";
 		HandshakeException refusal = null;
 		for (Cookie cookie : cookies(dial, encrypted)) {
 			try {
@@ -105,7 +104,7 @@ final class Connector {
 				return;
 			}
 			catch (HandshakeException ex) {
-				refusal = ex.describedAs(messagePrefix + ex.description() + hint(ex, encrypted));
+				refusal = ex.describedAs(messagePrefix + ex.description() + hint(dial, ex, encrypted));
 				if (ex.getReason() != Reason.WRONG_COOKIE && ex.getReason() != Reason.TLS_REFUSED) {
 					throw refusal;
 				}
@@ -118,10 +117,11 @@ final class Connector {
 						+ TRANSLATED + "; 2) a firewall rejects it: " + OPEN_PORT + "; 3) the node is stopping", ex);
 			}
 			catch (SocketException ex) {
-				throw new IOException(messagePrefix + "connection failed: " + SocketErrors.describe(ex) + hint(ex), ex);
+				throw new IOException(
+						messagePrefix + "connection failed: " + SocketErrors.describe(ex) + hint(dial, ex), ex);
 			}
 			catch (SocketTimeoutException ex) {
-				throw new IOException(messagePrefix + "connection timed out. " + NO_ANSWER, ex);
+				throw new IOException(messagePrefix + "connection timed out. " + timeoutCauses(dial), ex);
 			}
 			catch (SSLException ex) {
 				if (encrypted) {
@@ -135,12 +135,24 @@ final class Connector {
 		}
 	}
 
-	private String hint(HandshakeException failure, boolean encrypted) {
+	static String timeoutCauses(Dial dial) {
+		return LikelyCauses.ofSilence(wasLinked(dial), List.of("a firewall drops TCP: " + OPEN_PORT, TRANSLATED,
+				wasLinked(dial) ? "it is down" : "it is paused or down", "the MTU is too high"));
+	}
+
+	private static boolean wasLinked(Dial dial) {
+		Destination destination = dial.destination();
+		return destination != null && destination.known();
+	}
+
+	private String hint(Dial dial, HandshakeException failure, boolean encrypted) {
+		String pause = (failure.getReason() == Reason.CLOSED && wasLinked(dial))
+				? ". " + LikelyCauses.ofSilence(true, List.of()) : "";
 		return switch (failure.getReason()) {
 			case NAME_MISMATCH -> ". Likely causes: 1) " + TRANSLATED + "; 2) the node has restarted";
 			// A node that encrypts with derived keys has no bundle
-			case MALFORMED, CLOSED ->
-				encrypted ? ". See its log" : ". If a node uses certificates, " + BUNDLE + "; otherwise see its log";
+			case MALFORMED, CLOSED -> pause + (encrypted ? ". See its log"
+					: ". If a node uses certificates, " + BUNDLE + "; otherwise see its log");
 			default -> "";
 		};
 	}
@@ -149,10 +161,13 @@ final class Connector {
 	 * A firewall that rejects with ICMP, as firewalld does, causes "No route to host". A
 	 * node that fails in a TLS handshake may reset the connection.
 	 */
-	private String hint(SocketException failure) {
+	private String hint(Dial dial, SocketException failure) {
 		String firewall = "a firewall rejects it: " + OPEN_PORT;
-		return (failure instanceof NoRouteToHostException || this.settings.links().tls() == null)
-				? ". Likely cause: " + firewall : ". Likely causes: 1) TLS failed: " + BUNDLE + "; 2) " + firewall;
+		if (failure instanceof NoRouteToHostException) {
+			return ". Likely cause: " + firewall;
+		}
+		return ". " + LikelyCauses.ofSilence(wasLinked(dial),
+				(this.settings.links().tls() != null) ? List.of("TLS failed: " + BUNDLE, firewall) : List.of(firewall));
 	}
 
 	/**

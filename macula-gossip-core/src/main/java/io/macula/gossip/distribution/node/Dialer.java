@@ -213,9 +213,11 @@ final class Dialer {
 
 	private void timedOut(Dial dial, Deadline deadline) {
 		Destination destination = dial.destination();
-		String port = (destination != null && destination.port() != 0) ? " at TCP port " + destination.port() : "";
-		this.table.expire(dial, ConnectFailure
-			.of("no link within %d ms%s. %s".formatted(deadline.limit().toMillis(), port, Connector.NO_ANSWER)));
+		String port = (destination != null && destination.port() != 0)
+				? " at " + new NamedHost(dial.peer().host()).describePort(destination.address(), destination.port())
+				: "";
+		this.table.expire(dial, ConnectFailure.of("no link within %d ms%s. %s".formatted(deadline.limit().toMillis(),
+				port, Connector.timeoutCauses(dial))));
 	}
 
 	private void yieldToIncoming(Dial dial, ConnectFailure reason) {

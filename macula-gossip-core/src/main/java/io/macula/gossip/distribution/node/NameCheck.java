@@ -53,8 +53,8 @@ final class NameCheck {
 		try {
 			InetAddress[] addresses = host.addresses();
 			return (NamedHost.choose(addresses, remote) != null) ? null
-					: "the node connects from %s, but its host '%s' resolves to %s; use the source address in its macula.gossip.node-name or macula.gossip.advertised-host, or set macula.gossip.secret"
-						.formatted(remote.getHostAddress(), host.name(), addresses[0].getHostAddress());
+					: "the node connects from %s, but %s; use the source address in its macula.gossip.node-name or macula.gossip.advertised-host, or set macula.gossip.secret"
+						.formatted(remote.getHostAddress(), host.describe(addresses[0]));
 		}
 		catch (UnknownHostException ex) {
 			return "the node's host '%s' does not resolve; %s".formatted(host.name(), host.adviceIfUnknown());

@@ -22,8 +22,8 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 		@Nullable String applicationName, @Nullable String environment, InetSocketAddress group, int ttl,
 		List<String> interfaces, boolean peerExchange, List<NodeName> erlangNodes, AdvertisedAddress advertised,
 		Protocol protocol, boolean authenticated, MembershipSettings membership, LinkSettings links,
-		@Nullable CookieChoice cookies, boolean ready, boolean trustOpenCluster, Collaborators collaborators,
-		Callbacks callbacks) {
+		@Nullable CookieChoice cookies, boolean ready, boolean trustOpenCluster, boolean phoenix,
+		Collaborators collaborators, Callbacks callbacks) {
 
 	public GossipSettings {
 		links = new LinkSettings(links);
@@ -57,16 +57,27 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 	}
 
 	/**
-	 * Return whether the user has chosen to serve no EPMD, and nodes with these settings
-	 * learn each other's ports without one: from a response to a challenge, or from an
-	 * announcement.
+	 * Return whether this node is healthy without an EPMD. JVM nodes must link without
+	 * one. Also, the user must have chosen to serve none, or have set nothing for BEAM
+	 * nodes.
 	 */
 	public boolean epmdIsOptional() {
-		if (this.cookies == null || this.links.isEmbeddedEpmd()) {
-			return false;
-		}
-		return this.cookies.keys().isEmpty() ? this.protocol == Protocol.MACULA
+		return this.cookies != null && linksWithoutEpmd(this.cookies)
+				&& !(this.links.isEmbeddedEpmd() && expectsBeamNodes(this.cookies));
+	}
+
+	/**
+	 * Return whether JVM nodes learn each other's ports from a response to a challenge,
+	 * or from an announcement.
+	 */
+	private boolean linksWithoutEpmd(CookieChoice cookies) {
+		return cookies.keys().isEmpty() ? this.protocol == Protocol.MACULA
 				: this.links.getConnectTo() != ConnectTo.ANNOUNCED;
+	}
+
+	private boolean expectsBeamNodes(CookieChoice cookies) {
+		return cookies.isExplicit() || !this.links.getAcceptedCookies().isEmpty() || !this.erlangNodes.isEmpty()
+				|| this.phoenix || this.protocol == Protocol.LIBCLUSTER || !this.links.isHidden();
 	}
 
 }

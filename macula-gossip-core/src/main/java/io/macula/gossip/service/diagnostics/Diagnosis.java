@@ -15,6 +15,7 @@ import io.macula.gossip.GossipInterface;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.multicast.InterfaceBinding;
 import io.macula.gossip.multicast.Origin;
+import io.macula.gossip.net.LikelyCauses;
 import io.macula.gossip.service.config.GossipSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +68,8 @@ public final class Diagnosis {
 		this.settings = settings;
 		this.refusals = refusals;
 		this.tolerance = Math.max(TOLERATED_INTERVALS * settings.interval().toNanos(), MIN_TOLERANCE_NANOS);
-		this.registration = new Registration(settings.interval());
+		this.registration = new Registration(settings.interval(), settings.links().isEmbeddedEpmd(),
+				settings.epmdIsOptional());
 		this.keyMismatch = new KeyMismatch(settings);
 		this.expectsLoopback = settings.callbacks().peerSources().isEmpty();
 		this.lastTickAt = now;
@@ -190,7 +192,7 @@ public final class Diagnosis {
 				problems.add("Announcements cannot be sent on '%s': %s.".formatted(used.name(), failure));
 			}
 			else if (missesLoopback(state, now)) {
-				problems.add(describeMissingLoopback(used));
+				problems.add(describeMissingLoopback(used, state));
 			}
 		});
 		if (this.receiveFailure != null) {
@@ -218,7 +220,7 @@ public final class Diagnosis {
 		this.interfaces.forEach((used, state) -> {
 			if (state.sendFailure == null && state.sentSinceReceived.get() > TOLERATED_INTERVALS
 					&& missesLoopback(state, now) && state.loopbackReported.compareAndSet(false, true)) {
-				problems.add(describeMissingLoopback(used));
+				problems.add(describeMissingLoopback(used, state));
 			}
 		});
 		return problems;
@@ -228,10 +230,15 @@ public final class Diagnosis {
 		return this.expectsLoopback && now - state.lastActivityAt() > this.tolerance;
 	}
 
-	private String describeMissingLoopback(InterfaceBinding used) {
-		return "This node's own announcements on '%s' do not loop back from %s, UDP port %d. Likely causes: 1) this machine's firewall drops them; 2) the interface has no multicast: set macula.gossip.interfaces or macula.gossip.peers."
+	private String describeMissingLoopback(InterfaceBinding used, InterfaceState state) {
+		List<String> causes = new ArrayList<>(List.of("this machine's firewall drops them",
+				"the interface has no multicast: set macula.gossip.interfaces or macula.gossip.peers"));
+		if (state.ownReceivedAt != null) {
+			causes.add(0, "this process was paused, as in a debugger");
+		}
+		return "This node's own announcements on '%s' do not loop back from %s, UDP port %d. Likely causes: %s."
 			.formatted(used.name(), this.settings.group().getAddress().getHostAddress(),
-					this.settings.group().getPort());
+					this.settings.group().getPort(), LikelyCauses.number(causes));
 	}
 
 	/**

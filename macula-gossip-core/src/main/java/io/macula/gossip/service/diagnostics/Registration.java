@@ -17,13 +17,25 @@ public final class Registration {
 
 	private static final int TOLERATED_INTERVALS = 3;
 
+	/**
+	 * The embedded EPMD starts wherever the port is free, so a lasting failure means that
+	 * the port is taken.
+	 */
+	private static final String PORT_TAKEN = "Likely cause: a container, such as RabbitMQ's, or another program has that port. Free it, or set macula.gossip.distribution.epmd-port to another one";
+
 	private final Duration interval;
+
+	private final boolean embedded;
+
+	private final boolean optional;
 
 	private @Nullable String failure;
 
 	private long unregisteredSince;
 
 	private boolean reported;
+
+	private boolean limitationReported;
 
 	private boolean nameRefused;
 
@@ -32,9 +44,13 @@ public final class Registration {
 	/**
 	 * Create the state before the first registration attempt.
 	 * @param interval the time between announcements
+	 * @param embedded whether this node serves EPMD if the port is free
+	 * @param optional whether this node is healthy without a registration
 	 */
-	Registration(Duration interval) {
+	Registration(Duration interval, boolean embedded, boolean optional) {
 		this.interval = interval;
+		this.embedded = embedded;
+		this.optional = optional;
 	}
 
 	/**
@@ -56,10 +72,10 @@ public final class Registration {
 
 	/**
 	 * Record that this node is registered.
-	 * @return whether a registration problem had been reported
+	 * @return whether a problem or limitation had been reported
 	 */
 	public synchronized boolean registered() {
-		boolean wasReported = this.reported;
+		boolean wasReported = this.reported || this.limitationReported;
 		clearProblem();
 		return wasReported;
 	}
@@ -70,6 +86,7 @@ public final class Registration {
 	public synchronized void clearProblem() {
 		this.failure = null;
 		this.reported = false;
+		this.limitationReported = false;
 		this.nameRefused = false;
 	}
 
@@ -95,11 +112,31 @@ public final class Registration {
 	 * Return the problem, or {@code null} if there is none or it began only recently.
 	 */
 	synchronized @Nullable String problem(long now) {
+		return isHarmless() ? null : describe(now);
+	}
+
+	/**
+	 * Return a failure that does not affect health, or {@code null} if there is none or
+	 * it began only recently.
+	 */
+	public synchronized @Nullable String limitation(long now) {
+		String description = isHarmless() ? describe(now) : null;
+		return (description != null) ? description + ". JVM nodes link without EPMD." : null;
+	}
+
+	private boolean isHarmless() {
+		return this.optional && !this.nameRefused;
+	}
+
+	private @Nullable String describe(long now) {
 		if (this.failure == null || now - this.unregisteredSince < GRACE_PERIOD_NANOS) {
 			return null;
 		}
-		return (isNameTaken(now) ? "Another node on this host has the same name, so this one cannot link: "
-				: "This node is not registered with EPMD, so BEAM nodes cannot connect to it: ") + this.failure;
+		if (isNameTaken(now)) {
+			return "Another node on this host has the same name, so this one cannot link: " + this.failure;
+		}
+		return "This node is not registered with EPMD, so BEAM nodes cannot connect to it: " + this.failure
+				+ ((this.embedded && !this.nameRefused) ? ". " + PORT_TAKEN : "");
 	}
 
 	/**
@@ -110,6 +147,16 @@ public final class Registration {
 		String problem = this.reported ? null : problem(now);
 		this.reported = this.reported || problem != null;
 		return problem;
+	}
+
+	/**
+	 * Return the limitation and mark it as reported, or {@code null} if there is nothing
+	 * new to report.
+	 */
+	public synchronized @Nullable String takeUnreportedLimitation(long now) {
+		String limitation = this.limitationReported ? null : limitation(now);
+		this.limitationReported = this.limitationReported || limitation != null;
+		return limitation;
 	}
 
 }

@@ -3,6 +3,7 @@ package io.macula.gossip.service.linking;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.macula.gossip.ConnectRefusal;
@@ -46,7 +47,7 @@ final class DialRule {
 
 	private final Predicate<InetAddress> trusted;
 
-	private final BiConsumer<NodeName, Destination> dialled;
+	private final Consumer<NodeName> dialled;
 
 	/**
 	 * Create a rule.
@@ -60,7 +61,7 @@ final class DialRule {
 	 */
 	DialRule(GossipSettings settings, UnansweredChallenge unanswered, LinkLayer node,
 			@Nullable PendingChallenges challenges, List<CookieChoice.Key> keys, Predicate<InetAddress> trusted,
-			BiConsumer<NodeName, Destination> dialled) {
+			Consumer<NodeName> dialled) {
 		this.unanswered = unanswered;
 		this.node = node;
 		this.hosts = new HostCheck(settings.transport(), settings.threads(),
@@ -144,7 +145,7 @@ final class DialRule {
 
 	private void connect(NodeName name, Destination destination, boolean genuine) {
 		if (genuine) {
-			this.dialled.accept(name, destination);
+			this.dialled.accept(name);
 		}
 		boolean known = this.previous.wasLinked(name, destination.address());
 		this.node.connect(name, destination.known(known));
@@ -218,7 +219,8 @@ final class DialRule {
 				this.refused.accept(ConnectRefusal.WRONG_HOST, wrongHostProblem);
 				return;
 			}
-			this.refused.accept(ConnectRefusal.UNPROVEN, DialRule.this.unanswered.explain(this.member));
+			this.refused.accept(ConnectRefusal.UNPROVEN,
+					DialRule.this.unanswered.explain(this.member, wasLinked(this.member.name(), this.host)));
 		}
 
 	}

@@ -12,6 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.GossipConfigurationException;
@@ -271,7 +272,10 @@ public final class DistributionLinks implements Links {
 
 	@Override
 	public List<String> warnings() {
-		return this.unlinkable.warnings();
+		return Stream
+			.concat(Stream.ofNullable(this.registration.limitation(this.time.getAsLong())),
+					this.unlinkable.warnings().stream())
+			.toList();
 	}
 
 	@Override

@@ -33,10 +33,10 @@ public final class FailedDial {
 		}
 		int port = settings.links().getEpmdPort();
 		return (failure.kind() == ConnectFailure.Kind.EPMD_UNREACHABLE)
-				? "cannot reach EPMD at %s, port %s. Likely causes: 1) a firewall drops TCP: open that port and the link's, which a JVM node takes from macula.gossip.distribution.port; 2) %s"
-					.formatted(node.host(), port, HEARTBEAT_MODE)
-				: "EPMD at %s, port %s, refuses the connection or has no node named '%s'. Likely causes: 1) %s; 2) it uses another EPMD: set the same macula.gossip.distribution.epmd-port; 3) no EPMD runs there, or a firewall rejects the port"
-					.formatted(node.host(), port, node.localPart(), HEARTBEAT_MODE);
+				? "cannot reach EPMD at its host, port %s. Likely causes: 1) a firewall drops TCP: open that port and the link's, which a JVM node takes from macula.gossip.distribution.port; 2) %s"
+					.formatted(port, HEARTBEAT_MODE)
+				: "EPMD at its host, port %s, refuses the connection or has no node named '%s'. Likely causes: 1) %s; 2) it uses another EPMD: set the same macula.gossip.distribution.epmd-port; 3) no EPMD runs there, or a firewall rejects the port"
+					.formatted(port, node.localPart(), HEARTBEAT_MODE);
 	}
 
 }

@@ -120,8 +120,8 @@ final class HostCheck {
 		}
 		else {
 			rejected.accept(ConnectRefusal.WRONG_HOST,
-					"its announcement came from %s, but its host '%s' is %s. %s".formatted(source.getHostAddress(),
-							node.host(), addresses[0].getHostAddress(), wrongHostCauses(node, addresses[0])));
+					"its announcement came from %s, but %s. %s".formatted(source.getHostAddress(),
+							new NamedHost(node.host()).describe(addresses[0]), wrongHostCauses(node, addresses[0])));
 		}
 	}
 
@@ -133,11 +133,11 @@ final class HostCheck {
 		if (named.isLoopbackAddress() || named.isAnyLocalAddress()) {
 			// A default name has the address of the interface, which may be loopback
 			boolean mayBeDefault = named.isLoopbackAddress() && IpLiteral.parse(node.host()) != null;
-			return "Other hosts cannot reach it there: remove or correct macula.gossip.node-name%s on that node"
-				.formatted(mayBeDefault ? " or macula.gossip.interfaces" : "");
+			return "Other hosts cannot reach it there: remove or correct macula.gossip.node-name%s or macula.gossip.advertised-host on that node"
+				.formatted(mayBeDefault ? ", macula.gossip.interfaces" : "");
 		}
 		String nat = "it is behind NAT: set macula.gossip.advertised-host on it, and list its published UDP port in macula.gossip.peers";
-		String name = "it is named by the wrong interface: set macula.gossip.interfaces on that node, or correct its macula.gossip.node-name";
+		String name = "its name has the wrong address: correct macula.gossip.advertised-host or macula.gossip.node-name on that node, or set macula.gossip.interfaces";
 		return "Likely causes: 1) %s; 2) %s".formatted(this.hasPeers ? nat : name, this.hasPeers ? name : nat);
 	}
 

@@ -3,12 +3,11 @@ package io.macula.gossip.service.linking;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.membership.Member;
+import io.macula.gossip.net.LikelyCauses;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.diagnostics.KeyMismatch;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +34,9 @@ final class UnansweredChallenge {
 
 	/**
 	 * Return the reason, with the likely causes.
+	 * @param linkedBefore whether the node has been linked at its present address
 	 */
-	String explain(Member member) {
+	String explain(Member member, boolean linkedBefore) {
 		List<String> causes = new ArrayList<>();
 		causes
 			.add("a firewall on its host drops UDP: open UDP port %s there".formatted(this.settings.group().getPort()));
@@ -51,8 +51,8 @@ final class UnansweredChallenge {
 			// with
 			causes.add(HIDDEN);
 		}
-		return member.name() + " did not answer the UDP challenge and has not connected to this node. Likely causes: "
-				+ number(causes);
+		return "it did not answer the UDP challenge and has not connected to this node. "
+				+ LikelyCauses.ofSilence(linkedBefore, causes);
 	}
 
 	private String beamCause(NodeName node) {
@@ -67,7 +67,7 @@ final class UnansweredChallenge {
 	 * Return a sentence with the causes that are too rare for the log.
 	 */
 	static String rareCauses() {
-		return "Less likely causes: " + number(List.of(
+		return "Less likely causes: " + LikelyCauses.number(List.of(
 				"its address is translated: list its published UDP port in macula.gossip.peers, and set macula.gossip.advertised-host on it",
 				"it is an Erlang or Elixir node that runs without EPMD: set macula.gossip.distribution.port to its -erl_epmd_port",
 				HIDDEN)) + ".";
@@ -88,12 +88,6 @@ final class UnansweredChallenge {
 
 	private static boolean isShort(NodeName node) {
 		return !node.host().contains(".") && !node.host().contains(":");
-	}
-
-	private static String number(List<String> causes) {
-		return IntStream.range(0, causes.size())
-			.mapToObj((i) -> (i + 1) + ") " + causes.get(i))
-			.collect(Collectors.joining("; "));
 	}
 
 }

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.ConnectFailure;
-import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.membership.Member;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -62,13 +61,8 @@ final class UnlinkableNodes {
 	/**
 	 * Record an attempt at a node that has proved the key or is trusted.
 	 */
-	synchronized void dialled(NodeName node, Destination destination) {
-		Attempts attempts = attemptsOf(node);
-		attempts.belongs = true;
-		// An attempt through EPMD has no port
-		if (destination.port() != 0) {
-			attempts.target = " at " + destination.address().getHostAddress() + ", TCP port " + destination.port();
-		}
+	synchronized void dialled(NodeName node) {
+		attemptsOf(node).belongs = true;
 	}
 
 	synchronized void failed(NodeName node, ConnectFailure failure) {
@@ -141,8 +135,6 @@ final class UnlinkableNodes {
 
 		private boolean belongs;
 
-		private String target = "";
-
 		private Enum<?> stage = ConnectFailure.Kind.OTHER;
 
 		private @Nullable String warnedReason;
@@ -173,8 +165,7 @@ final class UnlinkableNodes {
 			this.announcedAt = member.lastHeardAt();
 			if (this.duration >= (this.failed ? MIN_DURATION : MAX_DURATION) || this.entry != null) {
 				this.entry = new UnlinkableLog.Entry(member.name(), this.belongs, this.stage,
-						"%s keeps announcing itself, but cannot be linked%s: %s.".formatted(member.name(),
-								(this.stage instanceof ConnectRefusal) ? "" : this.target, reason));
+						"%s keeps announcing itself, but cannot be linked: %s.".formatted(member.name(), reason));
 			}
 			this.failed = false;
 		}

@@ -62,7 +62,7 @@ final class Environments {
 		String reason = "its macula.gossip.environment is '%s', and this node's is '%s'".formatted(other, own);
 		if (isNew(Set.of(other))) {
 			this.logger.warn(
-					"Cluster '%s': not linking with %s or other nodes like it, because %s. Give each environment its own macula.gossip.secret."
+					"Cluster '%s': not linking with %s or other nodes like it, because %s. If they belong together, correct that setting. Otherwise give each environment its own macula.gossip.secret."
 						.formatted(this.settings.cluster(), link.node(), reason));
 		}
 		return reason;

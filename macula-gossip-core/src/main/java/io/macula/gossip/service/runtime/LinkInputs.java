@@ -155,7 +155,7 @@ final class LinkInputs implements DistributionListener {
 
 	@Override
 	public void notRegistered(String reason, boolean nameRefused) {
-		if (!nameRefused && this.state.settings().epmdIsOptional()) {
+		if (!nameRefused && !this.state.settings().links().isEmbeddedEpmd() && this.state.settings().epmdIsOptional()) {
 			continueWithoutEpmd();
 			return;
 		}
@@ -169,8 +169,8 @@ final class LinkInputs implements DistributionListener {
 		if (this.missingEpmdLogged.compareAndSet(false, true)) {
 			this.state.reporting()
 				.logger()
-				.info("Cluster '%s': this host has no EPMD, so Erlang and Elixir nodes cannot dial this node, nor can JVM nodes with macula.gossip.distribution.connect-to=announced. If they must, run epmd or set macula.gossip.distribution.embedded-epmd=true."
-					.formatted(this.state.settings().cluster()));
+				.info("Cluster '%s': this host has no EPMD that registers this node, so Erlang and Elixir nodes cannot dial this node, nor can JVM nodes with macula.gossip.distribution.connect-to=announced. If they must, run epmd or set macula.gossip.distribution.embedded-epmd=true, and let no container or other program take TCP port %s."
+					.formatted(this.state.settings().cluster(), this.state.settings().links().getEpmdPort()));
 			// The first announcement waits for the registration
 			this.session.loop().announceAtOnce();
 		}

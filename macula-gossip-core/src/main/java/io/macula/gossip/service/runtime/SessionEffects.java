@@ -14,6 +14,7 @@ import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.service.diagnostics.Explanation;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
+import io.macula.gossip.service.diagnostics.Registration;
 import io.macula.gossip.service.loop.GossipLoop;
 
 /**
@@ -52,9 +53,17 @@ final class SessionEffects implements GossipLoop.Owner {
 		if (notice != null) {
 			this.state.reporting().logger().info(notice);
 		}
-		String unregistered = this.state.diagnosis().registration().takeUnreportedProblem(now);
-		if (unregistered != null) {
-			this.state.reporting().warnings().warn(RateLimitedLog.Kind.REGISTRATION, () -> unregistered);
+		logRegistration(this.state.diagnosis().registration(), now);
+	}
+
+	private void logRegistration(Registration registration, long now) {
+		String problem = registration.takeUnreportedProblem(now);
+		if (problem != null) {
+			this.state.reporting().warnings().warn(RateLimitedLog.Kind.REGISTRATION, () -> problem);
+		}
+		String limitation = registration.takeUnreportedLimitation(now);
+		if (limitation != null) {
+			this.state.reporting().logger().info(limitation);
 		}
 	}
 

@@ -90,6 +90,12 @@ public final class SessionQueries {
 		List<String> sentences = new ArrayList<>(
 				Explanation.of(name, self, (member != null) ? current(member) : null, status));
 		sentences.addAll(this.links.rareCauses(name));
+		String unregistered = this.state.diagnosis()
+			.registration()
+			.limitation(this.state.settings().transport().nanoTime());
+		if (unregistered != null && (member == null || member.state() == NodeState.DISCOVERED)) {
+			sentences.add(unregistered);
+		}
 		String stall = this.links.stall(name);
 		if (stall != null && member != null && member.state() != NodeState.DISCOVERED) {
 			sentences.add("Its link has stalled: " + stall + ".");

@@ -41,8 +41,7 @@ class BeamHandshakeTests {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA, (options) -> options.cookies(Cookie.of("other")));
 				BeamNode beam = beam()) {
 			java.connect(BEAM);
-			assertThat(java.next()).matches(
-					"failed b@127\\.0\\.0\\.1: b@127\\.0\\.0\\.1 at 127\\.0\\.0\\.1 port \\d+: the cookies differ, or .*");
+			assertThat(java.next()).matches("failed b@127\\.0\\.0\\.1: TCP port \\d+: the cookies differ, or .*");
 			assertThat(beam.eval("net_adm:ping('java@127.0.0.1')")).isEqualTo("pang");
 			assertThat(java.next()).startsWith("refused b@127.0.0.1 WRONG_COOKIE: ");
 			assertThat(java.events().isEmpty()).isTrue();

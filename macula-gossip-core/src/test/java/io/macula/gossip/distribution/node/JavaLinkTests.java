@@ -96,8 +96,7 @@ class JavaLinkTests {
 				TestNode b = start("b", (options) -> options.cookies(TWO))) {
 			a.connect("b@127.0.0.1");
 			assertThat(b.next()).startsWith("refused a@127.0.0.1 WRONG_COOKIE: ").contains("cookies differ");
-			assertThat(a.next())
-				.startsWith("failed b@127.0.0.1: b@127.0.0.1 at 127.0.0.1 port %d: ".formatted(b.node().port()))
+			assertThat(a.next()).startsWith("failed b@127.0.0.1: TCP port %d: ".formatted(b.node().port()))
 				.contains("cookies differ");
 		}
 	}

@@ -49,6 +49,15 @@ class DiagnosisTests {
 	}
 
 	@Test
+	void whenOwnAnnouncementsCameBackBeforeShouldNameAPauseFirst() {
+		this.diagnosis.ownReceived(ETH0, seconds(1));
+		this.diagnosis.ticked(seconds(9));
+		assertThat(this.diagnosis.problems(seconds(9))).satisfiesExactly(
+				(problem) -> assertThat(problem).contains("'eth0'", "1) this process was paused, as in a debugger"),
+				(problem) -> assertThat(problem).contains("'eth1'", "1) this machine's firewall"));
+	}
+
+	@Test
 	void whenTheLoopDoesNotRunShouldSayForHowLong() {
 		hearOwn(seconds(9));
 		assertThat(this.diagnosis.problems(seconds(10))).singleElement()

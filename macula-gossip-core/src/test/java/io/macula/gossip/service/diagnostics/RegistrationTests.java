@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class RegistrationTests {
 
-	private final Registration registration = new Registration(Duration.ofMillis(1500));
+	private final Registration registration = new Registration(Duration.ofMillis(1500), true, false);
 
 	@Test
 	void whenAnotherEpmdTakesOverInTimeShouldLogNothing() {
@@ -48,6 +48,26 @@ class RegistrationTests {
 		assertThat(this.registration.isNameTaken(millis(8000))).isTrue();
 		this.registration.registered();
 		assertThat(this.registration.isNameTaken(millis(8000))).isFalse();
+	}
+
+	@Test
+	void whenEpmdIsOptionalATakeoverShouldReportNothing() {
+		Registration optional = new Registration(Duration.ofMillis(1500), true, true);
+		optional.unregistered("the connection to EPMD ended", false, 0);
+		assertThat(optional.takeUnreportedLimitation(millis(1999))).isNull();
+		assertThat(optional.registered()).as("nothing was reported").isFalse();
+	}
+
+	@Test
+	void whenEpmdIsOptionalOnlyARefusedNameShouldBeAProblem() {
+		Registration optional = new Registration(Duration.ofMillis(1500), true, true);
+		optional.unregistered("EPMD closed the connection", false, 0);
+		assertThat(optional.problem(millis(2000))).isNull();
+		assertThat(optional.takeUnreportedLimitation(millis(2000))).contains("EPMD closed the connection");
+		assertThat(optional.takeUnreportedLimitation(millis(2001))).isNull();
+		optional.unregistered("the name is taken", true, millis(3000));
+		assertThat(optional.takeUnreportedProblem(millis(3000))).startsWith("Another node on this host");
+		assertThat(optional.limitation(millis(3000))).isNull();
 	}
 
 	private static long millis(int millis) {

@@ -126,7 +126,7 @@ class DialRuleTests {
 	void whenOnlyAnotherHostRespondsShouldRefuseAndNameIt() throws Exception {
 		this.asks.responseReceived(askAndProve(), InetAddress.getByName("10.0.1.1"));
 		assertThat(this.refused.poll(20, TimeUnit.SECONDS))
-			.startsWith("WRONG_HOST: its announcement came from 10.0.1.1, but its host '10.0.0.2' is 10.0.0.2");
+			.startsWith("WRONG_HOST: its announcement came from 10.0.1.1, but its host is 10.0.0.2.");
 		assertThat(this.dialled).isEmpty();
 	}
 
@@ -153,8 +153,7 @@ class DialRuleTests {
 	@Test
 	void whenNodeDoesNotRespondShouldNotDial() throws Exception {
 		askAndProve();
-		assertThat(this.refused.poll(20, TimeUnit.SECONDS))
-			.startsWith("UNPROVEN: orders@10.0.0.2 did not answer the UDP challenge");
+		assertThat(this.refused.poll(20, TimeUnit.SECONDS)).startsWith("UNPROVEN: it did not answer the UDP challenge");
 		assertThat(this.dialled).isEmpty();
 	}
 

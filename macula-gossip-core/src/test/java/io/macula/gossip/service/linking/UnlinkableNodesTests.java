@@ -9,7 +9,6 @@ import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.distribution.ConnectFailure;
-import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.net.IpLiteral;
@@ -41,9 +40,9 @@ class UnlinkableNodesTests {
 
 	@Test
 	void whenAProvenNodeKeepsAnnouncingShouldWarnOnceAndListItsCurrentReasonUntilItLinks() {
-		this.nodes.dialled(NODE, Destination.at(ADDRESS, 4711, 1));
+		this.nodes.dialled(NODE);
 		pass(45, "timed out", true);
-		pass(100, "refused", true);
+		pass(100, "TCP port 4711: refused", true);
 		assertThat(this.nodes.warnings()).singleElement().asString().contains(NODE.value(), "TCP port 4711", "refused");
 		then(this.logger).should().warn(any());
 		this.nodes.linked(NODE);

@@ -86,7 +86,7 @@ class RunningServiceTests {
 		return new GossipSettings(loopback.cluster(), true, null, "orders", null,
 				new InetSocketAddress(loopback.group().getAddress(), Loopback.freePort()), 0, Loopback.INTERFACES, true,
 				List.of(), loopback.advertised(), loopback.protocol(), false, loopback.membership(), loopback.links(),
-				null, true, false, new Collaborators(usual.transport(), new FailingFormat(usual.format()),
+				null, true, false, false, new Collaborators(usual.transport(), new FailingFormat(usual.format()),
 						usual.encryption(), usual.codec(), usual.taskScheduler(), usual.threads(), usual.clock()),
 				loopback.callbacks());
 	}

@@ -31,12 +31,15 @@ public final class Cluster implements AutoCloseable {
 
 	private final Deque<ConfigurableApplicationContext> contexts = new ConcurrentLinkedDeque<>();
 
-	private Cluster(GossipClusterBuilderCustomizer network) {
+	private final int epmdPort;
+
+	private Cluster(GossipClusterBuilderCustomizer network, int epmdPort) {
 		this.network = network;
+		this.epmdPort = epmdPort;
 	}
 
 	public static Cluster inMemory() {
-		return new Cluster(new GossipTestNetwork());
+		return new Cluster(new GossipTestNetwork(), 0);
 	}
 
 	public static Cluster onLoopback() {
@@ -45,7 +48,14 @@ public final class Cluster implements AutoCloseable {
 		return new Cluster((builder) -> builder.interfaces(List.of("127.0.0.1"))
 			.ttl(0)
 			.port(port)
-			.links((links) -> links.setEpmdPort(epmdPort)));
+			.links((links) -> links.setEpmdPort(epmdPort)), epmdPort);
+	}
+
+	/**
+	 * Return the EPMD port of a cluster {@link #onLoopback() on loopback}.
+	 */
+	public int epmdPort() {
+		return this.epmdPort;
 	}
 
 	public ConfigurableApplicationContext start(Class<?> source, String... properties) {

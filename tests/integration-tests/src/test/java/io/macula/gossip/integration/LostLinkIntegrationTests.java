@@ -160,9 +160,9 @@ class LostLinkIntegrationTests {
 		this.lan.run("firewall", 2, "45892", "22");
 		Instance first = this.cluster.launch(this.lan, 1, LEADER);
 		Instance second = this.cluster.launch(this.lan, 2, LEADER, "macula.gossip.distribution.port=9200");
-		String warning = second.name() + " keeps announcing itself, but cannot be linked at 10.77.0.2, TCP port 9200";
+		String warning = second.name() + " keeps announcing itself, but cannot be linked";
 		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> first.log().contains(warning));
-		assertThat(first.ask("warnings")).contains(warning, "macula.gossip.distribution.port");
+		assertThat(first.ask("warnings")).contains(warning, "TCP port 9200", "macula.gossip.distribution.port");
 		assertThat(first.ask("health")).contains("status=UP");
 		// A link that one side can make is enough
 		this.lan.run("heal");

@@ -38,6 +38,8 @@ class FirstClusterContractTests {
 
 	private static final String DROPS_TCP = "at TCP port \\d+. Likely causes: 1\\) a firewall drops TCP: set macula.gossip.distribution.port|port \\d+: connection timed out";
 
+	private static final String PAUSED = "Likely causes: 1\\) one of the two nodes is paused, as in a debugger; ";
+
 	private static final String REJECT = "iifname eth0 tcp flags == syn reject with icmp type host-prohibited";
 
 	private static final String BUNDLE = "distribution.ssl.bundle=links";
@@ -81,8 +83,21 @@ class FirstClusterContractTests {
 						(hosts) -> hosts.restartBoth("node-name=app@10.77.0.{n}")),
 				unlinked("a name with the address of another interface",
 						(hosts) -> hosts.startBoth("node-name=app@10.78.0.{n}"), "WARN",
-						"1\\) it is named by the wrong interface[^;]*node-name",
+						"1\\) its name has the wrong address[^;]*node-name",
 						(hosts) -> hosts.restartBoth("node-name=app@10.77.0.{n}")),
+				unlinked("a mistyped advertised-host", (hosts) -> hosts.startBoth("advertised-host=10.77.0.1{n}"),
+						"WARN",
+						"but its host is 10.77.0.12. Likely causes: 1\\)[^;]*correct macula.gossip.advertised-host",
+						(hosts) -> hosts.restartBoth("advertised-host=10.77.0.{n}")),
+				unlinked("a linked node that stops responding to UDP",
+						(hosts) -> hosts.startBoth()
+							.awaitLink()
+							.filter(2, "ip saddr 10.77.0.1 meta l4proto udp drop")
+							.network("reset", 1),
+						"WARN", PAUSED + "2\\) a firewall on its host drops UDP", (hosts) -> hosts.network("heal")),
+				unlinked("a linked node that stops responding to TCP",
+						(hosts) -> hosts.startBoth().awaitLink().firewalls("22").network("reset", 1), "WARN",
+						PAUSED + "2\\) a firewall drops TCP", (hosts) -> hosts.network("heal")),
 				unlinked("containers without advertised-host", (hosts) -> hosts.startContainers(9100), "WARN",
 						"1\\) it is behind NAT: set macula.gossip.advertised-host",
 						(hosts) -> hosts.restartBoth("advertised-host=10.77.0.{n}")),
@@ -149,8 +164,11 @@ class FirstClusterContractTests {
 				ownWarning("a secret on the other node only", (hosts) -> hosts.start(1, "secret=").start(2),
 						"has no secret.*set the same one here", (hosts) -> hosts.first().start("secret=hush")),
 				ownWarning("two environments", (hosts) -> hosts.startBoth("environment=stage{n}"),
-						"its macula.gossip.environment is 'stage2'",
-						(hosts) -> hosts.second().start("environment=stage1")),
+						"its macula.gossip.environment is 'stage2'", (hosts) -> {
+							assertThat(hosts.first().log()).contains("correct that setting",
+									"its own macula.gossip.secret");
+							hosts.second().start("environment=stage1");
+						}),
 				ownWarning("encryption that is required here and off there",
 						(hosts) -> hosts.start(1, "distribution.encryption=required")
 							.start(2, "distribution.encryption=off"),
@@ -197,7 +215,16 @@ class FirstClusterContractTests {
 						"another cookie.*macula.gossip.distribution.cookie",
 						(hosts) -> hosts.first().start("distribution.cookie=chocolate")),
 				quiet("an Erlang node with the same cookie",
-						(hosts) -> hosts.start(1, "distribution.cookie=chocolate").startErlang().awaitLink()));
+						(hosts) -> hosts.start(1, "distribution.cookie=chocolate").startErlang().awaitLink()),
+				row("a container that publishes its EPMD", FirstClusterContractTests::startBesideAContainer));
+	}
+
+	private static void startBesideAContainer(Hosts hosts) throws Exception {
+		Host host = hosts.publishEpmdOfContainer().start(1).first();
+		Awaitility.await().untilAsserted(() -> assertThat(host.log()).contains("BEAM nodes cannot connect"));
+		assertThat(host.ask("problems")).isEqualTo("[]");
+		assertThat(host.ask("warnings")).contains("EPMD closed the connection", "a container");
+		assertThat(Warnings.in(hosts.start(2).awaitLink().log())).isEmpty();
 	}
 
 	/**
@@ -216,6 +243,9 @@ class FirstClusterContractTests {
 			Host host = hosts.first();
 			String line = awaitLine(host, level + " .*" + UNLINKED, reason);
 			assertThat(line.substring(line.indexOf("Cluster '"))).hasSizeLessThan(MAX_LINE_LENGTH);
+			assertThat(line).as("the node's name and address")
+				.doesNotContainPattern("(\\S+@\\S+) keeps announcing.*\\1")
+				.doesNotContainPattern("@(10\\.77\\.0\\.2) keeps announcing.*\\1\\b");
 			assertThat(host.ask("warnings").contains(UNLINKED)).isEqualTo(level.equals("WARN"));
 			assertThat(host.ask("problems")).isEqualTo("[]");
 			assertThat(host.log()).containsOnlyOnce(UNLINKED);

@@ -82,6 +82,21 @@ final class Hosts implements AutoCloseable {
 		return this;
 	}
 
+	/**
+	 * Run EPMD in a container on the first host, and publish its port there, as a Compose
+	 * file for RabbitMQ may.
+	 */
+	Hosts publishEpmdOfContainer() {
+		network("up", 3).network("container", 1, 3, "tcp:4369:4369");
+		network("exec", 1, "sysctl", "-w", "net.ipv4.conf.docker0.route_localnet=1");
+		network("exec", 1, "nft",
+				"add chain ip nat local { type nat hook output priority -100; };"
+						+ " add rule ip nat local ip daddr 127.0.0.1 tcp dport 4369 dnat to 172.17.0.3;"
+						+ " add rule ip nat outbound ip saddr 127.0.0.1 oifname docker0 masquerade");
+		startEpmd(3);
+		return this;
+	}
+
 	Hosts startBoth(String... settings) throws Exception {
 		return start(1, forHost(1, settings)).start(2, forHost(2, settings));
 	}
@@ -116,20 +131,24 @@ final class Hosts implements AutoCloseable {
 	Hosts startErlang() throws InterruptedException {
 		network("exec", 2, "erlc", "-o", this.directory,
 				Project.ROOT.resolve("tests/fixtures/src/main/erlang/gossip_peer.erl"));
-		runOnSecondHost("epmd");
-		Awaitility.await()
-			.ignoreExceptions()
-			.until(() -> this.lan.run("exec", 2, "epmd", "-names").contains("running"));
-		runOnSecondHost("erl", "-noshell", "-name", "app@10.77.0.2", "-setcookie", "chocolate", "-start_epmd", "false",
-				"-pa", this.directory.toString(), "-eval",
+		startEpmd(2);
+		run(2, "erl", "-noshell", "-name", "app@10.77.0.2", "-setcookie", "chocolate", "-start_epmd", "false", "-pa",
+				this.directory.toString(), "-eval",
 				"gossip_peer:start(macula, {230,1,1,251}, 45892, <<\"hush\">>, {10,77,0,2}, 1).")
 			.awaitLine("ready"::equals);
 		return this;
 	}
 
-	private ChildProcess runOnSecondHost(String... command) {
+	private void startEpmd(int host) {
+		run(host, "epmd");
+		Awaitility.await()
+			.ignoreExceptions()
+			.until(() -> this.lan.run("exec", host, "epmd", "-names").contains("running"));
+	}
+
+	private ChildProcess run(int host, String... command) {
 		ChildProcess process = new ChildProcess(
-				Stream.concat(this.lan.command(2).stream(), Stream.of(command)).toList());
+				Stream.concat(this.lan.command(host).stream(), Stream.of(command)).toList());
 		this.others.add(process);
 		return process;
 	}
