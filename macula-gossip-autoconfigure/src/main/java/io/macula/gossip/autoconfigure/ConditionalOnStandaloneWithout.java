@@ -4,11 +4,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
 import io.macula.gossip.Internal;
+import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.support.Standalone;
 
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.type.AnnotatedTypeMetadata;
@@ -33,7 +33,8 @@ public @interface ConditionalOnStandaloneWithout {
 			FeatureSwitch feature = metadata.getAnnotations()
 				.get(ConditionalOnStandaloneWithout.class)
 				.getEnum("value", FeatureSwitch.class);
-			boolean standalone = FeatureSwitch.flag(Binder.get(context.getEnvironment()), Standalone.PROPERTY, false);
+			boolean standalone = FeatureSwitch.flag(TestEnvironment.binder(context.getEnvironment()),
+					Standalone.PROPERTY, false);
 			boolean on = feature.isOn(context.getEnvironment());
 			return new ConditionOutcome(standalone && !on, "%s is %s, and %s turns its feature %s"
 				.formatted(Standalone.PROPERTY, standalone, feature.setting(), on ? "on" : "off"));

@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.macula.gossip.Internal;
+import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.support.Standalone;
 
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -75,7 +76,7 @@ public enum FeatureSwitch {
 	}
 
 	public boolean isOn(Environment environment) {
-		return this.rule.test(Binder.get(environment), this.setting);
+		return this.rule.test(TestEnvironment.binder(environment), this.setting);
 	}
 
 	String setting() {

@@ -64,14 +64,9 @@ public final class GossipAutoConfiguration {
 
 	private static final String THREAD_NAME_PREFIX = "gossip-";
 
-	/**
-	 * An application's tests rarely have its production variables, and they join no real
-	 * cluster.
-	 */
 	@Bean
 	static PropertyChecks gossipPropertyChecks(ConfigurableEnvironment environment) {
-		boolean test = environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME);
-		return new PropertyChecks(GossipProperties.class, environment, !test);
+		return new PropertyChecks(GossipProperties.class, environment);
 	}
 
 	@Bean
@@ -126,6 +121,9 @@ public final class GossipAutoConfiguration {
 			.publishTo(contextTree::publish)
 			.listeners(contextTree::listeners);
 		ServiceHooks.install(builder, rotation::filter, contextTree::awaitListeners);
+		if (FeatureSwitch.PHOENIX.isOn(environment)) {
+			ServiceHooks.usePhoenix(builder);
+		}
 		messageObserver.ifUnique((observer) -> ObservedMessages.by(observer, builder));
 		DistributionProperties.Ssl ssl = properties.getDistribution().getSsl();
 		if (ssl.getBundle() != null && !properties.isStandalone()) {

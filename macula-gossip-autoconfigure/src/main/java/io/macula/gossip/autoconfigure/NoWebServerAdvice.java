@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.ServiceMetadata;
+import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
@@ -35,8 +36,7 @@ class NoWebServerAdvice implements ApplicationListener<ApplicationReadyEvent> {
 	private void check(ApplicationReadyEvent event) {
 		ConfigurableEnvironment environment = event.getApplicationContext().getEnvironment();
 		// A test keeps its context running, and its servlet context may be a mock
-		if (environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME)
-				|| Standalone.isRequested(environment)) {
+		if (TestEnvironment.isTest(environment) || Standalone.isRequested(environment)) {
 			return;
 		}
 		if (WebServerMetadata.isInContainer(event.getApplicationContext())) {

@@ -1,49 +1,44 @@
 package io.macula.gossip.autoconfigure;
 
 import java.util.List;
-import java.util.Map;
+
+import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.MapPropertySource;
-import org.springframework.core.env.MutablePropertySources;
-import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.TestContextAnnotationUtils;
 
 /**
- * Turns off auto-startup in an application's test contexts, so that a test sends no
- * packets unless it opts in. The setting overrides the application's own configuration. A
- * test's properties, the command line and the environment override it.
+ * Gives an application's test contexts a {@link TestEnvironment}, so that a test sends no
+ * packets unless it opts in.
  */
 class QuietTestsContextCustomizerFactory implements ContextCustomizerFactory {
 
-	static final String NAME = "macula.gossip in tests";
+	private static final List<String> TEST_NETWORKS = List.of("io.macula.gossip.test.AutoConfigureTestGossip",
+			"io.macula.gossip.test.EnableGossip");
 
 	@Override
 	public ContextCustomizer createContextCustomizer(Class<?> testClass,
 			List<ContextConfigurationAttributes> configAttributes) {
-		return QuietTests.CUSTOMIZER;
+		MergedAnnotations annotations = MergedAnnotations.search(SearchStrategy.TYPE_HIERARCHY)
+			.withEnclosingClasses(TestContextAnnotationUtils::searchEnclosingClass)
+			.from(testClass);
+		return new QuietTests(TEST_NETWORKS.stream().anyMatch(annotations::isPresent));
 	}
 
 	/**
-	 * A singleton, because tests share a context only if their customizers are equal.
+	 * A record, because tests share a context only if their customizers are equal.
 	 */
-	private enum QuietTests implements ContextCustomizer {
-
-		CUSTOMIZER;
+	private record QuietTests(boolean testNetwork) implements ContextCustomizer {
 
 		@Override
 		public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration mergedConfig) {
-			MutablePropertySources sources = context.getEnvironment().getPropertySources();
-			MapPropertySource quiet = new MapPropertySource(NAME, Map.of("macula.gossip.auto-startup", false));
-			if (sources.contains(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)) {
-				sources.addAfter(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, quiet);
-			}
-			else {
-				sources.addLast(quiet);
-			}
+			TestEnvironment.prepare(context.getEnvironment(), this.testNetwork);
 		}
 
 	}

@@ -3,6 +3,7 @@ package io.macula.gossip.autoconfigure;
 import java.util.Map;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -21,8 +22,7 @@ final class StandaloneCheck {
 
 	static void run(Map<String, GossipClusterService> services, ConfigurableEnvironment environment) {
 		// A test overrides the mode on purpose
-		if (!Standalone.isRequested(environment)
-				|| environment.getPropertySources().contains(QuietTestsContextCustomizerFactory.NAME)
+		if (!Standalone.isRequested(environment) || TestEnvironment.isTest(environment)
 				|| !FeatureSwitch.GOSSIP.isOn(environment)) {
 			return;
 		}

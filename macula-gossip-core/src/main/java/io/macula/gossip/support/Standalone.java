@@ -3,6 +3,7 @@ package io.macula.gossip.support;
 import io.macula.gossip.GossipClusterService;
 
 import org.springframework.core.env.PropertyResolver;
+import org.springframework.util.PlaceholderResolutionException;
 
 /**
  * Tells whether the application is a cluster of one. It then waits for no other node, and
@@ -23,7 +24,13 @@ public final class Standalone {
 	 * test's annotation or a customizer can still override it.
 	 */
 	public static boolean isRequested(PropertyResolver environment) {
-		return Boolean.TRUE.equals(environment.getProperty(PROPERTY, Boolean.class));
+		try {
+			return Boolean.TRUE.equals(environment.getProperty(PROPERTY, Boolean.class));
+		}
+		catch (PlaceholderResolutionException ex) {
+			// The value counts as unset in a test. Elsewhere, binding it fails.
+			return false;
+		}
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.util.Objects;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.actuate.BroadcastMetrics;
+import io.macula.gossip.autoconfigure.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.ConditionalOnStandaloneWithout;
 import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
@@ -24,7 +25,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -52,7 +52,7 @@ public final class GossipBeamAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnProperty("macula.gossip.phoenix.pubsub")
+	@ConditionalOnFeature(FeatureSwitch.PHOENIX)
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@ConditionalOnMissingBean(value = PhoenixPubSub.class, ignored = StandalonePubSub.class)
 	GossipPhoenixPubSub gossipPhoenixPubSub(GossipClusterService cluster, GossipProperties properties,
@@ -76,7 +76,7 @@ public final class GossipBeamAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnProperty("macula.gossip.phoenix.pubsub")
+	@ConditionalOnFeature(FeatureSwitch.PHOENIX)
 	@ConditionalOnClass(MeterBinder.class)
 	static class MetricsConfiguration {
 

@@ -15,7 +15,6 @@ import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.env.Environment;
@@ -39,13 +38,11 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 	 * Create the checks.
 	 * @param propertiesType the class that is bound to {@code macula.gossip}
 	 * @param environment resolves placeholders
-	 * @param placeholdersRequired whether an unresolved placeholder is an error rather
-	 * than a warning
 	 */
-	public PropertyChecks(Class<?> propertiesType, Environment environment, boolean placeholdersRequired) {
+	public PropertyChecks(Class<?> propertiesType, Environment environment) {
 		this.propertiesType = propertiesType;
 		this.environment = environment;
-		this.placeholdersRequired = placeholdersRequired;
+		this.placeholdersRequired = !TestEnvironment.isTest(environment);
 	}
 
 	@Override
@@ -75,7 +72,7 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 			if (context.getDepth() == 0) {
 				this.gossipProperties = name.equals(Setting.PREFIX)
 						&& PropertyChecks.this.propertiesType.isAssignableFrom(target.getType().toClass());
-				this.standalone = this.gossipProperties && Binder.get(PropertyChecks.this.environment)
+				this.standalone = this.gossipProperties && TestEnvironment.binder(PropertyChecks.this.environment)
 					.bind(Standalone.PROPERTY, Boolean.class)
 					.orElseGet(() -> false);
 			}
@@ -90,14 +87,15 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 			}
 			Setting setting = Setting.of(name, target, context);
 			if (setting != null && countsAsUnset(setting)) {
-				// A list must have no gap, and its blank entries are removed later
-				Object unset = name.isLastElementIndexed() ? "" : null;
 				// A test can override the mode, and its cluster must not become an open
 				// one
-				return (setting.isKey() && !PropertyChecks.this.placeholdersRequired) ? result : unset;
+				return (setting.isKey() && !PropertyChecks.this.placeholdersRequired) ? result : unset(name, result);
 			}
 			if (setting != null) {
 				checkPlaceholders(setting);
+				if (isUnsetInTest(setting)) {
+					return unset(name, result);
+				}
 				warn(setting);
 			}
 			Object cleaned = clean(name, result);
@@ -124,6 +122,9 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 			}
 			if (setting != null) {
 				checkPlaceholders(setting);
+				if (isUnsetInTest(setting)) {
+					return name.equals(TestEnvironment.AUTO_STARTUP) ? Boolean.FALSE : null;
+				}
 				if (setting.text().isBlank()) {
 					return null;
 				}
@@ -154,6 +155,23 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 		private boolean countsAsUnset(Setting setting) {
 			return this.standalone && !setting.shortName().matches("leader\\.(candidate|role)|(cache|phoenix)\\..*")
 					&& this.placeholders.findUnresolved(setting) != null;
+		}
+
+		private boolean isUnsetInTest(Setting setting) {
+			return this.placeholders.findUnresolved(setting) != null
+					&& TestEnvironment.ignoresUnresolved(setting.property().getName(), PropertyChecks.this.environment);
+		}
+
+		/**
+		 * Return what to bind instead of a value that counts as unset.
+		 */
+		private static @Nullable Object unset(ConfigurationPropertyName name, Object value) {
+			if (value instanceof List<?>) {
+				// Spring Boot has already filled the property's own list
+				return new ArrayList<>();
+			}
+			// A list must have no gap, and its blank entries are removed later
+			return name.isLastElementIndexed() ? "" : null;
 		}
 
 		private void warn(Setting setting) {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 
 import io.macula.gossip.autoconfigure.FeatureSwitch;
+import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.support.Standalone;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +74,7 @@ class GossipDisabledFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoS
 		String needs = "%s needs a %s, but ".formatted((description != null) ? description : "The application",
 				wanted.getSimpleName());
 		String optional = " To make the bean optional, inject an ObjectProvider<%s>.".formatted(wanted.getSimpleName());
-		boolean off = feature != null && !feature.isOn(Binder.get(this.environment))
+		boolean off = feature != null && !feature.isOn(TestEnvironment.binder(this.environment))
 				&& !(wanted == Leadership.class && Standalone.isRequested(this.environment));
 		if ((feature != null || CORE.contains(wanted.getName())) && !FeatureSwitch.GOSSIP.isOn(this.environment)) {
 			return new FailureAnalysis(needs + "macula.gossip.enabled=false removes that bean.",

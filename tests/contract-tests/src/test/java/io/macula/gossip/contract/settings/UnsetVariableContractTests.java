@@ -1,0 +1,165 @@
+package io.macula.gossip.contract.settings;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.cache.ClusterCaches;
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.SettingNames;
+import io.macula.gossip.contract.Warnings;
+import io.macula.gossip.test.AutoConfigureTestGossip;
+import io.macula.gossip.test.EnableGossip;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootContextLoader;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.test.context.BootstrapUtils;
+import org.springframework.test.context.ContextConfiguration;
+import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.context.support.TestPropertySourceUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+/**
+ * The settings contract for an application's tests. A value that refers to an unset
+ * variable gives a warning and counts as unset, unless it is a key or the test starts its
+ * node on the real network.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class UnsetVariableContractTests {
+
+	private static final String UNSET = "${PRODUCTION_VALUE}";
+
+	private static final List<String> KEYS = List.of("macula.gossip.secret", "macula.gossip.accepted-secrets",
+			"macula.gossip.distribution.cookie", "macula.gossip.distribution.accepted-cookies");
+
+	private static final String CACHE_NAMES = "macula.gossip.cache.names";
+
+	/** The properties of the context that is loaded next. */
+	private static String[] settings;
+
+	@ParameterizedTest
+	@ValueSource(classes = { Plain.class, InMemory.class, OnLoopback.class, InMemoryWithAutoStartup.class })
+	void everyPropertyShouldWarnAndKeepItsDefault(Class<?> test, CapturedOutput output) throws Exception {
+		List<String> names = SettingNames.all()
+			.stream()
+			.filter((name) -> !KEYS.contains(name) && !name.equals(CACHE_NAMES))
+			.filter((name) -> test != InMemoryWithAutoStartup.class || !name.endsWith("auto-startup"))
+			.map((name) -> name.endsWith(".metadata") ? name + ".zone" : name)
+			.toList();
+		load(test, names.stream().map((name) -> name + "=" + UNSET), (context) -> {
+			assertThat(context.getBean(GossipProperties.class)).usingRecursiveComparison()
+				.ignoringFields("secret", "autoStartup", "distribution.threads")
+				.isEqualTo(new GossipProperties());
+			assertThat(Cluster.service(context).isRunning()).as("the node is running").isEqualTo(test != Plain.class);
+		});
+		assertThat(names).allSatisfy((name) -> assertThat(Warnings.in(output)).as("warnings about %s", name)
+			.filteredOn((line) -> line.contains("'" + name + "'"))
+			.singleElement()
+			.asString()
+			.contains("'PRODUCTION_VALUE'", "Outside tests this fails"));
+	}
+
+	@Test
+	void listShouldLoseOnlyTheUnsetEntry() throws Exception {
+		load(Plain.class, Stream.of("macula.gossip.peers[0]=" + UNSET, "macula.gossip.peers[1]=127.0.0.1"),
+				(context) -> assertThat(context.getBean(GossipProperties.class).getPeers())
+					.containsExactly("127.0.0.1"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Plain.class, InMemory.class, OnLoopback.class })
+	void keysAndCacheNamesShouldStayAsLiteralText(Class<?> test) throws Exception {
+		load(test, Stream.concat(KEYS.stream(), Stream.of(CACHE_NAMES)).map((name) -> name + "=" + UNSET),
+				(context) -> {
+					assertThat(context.getBean(GossipProperties.class))
+						.extracting("secret", "acceptedSecrets", "distribution.cookie", "distribution.acceptedCookies")
+						.containsExactly(UNSET, List.of(UNSET), UNSET, List.of(UNSET));
+					assertThat(context.getBeansOfType(ClusterCaches.class)).hasSize(1);
+				});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "peers", "port", "leader.enabled" })
+	void whenTheTestUsesTheRealNetworkShouldFail(String name) {
+		assertThatException()
+			.isThrownBy(() -> load(OnTheRealNetwork.class, Stream.of("macula.gossip." + name + "=" + UNSET),
+					(context) -> assertThat(context).as("a context with an unresolved %s", name).isNull()))
+			.withStackTraceContaining("PRODUCTION_VALUE");
+	}
+
+	/**
+	 * Load the context of a test class as JUnit would, check it and close it.
+	 */
+	private static void load(Class<?> test, Stream<String> properties, Consumer<ApplicationContext> check)
+			throws Exception {
+		settings = properties.toArray(String[]::new);
+		MergedContextConfiguration configuration = BootstrapUtils.resolveTestContextBootstrapper(test)
+			.buildMergedContextConfiguration();
+		try (ConfigurableApplicationContext context = (ConfigurableApplicationContext) new SpringBootContextLoader()
+			.loadContext(configuration)) {
+			check.accept(context);
+		}
+	}
+
+	@EnableAutoConfiguration
+	@EnableCaching
+	static class Application {
+
+	}
+
+	static class Settings implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+		@Override
+		public void initialize(ConfigurableApplicationContext context) {
+			context.getEnvironment()
+				.getPropertySources()
+				.addFirst(new MapPropertySource("settings",
+						TestPropertySourceUtils.convertInlinedPropertiesToMap(settings)));
+		}
+
+	}
+
+	@SpringBootTest(classes = Application.class, properties = "spring.main.web-application-type=none")
+	@ContextConfiguration(initializers = Settings.class)
+	static class Plain {
+
+	}
+
+	@AutoConfigureTestGossip
+	static class InMemory extends Plain {
+
+	}
+
+	@EnableGossip
+	static class OnLoopback extends Plain {
+
+	}
+
+	@TestPropertySource(properties = "macula.gossip.auto-startup=true")
+	static class InMemoryWithAutoStartup extends InMemory {
+
+	}
+
+	@TestPropertySource(properties = { "macula.gossip.auto-startup=true", "macula.gossip.interfaces=127.0.0.1",
+			"macula.gossip.ttl=0" })
+	static class OnTheRealNetwork extends Plain {
+
+	}
+
+}
