@@ -7,6 +7,9 @@ import java.util.concurrent.Callable;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.PlaceholderResolutionException;
+
 /**
  * Runs the checks that only warn, so that none can fail the application. Validation that
  * must stop start-up does not belong here.
@@ -38,8 +41,21 @@ public final class Advisory {
 			return check.call();
 		}
 		catch (Exception | LinkageError | AnnotationFormatError | StackOverflowError ex) {
-			logger.debug("Failed to check " + subject, ex);
+			logFailure(subject, ex);
 			return List.of();
+		}
+	}
+
+	/**
+	 * The exception for a placeholder quotes the value, which may be a key. So may the
+	 * exceptions that wrap it.
+	 */
+	private static void logFailure(String subject, Throwable failure) {
+		if (NestedExceptionUtils.getMostSpecificCause(failure) instanceof PlaceholderResolutionException) {
+			logger.debug("Failed to check " + subject + ", because a placeholder cannot be resolved");
+		}
+		else {
+			logger.debug("Failed to check " + subject, failure);
 		}
 	}
 

@@ -25,6 +25,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.PlaceholderResolutionException;
 import org.springframework.util.PropertyPlaceholderHelper;
 import org.springframework.util.StringUtils;
 
@@ -120,12 +121,18 @@ public final class EmptyVariables implements BeanFactoryPostProcessor {
 	 * placeholder to hide.
 	 */
 	private static boolean hasValue(ConfigurationProperty configured, Environment environment) {
-		String value = new PropertyPlaceholderHelper("${", "}", ":", '\\', true)
-			.replacePlaceholders(configured.getValue().toString(), (name) -> {
-				String resolved = environment.getProperty(name);
-				return StringUtils.hasText(resolved) ? resolved : null;
-			});
-		return !value.isBlank() && !value.startsWith("${");
+		try {
+			String value = new PropertyPlaceholderHelper("${", "}", ":", '\\', true)
+				.replacePlaceholders(configured.getValue().toString(), (name) -> {
+					String resolved = environment.getProperty(name);
+					return StringUtils.hasText(resolved) ? resolved : null;
+				});
+			return !value.isBlank() && !value.startsWith("${");
+		}
+		catch (PlaceholderResolutionException ex) {
+			// It refers to a property that is set, and that has a placeholder of its own
+			return true;
+		}
 	}
 
 	private static String nameOf(ConfigurationProperty variable) {

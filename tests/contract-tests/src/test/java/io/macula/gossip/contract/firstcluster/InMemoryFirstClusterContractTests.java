@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -112,7 +114,8 @@ class InMemoryFirstClusterContractTests {
 				assertThat(context).hasNotFailed();
 				assertThat(lines(output, "The clusters")).hasSize(warnings)
 					.allSatisfy(
-							(line) -> assertThat(line).contains("WARN", "'audit'", "'default'", "macula.gossip.peers"));
+							(line) -> assertThat(line).contains("WARN", "'audit'", "'default'", "macula.gossip.peers")
+								.doesNotContain("merge"));
 			});
 	}
 
@@ -164,17 +167,55 @@ class InMemoryFirstClusterContractTests {
 					.contains(variable(name))));
 	}
 
+	@ParameterizedTest
+	@CsvSource(quoteCharacter = '`', textBlock = """
+			SECRET,        hush,                hush,                0
+			SECRET,        "hush",              hush,                0
+			NODE_NAME,     a@127.0.0.1,         a@127.0.0.1,         0
+			PEERS,         `10.0.0.1,10.0.0.2`, `10.0.0.1,10.0.0.2`, 0
+			PEERS_0,       10.0.0.1,            10.0.0.1,            0
+			METADATA_ZONE, north,               north,               0
+			SECRET,        hush,                another,             1
+			""")
+	void whenAVariableInAFileIsAlsoExportedShouldWarnOnlyIfTheValuesDiffer(String variable, String inFile,
+			String exported, int lines, CapturedOutput output) {
+		withVariable(variable, exported, Map.of("MACULA_GOSSIP_" + variable, inFile)).run((context) -> {
+			assertThat(context).hasNotFailed();
+			assertThat(lines(output, "is ignored")).hasSize(lines);
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "first-half${unset}second-half", "first-half${my.key}second-half" })
+	void whenAnEmptyVariableHidesAKeyWithAPlaceholderShouldNotLogTheKey(String key, CapturedOutput output) {
+		LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
+		logging.setLogLevel("io.macula", LogLevel.DEBUG);
+		try {
+			withVariable("SECRET", "", Map.of("macula.gossip.secret", "${my.key}", "my.key", key))
+				.run((context) -> assertThat(context).hasFailed());
+			assertThat(output).doesNotContain("first-half", "second-half");
+			assertThat(lines(output, "MACULA_GOSSIP_SECRET is empty")).hasSize(1);
+		}
+		finally {
+			logging.setLogLevel("io.macula", null);
+		}
+	}
+
 	private static String variable(String property) {
 		return property.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
 	}
 
 	private ApplicationContextRunner withEmptyVariable(String variable, String property, String value) {
+		return withVariable(variable, "", Map.of("macula.gossip." + property, value));
+	}
+
+	private ApplicationContextRunner withVariable(String variable, String value, Map<String, Object> file) {
 		return this.contextRunner.withInitializer((context) -> {
 			MutablePropertySources sources = context.getEnvironment().getPropertySources();
 			String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
 			sources.replace(name, new SystemEnvironmentPropertySource(name,
-					Map.of("MACULA_GOSSIP_" + variable, "", "SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES", ".*")));
-			sources.addLast(new MapPropertySource("application.yml", Map.of("macula.gossip." + property, value)));
+					Map.of("MACULA_GOSSIP_" + variable, value, "SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES", ".*")));
+			sources.addLast(new MapPropertySource("application.yml", file));
 		});
 	}
 
