@@ -43,7 +43,8 @@ public final class StopLog {
 	}
 
 	public static void unfinished(String job) {
-		logger.warn("Stopping although the @LeaderOnly method %s has not completed. %s".formatted(job, ADVICE));
+		logger.warn("Stopping although the @LeaderOnly method %s was still running when the wait ended. %s"
+			.formatted(job, ADVICE));
 	}
 
 	static void interrupting(Collection<String> jobs) {

@@ -176,7 +176,7 @@ class ShopTests {
 		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> !closed.isDone() && !mayEnd.isDone());
 		mayEnd.complete(true);
 		assertThat(closed).succeedsWithin(Duration.ofSeconds(12));
-		assertThat(output.getOut()).doesNotContain("has not completed", "are still running");
+		assertThat(output.getOut()).doesNotContain("was still running", "are still running");
 	}
 
 	private ConfigurableApplicationContext instance() {

@@ -2,6 +2,7 @@ package io.macula.gossip.contract.job;
 
 import io.macula.gossip.testing.VirtualThreads;
 
+import org.springframework.boot.task.SimpleAsyncTaskSchedulerBuilder;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -34,7 +35,8 @@ enum Scheduler {
 			context.registerBean("reports", ThreadPoolTaskScheduler.class);
 		}
 		if (this == VIRTUAL_THREADS && new VirtualThreads().missing().isPresent()) {
-			context.registerBean("taskScheduler", SimpleAsyncTaskScheduler.class);
+			context.registerBean("taskScheduler", SimpleAsyncTaskScheduler.class,
+					() -> context.getBean(SimpleAsyncTaskSchedulerBuilder.class).build());
 		}
 	}
 

@@ -1,5 +1,7 @@
 package io.macula.gossip.contract.job;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -7,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -15,6 +18,7 @@ import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
+import io.macula.gossip.testing.Project;
 import jakarta.annotation.PreDestroy;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -23,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
@@ -113,6 +118,33 @@ class SlowStopContractTests {
 		assertThat(Warnings.in(output)).isEmpty();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "ONE_THREAD, false", "ONE_THREAD, true", "VIRTUAL_THREADS, false", "VIRTUAL_THREADS, true" })
+	void workerFromTheManualShouldNeitherBlockOtherJobsNorDelayTheStop(Scheduler scheduler, boolean standalone,
+			CapturedOutput output) throws IOException {
+		assertThat(Files.readString(Project.ROOT.resolve("docs/shutdown.md")))
+			.contains("for (int i = 0; i < 100 && this.leadership.isLeader(); i++) {", "this.queue.poll();");
+		Consumer<GenericApplicationContext> beans = (context) -> {
+			scheduler.register(context);
+			context.registerBean(Work.class, () -> this.work);
+		};
+		try (ConfigurableApplicationContext context = standalone
+				? Alone.STANDALONE.start(BatchWorker.class, beans::accept, scheduler.property)
+				: this.cluster.startCandidate(BatchWorker.class, beans, scheduler.property)) {
+			Awaitility.await().untilTrue(this.work.begun);
+			int before = this.work.otherRuns.get();
+			Awaitility.await("further runs of the other job").until(() -> this.work.otherRuns.get() > before + 2);
+		}
+		assertThat(output).doesNotContain(WAITING);
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@Test
+	void whenAJobReturnsJustAfterTheWaitShouldNotClaimThatItIsIncomplete(CapturedOutput output) {
+		start(ReturnsWhenTheWaitEnds.class, false, TIMEOUT).close();
+		assertThat(Warnings.in(output)).singleElement().asString().contains("was still running when the wait ended");
+	}
+
 	private ConfigurableApplicationContext start(Class<?> application, boolean standalone, String... properties) {
 		Consumer<GenericApplicationContext> beans = (context) -> context.registerBean(Work.class, () -> this.work);
 		ConfigurableApplicationContext context = standalone
@@ -125,6 +157,8 @@ class SlowStopContractTests {
 	static class Work {
 
 		final AtomicBoolean begun = new AtomicBoolean();
+
+		final AtomicInteger otherRuns = new AtomicInteger();
 
 		final BlockingQueue<String> queue = new LinkedBlockingQueue<>();
 
@@ -224,6 +258,40 @@ class SlowStopContractTests {
 		@Scheduled(fixedDelay = 1000)
 		void run() {
 			this.work.take();
+		}
+
+	}
+
+	static class ReturnsWhenTheWaitEnds extends OnItsOwnExecutor {
+
+		@Override
+		@PreDestroy
+		void end() {
+			this.work.queue.add("end");
+			this.executor.shutdown();
+		}
+
+	}
+
+	/**
+	 * The loop of the manual's worker, on a queue that never becomes empty.
+	 */
+	static class BatchWorker extends Application {
+
+		@Autowired
+		private Leadership leadership;
+
+		@LeaderOnly
+		@Scheduled(fixedDelay = 100)
+		void run() {
+			for (int i = 0; i < 100 && this.leadership.isLeader(); i++) {
+				this.work.begun.set(true);
+			}
+		}
+
+		@Scheduled(fixedDelay = 100)
+		void other() {
+			this.work.otherRuns.incrementAndGet();
 		}
 
 	}

@@ -1,0 +1,182 @@
+package io.macula.gossip.contract.job;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.testing.Project;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * With the settings in {@code shutdown.md}, a job that outlasts the starter's own wait
+ * finishes before its instance stops.
+ */
+@Tag("slow")
+@Tag("gate")
+class LongJobRecipeContractTests {
+
+	private static final String PHASE_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";
+
+	/** Longer than the 21 s that the starter waits. */
+	private static final Duration REMAINING_WORK = Duration.ofSeconds(25);
+
+	/** The versions that the manual excludes for virtual threads. */
+	private static final boolean INTERRUPTS_VIRTUAL_THREADS = SpringBootVersion.getVersion().matches("3\\.5\\.[0-4]");
+
+	private final List<Row> rows = new ArrayList<>();
+
+	@AfterEach
+	void close() {
+		this.rows.forEach((row) -> row.cluster().close());
+	}
+
+	/**
+	 * The rows stop together, so that they share the waiting.
+	 */
+	@TestFactory
+	Stream<DynamicTest> longJobShouldFinish() throws IOException {
+		List<String> recipe = readRecipe();
+		for (Class<?> job : List.of(CronJob.class, FixedRateJob.class, FixedDelayJob.class)) {
+			start(job, Scheduler.ONE_THREAD, recipe);
+			start(job, Scheduler.ONE_THREAD, recipe.subList(0, 1));
+			start(job, Scheduler.VIRTUAL_THREADS, recipe);
+		}
+		this.rows.forEach(Row::stop);
+		return this.rows.stream().map((row) -> DynamicTest.dynamicTest(row.name(), row::check));
+	}
+
+	private static List<String> readRecipe() throws IOException {
+		String page = Files.readString(Project.ROOT.resolve("docs/shutdown.md"));
+		return page.substring(page.lastIndexOf("```properties"))
+			.lines()
+			.skip(1)
+			.takeWhile((line) -> !line.equals("```"))
+			.toList();
+	}
+
+	private void start(Class<?> job, Scheduler scheduler, List<String> recipe) {
+		List<String> properties = new ArrayList<>(recipe);
+		properties.add(scheduler.property);
+		if (recipe.stream().noneMatch((line) -> line.startsWith(PHASE_TIMEOUT))) {
+			// Stands in for the default of 30 s, which a real long job outlasts
+			properties.add(PHASE_TIMEOUT + "=2s");
+		}
+		Cluster cluster = Cluster.onLoopback();
+		Work work = new Work();
+		ConfigurableApplicationContext context = cluster.startCandidate(job, (beans) -> {
+			scheduler.register(beans);
+			beans.registerBean(Work.class, () -> work);
+		}, properties.toArray(String[]::new));
+		this.rows
+			.add(new Row("%s on %s with %d of the settings".formatted(job.getSimpleName(), scheduler, recipe.size()),
+					cluster, context, work, scheduler != Scheduler.VIRTUAL_THREADS || !INTERRUPTS_VIRTUAL_THREADS));
+		Awaitility.await().untilTrue(work.begun);
+	}
+
+	private record Row(String name, Cluster cluster, ConfigurableApplicationContext context, Work work,
+			boolean covered) {
+
+		void stop() {
+			CompletableFuture.delayedExecutor(REMAINING_WORK.toSeconds(), TimeUnit.SECONDS)
+				.execute(this.work.end::countDown);
+			new Thread(() -> {
+				this.context.close();
+				this.work.outcome.complete("still running when the context had closed");
+			}).start();
+		}
+
+		void check() {
+			assertThat(this.work.outcome).as(this.name)
+				.succeedsWithin(Duration.ofMinutes(1))
+				.isEqualTo(this.covered ? "finished" : "interrupted");
+		}
+
+	}
+
+	/**
+	 * The first run of a job, which lasts until the test ends it.
+	 */
+	static class Work {
+
+		final AtomicBoolean begun = new AtomicBoolean();
+
+		final CountDownLatch end = new CountDownLatch(1);
+
+		final CompletableFuture<String> outcome = new CompletableFuture<>();
+
+		void perform() {
+			try {
+				if (this.begun.compareAndSet(false, true)) {
+					this.end.await();
+					this.outcome.complete("finished");
+				}
+			}
+			catch (InterruptedException ex) {
+				this.outcome.complete("interrupted");
+			}
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	@EnableScheduling
+	static class Application {
+
+		@Autowired
+		Work work;
+
+	}
+
+	static class CronJob extends Application {
+
+		@LeaderOnly
+		@Scheduled(cron = "* * * * * *")
+		void run() {
+			this.work.perform();
+		}
+
+	}
+
+	static class FixedRateJob extends Application {
+
+		@LeaderOnly
+		@Scheduled(fixedRate = 1000)
+		void run() {
+			this.work.perform();
+		}
+
+	}
+
+	static class FixedDelayJob extends Application {
+
+		@LeaderOnly
+		@Scheduled(fixedDelay = 1000)
+		void run() {
+			this.work.perform();
+		}
+
+	}
+
+}
