@@ -14,6 +14,7 @@ import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.autoconfigure.binding.PropertyChecks;
 import io.macula.gossip.autoconfigure.binding.RefreshCheck;
+import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.handler.GossipHandlers;
 import io.macula.gossip.cloud.Rotation;
 import io.macula.gossip.concurrent.IsolatedThreads;
@@ -121,6 +122,7 @@ public final class GossipAutoConfiguration {
 			.publishTo(contextTree::publish)
 			.listeners(contextTree::listeners);
 		ServiceHooks.install(builder, rotation::filter, contextTree::awaitListeners);
+		ServiceHooks.beforeSockets(builder, () -> TestEnvironment.checkBeforeOpeningSockets(environment));
 		if (FeatureSwitch.PHOENIX.isOn(environment)) {
 			ServiceHooks.usePhoenix(builder);
 		}

@@ -112,6 +112,9 @@ final class GossipOptions {
 	Runnable awaitListeners = () -> {
 	};
 
+	Runnable beforeSockets = () -> {
+	};
+
 	boolean ready = true;
 
 	boolean trustOpenCluster;
@@ -183,7 +186,7 @@ final class GossipOptions {
 		return new Callbacks(
 				SettingChecks.peerSources(unlessStandalone(this.peers), this.port, unlessStandalone(this.peerSources)),
 				this.messageObserver, this.metadata, this.defaultMetadata, this.metadataFilter, this.listeners,
-				this.readinessListeners, this.awaitListeners);
+				this.readinessListeners, this.awaitListeners, this.beforeSockets);
 	}
 
 }

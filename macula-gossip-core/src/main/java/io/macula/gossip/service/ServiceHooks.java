@@ -35,6 +35,15 @@ public final class ServiceHooks {
 	}
 
 	/**
+	 * Add a check that runs whenever the service starts with real sockets.
+	 * @param builder the builder of the service
+	 * @param check throws to prevent the start
+	 */
+	public static void beforeSockets(GossipClusterBuilder builder, Runnable check) {
+		builder.options.beforeSockets = check;
+	}
+
+	/**
 	 * Note that the application joins a Phoenix.PubSub, whose nodes need EPMD.
 	 * @param builder the builder of the service
 	 */

@@ -285,7 +285,7 @@ class LinkedClusterTests {
 			announce("ghost@127.0.0.1");
 			return !lastError(this.a, ghost).isEmpty();
 		});
-		assertThat(lastError(this.a, ghost)).contains("ghost");
+		assertThat(lastError(this.a, ghost)).contains("did not answer the UDP challenge");
 		assertThat(this.recorder.events).containsExactly("NodeDiscoveredEvent ghost@127.0.0.1");
 	}
 
@@ -297,7 +297,7 @@ class LinkedClusterTests {
 			announce("x@203.0.113.9");
 			return !lastError(this.a, elsewhere).isEmpty();
 		});
-		assertThat(lastError(this.a, elsewhere)).contains("came from 127.0.0.1", "'203.0.113.9'",
+		assertThat(lastError(this.a, elsewhere)).contains("came from 127.0.0.1", "its host is 203.0.113.9",
 				"macula.gossip.interfaces");
 	}
 

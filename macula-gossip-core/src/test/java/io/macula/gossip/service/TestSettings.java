@@ -65,6 +65,7 @@ public final class TestSettings {
 						Clock.systemUTC()),
 				new Callbacks(peers, MessageObserver.NONE, Map::of, Map::of, UnaryOperator.identity(), List.of(),
 						List.of(), () -> {
+						}, () -> {
 						}));
 	}
 

@@ -67,7 +67,7 @@ final class Placeholders {
 	/**
 	 * Only the system environment turns underscores into dots. Other sources drop them.
 	 */
-	private static String normalize(String name) {
+	static String normalize(String name) {
 		return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
 	}
 

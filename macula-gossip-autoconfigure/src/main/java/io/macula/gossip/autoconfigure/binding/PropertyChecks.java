@@ -123,7 +123,7 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 			if (setting != null) {
 				checkPlaceholders(setting);
 				if (isUnsetInTest(setting)) {
-					return name.equals(TestEnvironment.AUTO_STARTUP) ? Boolean.FALSE : null;
+					return null;
 				}
 				if (setting.text().isBlank()) {
 					return null;
@@ -140,10 +140,11 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 		public void onFinish(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 				@Nullable Object result) throws Exception {
 			if (this.gossipProperties && context.getDepth() == 0) {
-				Advisory.check("the names of the properties",
-						() -> new UnknownProperties(PropertyChecks.this.propertiesType)
-							.find(context.getSources(), this.placeholders::isReferenced)
-							.forEach(logger::warn));
+				Advisory
+					.check("the names of the properties",
+							() -> new UnknownProperties(PropertyChecks.this.propertiesType).find(context.getSources(),
+									PropertyChecks.this.environment, this.placeholders::isReferenced)
+								.forEach(logger::warn));
 			}
 			super.onFinish(name, target, context, result);
 		}
@@ -158,8 +159,8 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 		}
 
 		private boolean isUnsetInTest(Setting setting) {
-			return this.placeholders.findUnresolved(setting) != null
-					&& TestEnvironment.ignoresUnresolved(setting.property().getName(), PropertyChecks.this.environment);
+			return TestEnvironment.countsAsUnset(setting, this.placeholders.findUnresolved(setting),
+					PropertyChecks.this.environment);
 		}
 
 		/**

@@ -22,7 +22,7 @@ record Setting(ConfigurationProperty property, String text, Bindable<?> target) 
 
 	static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("macula.gossip");
 
-	private static final ConfigurationPropertyName METADATA = PREFIX.append("metadata");
+	static final ConfigurationPropertyName METADATA = PREFIX.append("metadata");
 
 	private static final List<ConfigurationPropertyName> KEYS = Stream
 		.of("secret", "accepted-secrets", "distribution.cookie", "distribution.accepted-cookies")

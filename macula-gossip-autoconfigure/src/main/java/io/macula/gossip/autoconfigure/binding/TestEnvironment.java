@@ -1,7 +1,10 @@
 package io.macula.gossip.autoconfigure.binding;
 
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
+import io.macula.gossip.GossipConfigurationException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.BindContext;
@@ -22,13 +25,21 @@ import org.springframework.core.env.StandardEnvironment;
  */
 public final class TestEnvironment {
 
-	static final ConfigurationPropertyName AUTO_STARTUP = Setting.PREFIX.append("auto-startup");
+	private static final String NAME = "macula.gossip in tests";
 
-	private static final ConfigurationPropertyName CACHE_NAMES = Setting.PREFIX.append("cache.names");
+	private static final ConfigurationPropertyName AUTO_STARTUP = Setting.PREFIX.append("auto-startup");
 
-	private static final String IN_TESTS = "macula.gossip in tests";
+	private static final ConfigurationPropertyName HEALTH_GROUP = Setting.PREFIX.append("discovery.health-group");
 
-	private static final String ON_TEST_NETWORK = "macula.gossip on a test network";
+	/**
+	 * These work as literal text, and an application may need their beans or entries.
+	 */
+	private static final String LITERAL = "macula\\.gossip\\.(cache\\.names|metadata).*";
+
+	/**
+	 * These do not decide whom the node reaches.
+	 */
+	private static final String INTEGRATIONS = "(cache|discovery|drain|hazelcast|health|leader|phoenix)\\..*";
 
 	private TestEnvironment() {
 	}
@@ -41,25 +52,23 @@ public final class TestEnvironment {
 	 */
 	public static void prepare(ConfigurableEnvironment environment, boolean testNetwork) {
 		MutablePropertySources sources = environment.getPropertySources();
-		MapPropertySource quiet = new MapPropertySource(IN_TESTS, Map.of(AUTO_STARTUP.toString(), false));
 		if (sources.contains(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)) {
-			sources.addAfter(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, quiet);
+			sources.addAfter(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, new Source(testNetwork));
 		}
 		else {
-			sources.addLast(quiet);
-		}
-		if (testNetwork) {
-			sources.addLast(new MapPropertySource(ON_TEST_NETWORK, Map.of()));
+			sources.addLast(new Source(testNetwork));
 		}
 	}
 
 	public static boolean isTest(Environment environment) {
-		return hasSource(environment, IN_TESTS);
+		return environment instanceof ConfigurableEnvironment configurable
+				&& configurable.getPropertySources().contains(NAME);
 	}
 
 	/**
-	 * Return a binder for code that runs before the properties bean exists. It skips the
-	 * values that count as unset.
+	 * Return a binder for the conditions, which run before the properties bean exists. It
+	 * skips the values that count as unset, except the health group, whose bean can tell
+	 * for itself.
 	 */
 	public static Binder binder(Environment environment) {
 		if (!isTest(environment)) {
@@ -70,34 +79,96 @@ public final class TestEnvironment {
 			@Override
 			public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target,
 					BindContext context) {
-				return (isUnresolved(name, environment) && ignoresUnresolved(name, environment)) ? null : target;
+				if (!mayCountAsUnset(name, environment) || name.equals(HEALTH_GROUP)
+						|| !isUnresolved(name, environment)) {
+					return target;
+				}
+				source(environment).skippedByConditions.add(name);
+				return null;
 			}
 
 		});
 	}
 
 	/**
-	 * Return whether a property counts as unset if it has an unresolved placeholder. A
-	 * key does not, or its cluster would become open. Nor do the cache names, which
-	 * create beans that the application injects, and which work as literal text.
+	 * Return whether a value that is being bound counts as unset.
+	 * @param variable the unset variable that it refers to, if any
+	 * @throws GossipConfigurationException if its variable was set after the conditions
+	 * had skipped it
 	 */
-	static boolean ignoresUnresolved(ConfigurationPropertyName name, Environment environment) {
-		return isTest(environment) && Setting.PREFIX.isAncestorOf(name) && !Setting.isKey(name)
-				&& !CACHE_NAMES.equals(name) && !CACHE_NAMES.isAncestorOf(name) && !usesRealNetwork(environment);
+	static boolean countsAsUnset(Setting setting, @Nullable String variable, Environment environment) {
+		ConfigurationPropertyName name = setting.property().getName();
+		if (variable == null && source(environment).skippedByConditions.contains(name)) {
+			throw new GossipConfigurationException(setting.shortName(),
+					"The value decides which beans exist, but its variable is set only after that decision.",
+					"Set the variable in the test's properties, or with @DynamicPropertySource.");
+		}
+		if (variable == null || !mayCountAsUnset(name, environment)) {
+			return false;
+		}
+		if (!setting.shortName().matches(INTEGRATIONS)) {
+			source(environment).unsetNetworkSettings.put(setting.shortName(), variable);
+		}
+		return true;
 	}
 
-	private static boolean usesRealNetwork(Environment environment) {
-		return !hasSource(environment, ON_TEST_NETWORK) && !isUnresolved(AUTO_STARTUP, environment)
-				&& Binder.get(environment).bind(AUTO_STARTUP, Bindable.of(Boolean.class)).orElseGet(() -> true);
+	/**
+	 * Fail if a test starts its node on the real network although a setting of the node
+	 * has counted as unset. It might use other interfaces, or no TLS.
+	 */
+	public static void checkBeforeOpeningSockets(Environment environment) {
+		Source source = source(environment);
+		if (!source.testNetwork) {
+			source.unsetNetworkSettings.forEach((setting, variable) -> {
+				throw new GossipConfigurationException(setting,
+						"The value refers to the variable '%s', which is not set.".formatted(variable),
+						"Set it in a test that starts its node on the real network, or use @EnableGossip.");
+			});
+		}
+	}
+
+	/**
+	 * A key never counts as unset, or its cluster would become open.
+	 */
+	private static boolean mayCountAsUnset(ConfigurationPropertyName name, Environment environment) {
+		return isTest(environment) && Setting.PREFIX.isAncestorOf(name) && !Setting.isKey(name)
+				&& !name.toString().matches(LITERAL) && !mayStartOnRealNetwork(environment);
+	}
+
+	private static boolean mayStartOnRealNetwork(Environment environment) {
+		return !source(environment).testNetwork && (isUnresolved(AUTO_STARTUP, environment)
+				|| Binder.get(environment).bind(AUTO_STARTUP, Bindable.of(Boolean.class)).orElseGet(() -> true));
 	}
 
 	private static boolean isUnresolved(ConfigurationPropertyName name, Environment environment) {
 		return Binder.get(environment).bind(name, Bindable.of(String.class)).orElseGet(() -> "").contains("${");
 	}
 
-	private static boolean hasSource(Environment environment, String name) {
-		return environment instanceof ConfigurableEnvironment configurable
-				&& configurable.getPropertySources().contains(name);
+	/**
+	 * Return the test's source, or an empty one if there is none or a library has wrapped
+	 * it.
+	 */
+	private static Source source(Environment environment) {
+		return (environment instanceof ConfigurableEnvironment configurable
+				&& configurable.getPropertySources().get(NAME) instanceof Source source) ? source : new Source(false);
+	}
+
+	/**
+	 * Turns off auto-startup, and remembers what has counted as unset.
+	 */
+	private static final class Source extends MapPropertySource {
+
+		private final boolean testNetwork;
+
+		private final Set<ConfigurationPropertyName> skippedByConditions = ConcurrentHashMap.newKeySet();
+
+		private final Map<String, String> unsetNetworkSettings = new ConcurrentHashMap<>();
+
+		Source(boolean testNetwork) {
+			super(NAME, Map.of(AUTO_STARTUP.toString(), false));
+			this.testNetwork = testNetwork;
+		}
+
 	}
 
 }

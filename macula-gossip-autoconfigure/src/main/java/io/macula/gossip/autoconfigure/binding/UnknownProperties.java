@@ -1,7 +1,6 @@
 package io.macula.gossip.autoconfigure.binding;
 
 import java.beans.PropertyDescriptor;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,13 +17,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeanUtils;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
@@ -37,8 +35,6 @@ final class UnknownProperties {
 	private static final String METADATA = "metadata";
 
 	private static final Pattern NOT_A_LETTER = Pattern.compile("[^a-z]");
-
-	private static final Pattern QUOTED = Pattern.compile("^([\"'])(.*)\\1$");
 
 	private static final Pattern KEY_IN_NAME = Pattern.compile("(.*?(?:secret|cookie)).+");
 
@@ -80,10 +76,11 @@ final class UnknownProperties {
 	/**
 	 * Return a warning for each unknown name.
 	 * @param sources the property sources
+	 * @param environment resolves their values
 	 * @param referenced tests whether a name is used in a placeholder, and so is not
 	 * unknown
 	 */
-	Collection<String> find(Iterable<ConfigurationPropertySource> sources,
+	Collection<String> find(Iterable<ConfigurationPropertySource> sources, Environment environment,
 			Predicate<ConfigurationPropertyName> referenced) {
 		Map<ConfigurationPropertyName, String> warnings = new LinkedHashMap<>();
 		for (ConfigurationPropertySource source : sources) {
@@ -92,7 +89,7 @@ final class UnknownProperties {
 				names.stream()
 					.filter((name) -> isIntendedForGossip(name, variables) && !isKnown(name, variables)
 							&& !referenced.test(name) && !ServiceLinks.includes(source, name)
-							&& !isAlsoExported(source.getConfigurationProperty(name), sources))
+							&& !isAlsoExported(source.getConfigurationProperty(name), environment))
 					.forEach(
 							(name) -> warnings.putIfAbsent(name, warning(name, source.getConfigurationProperty(name))));
 			}
@@ -100,34 +97,11 @@ final class UnknownProperties {
 		return warnings.values();
 	}
 
-	/**
-	 * Return whether a variable in a file has the value of the property that it stands
-	 * for, as when a {@code .env} file is both imported and exported.
-	 */
-	private boolean isAlsoExported(@Nullable ConfigurationProperty variable,
-			Iterable<ConfigurationPropertySource> sources) {
-		if (variable == null || variable.getName().getNumberOfElements() != 1) {
-			return false;
-		}
-		// A shell removes the quotes, and Spring Boot does not
-		String value = QUOTED.matcher(variable.getValue().toString()).replaceFirst("$2");
-		return realNameIn(variable.getName(), false)
-			.filter((real) -> valuesOf(real, new Binder(sources)).contains(value))
-			.isPresent();
-	}
-
-	private List<String> valuesOf(String real, Binder binder) {
-		List<String> values = new ArrayList<>();
-		if (real.equals(METADATA)) {
-			binder.bind(PREFIX + real, Bindable.mapOf(String.class, String.class))
-				.ifBound((entries) -> values.addAll(entries.values()));
-			return values;
-		}
-		binder.bind(PREFIX + real, String.class).ifBound(values::add);
-		if (this.known.getOrDefault(real, false)) {
-			binder.bind(PREFIX + real, Bindable.listOf(String.class)).ifBound(values::addAll);
-		}
-		return values;
+	private boolean isAlsoExported(@Nullable ConfigurationProperty variable, Environment environment) {
+		return variable != null && variable.getName().getNumberOfElements() == 1
+				&& realNameIn(variable.getName(), false).filter(
+						(real) -> ExportedVariables.hasSameValue(variable, Setting.PREFIX.append(real), environment))
+					.isPresent();
 	}
 
 	/**

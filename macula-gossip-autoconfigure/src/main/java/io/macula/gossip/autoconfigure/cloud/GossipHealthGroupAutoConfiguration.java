@@ -38,8 +38,8 @@ public final class GossipHealthGroupAutoConfiguration {
 			throw new GossipConfigurationException("discovery.health-interval", interval + " is too short.",
 					"Use a duration of at least 10ms.");
 		}
-		return new HealthGroupMonitor(Objects.requireNonNull(properties.getDiscovery().getHealthGroup()), interval,
-				groups.getIfAvailable(() -> {
+		return new HealthGroupMonitor(Objects.requireNonNullElse(properties.getDiscovery().getHealthGroup(), ""),
+				interval, groups.getIfAvailable(() -> {
 					throw new GossipConfigurationException("discovery.health-group",
 							"Actuator's health support is missing.",
 							"Add spring-boot-starter-actuator, or remove the property.");

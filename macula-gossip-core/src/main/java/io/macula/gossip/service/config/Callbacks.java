@@ -17,5 +17,6 @@ import io.macula.gossip.message.MessageObserver;
 public record Callbacks(List<GossipPeerSource> peerSources, MessageObserver observer,
 		Supplier<Map<String, String>> metadata, Supplier<Map<String, String>> defaultMetadata,
 		UnaryOperator<Map<String, String>> metadataFilter, List<Supplier<List<Consumer<GossipEvent>>>> listeners,
-		List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners, Runnable awaitListeners) {
+		List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners, Runnable awaitListeners,
+		Runnable beforeSockets) {
 }

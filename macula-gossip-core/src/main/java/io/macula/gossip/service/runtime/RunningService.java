@@ -34,6 +34,7 @@ import io.macula.gossip.service.peers.LearnedPeers;
 import io.macula.gossip.service.peers.PeerLookUps;
 import io.macula.gossip.service.peers.Peers;
 import io.macula.gossip.service.peers.SourcedPeers;
+import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +100,9 @@ public final class RunningService {
 	 */
 	public RunningService(GossipSettings settings, LocalNodeName name, Reporting reporting, Messenger messenger,
 			LocalState local) {
+		if (settings.transport() == Transport.sockets()) {
+			settings.callbacks().beforeSockets().run();
+		}
 		this.settings = settings;
 		this.name = name;
 		this.reporting = reporting;

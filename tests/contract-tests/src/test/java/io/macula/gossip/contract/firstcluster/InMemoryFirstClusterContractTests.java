@@ -175,6 +175,7 @@ class InMemoryFirstClusterContractTests {
 			PEERS,         `10.0.0.1,10.0.0.2`, `10.0.0.1,10.0.0.2`, 0
 			PEERS_0,       10.0.0.1,            10.0.0.1,            0
 			METADATA_ZONE, north,               north,               0
+			PORT,          45900 # a comment,   45900,               0
 			SECRET,        hush,                another,             1
 			""")
 	void whenAVariableInAFileIsAlsoExportedShouldWarnOnlyIfTheValuesDiffer(String variable, String inFile,
@@ -183,6 +184,12 @@ class InMemoryFirstClusterContractTests {
 			assertThat(context).hasNotFailed();
 			assertThat(lines(output, "is ignored")).hasSize(lines);
 		});
+	}
+
+	@Test
+	void whenOnlyAnotherMetadataEntryHasAVariablesValueShouldWarn(CapturedOutput output) {
+		withVariable("METADATA_RACK", "a", Map.of("MACULA_GOSSIP_METADATA_ZONE", "a"))
+			.run((context) -> assertThat(lines(output, "is ignored")).hasSize(1));
 	}
 
 	@ParameterizedTest

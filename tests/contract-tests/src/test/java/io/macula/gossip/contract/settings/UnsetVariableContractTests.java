@@ -1,6 +1,8 @@
 package io.macula.gossip.contract.settings;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -25,6 +27,10 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.BootstrapUtils;
 import org.springframework.test.context.ContextConfiguration;
@@ -58,9 +64,8 @@ class UnsetVariableContractTests {
 	void everyPropertyShouldWarnAndKeepItsDefault(Class<?> test, CapturedOutput output) throws Exception {
 		List<String> names = SettingNames.all()
 			.stream()
-			.filter((name) -> !KEYS.contains(name) && !name.equals(CACHE_NAMES))
-			.filter((name) -> test != InMemoryWithAutoStartup.class || !name.endsWith("auto-startup"))
-			.map((name) -> name.endsWith(".metadata") ? name + ".zone" : name)
+			// In the application's own files, auto-startup is overridden anyway
+			.filter((name) -> !KEYS.contains(name) && !name.matches(".*(cache.names|metadata|auto-startup)"))
 			.toList();
 		load(test, names.stream().map((name) -> name + "=" + UNSET), (context) -> {
 			assertThat(context.getBean(GossipProperties.class)).usingRecursiveComparison()
@@ -84,14 +89,15 @@ class UnsetVariableContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Plain.class, InMemory.class, OnLoopback.class })
-	void keysAndCacheNamesShouldStayAsLiteralText(Class<?> test) throws Exception {
-		load(test, Stream.concat(KEYS.stream(), Stream.of(CACHE_NAMES)).map((name) -> name + "=" + UNSET),
-				(context) -> {
-					assertThat(context.getBean(GossipProperties.class))
-						.extracting("secret", "acceptedSecrets", "distribution.cookie", "distribution.acceptedCookies")
-						.containsExactly(UNSET, List.of(UNSET), UNSET, List.of(UNSET));
-					assertThat(context.getBeansOfType(ClusterCaches.class)).hasSize(1);
-				});
+	void keysCacheNamesAndMetadataShouldStayAsLiteralText(Class<?> test) throws Exception {
+		load(test, Stream.concat(KEYS.stream(), Stream.of(CACHE_NAMES, "macula.gossip.metadata.zone"))
+			.map((name) -> name + "=" + UNSET), (context) -> {
+				assertThat(context.getBean(GossipProperties.class))
+					.extracting("secret", "acceptedSecrets", "distribution.cookie", "distribution.acceptedCookies")
+					.containsExactly(UNSET, List.of(UNSET), UNSET, List.of(UNSET));
+				assertThat(context.getBeansOfType(ClusterCaches.class)).hasSize(1);
+				assertThat(context.getBean(GossipProperties.class).getMetadata()).containsEntry("zone", UNSET);
+			});
 	}
 
 	@ParameterizedTest
@@ -101,6 +107,27 @@ class UnsetVariableContractTests {
 			.isThrownBy(() -> load(OnTheRealNetwork.class, Stream.of("macula.gossip." + name + "=" + UNSET),
 					(context) -> assertThat(context).as("a context with an unresolved %s", name).isNull()))
 			.withStackTraceContaining("PRODUCTION_VALUE");
+	}
+
+	@Test
+	void whenTheTestStartsItsNodeWithoutANetworkSettingShouldFail() throws Exception {
+		load(Plain.class,
+				Stream.of("macula.gossip.environment=" + UNSET, "macula.gossip.interfaces=127.0.0.1",
+						"macula.gossip.ttl=0"),
+				(context) -> assertThatException().isThrownBy(Cluster.service(context)::start)
+					.withMessageContainingAll("environment", "PRODUCTION_VALUE"));
+	}
+
+	@Test
+	void whenAVariableIsSetLateShouldUseItOrFail() throws Exception {
+		load(WithALateVariable.class,
+				Stream.of("macula.gossip.discovery.health-group=${GROUP}",
+						"management.endpoint.health.group.serving.include=ping"),
+				(context) -> assertThat(context.getBean("gossipHealthGroupMonitor")).isInstanceOf(Lifecycle.class));
+		assertThatException()
+			.isThrownBy(() -> load(WithALateVariable.class, Stream.of("macula.gossip.leader.enabled=${LEADER}"),
+					(context) -> assertThat(context).as("a context that ignores leader.enabled").isNull()))
+			.withStackTraceContaining("leader.enabled");
 	}
 
 	/**
@@ -138,6 +165,24 @@ class UnsetVariableContractTests {
 	@SpringBootTest(classes = Application.class, properties = "spring.main.web-application-type=none")
 	@ContextConfiguration(initializers = Settings.class)
 	static class Plain {
+
+	}
+
+	static class LateVariables {
+
+		@Bean
+		static PropertySourcesPlaceholderConfigurer placeholders() {
+			PropertySourcesPlaceholderConfigurer configurer = new PropertySourcesPlaceholderConfigurer();
+			Properties variables = new Properties();
+			variables.putAll(Map.of("GROUP", "serving", "LEADER", "true"));
+			configurer.setProperties(variables);
+			return configurer;
+		}
+
+	}
+
+	@Import(LateVariables.class)
+	static class WithALateVariable extends Plain {
 
 	}
 
