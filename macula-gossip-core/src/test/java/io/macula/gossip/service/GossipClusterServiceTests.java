@@ -20,6 +20,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.Protocol;
+import io.macula.gossip.fixture.TestCluster;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;

@@ -8,9 +8,9 @@ import java.util.List;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.GossipInterface;
+import io.macula.gossip.fixture.TestSettings;
 import io.macula.gossip.multicast.InterfaceBinding;
 import io.macula.gossip.multicast.Origin;
-import io.macula.gossip.service.TestSettings;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.peers.FixedPeers;
 import org.apache.commons.logging.LogFactory;

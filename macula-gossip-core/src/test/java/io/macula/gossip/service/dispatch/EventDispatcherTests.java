@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import io.macula.gossip.EventStatistics;
 import io.macula.gossip.GossipEvent;
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.service.TestEvents;
+import io.macula.gossip.fixture.TestEvents;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import org.apache.commons.logging.Log;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.macula.gossip.GossipEvent;
-import io.macula.gossip.service.TestEvents;
+import io.macula.gossip.fixture.TestEvents;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

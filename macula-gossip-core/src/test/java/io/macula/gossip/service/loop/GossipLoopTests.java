@@ -2,7 +2,7 @@ package io.macula.gossip.service.loop;
 
 import java.time.Duration;
 
-import io.macula.gossip.service.TestSettings;
+import io.macula.gossip.fixture.TestSettings;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.diagnostics.AnnouncementCounters;
 import io.macula.gossip.service.diagnostics.ConnectTimes;

@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.fixture.TestSettings;
 import io.macula.gossip.multicast.InterfaceBinding;
 import io.macula.gossip.multicast.NetworkState;
 import io.macula.gossip.net.IpLiteral;
-import io.macula.gossip.service.TestSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -10,7 +10,8 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.AnnouncementDecoder;
 import io.macula.gossip.announcement.AnnouncementFormat;
-import io.macula.gossip.service.TestSettings;
+import io.macula.gossip.fixture.TestSettings;
+import io.macula.gossip.service.TestServices;
 import io.macula.gossip.service.config.Collaborators;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.diagnostics.ClusterHealth;
@@ -35,7 +36,7 @@ class RunningServiceTests {
 
 	private final GossipSettings settings = settings();
 
-	private final GossipClusterService service = TestSettings.service(this.settings);
+	private final GossipClusterService service = TestServices.of(this.settings);
 
 	@AfterEach
 	void close() {

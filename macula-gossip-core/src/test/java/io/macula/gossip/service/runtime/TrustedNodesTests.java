@@ -4,8 +4,8 @@ import java.net.InetAddress;
 import java.util.List;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.fixture.TestSettings;
 import io.macula.gossip.net.IpLiteral;
-import io.macula.gossip.service.TestSettings;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
 import org.apache.commons.logging.LogFactory;

@@ -1,0 +1,103 @@
+package io.macula.gossip.beam;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.macula.gossip.fixture.HostLan;
+import io.macula.gossip.testing.Beam;
+import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.Project;
+
+/**
+ * A live Erlang or Elixir node on 127.0.0.1 that announces itself, dials the nodes that
+ * it discovers and reports membership changes. See {@code gossip_peer.erl}. It starts no
+ * EPMD, so a JVM node of the test must embed one. It prints {@code up name},
+ * {@code down name}, {@code => value} and {@code got message}.
+ */
+final class BeamPeer extends ChildProcess {
+
+	private BeamPeer(Path directory, Settings settings, String... command) {
+		super(Beam.command(settings.epmdPort, command).directory(compiled(directory).toFile()));
+	}
+
+	static BeamPeer erlang(Path directory, String name, Settings settings) {
+		return erlang(directory, name, settings, settings.call("gossip_peer", "start"));
+	}
+
+	/**
+	 * Start a node that accepts links, but does not gossip until it reads a line of
+	 * input.
+	 */
+	static BeamPeer erlangThatWaits(Path directory, String name, Settings settings) {
+		return erlang(directory, name, settings, "io:get_line(\"\"), " + settings.call("gossip_peer", "start"));
+	}
+
+	private static BeamPeer erlang(Path directory, String name, Settings settings, String program) {
+		return new BeamPeer(directory, settings, "erl", "-noshell", "-name", name, "-setcookie", settings.cookie,
+				"-start_epmd", "false", "-epmd_port", String.valueOf(settings.epmdPort), "-kernel",
+				"inet_dist_use_interface", "{127,0,0,1}", "-pa", ".", "-eval", program);
+	}
+
+	/**
+	 * Start a node with the secret {@code hush} on a host of a LAN. The host's names
+	 * resolve only through the {@code inetrc} file of the directory.
+	 */
+	static BeamPeer onHost(Path directory, HostLan lan, int host, String... options) {
+		List<String> command = new ArrayList<>(lan.command(host));
+
+		command.addAll(List.of("env", "ERL_INETRC=inetrc", "erl", "-noshell", "-setcookie", "cookie", "-start_epmd",
+				"false", "-pa", "."));
+		command.addAll(List.of(options));
+		command.addAll(List.of("-eval",
+				"gossip_peer:start(macula, {230,1,1,251}, 45892, <<\"hush\">>, {10,77,0," + host + "}, 1)."));
+		return new BeamPeer(directory, new Settings("macula", "230.1.1.251", 45892, "hush", "cookie", 4369),
+				command.toArray(String[]::new));
+	}
+
+	static BeamPeer elixir(Path directory, String name, Settings settings) {
+		return new BeamPeer(directory, settings, "elixir", "--name", name, "--cookie", settings.cookie, "--erl",
+				"-start_epmd false -epmd_port " + settings.epmdPort + " -kernel inet_dist_use_interface {127,0,0,1}",
+				"-pa", ".", "-e", ":erlang.apply(:gossip_peer, :start, " + settings.elixir() + ")");
+	}
+
+	/**
+	 * Return what was seen of one node: {@code up name} and {@code down name}, in order.
+	 */
+	List<String> seen(String node) {
+		return lines().stream().filter((line) -> line.equals("up " + node) || line.equals("down " + node)).toList();
+	}
+
+	private static Path compiled(Path directory) {
+		if (!Files.exists(directory.resolve("gossip_peer.beam"))) {
+			String source = Project.ROOT.resolve("tests/fixtures/src/main/erlang/gossip_peer.erl")
+				.toAbsolutePath()
+				.toString();
+			ChildProcess.Result result = ChildProcess
+				.run(new ProcessBuilder("erlc", source).directory(directory.toFile()));
+			if (result.status() != 0) {
+				throw new IllegalStateException(result.output());
+			}
+		}
+		return directory;
+	}
+
+	/**
+	 * The settings of a peer.
+	 */
+	record Settings(String format, String group, int port, String secret, String cookie, int epmdPort) {
+
+		private String call(String module, String function) {
+			return module + ":" + function + "(" + this.format + ", {" + this.group.replace('.', ',') + "}, "
+					+ this.port + ", " + (this.secret.isEmpty() ? "none" : "<<\"" + this.secret + "\">>") + ").";
+		}
+
+		private String elixir() {
+			return "[:" + this.format + ", {" + this.group.replace('.', ',') + "}, " + this.port + ", "
+					+ (this.secret.isEmpty() ? ":none" : "\"" + this.secret + "\"") + "]";
+		}
+
+	}
+
+}

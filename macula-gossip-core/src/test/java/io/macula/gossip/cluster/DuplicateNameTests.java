@@ -1,0 +1,123 @@
+package io.macula.gossip.cluster;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+import io.macula.gossip.AnnouncementResult;
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.fixture.TestCluster;
+import io.macula.gossip.service.GossipClusterBuilder;
+import io.macula.gossip.service.diagnostics.ClusterHealth;
+import io.macula.gossip.testing.Stopwatch;
+import io.macula.gossip.testing.WireScript;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for two live nodes with the same name on one host. The first one stays. The
+ * second one is refused, with an explanation, until the name is free.
+ */
+@Timeout(60)
+class DuplicateNameTests {
+
+	private static final NodeName NAME = NodeName.of("a@127.0.0.1");
+
+	private final TestCluster cluster = new TestCluster();
+
+	private final TestCluster.Recorder witnessed = new TestCluster.Recorder();
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@Test
+	void whenNameIsInUseShouldRefuseTheSecondNodeUntilTheFirstStops() {
+		GossipClusterService first = node(NAME.value(), new TestCluster.Recorder());
+		GossipClusterService witness = node("witness@127.0.0.1", this.witnessed);
+		TestCluster.Recorder seenBySecond = new TestCluster.Recorder();
+		GossipClusterService second = node(NAME.value(), seenBySecond);
+		first.start();
+		witness.start();
+		await().until(() -> first.getConnected().size() == 1 && witness.getConnected().size() == 1);
+		Stopwatch started = Stopwatch.start();
+		second.start();
+		await().untilAsserted(() -> assertThat(second.getStatus().problems()).singleElement()
+			.asString()
+			.startsWith("Another node on this host has the same name")
+			.contains("name"));
+		started.tell("Health is DOWN for a second node of one name");
+		assertThat(new ClusterHealth(second, 0).check().status()).isEqualTo("DOWN");
+		assertThat(new ClusterHealth(first, 0).check().status()).isEqualTo("UP");
+		assertThat(first.getAnnouncementCount(AnnouncementResult.CONFLICT)).isPositive();
+		assertThat(second.getConnected()).isEmpty();
+		assertThat(this.witnessed.events).containsExactly("NodeDiscoveredEvent " + NAME, "NodeUpEvent " + NAME);
+
+		Stopwatch stopped = Stopwatch.start();
+		first.stop();
+		await().until(() -> second.getConnected().equals(Set.of(witness.getNodeName()))
+				&& second.getStatus().problems().isEmpty());
+		stopped.tell("The second node of one name is linked, and its health UP,");
+		await().until(() -> this.witnessed.events.size() == 4);
+		assertThat(this.witnessed.events).endsWith("NodeDownEvent " + NAME + " LINK_CLOSED", "NodeUpEvent " + NAME);
+	}
+
+	/**
+	 * Both announce themselves under the name, from one host.
+	 */
+	@ParameterizedTest
+	@NullSource
+	@ValueSource(strings = "cookie")
+	void whenNameIsDuplicatedShouldLinkNewNodesWithTheFirstOwner(@Nullable String cookie) throws Exception {
+		GossipClusterService first = patient(NAME.value(), cookie);
+		GossipClusterService second = patient(NAME.value(), cookie);
+		first.start();
+		try (WireScript epmd = new WireScript(this.cluster.epmdPort())) {
+			await().until(() -> epmd.isRegistered(NAME.localPart()));
+		}
+		second.start();
+		await().until(() -> !second.getStatus().problems().isEmpty());
+		List<GossipClusterService> newcomers = new ArrayList<>();
+		for (int i = 1; i <= 12; i++) {
+			newcomers.add(patient("n" + i + "@127.0.0.1", cookie));
+		}
+		newcomers.forEach(GossipClusterService::start);
+		await().until(() -> first.getConnected().size() == newcomers.size());
+		assertThat(second.getConnected()).isEmpty();
+	}
+
+	private GossipClusterService node(String name, TestCluster.Recorder recorder) {
+		return node(name, "cookie", (builder) -> builder.listener(recorder));
+	}
+
+	/**
+	 * Return a node that still knows of its namesake when the machine stood still for a
+	 * while.
+	 */
+	private GossipClusterService patient(String name, @Nullable String cookie) {
+		return node(name, cookie, (builder) -> builder.interval(Duration.ofSeconds(1)));
+	}
+
+	private GossipClusterService node(String name, @Nullable String cookie, UnaryOperator<GossipClusterBuilder> more) {
+		return this.cluster.linkedNode(name,
+				(builder) -> more.apply(builder).links((links) -> links.setCookie(cookie)));
+	}
+
+	private static ConditionFactory await() {
+		return Awaitility.await().atMost(Duration.ofSeconds(15)).pollInterval(Duration.ofMillis(20));
+	}
+
+}

@@ -1,0 +1,61 @@
+package io.macula.gossip.cluster;
+
+import io.macula.gossip.ConnectionMode;
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.fixture.TestCluster;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for what a user without Erlang reads in the log.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class LogMessagesTests {
+
+	private final TestCluster cluster = new TestCluster();
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@Test
+	void whenANodeStartsAndStopsShouldUseNoErlangTermAndReportNoOtherAsDown(CapturedOutput output) {
+		GossipClusterService first = node("a", "hush");
+		GossipClusterService second = node("b", "hush");
+		this.cluster.startAndAwaitFullMesh();
+		first.stop();
+		assertThat(output.getOut().lines().filter((line) -> line.contains("INFO") || line.contains("WARN")))
+			.anyMatch((line) -> line.contains("joined as a@127.0.0.1") && line.contains("secret"))
+			.anyMatch((line) -> line.contains("this node has left"))
+			.noneMatch((line) -> line.contains(second.getNodeName() + " is down"))
+			.noneMatch((line) -> line.contains("cookie") || line.contains("EPMD"));
+	}
+
+	@Test
+	void whenOnlyOneNodeHasTheSecretShouldLogItOnBoth(CapturedOutput output) {
+		GossipClusterService closed = node("a", "hush");
+		GossipClusterService open = node("b", null);
+		closed.start();
+		open.start();
+		Awaitility.await().untilAsserted(() -> {
+			assertThat(output.getOut()).containsPattern("WARN.*Cannot link with a@127.0.0.1.*has no secret");
+			assertThat(open.explain(closed.getNodeName())).asString().contains("macula.gossip.secret");
+			assertThat(output.getOut()).containsPattern("WARN.*Refused.*macula.gossip.secret there");
+		});
+		assertThat(output.getOut()).doesNotContain("cookies differ");
+	}
+
+	private GossipClusterService node(String name, String secret) {
+		return this.cluster.node(name + "@127.0.0.1",
+				(builder) -> builder.connectionMode(ConnectionMode.DISTRIBUTION).secret(secret));
+	}
+
+}

@@ -1,0 +1,263 @@
+package io.macula.gossip.cluster;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.nio.channels.DatagramChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+import io.macula.gossip.AnnouncementResult;
+import io.macula.gossip.CallException;
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.fixture.TestCluster;
+import io.macula.gossip.service.config.CookieChoice;
+import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.Stopwatch;
+import io.macula.gossip.testing.WireScript;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for stopping a node: how long it takes, what it releases, and what other nodes
+ * report.
+ */
+@Timeout(60)
+class StopTests {
+
+	private static final Duration BOUND = Duration.ofSeconds(1);
+
+	private static final NodeName B = NodeName.of("b@127.0.0.1");
+
+	private final TestCluster cluster = new TestCluster();
+
+	private final TestCluster.Recorder recorder = new TestCluster.Recorder();
+
+	private GossipClusterService a;
+
+	private GossipClusterService b;
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@Test
+	void whenStoppingShouldAnswerRunningCallsAndRejectQueuedOnes() throws Exception {
+		startLinkedNodes();
+		CountDownLatch begun = new CountDownLatch(1);
+		CountDownLatch go = new CountDownLatch(1);
+		this.b.getMessenger().register("server", (message) -> {
+			begun.countDown();
+			go.await();
+			return new byte[1 << 20];
+		});
+		CompletableFuture<byte[]> first = call("server", 1, byte[].class);
+		CompletableFuture<byte[]> second = call("server", 2, byte[].class);
+		begun.await();
+		this.b.getMessenger().register("later", (message) -> null);
+		call("later", null, Object.class).join();
+		Thread stop = new Thread(this.b::stop);
+		stop.start();
+		Awaitility.await("it waits for the handler").until(() -> stop.getState() == Thread.State.TIMED_WAITING);
+		go.countDown();
+		assertThat(first.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
+		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> second.get(10, TimeUnit.SECONDS))
+			.havingCause()
+			.isInstanceOfSatisfying(CallException.class,
+					(ex) -> assertThat(ex.getReason()).isEqualTo(CallException.Reason.PROCESS_ENDED))
+			.withMessageEndingWith("exited: shutdown");
+		stop.join();
+		this.b.start();
+		Awaitility.await("it is linked again").until(() -> this.a.getConnected().contains(B));
+		assertThat(call("server", 3, byte[].class).get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
+	}
+
+	@Test
+	void whenStoppingUnderConstantTrafficShouldAnswerRunningCalls() throws Exception {
+		startLinkedNodes();
+		Semaphore begun = new Semaphore(0);
+		Semaphore go = new Semaphore(0);
+		this.b.getMessenger().register("sink", (message) -> null);
+		this.b.getMessenger().register("server", (message) -> {
+			begun.release();
+			go.acquire();
+			return new byte[1 << 20];
+		});
+		AtomicBoolean over = new AtomicBoolean();
+		AtomicBoolean flooding = new AtomicBoolean();
+		AtomicInteger sent = new AtomicInteger();
+		Thread sender = new Thread(() -> {
+			byte[] message = new byte[1 << 16];
+			while (!over.get()) {
+				if (flooding.get() && this.a.getMessenger().send(B, "sink", message)) {
+					sent.incrementAndGet();
+				}
+				else {
+					LockSupport.parkNanos(1_000_000);
+				}
+			}
+		});
+		sender.start();
+		try {
+			for (int round = 0; round < 5; round++) {
+				CompletableFuture<byte[]> call = call("server", round, byte[].class);
+				Awaitility.await("it is called").until(() -> begun.tryAcquire() || call.isDone());
+				// Not earlier: on busy cores, the call would time out behind a full queue
+				sent.set(0);
+				flooding.set(true);
+				Awaitility.await("traffic flows").until(() -> sent.get() > 10);
+				Thread stop = new Thread(this.b::stop);
+				stop.start();
+				Awaitility.await("it waits for the handler").until(() -> stop.getState() == Thread.State.TIMED_WAITING);
+				go.release();
+				assertThat(call.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
+				stop.join();
+				flooding.set(false);
+				Awaitility.await("it is missed").until(() -> !this.a.getConnected().contains(B));
+				this.b.start();
+				Awaitility.await("it is linked again").until(() -> this.a.getConnected().contains(B));
+			}
+		}
+		finally {
+			over.set(true);
+			go.release();
+			sender.join();
+		}
+	}
+
+	/**
+	 * One node takes the connection and says nothing, and the system of another takes
+	 * none.
+	 */
+	@Test
+	@Tag("slow")
+	void stopDuringConnectsTakesNoLongerThanASecondAndLeavesNothingBehind() throws Exception {
+		List<Socket> backlog = new ArrayList<>();
+		try (WireScript script = new WireScript(this.cluster.epmdPort());
+				DatagramChannel sender = Loopback.openSender();
+				ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+				ServerSocket full = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+			GossipClusterService node = node("stopping");
+			node.start();
+			Awaitility.await().until(() -> node.getAnnouncementCount(AnnouncementResult.SENT) > 0);
+			fill(full, backlog);
+			script.register("silent", silent.getLocalPort());
+			script.register("full", full.getLocalPort());
+			for (String name : List.of("silent", "full")) {
+				Loopback.send(sender, this.cluster.port(),
+						("MACULA_GOSSIP:" + name + "@127.0.0.1").getBytes(StandardCharsets.UTF_8));
+			}
+			Socket dialled = silent.accept();
+			Awaitility.await().until(() -> threads("gossip-dial-stopping").size() == 2);
+
+			Stopwatch stop = Stopwatch.start();
+			long begun = System.nanoTime();
+			node.stop();
+			stop.tell("Stopped during connects");
+			assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(BOUND);
+			assertThat(this.recorder.events).containsExactlyInAnyOrder("NodeDiscoveredEvent silent@127.0.0.1",
+					"NodeDiscoveredEvent full@127.0.0.1");
+			// Whatever came of its name message, the end follows
+			dialled.setSoTimeout((int) BOUND.toMillis());
+			assertThatExceptionOfType(SocketException.class).isThrownBy(() -> dialled.getInputStream().readAllBytes())
+				.withMessage("Connection reset");
+			Awaitility.await().atMost(BOUND).untilAsserted(() -> assertThat(threads("stopping@")).isEmpty());
+			node.start();
+			assertThat(node.isRunning()).isTrue();
+		}
+		finally {
+			for (Socket socket : backlog) {
+				socket.close();
+			}
+		}
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void whenNodeThatServesEpmdStopsOthersShouldLogNoConnectionProblem(CapturedOutput output) throws Exception {
+		try (WireScript script = new WireScript(this.cluster.epmdPort())) {
+			GossipClusterService serving = node("serving");
+			GossipClusterService other = node("other");
+			serving.start();
+			Awaitility.await().until(() -> script.isRegistered("serving"));
+			other.start();
+			Awaitility.await().until(() -> script.isRegistered("other"));
+			serving.stop();
+			Awaitility.await().until(() -> script.isRegistered("other"));
+			long sent = other.getAnnouncementCount(AnnouncementResult.SENT);
+			Awaitility.await().until(() -> other.getAnnouncementCount(AnnouncementResult.SENT) > sent + 3);
+			assertThat(output).contains("Cluster 'default'").doesNotContain("cannot connect");
+		}
+	}
+
+	private void startLinkedNodes() {
+		this.a = this.cluster.linkedNode("a@127.0.0.1");
+		this.b = this.cluster.linkedNode(B.value());
+		this.cluster.startAndAwaitFullMesh();
+	}
+
+	private <T> CompletableFuture<T> call(String process, Object request, Class<T> type) {
+		return this.a.getMessenger().call(B, process, request, type, Duration.ofSeconds(10));
+	}
+
+	private GossipClusterService node(String name) {
+		return this.cluster.linkedNode(name + "@127.0.0.1",
+				(builder) -> builder.listener(this.recorder).links((links) -> {
+					links.setCookie(CookieChoice.OPEN_CLUSTER);
+					links.setConnectTimeout(Duration.ofMinutes(1));
+				}));
+	}
+
+	/**
+	 * Take all the places of those who wait to be accepted, so that the system answers
+	 * nobody else.
+	 */
+	private static void fill(ServerSocket full, List<Socket> backlog) throws Exception {
+		for (int i = 0; i < 4; i++) {
+			Socket socket = new Socket();
+			backlog.add(socket);
+			try {
+				socket.connect(new InetSocketAddress(full.getInetAddress(), full.getLocalPort()), 200);
+			}
+			catch (SocketTimeoutException ex) {
+				return;
+			}
+		}
+		throw new AssertionError("The system takes more connections than it was told to");
+	}
+
+	private static List<String> threads(String part) {
+		return Thread.getAllStackTraces()
+			.keySet()
+			.stream()
+			.map(Thread::getName)
+			.filter((name) -> name.contains(part))
+			.toList();
+	}
+
+}

@@ -1,0 +1,153 @@
+package io.macula.gossip.fault;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import io.macula.gossip.fixture.ClusterView;
+import io.macula.gossip.fixture.HostCluster;
+import io.macula.gossip.fixture.JvmPeer;
+import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
+import io.macula.gossip.testing.WireScript;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+/**
+ * Tests for processes that have run out of file descriptors or most of their heap. Each
+ * runs one node with links and one in heartbeat mode, at the default interval.
+ */
+@Tag("timed")
+@Timeout(90)
+@Requires(Unix.class)
+class ExhaustionTests {
+
+	private static final Duration RECOVERED_WITHIN = Duration.ofSeconds(5);
+
+	private final HostCluster hosts = new HostCluster();
+
+	@AfterEach
+	void close() {
+		this.hosts.close();
+	}
+
+	@Test
+	void whenDescriptorsOrHeapRunLowShouldReportNoNodeDown() throws Exception {
+		JvmPeer observer = this.hosts.startOnLoopback("observer");
+		await().until(observer::isReady);
+		JvmPeer descriptors = this.hosts.startOnLoopback("descriptors",
+				List.of("bash", "-c", "ulimit -n 512; exec \"$@\"", "bash"));
+		JvmPeer heap = this.hosts.startOnLoopback("heap");
+		this.hosts.awaitUpOnce();
+		this.hosts.forget();
+
+		int linksOfDescriptors = linkPort("descriptors");
+		long logged = descriptors.log().size();
+		descriptors.command("descriptors 3000");
+		heap.command("heap 3000");
+		JvmPeer newcomer = this.hosts.startOnLoopback("newcomer");
+		// Somebody has to connect for it to be seen that nobody can
+		await().until(() -> {
+			connect(linksOfDescriptors);
+			return !descriptors.told("returned").isEmpty();
+		});
+		assertThat(descriptors.status("links")).as("%s", descriptors)
+			.contains("health DOWN")
+			.anyMatch((line) -> line.startsWith("problem Thread 'gossip-accept-")
+					&& line.endsWith(": Too many open files."));
+		await().until(() -> newcomer.isReady() && newcomer.up("links").contains(observer.name("links")));
+		await().until(() -> !heap.told("returned").isEmpty());
+		long returned = descriptors.told("returned").get(0).at();
+		List<JvmPeer> others = List.of(observer, descriptors, heap);
+		for (ClusterView cluster : List.of(this.hosts.links(), this.hosts.heartbeat())) {
+			cluster.assertSeen(returned, RECOVERED_WITHIN, others, cluster.names(List.of(newcomer)), "up");
+			cluster.assertSeen(returned, RECOVERED_WITHIN, List.of(newcomer), cluster.names(others), "up");
+			cluster.assertNothingSeen(others, cluster.names(others));
+		}
+		assertThat(descriptors.log().size() - logged).as("lines logged in three seconds: %s", descriptors)
+			.isLessThanOrEqualTo(6);
+		assertHealthy();
+	}
+
+	/**
+	 * Nodes of several clusters, so that one of them is struck amid each step.
+	 */
+	@Test
+	@Tag("once")
+	void whenNodesJoinWhileHeapIsExhaustedShouldLinkWithThemAfterwards() {
+		List<Integer> ports = IntStream.range(0, 8).mapToObj((i) -> Loopback.freePort()).toList();
+		JvmPeer starved = startInAll("starved", ports);
+		await().until(starved::isReady);
+		JvmPeer other = startInAll("other", ports);
+		await().until(() -> starved.told("up").size() >= ports.size() && other.told("up").size() >= ports.size());
+		starved.command("whole-heap 5000");
+		startInAll("newcomer", ports);
+		await().until(() -> !starved.told("returned").isEmpty());
+		try {
+			ports.forEach(this::awaitLinked);
+		}
+		catch (ConditionTimeoutException ex) {
+			assumeThat(starved.log()).as("the JVM never tries again to initialize a class")
+				.noneMatch((line) -> line.contains("NoClassDefFoundError"));
+			throw ex;
+		}
+		long lastUp = starved.told("up").stream().mapToLong(JvmPeer.Told::at).max().orElseThrow();
+		System.out.printf("Linked %d ms after there was memory again%n", lastUp - starved.told("returned").get(0).at());
+	}
+
+	private void awaitLinked(int port) {
+		for (JvmPeer peer : this.hosts.peers()) {
+			await().untilAsserted(() -> assertThat(peer.status("of-" + port)).as("%s", peer)
+				.contains("health UP")
+				.filteredOn((line) -> line.matches("member .* CONNECTED"))
+				.hasSize(2));
+		}
+	}
+
+	private int linkPort(String node) throws Exception {
+		try (WireScript script = new WireScript(this.hosts.epmdPort())) {
+			return script.portOf(node);
+		}
+	}
+
+	private static void connect(int port) throws IOException {
+		new Socket(InetAddress.getLoopbackAddress(), port).close();
+	}
+
+	private void assertHealthy() {
+		for (JvmPeer peer : this.hosts.peers()) {
+			await().untilAsserted(() -> {
+				assertThat(peer.status("links")).as("%s", peer).contains("health UP");
+				assertThat(peer.status("heartbeat")).as("%s", peer).contains("health UP");
+			});
+		}
+	}
+
+	private JvmPeer startInAll(String name, List<Integer> ports) {
+		List<String> settings = new ArrayList<>();
+		for (int port : ports) {
+			settings.addAll(List.of("--", "cluster=of-" + port, "name=" + name + port + "@127.0.0.1", "port=" + port,
+					"epmd=" + this.hosts.epmdPort(), "ttl=0", "interval=300",
+					"interfaces=" + String.join(",", Loopback.INTERFACES)));
+		}
+		return this.hosts.add(new JvmPeer(List.of(), settings.subList(1, settings.size()).toArray(String[]::new)));
+	}
+
+	private static ConditionFactory await() {
+		return Awaitility.await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(50));
+	}
+
+}

@@ -1,0 +1,148 @@
+package io.macula.gossip.fault;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+import io.macula.gossip.fixture.ClusterView;
+import io.macula.gossip.fixture.HostCluster;
+import io.macula.gossip.fixture.JvmPeer;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for processes that the operating system pauses and resumes, at the default
+ * interval. Each runs one node with links and one in heartbeat mode. The nodes of one LAN
+ * are idle, and those of the other send 500 kB a second on each link.
+ */
+@Tag("alone")
+@Tag("once")
+@Timeout(90)
+@Requires(Unix.class)
+class PauseTests {
+
+	private static final int LOAD_AT_ONCE = 10;
+
+	private final List<Lan> lans = new ArrayList<>();
+
+	@AfterEach
+	void close() {
+		this.lans.forEach(Lan::close);
+	}
+
+	@Test
+	void whenPausedShouldStayUpForThreeSecondsAndGoDownAndUpOnceForTen() {
+		this.lans.add(new Lan(0));
+		this.lans.add(new Lan(LOAD_AT_ONCE));
+		this.lans.forEach(Lan::awaitWhole);
+
+		long begun = HostCluster.now();
+		this.lans.forEach((lan) -> {
+			lan.longPaused.signal("STOP");
+			lan.paused.signal("STOP");
+		});
+		await(begun, 1000);
+		this.lans.forEach((lan) -> lan.paused.signal("CONT"));
+		await(begun, 5000);
+		this.lans.forEach((lan) -> lan.paused.signal("STOP"));
+		await(begun, 8000);
+		this.lans.forEach((lan) -> lan.paused.signal("CONT"));
+		await(begun, 10_000);
+		long resumed = HostCluster.now();
+		this.lans.forEach((lan) -> lan.longPaused.signal("CONT"));
+		for (Lan lan : this.lans) {
+			lan.assertLongPauseSeen(begun, resumed);
+		}
+		// Longer than the silence of the second pause would take to be judged
+		await(begun, 13_500);
+		for (Lan lan : this.lans) {
+			lan.assertShortPausesUnseen();
+			lan.assertLongPauseSeen(begun, resumed);
+		}
+		assertThat(this.lans.get(1).observer.status("links"))
+			.anyMatch((line) -> line.matches("count LOAD [1-9]\\d{3,}"));
+	}
+
+	private static void await(long since, long millis) {
+		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> HostCluster.now() - since >= millis);
+	}
+
+	/**
+	 * Three processes, two of which are stopped.
+	 */
+	private static final class Lan implements AutoCloseable {
+
+		private final HostCluster hosts = new HostCluster();
+
+		private final JvmPeer observer;
+
+		private final JvmPeer paused;
+
+		private final JvmPeer longPaused;
+
+		private final ClusterView links;
+
+		private final ClusterView heartbeat;
+
+		Lan(int load) {
+			this.observer = start("observer", load);
+			this.paused = start("paused", load);
+			this.longPaused = start("long", load);
+			this.links = this.hosts.links();
+			this.heartbeat = this.hosts.heartbeat();
+		}
+
+		private JvmPeer start(String name, int load) {
+			return this.hosts.startOnLoopback(name, List.of(), "load=" + load);
+		}
+
+		void awaitWhole() {
+			this.hosts.awaitUpOnce();
+			this.hosts.forget();
+		}
+
+		void assertShortPausesUnseen() {
+			List<JvmPeer> both = List.of(this.observer, this.paused);
+			for (ClusterView cluster : Set.of(this.links, this.heartbeat)) {
+				cluster.assertNothingSeen(both, cluster.names(both));
+			}
+		}
+
+		void assertLongPauseSeen(long begun, long resumed) {
+			List<JvmPeer> observers = List.of(this.observer);
+			List<JvmPeer> subjects = List.of(this.longPaused);
+			this.links.assertSeen(resumed, HostCluster.UP_WITHIN, observers, this.links.names(subjects),
+					"down UNRESPONSIVE", "up");
+			this.heartbeat.assertSeen(resumed, HostCluster.UP_WITHIN, observers, this.heartbeat.names(subjects),
+					"down SILENT", "up");
+			assertDownInTime(this.links, begun, HostCluster.UNRESPONSIVE_WITHIN);
+			assertDownInTime(this.heartbeat, begun, HostCluster.SILENT_WITHIN);
+			// Its link was ended, and it judges nobody whom it could not hear itself
+			this.links.assertSeen(resumed, HostCluster.UP_WITHIN, subjects, this.links.names(observers),
+					"down LINK_CLOSED", "up");
+			this.heartbeat.assertNothingSeen(subjects, this.heartbeat.names(observers));
+		}
+
+		private void assertDownInTime(ClusterView cluster, long begun, Duration within) {
+			cluster.observations(List.of(this.observer), cluster.names(List.of(this.longPaused)))
+				.forEach((seen) -> assertThat(Duration.ofMillis(seen.told().get(0).at() - begun))
+					.isLessThanOrEqualTo(within));
+		}
+
+		@Override
+		public void close() {
+			this.hosts.peers().forEach((peer) -> peer.signal("CONT"));
+			this.hosts.close();
+		}
+
+	}
+
+}

@@ -1,0 +1,124 @@
+package io.macula.gossip.fault;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.fixture.FaultyReception;
+import io.macula.gossip.fixture.TestCluster;
+import io.macula.gossip.multicast.AnnouncementChannel;
+import io.macula.gossip.multicast.GroupChannel.Arrival;
+import io.macula.gossip.service.diagnostics.ClusterHealth;
+import io.macula.gossip.testing.Stopwatch;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for a node that receives nothing for a while, and then receives either the
+ * backlog or only new datagrams.
+ */
+@Timeout(60)
+class ReceiveOutageTests {
+
+	private final TestCluster cluster = new TestCluster();
+
+	private final TestCluster.Recorder recorder = new TestCluster.Recorder();
+
+	private final FaultyReception network = new FaultyReception();
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@Test
+	void whenReceivingThreadIsBlockedShouldReportNoNodeDown() throws Exception {
+		GossipClusterService node = node(TestCluster.INTERVAL);
+		GossipClusterService other = this.cluster.node("b@127.0.0.1");
+		node.start();
+		other.start();
+		awaitUp(node, other);
+		Runnable release = this.network.hold();
+		Instant heardBefore = node.getNodes().get(0).lastHeardAt();
+		Awaitility.await()
+			.during(TestCluster.INTERVAL.multipliedBy(15))
+			.atMost(Duration.ofSeconds(10))
+			.until(() -> node.getConnected().contains(other.getNodeName()));
+		release.run();
+		Awaitility.await().until(() -> node.getNodes().get(0).lastHeardAt().isAfter(heardBefore.plusSeconds(1)));
+		assertThat(this.recorder.events).noneMatch((event) -> event.contains("Down"));
+		other.stop();
+		Awaitility.await().until(() -> this.recorder.events.contains("NodeDownEvent b@127.0.0.1 LEFT"));
+	}
+
+	/**
+	 * What was sent to the group and what was sent to this node alone wait at two
+	 * sockets, which are read one after the other: an announcement comes after the
+	 * farewell that followed it.
+	 */
+	@Test
+	void whenNodeReceivedOnTwoPathsLeavesShouldReportItDownOnceAndNotUpAgain() throws Exception {
+		GossipClusterService node = node(Duration.ofSeconds(1));
+		GossipClusterService other = this.cluster.node("b@127.0.0.1",
+				(builder) -> builder.peers(List.of("127.0.0.1:" + this.cluster.port())));
+		Set<Arrival> arrivals = ConcurrentHashMap.newKeySet();
+		this.network.receiveBy((channel, buffer, patience, handler) -> channel.receive(buffer, patience,
+				(datagram, source, arrival, origin) -> {
+					if (!origin.own()) {
+						arrivals.add(arrival);
+					}
+					handler.received(datagram, source, arrival, origin);
+				}));
+		other.start();
+		// Of those on one host the last one has what is sent to the host alone
+		node.start();
+		awaitUp(node, other);
+		Awaitility.await().until(() -> arrivals.containsAll(Set.of(Arrival.GROUP, Arrival.UNICAST)));
+		Runnable release = this.network.hold();
+		other.broadcastNow();
+		other.stop();
+		release.run();
+		Awaitility.await().during(TestCluster.INTERVAL.multipliedBy(5)).until(() -> this.recorder.events.size() >= 3);
+		assertThat(this.recorder.events).containsExactly("NodeDiscoveredEvent b@127.0.0.1", "NodeUpEvent b@127.0.0.1",
+				"NodeDownEvent b@127.0.0.1 LEFT");
+	}
+
+	@Test
+	void whenReceivingKeepsFailingShouldReportHealthDownWithTheCauseUntilItRecovers() {
+		GossipClusterService node = node(TestCluster.INTERVAL);
+		ClusterHealth health = new ClusterHealth(node, 0);
+		AtomicInteger failures = new AtomicInteger();
+		node.start();
+		this.network.receiveBy((channel, buffer, patience, handler) -> {
+			failures.incrementAndGet();
+			throw new IOException("it broke");
+		});
+		Awaitility.await().until(() -> failures.get() > 2);
+		assertThat(health.check().status()).isEqualTo("DOWN");
+		assertThat(node.getStatus().problems())
+			.contains("Announcements cannot be received: java.io.IOException: it broke.");
+		Stopwatch hearing = Stopwatch.start();
+		this.network.receiveBy(AnnouncementChannel::receive);
+		Awaitility.await().until(() -> health.check().status().equals("UP"));
+		hearing.tell("Health is UP for a node that hears again");
+	}
+
+	private GossipClusterService node(Duration interval) {
+		return this.cluster.node("a@127.0.0.1",
+				(builder) -> builder.interval(interval).transport(this.network).listener(this.recorder));
+	}
+
+	private static void awaitUp(GossipClusterService node, GossipClusterService other) {
+		Awaitility.await().until(() -> node.getConnected().equals(Set.of(other.getNodeName())));
+	}
+
+}

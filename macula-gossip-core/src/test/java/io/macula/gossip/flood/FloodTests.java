@@ -1,0 +1,55 @@
+package io.macula.gossip.flood;
+
+import io.macula.gossip.ConnectionMode;
+import io.macula.gossip.testing.Flood;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Tests five linked nodes of a keyed cluster under a flood from one core. No node goes
+ * down, a new node can join, and heap, threads, descriptors and log lines stay bounded. A
+ * flood that needs the keys has them.
+ */
+@Tag("alone")
+@Tag("once")
+@Timeout(180)
+@Requires(LoopbackAliases.class)
+@Requires(Unix.class)
+class FloodTests {
+
+	static final String SECRET = "hush";
+
+	static final String COOKIE = "a-long-cookie-that-nobody-can-guess";
+
+	private static FloodScenario scenario;
+
+	@BeforeAll
+	static void start() throws Exception {
+		scenario = new FloodScenario(ConnectionMode.DISTRIBUTION,
+				(builder) -> builder.secret(SECRET).links((links) -> links.setCookie(COOKIE)));
+	}
+
+	@AfterAll
+	static void close() {
+		try {
+			scenario.gaveAllBack();
+		}
+		finally {
+			scenario.close();
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = "TARPIT", mode = EnumSource.Mode.EXCLUDE)
+	void whenFloodedShouldKeepMembershipAndBoundResourceUse(Flood.Kind kind) throws Exception {
+		scenario.survives(kind);
+	}
+
+}

@@ -1,0 +1,58 @@
+package io.macula.gossip.flood;
+
+import java.util.EnumSet;
+import java.util.function.UnaryOperator;
+
+import io.macula.gossip.ConnectionMode;
+import io.macula.gossip.service.GossipClusterBuilder;
+import io.macula.gossip.testing.Flood;
+import io.macula.gossip.testing.LoopbackAliases;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Unix;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * Like {@link FloodTests}, for nodes in heartbeat mode. Under a flood of datagrams from
+ * one core, no node goes down and a new node can join.
+ */
+@Tag("alone")
+@Tag("once")
+@Timeout(900)
+@Requires(LoopbackAliases.class)
+@Requires(Unix.class)
+class HeartbeatFloodTests {
+
+	@Test
+	void whenFloodedShouldKeepMembership() throws Exception {
+		survive((builder) -> builder.secret(FloodTests.SECRET), Flood.Kind.JUNK, Flood.Kind.FORGED_NAMES,
+				Flood.Kind.FAREWELLS);
+	}
+
+	/**
+	 * They fill the table, and each counts as up until it is silent.
+	 */
+	@Test
+	@EnabledIfSystemProperty(named = "gossip.flood.seconds", matches = "..+")
+	void whenMemberAnnouncesThousandsOfNamesShouldAdmitANewNodeOnceTheyExpire() throws Exception {
+		survive((builder) -> builder.secret(FloodTests.SECRET), Flood.Kind.NAMES);
+	}
+
+	@Test
+	void whenOpenClusterIsFloodedWithNamesShouldKeepMembership() throws Exception {
+		survive(UnaryOperator.identity(), Flood.Kind.FORGED_NAMES);
+	}
+
+	private static void survive(UnaryOperator<GossipClusterBuilder> settings, Flood.Kind first, Flood.Kind... more)
+			throws Exception {
+		try (FloodScenario scenario = new FloodScenario(ConnectionMode.HEARTBEAT, settings)) {
+			for (Flood.Kind kind : EnumSet.of(first, more)) {
+				scenario.survives(kind);
+			}
+			scenario.gaveAllBack();
+		}
+	}
+
+}

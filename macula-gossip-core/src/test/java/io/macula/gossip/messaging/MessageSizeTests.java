@@ -1,0 +1,65 @@
+package io.macula.gossip.messaging;
+
+import java.time.Duration;
+import java.util.function.UnaryOperator;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.MessageTooLargeException;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.fixture.TestCluster;
+import io.macula.gossip.service.GossipClusterBuilder;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.util.unit.DataSize;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for a maximum message size that is configured above or below the default.
+ */
+@Timeout(60)
+class MessageSizeTests {
+
+	/**
+	 * More than what addresses a message takes.
+	 */
+	private static final int ADDRESS = 1024;
+
+	private static final NodeName B = NodeName.of("b@127.0.0.1");
+
+	@ParameterizedTest
+	@ValueSource(ints = { 64 * 1024, 20 * 1024 * 1024 })
+	void whenMessageExceedsTheLimitShouldRefuseItAndDeliverSmallerOnes(int limit) {
+		try (TestCluster cluster = new TestCluster()) {
+			UnaryOperator<GossipClusterBuilder> limited = (builder) -> builder
+				.links((links) -> links.setMaxMessageSize(DataSize.ofBytes(limit)));
+			GossipClusterService a = cluster.linkedNode("a@127.0.0.1", limited);
+			GossipClusterService b = cluster.linkedNode(B.value(), limited);
+			cluster.startAndAwaitFullMesh();
+			b.getMessenger().register("length", (message) -> message.body(byte[].class).length);
+			GossipMessenger messenger = a.getMessenger();
+			byte[] larger = new byte[limit];
+			assertRefused(limit, () -> messenger.send(B, "length", larger));
+			assertRefused(limit, () -> messenger.send(B, "length", larger, Duration.ofSeconds(10)));
+			assertRefused(limit, () -> messenger.call(B, "length", larger, Integer.class));
+			assertThat(messenger.call(B, "length", new byte[limit - ADDRESS], Integer.class, Duration.ofSeconds(10))
+				.join()).as("by the same link").isEqualTo(limit - ADDRESS);
+			assertThat(b.getMessageStatistics().dropped()).isZero();
+		}
+	}
+
+	private static void assertRefused(int limit, ThrowingCallable sending) {
+		assertThatExceptionOfType(MessageTooLargeException.class).isThrownBy(sending).satisfies((refusal) -> {
+			assertThat(refusal.getSize()).isBetween(limit + 1L, (long) limit + ADDRESS);
+			assertThat(refusal.getLimit()).isEqualTo(limit);
+			assertThat(refusal).hasMessageStartingWith("Message to b@127.0.0.1 is %d bytes, above the limit of %d;",
+					refusal.getSize(), limit);
+		});
+	}
+
+}

@@ -1,0 +1,304 @@
+package io.macula.gossip.soak;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.function.BiPredicate;
+
+import io.macula.gossip.fixture.HostLan;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Injects network faults into a {@link HostLan} of {@link SoakHost soak hosts}, and
+ * checks that each node reports the expected membership in time.
+ */
+final class SoakScenario implements AutoCloseable {
+
+	/**
+	 * Margin added to each time limit, because all nodes share two cores.
+	 */
+	private static final Duration SLACK = Duration.ofMillis(1500);
+
+	/**
+	 * Additional margin under packet loss. TCP retransmits after 0.2 s, 0.4 s and so on.
+	 * One message in ten thousand is lost four times in a row and arrives after 3 s.
+	 */
+	private static final Duration LOSS_SLACK = Duration.ofSeconds(4);
+
+	private static final Duration HEARD_AGAIN = Duration.ofMillis(750);
+
+	private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+	/**
+	 * Starting every JVM and making a TLS handshake for each pair of nodes keeps two
+	 * cores busy for about half a minute.
+	 */
+	private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
+	private final HostLan lan;
+
+	private final CpuLoad load = new CpuLoad();
+
+	private final List<SoakHost> hosts = new ArrayList<>();
+
+	private final Set<Integer> away = new TreeSet<>();
+
+	/**
+	 * Pairs of hosts with traffic blocked in at least one direction. Each pair is stored
+	 * in both orders.
+	 */
+	private final Set<List<Integer>> separated = new TreeSet<>(
+			(one, other) -> one.toString().compareTo(other.toString()));
+
+	private final Map<String, List<Long>> times = new TreeMap<>();
+
+	private boolean lossy;
+
+	private int toldInLoss;
+
+	private int lateInLoss;
+
+	private int lateSinceHeldUp;
+
+	private int downs;
+
+	private int falseDowns;
+
+	SoakScenario(int count, int nodesEach) {
+		this.lan = new HostLan(count);
+		try {
+			for (int number = 1; number <= count; number++) {
+				this.hosts.add(new SoakHost(this.lan, number, nodesEach));
+			}
+			this.hosts.forEach(SoakHost::start);
+			awaitTruth("the start", START_TIMEOUT);
+			forget();
+		}
+		catch (RuntimeException | Error ex) {
+			close();
+			throw ex;
+		}
+	}
+
+	List<SoakHost> hosts() {
+		return this.hosts;
+	}
+
+	/**
+	 * Return the measured convergence times in milliseconds, by kind of change.
+	 */
+	Map<String, List<Long>> times() {
+		return this.times;
+	}
+
+	/**
+	 * Return the number of events that exceeded their time limit under packet loss.
+	 */
+	int lateInLoss() {
+		return this.lateInLoss;
+	}
+
+	/**
+	 * Return the number of late events allowed under packet loss: four for both ends of
+	 * two links, plus one per thousand events.
+	 */
+	int mostLateInLoss() {
+		return 4 + this.toldInLoss / 1000;
+	}
+
+	/**
+	 * Return the number of events that were late because the observer's or the subject's
+	 * process was stalled.
+	 */
+	int lateSinceHeldUp() {
+		return this.lateSinceHeldUp;
+	}
+
+	int downs() {
+		return this.downs;
+	}
+
+	int falseDowns() {
+		return this.falseDowns;
+	}
+
+	boolean isLossy() {
+		return this.lossy;
+	}
+
+	void lose(boolean wanted) {
+		if (wanted != this.lossy) {
+			this.lossy = wanted;
+			if (wanted) {
+				this.lan.run("loss", 10);
+			}
+			else {
+				this.lan.run("heal");
+			}
+		}
+	}
+
+	void away(SoakHost host) {
+		this.away.add(host.number());
+	}
+
+	void here(SoakHost host) {
+		this.away.remove(host.number());
+	}
+
+	void partition(List<Integer> left, List<Integer> right) {
+		this.lan.run("partition", words(left), words(right));
+		left.forEach((one) -> right.forEach((other) -> separate(one, other)));
+	}
+
+	void dropFrom(int from, int to) {
+		this.lan.run("drop-from", from, to);
+		separate(from, to);
+	}
+
+	private void separate(int one, int other) {
+		this.separated.add(List.of(one, other));
+		this.separated.add(List.of(other, one));
+	}
+
+	void heal() {
+		this.lan.run("heal");
+		this.separated.clear();
+		if (this.lossy) {
+			this.lan.run("loss", 10);
+		}
+	}
+
+	boolean isSeparated(int one, int other) {
+		return this.separated.contains(List.of(one, other));
+	}
+
+	/**
+	 * Wait until every node has the expected membership, and assert that all events came
+	 * in time. Under packet loss, late events are only counted. Time during which the
+	 * cores were busy is excluded, because it varies with the machine.
+	 * @param change a description of the change
+	 * @param since the time of the change
+	 * @param within the time limit for each node to report it
+	 */
+	void settle(String change, long since, Duration within) {
+		awaitTruth(change, PATIENCE);
+		long limit = since + within.plus(SLACK).plus(this.lossy ? LOSS_SLACK : Duration.ZERO).toMillis();
+		List<SoakHost.Seen> all = this.hosts.stream().flatMap((host) -> host.seen().stream()).toList();
+		List<SoakHost.Seen> late = all.stream()
+			.filter((seen) -> seen.at() > limit && seen.at() > limit + this.load.busyMillis(since, seen.at()))
+			.toList();
+		List<SoakHost.Seen> unexcused = late.stream()
+			.filter((seen) -> seen.at() > limit + heldUp(seen.observer(), since) + heldUp(seen.subject(), since))
+			.toList();
+		long last = all.stream().mapToLong((seen) -> seen.at() - since).max().orElse(0);
+		this.times.computeIfAbsent(change, (key) -> new ArrayList<>()).add(last);
+		if (this.lossy) {
+			this.lateInLoss += late.size();
+		}
+		else {
+			this.lateSinceHeldUp += late.size();
+			assertThat(unexcused).as("%s: told after %d ms, later than %d", change, last, limit - since).isEmpty();
+		}
+	}
+
+	/**
+	 * Return the extra time allowed for a stalled process: the length of its stalls, plus
+	 * the grace period that it gives its peers after resuming.
+	 */
+	private long heldUp(String node, long since) {
+		long millis = this.hosts.get(number(node) - 1).heldUpSince(since);
+		return (millis > 0) ? millis + HEARD_AGAIN.toMillis() : 0;
+	}
+
+	/**
+	 * Count and clear the events since the last call. A node may report the same peer as
+	 * down only once in that period.
+	 * @param mayGoDown tests whether a down event is allowed, given the host numbers of
+	 * the observer and the subject
+	 * @return the unexpected down events
+	 */
+	List<SoakHost.Seen> count(BiPredicate<Integer, Integer> mayGoDown) {
+		List<SoakHost.Seen> wrong = new ArrayList<>();
+		Set<String> told = new HashSet<>();
+		for (SoakHost host : this.hosts) {
+			this.toldInLoss += this.lossy ? host.seen().size() : 0;
+			for (SoakHost.Seen seen : host.seen()) {
+				if (seen.isDown()) {
+					this.downs++;
+					boolean first = told.add(seen.observer() + " of " + seen.subject());
+					if (!first || !mayGoDown.test(host.number(), number(seen.subject()))) {
+						wrong.add(seen);
+					}
+				}
+			}
+		}
+		this.falseDowns += wrong.size();
+		forget();
+		return wrong;
+	}
+
+	private void forget() {
+		this.hosts.forEach(SoakHost::forget);
+	}
+
+	static void await(String what, Callable<Boolean> condition) {
+		await(what, PATIENCE, condition);
+	}
+
+	private static void await(String what, Duration timeout, Callable<Boolean> condition) {
+		Awaitility.await(what).atMost(timeout).pollInterval(Duration.ofMillis(20)).until(condition);
+	}
+
+	private void awaitTruth(String change, Duration timeout) {
+		try {
+			await("all nodes know of " + change, timeout, () -> this.hosts.stream().allMatch(this::knowsTheTruth));
+		}
+		catch (ConditionTimeoutException ex) {
+			throw new AssertionError("%s: not known by all after %s: %s".formatted(change, timeout,
+					this.hosts.stream().filter((host) -> !knowsTheTruth(host)).toList()), ex);
+		}
+	}
+
+	private boolean knowsTheTruth(SoakHost host) {
+		if (this.away.contains(host.number())) {
+			return true;
+		}
+		Set<String> truth = new TreeSet<>();
+		for (SoakHost other : this.hosts) {
+			if (!this.away.contains(other.number()) && !isSeparated(host.number(), other.number())) {
+				truth.addAll(other.names());
+			}
+		}
+		return host.names().stream().allMatch((name) -> {
+			Set<String> expected = new TreeSet<>(truth);
+			expected.remove(name);
+			return host.up(name).equals(expected);
+		});
+	}
+
+	private static int number(String node) {
+		return Integer.parseInt(node.substring(node.lastIndexOf('.') + 1));
+	}
+
+	private static String words(List<Integer> numbers) {
+		return String.join(" ", numbers.stream().map(String::valueOf).toList());
+	}
+
+	@Override
+	public void close() {
+		this.hosts.forEach(SoakHost::close);
+		this.lan.close();
+		this.load.close();
+	}
+
+}

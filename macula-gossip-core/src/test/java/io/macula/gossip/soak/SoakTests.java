@@ -1,0 +1,336 @@
+package io.macula.gossip.soak;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
+
+import io.macula.gossip.fixture.HostCluster;
+import io.macula.gossip.testing.Lan;
+import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.Seed;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests thirty linked nodes on ten hosts under random faults. After each fault, every
+ * node has the correct membership within the stated bound, no live node is down, and
+ * resource use does not grow. Each host runs three nodes in one process, because thirty
+ * processes would saturate two cores. The switch between the hosts drops packets of
+ * datagrams and links alike.
+ */
+@Tag("alone")
+@Tag("once")
+@Timeout(value = 3, unit = TimeUnit.HOURS)
+@Requires(Lan.Possible.class)
+class SoakTests {
+
+	private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("gossip.soak.seconds", 120));
+
+	private static final int HOSTS = 10;
+
+	private static final int NODES_EACH = 3;
+
+	private static final Duration KILLED = Duration.ofSeconds(1);
+
+	private static final Duration STARTED = Duration.ofSeconds(1);
+
+	/**
+	 * Time to detect a vanished host: 2.1 intervals until suspicion, 1.2 for the probe.
+	 */
+	private static final Duration UNRESPONSIVE = Duration.ofMillis(4950);
+
+	/**
+	 * Time to reconnect after a network fault: a 5 s connect timeout, one interval of
+	 * back-off, and one interval until an announcement triggers the next attempt.
+	 */
+	private static final Duration HEALED = Duration.ofMillis(5000 + 2 * 1500);
+
+	private static final Duration RESUMED = Duration.ofMillis(2 * 1500);
+
+	/**
+	 * Longest pause that must not cause a down event, in milliseconds. A short pause can
+	 * exceed it if the test is late in resuming the process.
+	 */
+	private static final int MOST_SHORT_PAUSE = 3200;
+
+	/**
+	 * How long to watch for down events after a pause begins, in milliseconds. This
+	 * exceeds the failure detection time.
+	 */
+	private static final int WATCH = 5200;
+
+	private static final int QUIET_AFTER = 20_000;
+
+	private static final int MOST_THREADS_MORE = 8;
+
+	private static final long MOST_HEAP_MORE = 8 << 20;
+
+	private static final long MOST_HEAP_DRIFT = 2 << 20;
+
+	/**
+	 * Minimum number of heap samples needed to detect a trend.
+	 */
+	private static final int MANY_LOOKS = 10;
+
+	private final Random random = new Random(Seed.of(getClass()));
+
+	private SoakScenario scenario;
+
+	private boolean lostPackets;
+
+	@AfterEach
+	void close() {
+		if (this.scenario != null) {
+			this.scenario.close();
+		}
+	}
+
+	@Test
+	void whenFaultsAreRandomShouldConvergeWithinTheBound() throws Exception {
+		this.scenario = new SoakScenario(HOSTS, NODES_EACH);
+		// Warm up, so that one-time allocations are not measured
+		kill(true);
+		SoakHost.Use before = use();
+		long began = HostCluster.now() / 1000;
+		long end = System.nanoTime() + LENGTH.toNanos();
+		List<Change> changes = new ArrayList<>();
+		List<Long> heaps = new ArrayList<>();
+		int steps = 0;
+		while (System.nanoTime() - end < 0) {
+			if (changes.isEmpty()) {
+				changes.addAll(List.of(Change.values()));
+				Collections.shuffle(changes, this.random);
+				heaps.add(use().heap());
+			}
+			Change change = changes.remove(0);
+			System.out.printf("%d s: %s%s%n", HostCluster.now() / 1000 - began, change,
+					this.scenario.isLossy() ? " while one packet in ten is lost" : "");
+			make(change);
+			steps++;
+		}
+		this.scenario.lose(false);
+		SoakHost.Use after = useOnceItIsQuiet(before);
+		expect("the end", (observer, subject) -> false);
+		System.out.printf(
+				"%d changes in %s: %d NodeDowns, %d of them false; %d late where packets were lost, of %d that may be; %d late as a process was held up; before: %s, after: %s%n",
+				steps, LENGTH, this.scenario.downs(), this.scenario.falseDowns(), this.scenario.lateInLoss(),
+				this.scenario.mostLateInLoss(), this.scenario.lateSinceHeldUp(), before, after);
+		this.scenario.times().forEach(SoakTests::print);
+		if (heaps.size() >= MANY_LOOKS) {
+			long earlier = median(heaps.subList(0, heaps.size() / 2));
+			long later = median(heaps.subList((heaps.size() + 1) / 2, heaps.size()));
+			System.out.printf("%.1f MB of heap in the first half, %.1f in the second, as medians of %d looks%n",
+					earlier / 1048576.0, later / 1048576.0, heaps.size());
+			assertThat(later - earlier).as("bytes of heap in the second half beyond the first")
+				.isLessThan(MOST_HEAP_DRIFT);
+		}
+		assertThat(this.scenario.falseDowns()).isZero();
+		assertThat(this.scenario.lateInLoss()).isLessThanOrEqualTo(this.scenario.mostLateInLoss());
+		assertThat(after.heap() - before.heap()).as("bytes of heap").isLessThan(MOST_HEAP_MORE);
+		assertThat(after.threads()).as("threads").isLessThanOrEqualTo(before.threads() + MOST_THREADS_MORE);
+		assertThat(after.descriptors()).as("descriptors").isLessThanOrEqualTo(before.descriptors() + 8);
+	}
+
+	private void make(Change change) throws Exception {
+		switch (change) {
+			case KILL -> kill(false);
+			case KILL_AND_START_AT_ONCE -> kill(true);
+			case LEAVE_AND_COME_BACK -> leave();
+			case RESTART_WITHIN_THE_PROCESS -> restart();
+			case SHORT_PAUSE -> pause(between(1000, 3000), false);
+			case LONG_PAUSE -> pause(between(8000, 12_000), true);
+			case PARTITION -> partition();
+			case ONE_WAY_LOSS -> oneWayLoss();
+			case BEGIN_TO_LOSE_OR_LOSE_NO_MORE -> {
+				boolean first = !this.lostPackets;
+				this.lostPackets = true;
+				this.scenario.lose(this.random.nextInt(3) == 0 || first);
+				if (first) {
+					// Ensure that even the shortest run has a fault under packet loss
+					kill(true);
+				}
+			}
+		}
+	}
+
+	private void kill(boolean startAtOnce) throws Exception {
+		SoakHost victim = someone();
+		long killed = HostCluster.now();
+		victim.kill();
+		this.scenario.away(victim);
+		if (!startAtOnce) {
+			this.scenario.settle("a process was killed", killed, KILLED);
+		}
+		start(victim, startAtOnce ? "a process was killed and started at once" : "a process started");
+		expect("kill", about(victim));
+	}
+
+	private void leave() throws Exception {
+		SoakHost victim = someone();
+		long left = HostCluster.now();
+		victim.stop();
+		this.scenario.away(victim);
+		this.scenario.settle("a process ended", left, KILLED);
+		start(victim, "a process started");
+		expect("leave", about(victim));
+	}
+
+	private void start(SoakHost host, String change) {
+		host.start();
+		SoakScenario.await("the process has started", () -> host.readyAt() != 0);
+		this.scenario.here(host);
+		this.scenario.settle(change, host.readyAt(), STARTED);
+	}
+
+	private void restart() {
+		SoakHost victim = someone();
+		long began = HostCluster.now();
+		victim.restart();
+		SoakScenario.await("its nodes stop", () -> victim.seen().stream().anyMatch(SoakHost.Seen::isDown));
+		this.scenario.settle("the nodes of a process stopped and started", began, STARTED.multipliedBy(NODES_EACH));
+		expect("restart", about(victim));
+	}
+
+	private void pause(int millis, boolean takesDown) {
+		SoakHost victim = someone();
+		long began = HostCluster.now();
+		victim.signal("STOP");
+		try {
+			if (takesDown) {
+				this.scenario.away(victim);
+				this.scenario.settle("a process stands still", began, UNRESPONSIVE);
+				this.scenario.here(victim);
+			}
+			pass(began, millis);
+		}
+		finally {
+			victim.signal("CONT");
+		}
+		long resumed = HostCluster.now();
+		if (takesDown) {
+			this.scenario.settle("a process goes on after 8 to 12 s", resumed, RESUMED);
+			expect("long pause", about(victim));
+		}
+		else {
+			pass(resumed, WATCH - millis);
+			long paused = resumed - began;
+			boolean late = paused > MOST_SHORT_PAUSE;
+			if (late) {
+				System.out.printf("The process was to stand still for %d ms, and did for %d%n", millis, paused);
+			}
+			expect("short pause of %d ms".formatted(paused), late ? about(victim) : (observer, subject) -> false);
+		}
+	}
+
+	private void partition() {
+		List<Integer> numbers = new ArrayList<>(this.scenario.hosts().stream().map(SoakHost::number).toList());
+		Collections.shuffle(numbers, this.random);
+		int border = between(1, HOSTS);
+		List<Integer> left = numbers.subList(0, border);
+		List<Integer> right = numbers.subList(border, HOSTS);
+		this.scenario.partition(left, right);
+		healAfterAll("a partition", (one, other) -> left.contains(one) != left.contains(other));
+	}
+
+	/**
+	 * Block one direction between two hosts, with random loss turned off. If the packet
+	 * that closes a link were also lost, the peer would still receive announcements and
+	 * would notice the closed link only after the tick time.
+	 */
+	private void oneWayLoss() {
+		this.scenario.lose(false);
+		int from = someone().number();
+		int to = 1 + (from + between(0, HOSTS - 1)) % HOSTS;
+		this.scenario.dropFrom(from, to);
+		healAfterAll("one-way loss", (one, other) -> (one == from && other == to) || (one == to && other == from));
+	}
+
+	private void healAfterAll(String fault, BiPredicate<Integer, Integer> affected) {
+		long began = HostCluster.now();
+		this.scenario.settle(fault, began, UNRESPONSIVE);
+		pass(began, between(5000, 8000));
+		long healed = HostCluster.now();
+		this.scenario.heal();
+		this.scenario.settle(fault + " healed", healed, HEALED);
+		expect(fault, affected);
+	}
+
+	private void expect(String change, BiPredicate<Integer, Integer> mayGoDown) {
+		List<SoakHost.Seen> wrong = this.scenario.count(mayGoDown);
+		if (!wrong.isEmpty()) {
+			System.out.println("False NodeDowns at " + change + ": " + wrong);
+		}
+	}
+
+	private static BiPredicate<Integer, Integer> about(SoakHost host) {
+		return (observer, subject) -> observer == host.number() || subject == host.number();
+	}
+
+	/**
+	 * Pick any host but the first, which runs throughout to measure resource use.
+	 */
+	private SoakHost someone() {
+		return this.scenario.hosts().get(between(1, HOSTS));
+	}
+
+	private int between(int least, int less) {
+		return least + this.random.nextInt(less - least);
+	}
+
+	private static void pass(long since, int millis) {
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(30))
+			.pollInterval(Duration.ofMillis(20))
+			.until(() -> HostCluster.now() - since >= millis);
+	}
+
+	private SoakHost.Use use() {
+		SoakHost first = this.scenario.hosts().get(0);
+		first.askForUse();
+		SoakScenario.await("what it uses", () -> first.use() != null);
+		return first.use();
+	}
+
+	/**
+	 * Measure resource use after idle threads have exited, which takes a few seconds.
+	 */
+	private SoakHost.Use useOnceItIsQuiet(SoakHost.Use before) {
+		long until = HostCluster.now() + QUIET_AFTER;
+		SoakHost.Use now = use();
+		while (now.threads() > before.threads() + MOST_THREADS_MORE && HostCluster.now() < until) {
+			pass(HostCluster.now(), 200);
+			now = use();
+		}
+		return now;
+	}
+
+	private static void print(String change, List<Long> millis) {
+		List<Long> sorted = millis.stream().sorted().toList();
+		System.out.printf("%s: %d times, known by all after %d ms at the median, %d at most%n", change, sorted.size(),
+				median(sorted), sorted.get(sorted.size() - 1));
+	}
+
+	private static long median(List<Long> values) {
+		return values.stream().sorted().skip(values.size() / 2).findFirst().orElseThrow();
+	}
+
+	/**
+	 * The kinds of fault to inject.
+	 */
+	private enum Change {
+
+		KILL, KILL_AND_START_AT_ONCE, LEAVE_AND_COME_BACK, RESTART_WITHIN_THE_PROCESS, SHORT_PAUSE, LONG_PAUSE,
+		PARTITION, ONE_WAY_LOSS, BEGIN_TO_LOSE_OR_LOSE_NO_MORE
+
+	}
+
+}
