@@ -1,0 +1,145 @@
+package io.macula.gossip.integration.application;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.event.ClusterEvent;
+import io.macula.gossip.event.ClusterEventPublisher;
+import io.macula.gossip.event.PublishResult;
+import io.macula.gossip.integration.fixture.Cluster;
+import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.service.GossipClusterBuilder;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.AdditionalAnswers;
+
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+
+/**
+ * The features with an application's own {@link GossipClusterService}.
+ */
+@Tag("slow")
+class OwnServiceTests {
+
+	private static final String CACHES = "macula.gossip.cache.names=prices";
+
+	private final Cluster cluster = new Cluster();
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "own-messenger=false", "own-messenger=true" })
+	void whenAnotherInstanceIsLostShouldClearTheCacheAndTakeTheLead(String messenger) {
+		String leader = "macula.gossip.leader.enabled=true";
+		ApplicationContext other = this.cluster.start("orders", Listening.class, CACHES, leader);
+		Awaitility.await().until(other.getBean(Leadership.class)::isLeader);
+		ApplicationContext own = this.cluster.start("orders", Decorated.class, CACHES, leader, messenger);
+		Cache prices = own.getBean(CacheManager.class).getCache("prices");
+		prices.put("ACME", 1);
+		other.getBean(GossipClusterService.class).stop();
+		Awaitility.await().until(() -> prices.get("ACME") == null);
+		Awaitility.await().until(own.getBean(Leadership.class)::isLeader);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "own-messenger=false", "own-messenger=true" })
+	void whenPublishingWhileJoiningShouldWaitForTheOtherInstances(String messenger) {
+		ApplicationContext other = this.cluster.start("orders", Listening.class, "macula.gossip.auto-startup=false");
+		CompletableFuture<PublishResult> result = this.cluster.startUnconnected("orders", Decorated.class, messenger)
+			.getBean(ClusterEventPublisher.class)
+			.publish(new Started(1));
+		other.getBean(GossipClusterService.class).start();
+		assertThat(result.join().delivered()).containsExactly(Cluster.name(other));
+		assertThat(other.getBean(Listening.class).received.join()).isEqualTo(new Started(1));
+	}
+
+	@Test
+	void whenTheServiceChangesItsListInPlaceShouldAgreeOnOneLeader() {
+		String leader = "macula.gossip.leader.enabled=true";
+		ApplicationContext own = this.cluster.start("orders", WithOneList.class, leader);
+		Awaitility.await().until(own.getBean(Leadership.class)::isLeader);
+		Leadership other = this.cluster.start("orders", Listening.class, leader).getBean(Leadership.class);
+		Awaitility.await().until(() -> other.getLeader().equals(Optional.of(Cluster.name(own))));
+		own.getBean(Leadership.class).yield();
+		Awaitility.await().until(other::isLeader);
+	}
+
+	@ClusterEvent("started")
+	record Started(int number) {
+	}
+
+	@EnableAutoConfiguration
+	@EnableCaching
+	static class Listening {
+
+		final CompletableFuture<Started> received = new CompletableFuture<>();
+
+		@EventListener
+		void started(Started event) {
+			this.received.complete(event);
+		}
+
+	}
+
+	static class WithOneList extends Listening {
+
+		@Bean
+		GossipClusterService decorator(GossipClusterBuilder builder) {
+			GossipClusterService built = builder.build();
+			GossipClusterService decorator = mock(GossipClusterService.class, AdditionalAnswers.delegatesTo(built));
+			List<GossipNode> nodes = new CopyOnWriteArrayList<>();
+			given(decorator.getTrustedNodes()).will((call) -> {
+				synchronized (nodes) {
+					List<GossipNode> current = built.getTrustedNodes();
+					if (!nodes.equals(current)) {
+						nodes.clear();
+						nodes.addAll(current);
+					}
+				}
+				return nodes;
+			});
+			return decorator;
+		}
+
+	}
+
+	static class Decorated extends Listening {
+
+		@Bean
+		GossipClusterService decorator(GossipClusterBuilder builder, @Value("${own-messenger}") boolean ownMessenger) {
+			GossipClusterService built = builder.build();
+			GossipClusterService decorator = mock(GossipClusterService.class, AdditionalAnswers.delegatesTo(built));
+			if (ownMessenger) {
+				GossipMessenger messenger = mock(GossipMessenger.class,
+						AdditionalAnswers.delegatesTo(built.getMessenger()));
+				given(decorator.getMessenger()).willReturn(messenger);
+			}
+			return decorator;
+		}
+
+	}
+
+}

@@ -1,0 +1,131 @@
+package io.macula.gossip.integration.cache;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+
+import io.macula.gossip.cache.BroadcastCaches;
+import io.macula.gossip.integration.fixture.Cluster;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Import;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+@ExtendWith(OutputCaptureExtension.class)
+class TenantCacheTests {
+
+	private static final ThreadLocal<String> tenant = ThreadLocal.withInitial(() -> "public");
+
+	private final Cluster cluster = new Cluster();
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Routing.class, Prefixing.class })
+	void whenATenantsEntryIsEvictedShouldEvictItOnTheOtherInstance(Class<?> application) {
+		Rates first = start(application, "*").getBean(Rates.class);
+		Rates second = start(application, "*").getBean(Rates.class);
+		tenant.set("acme");
+		long cached = second.get("EUR");
+		System.gc();
+		assertThat(second.get("EUR")).isEqualTo(cached);
+		first.evict("EUR");
+		Awaitility.await().pollInSameThread().until(() -> second.get("EUR") != cached);
+	}
+
+	@Test
+	void whenAConfiguredNameGetsAPrefixShouldReportItAsNotCovered(CapturedOutput output) {
+		Rates rates = start(Prefixing.class, "rates").getBean(Rates.class);
+		rates.get("EUR");
+		tenant.set("acme");
+		rates.evict("EUR");
+		assertThat(output.getOut()).containsOnlyOnce("The cache 'rates' is not covered").contains("tenant in the key");
+	}
+
+	@Test
+	void whenCachesAreListedShouldNotMultiplyThem(CapturedOutput output) {
+		ApplicationContext context = start(Prefixing.class, "*");
+		CacheManager manager = context.getBean(CacheManager.class);
+		context.getBean(Rates.class).get("EUR");
+		IntStream.range(0, 5).forEach((read) -> context.getBean(BroadcastCaches.class).coverage());
+		assertThat(manager.getCacheNames()).containsExactly("public:rates");
+		// Without an annotation, only a look-up shows that the manager changes names
+		manager.getCache("direct");
+		IntStream.range(0, 5).forEach((read) -> context.getBean(BroadcastCaches.class).coverage());
+		assertThat(manager.getCacheNames()).hasSize(3);
+		assertThat(output.getOut()).containsOnlyOnce("changes cache names");
+	}
+
+	private ApplicationContext start(Class<?> application, String names) {
+		return this.cluster.start("orders", application, "macula.gossip.cache.names=" + names);
+	}
+
+	static class Rates {
+
+		@Cacheable("rates")
+		long get(String currency) {
+			return System.nanoTime();
+		}
+
+		@CacheEvict("rates")
+		void evict(String currency) {
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	@EnableCaching
+	@Import(Rates.class)
+	static class Routing implements CacheManager {
+
+		private final Map<String, CacheManager> tenants = new ConcurrentHashMap<>();
+
+		@Override
+		public Cache getCache(String name) {
+			return delegate().getCache(name);
+		}
+
+		@Override
+		public Collection<String> getCacheNames() {
+			return delegate().getCacheNames();
+		}
+
+		private CacheManager delegate() {
+			return this.tenants.computeIfAbsent(tenant.get(), (key) -> new ConcurrentMapCacheManager());
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	@EnableCaching
+	@Import(Rates.class)
+	static class Prefixing extends ConcurrentMapCacheManager {
+
+		@Override
+		public Cache getCache(String name) {
+			return super.getCache(tenant.get() + ":" + name);
+		}
+
+	}
+
+}

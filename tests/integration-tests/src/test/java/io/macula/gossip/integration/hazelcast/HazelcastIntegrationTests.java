@@ -1,0 +1,34 @@
+package io.macula.gossip.integration.hazelcast;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+import io.macula.gossip.integration.fixture.Cluster;
+import io.macula.gossip.integration.fixture.Instance;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for Hazelcast members in real processes.
+ */
+@Timeout(240)
+@Tag("slow")
+class HazelcastIntegrationTests {
+
+	@Test
+	void whenFiveMembersStartAtOnceShouldFormOneClusterWithoutAMerge() throws Exception {
+		try (Cluster cluster = new Cluster()) {
+			List<Instance> members = IntStream.range(0, 5)
+				.mapToObj((i) -> cluster.launch("macula.gossip.hazelcast.enabled=true"))
+				.toList();
+			members.forEach((member) -> member.awaitAnswer("hazelcast", 5));
+			assertThat(members).flatMap(Instance::lines).noneMatch((line) -> line.contains("MERGING"));
+			members.get(0).ask("put colour red");
+			assertThat(members.get(4).ask("get colour")).isEqualTo("red");
+		}
+	}
+
+}

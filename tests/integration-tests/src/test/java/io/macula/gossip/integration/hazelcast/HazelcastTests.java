@@ -1,0 +1,192 @@
+package io.macula.gossip.integration.hazelcast;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.integration.fixture.Cluster;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests for the ways to configure a Hazelcast member, in one JVM.
+ */
+class HazelcastTests {
+
+	private static final String ENABLED = "macula.gossip.hazelcast.enabled=true";
+
+	private final Cluster cluster = new Cluster();
+
+	@TempDir
+	private Path directory;
+
+	@BeforeAll
+	static void stayOnThisMachine() {
+		System.setProperty("hazelcast.phone.home.enabled", "false");
+	}
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@Test
+	void whenConfiguredByFileByBeanOrNotAtAllShouldFormOneCluster() throws Exception {
+		ApplicationContext plain = this.cluster.start("orders", Application.class, ENABLED);
+		ApplicationContext file = this.cluster.start("orders", Application.class, ENABLED, file("cluster-name: dev"));
+		ApplicationContext bean = this.cluster.start("orders", WithConfigBean.class, ENABLED,
+				"spring.main.web-application-type=servlet");
+		ApplicationContext apart = this.cluster.start("orders", Application.class, ENABLED,
+				file("cluster-name: other"));
+		assertThat(List.of(plain, file, bean, apart))
+			.extracting((context) -> hazelcast(context).getCluster().getMembers().size())
+			.containsExactly(3, 3, 3, 1);
+		assertThat(plain.getBean(CacheManager.class)).isNotNull();
+
+		// The early start loses no event, reports no readiness, and publishes the web
+		// server's port later
+		assertThat(file.getBean(Application.class).up).contains(Cluster.name(plain));
+		assertThat(bean.getBean(WithConfigBean.class).earlyState).isEqualTo("running, not ready");
+		assertThat(plain.getBean(GossipClusterService.class).getNode(Cluster.name(bean)).orElseThrow().metadata())
+			.containsKey("http.port");
+	}
+
+	@Test
+	void whenAnApplicationHasTwoMembersEachShouldJoinItsOwnCluster() {
+		this.cluster.start("orders", WithTwoMembers.class, ENABLED);
+		ApplicationContext second = this.cluster.start("orders", WithTwoMembers.class, ENABLED);
+		assertThat(second.getBeansOfType(HazelcastInstance.class).values()).hasSize(2).allSatisfy((member) -> {
+			assertThat(member.getCluster().getMembers()).hasSize(2);
+			assertThat(member.getConfig().getProperty("hazelcast.shutdownhook.enabled")).isEqualTo("false");
+		});
+	}
+
+	@Test
+	void whenAutoStartupIsOffShouldRunAloneWithoutStartingTheNode() {
+		ApplicationContext context = this.cluster.start("orders", Application.class, ENABLED,
+				"macula.gossip.auto-startup=false");
+		assertThat(context.getBean(GossipClusterService.class).isRunning()).isFalse();
+		assertThat(hazelcast(context).getCluster().getMembers()).hasSize(1);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void whenAnotherJoinMethodIsEnabledShouldReportWhatToTurnOff(CapturedOutput output) throws Exception {
+		String file = file("network: { join: { tcp-ip: { enabled: true, member-list: [127.0.0.1] } } }");
+		assertThatThrownBy(() -> this.cluster.start("orders", Application.class, ENABLED, file))
+			.hasRootCauseInstanceOf(GossipConfigurationException.class);
+		assertThat(output).contains("APPLICATION FAILED TO START", "Turn off network.join.tcp-ip");
+	}
+
+	@Test
+	void whenStartUpFailsAfterTheEarlyStartShouldLeaveTheCluster() {
+		GossipClusterService witness = this.cluster.start("witness", Application.class)
+			.getBean(GossipClusterService.class);
+		assertThatThrownBy(() -> this.cluster.start("orders", Failing.class, ENABLED))
+			.hasRootCauseMessage("on purpose");
+		Awaitility.await().until(() -> witness.getDiscovered().size() == 1 && witness.getConnected().isEmpty());
+	}
+
+	private String file(String line) throws IOException {
+		return "spring.hazelcast.config=" + Files
+			.writeString(Files.createTempFile(this.directory, "hazelcast", ".yaml"), "hazelcast:\n  " + line + "\n")
+			.toUri();
+	}
+
+	private static HazelcastInstance hazelcast(ApplicationContext context) {
+		return context.getBean(HazelcastInstance.class);
+	}
+
+	@EnableAutoConfiguration
+	@EnableCaching
+	static class Application {
+
+		private final List<NodeName> up = new CopyOnWriteArrayList<>();
+
+		@EventListener
+		void up(NodeUpEvent event) {
+			this.up.add(event.getNode().name());
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class WithConfigBean {
+
+		private String earlyState;
+
+		@Bean
+		Config config() {
+			return new Config();
+		}
+
+		@Bean
+		Object user(HazelcastInstance hazelcast, GossipClusterService cluster) {
+			this.earlyState = (cluster.isRunning() ? "running" : "stopped")
+					+ (cluster.isReady() ? ", ready" : ", not ready");
+			return hazelcast.getName();
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class WithTwoMembers {
+
+		@Bean
+		Config sessionsConfig() {
+			return new Config().setClusterName("sessions");
+		}
+
+		@Bean
+		Config locksConfig() {
+			return new Config().setClusterName("locks");
+		}
+
+		@Bean
+		HazelcastInstance sessions(Config sessionsConfig) {
+			return Hazelcast.newHazelcastInstance(sessionsConfig);
+		}
+
+		@Bean
+		HazelcastInstance locks(Config locksConfig) {
+			return Hazelcast.newHazelcastInstance(locksConfig);
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class Failing {
+
+		@Bean
+		Object user(HazelcastInstance hazelcast) {
+			throw new IllegalStateException("on purpose");
+		}
+
+	}
+
+}

@@ -1,0 +1,78 @@
+package io.macula.gossip.integration.leader;
+
+import java.time.Duration;
+import java.util.Arrays;
+
+import io.macula.gossip.integration.fixture.Cluster;
+import io.macula.gossip.integration.fixture.Instance;
+import io.macula.gossip.testing.Lan;
+import io.macula.gossip.testing.Requires;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Leadership when a process exits by itself, restarts, or gets a new address.
+ */
+@Tag("slow")
+class LeaderProcessIntegrationTests {
+
+	private static final String LEADER = "macula.gossip.leader.enabled=true";
+
+	@ParameterizedTest
+	@ValueSource(strings = { "yield-and-exit", "exit-in-job" })
+	void whenAListenerOrAJobExitsShouldNotWaitForIt(String command) throws Exception {
+		try (Cluster cluster = new Cluster()) {
+			Instance first = cluster.launch(LEADER);
+			first.awaitAnswer("leader", first.name());
+			Instance second = cluster.launch(LEADER);
+			second.awaitAnswer("leader", first.name());
+			first.writeLine(command);
+			// A handover would wait 20 s for it
+			Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> !first.isAlive());
+			second.awaitAnswer("leader", second.name());
+			assertThat(first.log()).contains("has left").doesNotContain("has not returned");
+		}
+	}
+
+	@Test
+	void whenTheLeaderRestartsUnderItsNameShouldReportTheSkippedListener() throws Exception {
+		String[] settings = { LEADER, "macula.gossip.leader.minimum-nodes=2",
+				"macula.gossip.node-name=orders-0@127.0.0.1" };
+		try (Cluster cluster = new Cluster()) {
+			Instance first = cluster.launch(settings);
+			first.name();
+			Instance second = cluster.launch(Arrays.copyOf(settings, 2));
+			second.awaitAnswer("members", 2);
+			second.awaitAnswer("leader", first.name());
+			// Without a supporter, the second instance must hold the call
+			first.kill();
+			second.awaitAnswer("leader", "none");
+			cluster.launch(settings).awaitAnswer("members", 2);
+			Awaitility.await()
+				.untilAsserted(() -> assertThat(second.log())
+					.containsPattern("WARN.*release\\(NodeDownEvent\\) for orders-0@127.0.0.1, because a new process"));
+			assertThat(second.printed("released")).isEmpty();
+		}
+	}
+
+	@Test
+	@Requires(Lan.Possible.class)
+	void whenAFollowersAddressChangesShouldNotLead() throws Exception {
+		try (Lan lan = new Lan(2); Cluster cluster = new Cluster()) {
+			Instance first = cluster.launch(lan, 1, LEADER);
+			first.awaitAnswer("leader", first.name());
+			Instance second = cluster.launch(lan, 2, LEADER);
+			second.awaitAnswer("leader", first.name());
+			lan.run("address", 2, "10.77.0.22");
+			Awaitility.await().until(() -> second.log().contains("its address has changed"));
+			second.awaitAnswer("leader", first.name());
+			assertThat(second.log()).doesNotContain("is now the leader");
+		}
+	}
+
+}

@@ -1,0 +1,228 @@
+package io.macula.gossip.integration.leader;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import io.macula.gossip.integration.fixture.Cluster;
+import io.macula.gossip.integration.fixture.Instance;
+import io.macula.gossip.testing.Lan;
+import io.macula.gossip.testing.Requires;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.util.StringUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests with real processes whose links are reset or blocked.
+ * {@code -Dgossip.test.rounds} sets the number of resets and handovers.
+ */
+@Tag("slow")
+@Requires(Lan.Possible.class)
+@Timeout(1800)
+class LostLinkIntegrationTests {
+
+	private static final String LEADER = "macula.gossip.leader.enabled=true";
+
+	private static final String GRANTED = "is now the leader";
+
+	private static final String DEBUG = "logging.level.io.macula.gossip.leader.Leadership=debug";
+
+	private static final int ROUNDS = Integer.getInteger("gossip.test.rounds", 3);
+
+	private final Lan lan = new Lan(3);
+
+	private final Cluster cluster = new Cluster();
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+		this.lan.close();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2,off,false", "2,off,true", "2,preferred,false", "2,preferred,true", "3,off,false", "3,off,true",
+			"3,preferred,false", "3,preferred,true" })
+	void whenTheLeadersLinksAreResetShouldKeepTheLeader(int size, String encryption, boolean seeds) {
+		if (seeds) {
+			this.lan.run("no-multicast", "all");
+		}
+		List<Instance> instances = start(size, "macula.gossip.distribution.encryption=" + encryption,
+				"macula.gossip.peers=" + (seeds ? "10.77.0.1,10.77.0.2" : ""));
+		Instance leader = instances.get(0);
+		List<Instance> followers = instances.subList(1, size);
+		// A seed that starts slowly causes one
+		List<Long> warnings = countWarnings(instances);
+		awaitPortOfLeader(instances.get(size - 1));
+		for (int round = 1; round <= ROUNDS; round++) {
+			int resets = round;
+			// A link that closes again at once counts as a node that keeps closing
+			Awaitility.await()
+				.during(Duration.ofMillis(1200))
+				.until(() -> leader.ask("members").equals(String.valueOf(size)));
+			this.lan.run("reset", 1);
+			Awaitility.await()
+				.until(() -> followers.stream().allMatch((follower) -> follower.printed("down").size() >= resets));
+			followers.forEach((follower) -> follower.awaitAnswer("members", size));
+		}
+		assertThat(followers).allSatisfy((follower) -> {
+			follower.awaitAnswer("leader", leader.name());
+			assertThat(follower.log()).doesNotContain(GRANTED);
+			assertThat(follower.printed("job")).isEmpty();
+		});
+		assertThat(leader.log()).containsOnlyOnce(GRANTED);
+		assertThat(countWarnings(instances)).isEqualTo(warnings);
+	}
+
+	@Test
+	@Tag("gate")
+	void followerShouldSurviveAResetAndTakeOverAtOnceAfterACrash() throws Exception {
+		resetAndCrash(start(2, DEBUG));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "macula", "libcluster" })
+	void whenTheClusterIsOpenAFollowerShouldSurviveAResetToo(String protocol) throws Exception {
+		String[] open = { LEADER, DEBUG, "macula.gossip.trust-open-cluster=true",
+				"macula.gossip.protocol=" + protocol };
+		Instance leader = this.cluster.launchOpen(this.lan, 1, open);
+		leader.awaitAnswer("leader", leader.name());
+		Instance follower = this.cluster.launchOpen(this.lan, 2, open);
+		follower.awaitAnswer("leader", leader.name());
+		resetAndCrash(List.of(leader, follower));
+	}
+
+	@Test
+	void whenTheLeaderHasAFirstKeyAnOpenFollowerShouldNeitherCauseAWarningNorWait() throws Exception {
+		Instance leader = this.cluster.launch(this.lan, 1, LEADER, "macula.gossip.distribution.accepted-cookies=macula",
+				"macula.gossip.trust-open-cluster=true");
+		leader.awaitAnswer("leader", leader.name());
+		Instance follower = this.cluster.launchOpen(this.lan, 2, LEADER, DEBUG,
+				"macula.gossip.trust-open-cluster=true");
+		follower.awaitAnswer("leader", leader.name());
+		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> !leader.log().contains("signed with a different"));
+		leader.kill();
+		follower.awaitAnswer("leader", follower.name());
+		assertThat(follower.log()).doesNotContain("has not linked again in time");
+	}
+
+	private void resetAndCrash(List<Instance> instances) throws Exception {
+		Instance follower = instances.get(1);
+		awaitPortOfLeader(follower);
+		this.lan.run("reset", 1);
+		Awaitility.await().until(() -> follower.printed("down").size() == 1);
+		Awaitility.await().during(Duration.ofSeconds(3)).until(() -> !follower.log().contains(GRANTED));
+		instances.get(0).kill();
+		follower.awaitAnswer("leader", follower.name());
+		assertThat(follower.log()).contains("refuses connections").doesNotContain("has not linked again in time");
+	}
+
+	@Test
+	void whenTheLeaderNeitherLinksNorRefusesShouldTakeOver() {
+		Instance follower = start(2, DEBUG).get(1);
+		awaitPortOfLeader(follower);
+		this.lan.run("no-tcp");
+		this.lan.run("reset", 2);
+		follower.awaitAnswer("leader", follower.name());
+		assertThat(follower.log()).contains("has not linked again in time");
+	}
+
+	@Test
+	void whenTheLeaderStopsWithAMinimumOfTwoShouldGrantItsSuccessorOnce() throws Exception {
+		String[] settings = { LEADER, DEBUG, "macula.gossip.leader.minimum-nodes=2" };
+		List<Instance> hosts = new ArrayList<>();
+		for (int host = 1; host <= 3; host++) {
+			hosts.add(this.cluster.launch(this.lan, host, settings));
+		}
+		for (int round = 0; round < ROUNDS; round++) {
+			hosts.forEach((instance) -> instance.awaitAnswer("members", 3));
+			int host = awaitLeader(hosts);
+			Instance leader = hosts.remove(host);
+			leader.terminate();
+			Instance successor = hosts.get(awaitLeader(hosts));
+			hosts.add(host, this.cluster.launch(this.lan, host + 1, settings));
+			hosts.get(host).awaitAnswer("leader", successor.name());
+			assertThat(successor.log()).containsOnlyOnce(GRANTED).doesNotContain("no longer the leader");
+		}
+	}
+
+	@Test
+	void whenFirewallsDropTheLinkPortShouldWarnOnceAndStayUp() throws Exception {
+		this.lan.run("firewall", 1, "45892", "22");
+		this.lan.run("firewall", 2, "45892", "22");
+		Instance first = this.cluster.launch(this.lan, 1, LEADER);
+		Instance second = this.cluster.launch(this.lan, 2, LEADER, "macula.gossip.distribution.port=9200");
+		String warning = second.name() + " keeps announcing itself, but cannot be linked";
+		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> first.log().contains(warning));
+		assertThat(first.ask("warnings")).contains(warning, "TCP port 9200", "macula.gossip.distribution.port");
+		assertThat(first.ask("health")).contains("status=UP");
+		// A link that one side can make is enough
+		this.lan.run("heal");
+		this.lan.run("firewall", 1, "45892", "22");
+		first.awaitAnswer("members", 2);
+		first.awaitAnswer("warnings", List.of());
+		assertThat(first.log()).containsOnlyOnce("keeps announcing itself");
+	}
+
+	@Test
+	void whenAnInstanceStopsDuringARotationShouldNotWarnOfAnotherSecret() throws Exception {
+		Instance third = this.cluster.launch(this.lan, 1);
+		Instance rotating = this.cluster.launch(this.lan, 2, "macula.gossip.accepted-secrets=the next long secret");
+		Instance stopping = this.cluster.launch(this.lan, 3);
+		rotating.awaitAnswer("members", 3);
+		stopping.terminate();
+		Awaitility.await().during(Duration.ofSeconds(6)).until(() -> third.ask("members").equals("2"));
+		assertThat(third.log()).doesNotContain("signed with a different");
+	}
+
+	/**
+	 * Start instances one after the other, so that the first leads.
+	 */
+	private List<Instance> start(int size, String... properties) {
+		List<Instance> instances = new ArrayList<>();
+		for (int host = 1; host <= size; host++) {
+			instances.add(this.cluster.launch(this.lan, host, StringUtils.addStringToArray(properties, LEADER)));
+			instances.get(host - 1).awaitAnswer("leader", instances.get(0).name());
+		}
+		instances.forEach((instance) -> instance.awaitAnswer("members", size));
+		return instances;
+	}
+
+	/**
+	 * A follower learns it within an announcement and a step of the election.
+	 */
+	private static void awaitPortOfLeader(Instance follower) {
+		Awaitility.await().during(Duration.ofSeconds(3)).until(follower::isAlive);
+	}
+
+	private static List<Long> countWarnings(List<Instance> instances) {
+		return instances.stream()
+			.map((instance) -> instance.log().lines().filter((line) -> line.contains(" WARN ")).count())
+			.toList();
+	}
+
+	/**
+	 * Return the index of the leader that all instances name.
+	 */
+	private static int awaitLeader(List<Instance> instances) {
+		List<String> names = instances.stream().map(Instance::name).toList();
+		return Awaitility.await().until(() -> {
+			Set<String> leaders = new HashSet<>();
+			for (Instance instance : instances) {
+				leaders.add(instance.ask("leader"));
+			}
+			return (leaders.size() == 1) ? names.indexOf(leaders.iterator().next()) : -1;
+		}, (index) -> index >= 0);
+	}
+
+}
