@@ -1,18 +1,15 @@
 package io.macula.gossip.discovery;
 
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.macula.gossip.testing.ApplicationProcess;
 import io.macula.gossip.testing.ChildProcess;
-import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.LoopbackApplications;
 import org.awaitility.Awaitility;
 
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
@@ -22,27 +19,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Real applications in one cluster on the loopback interface.
  */
-final class Applications implements AutoCloseable {
+final class Applications extends LoopbackApplications {
 
-	private final int epmdPort = Loopback.freePort();
+	@Override
+	public List<String> common() {
+		return Stream.concat(super.common().stream(), Stream.of("server.port=0")).toList();
+	}
 
-	private final List<String> common = List.of("server.port=0", "macula.gossip.auto-startup=true",
-			"macula.gossip.secret=a long random text", "macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0",
-			"macula.gossip.port=" + Loopback.freePort(), "macula.gossip.distribution.epmd-port=" + this.epmdPort);
-
-	private final Deque<Runnable> closers = new ArrayDeque<>();
-
-	/**
-	 * Start an application in this JVM.
-	 */
-	ConfigurableApplicationContext start(String name, Class<?> source, String... properties) {
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(source)
-			.properties(this.common.toArray(String[]::new))
-			.properties("spring.application.name=" + name, "macula.gossip.drain.delay=0s")
-			.registerShutdownHook(false)
-			.run(Stream.of(properties).map((property) -> "--" + property).toArray(String[]::new));
-		this.closers.push(context::close);
-		return context;
+	@Override
+	protected List<String> defaults() {
+		return Stream.concat(common().stream(), Stream.of("macula.gossip.drain.delay=0s")).toList();
 	}
 
 	/**
@@ -53,23 +39,13 @@ final class Applications implements AutoCloseable {
 		List<String> command = ApplicationProcess.javaWithoutTestLibraries("-XX:+UseSerialGC",
 				OrdersApplication.class.getName(), "--spring.application.name=orders", "--server.address=127.0.0.1",
 				"--label=" + label);
-		this.common.forEach((property) -> command.add("--" + property));
+		common().forEach((property) -> command.add("--" + property));
 		command.addAll(List.of(arguments));
-		ChildProcess process = new ChildProcess(command);
-		this.closers.push(process::close);
-		return process;
-	}
-
-	int epmdPort() {
-		return this.epmdPort;
+		return own(new ChildProcess(command));
 	}
 
 	static int port(ConfigurableApplicationContext context) {
 		return context.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
-	}
-
-	List<String> common() {
-		return this.common;
 	}
 
 	/**
@@ -102,11 +78,6 @@ final class Applications implements AutoCloseable {
 			.untilAsserted(() -> assertThat(IntStream.range(0, 10)
 				.mapToObj((call) -> client.get().uri("http://orders/label").retrieve().body(String.class)))
 				.containsOnly(labels));
-	}
-
-	@Override
-	public void close() {
-		this.closers.forEach(Runnable::run);
 	}
 
 }

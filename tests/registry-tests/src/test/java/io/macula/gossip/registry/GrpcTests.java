@@ -33,6 +33,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.cloud.Rotation;
+import io.macula.gossip.testing.LoopbackApplications;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +64,7 @@ class GrpcTests {
 		.setFullMethodName("Orders/Label")
 		.build();
 
-	private final Instances instances = new Instances();
+	private final LoopbackApplications instances = new LoopbackApplications();
 
 	@AfterEach
 	void close() {
@@ -145,7 +146,7 @@ class GrpcTests {
 	@Test
 	void whenContextsShareAJvmOrRestartEachShouldUseItsOwnCluster() {
 		server("here");
-		try (Instances others = new Instances()) {
+		try (LoopbackApplications others = new LoopbackApplications()) {
 			others.start("orders", Server.class, NO_WEB, "label=there");
 			Client other = others.start("caller", Client.class, NO_WEB).getBean(Client.class);
 			for (int start = 0; start < 2; start++) {

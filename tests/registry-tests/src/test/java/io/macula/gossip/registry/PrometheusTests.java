@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import com.jayway.jsonpath.JsonPath;
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.LoopbackApplications;
 import io.macula.gossip.testing.Need;
 import io.macula.gossip.testing.Project;
 import io.macula.gossip.testing.Requires;
@@ -36,7 +37,7 @@ class PrometheusTests {
 
 	private final int port = Loopback.freePort();
 
-	private final Instances instances = new Instances();
+	private final LoopbackApplications instances = new LoopbackApplications();
 
 	@AfterEach
 	void close() {
