@@ -29,6 +29,12 @@
 		</dependency>
 
 		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>fixtures</artifactId>
+			<version>${project.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-actuator</artifactId>
 			<scope>test</scope>

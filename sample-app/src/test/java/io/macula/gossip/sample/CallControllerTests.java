@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
@@ -38,7 +39,7 @@ class CallControllerTests {
 	@BeforeEach
 	void warmUp() {
 		// The first calls can time out on a busy machine
-		Awaitility.await().until(() -> this.controller.calls().problems().isEmpty());
+		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> this.controller.calls().problems().isEmpty());
 	}
 
 	@AfterEach

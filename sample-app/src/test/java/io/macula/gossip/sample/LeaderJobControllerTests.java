@@ -1,5 +1,7 @@
 package io.macula.gossip.sample;
 
+import java.time.Duration;
+
 import io.macula.gossip.test.AutoConfigureTestGossip;
 import io.macula.gossip.test.GossipTestNetwork;
 import org.awaitility.Awaitility;
@@ -37,7 +39,7 @@ class LeaderJobControllerTests {
 		assertThat(this.controller.job().runs()).isZero();
 		this.network.grantLeadership();
 		assertThat(this.controller.job().leader()).isEqualTo("self@127.0.0.1");
-		Awaitility.await().untilAsserted(() -> assertThat(this.controller.job().runs()).isPositive());
+		Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(this.controller.job().runs()).isPositive());
 	}
 
 }

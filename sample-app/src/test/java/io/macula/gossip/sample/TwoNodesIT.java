@@ -12,6 +12,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
@@ -26,12 +27,14 @@ import static org.awaitility.Awaitility.await;
 /**
  * Runs the packaged application twice on a Docker network.
  */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class TwoNodesIT {
 
 	/**
 	 * Docker may run and still be unable to pull or start the images.
 	 */
 	@BeforeAll
+	@Timeout(value = 10, unit = TimeUnit.MINUTES)
 	static void requireDocker() throws InterruptedException {
 		if (Boolean.parseBoolean(System.getenv("GOSSIP_TEST_STRICT"))) {
 			return;
