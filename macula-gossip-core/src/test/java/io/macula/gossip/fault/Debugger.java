@@ -32,8 +32,6 @@ final class Debugger implements AutoCloseable {
 
 	private static final int STEP_MILLIS = 50;
 
-	private static final long PROVOKE_NANOS = Duration.ofSeconds(4).toNanos();
-
 	private final VirtualMachine machine;
 
 	private final ObjectReference fault;
@@ -80,24 +78,18 @@ final class Debugger implements AutoCloseable {
 	 * @param type the class name
 	 * @param method the method name; the overload with the fewest parameters is used
 	 * @param thread the prefix of the thread name
-	 * @param provoke causes a thread to reach the method eventually; called repeatedly
+	 * @param provoke causes a thread to reach the method eventually; called once
 	 */
 	void throwAt(String type, String method, String thread, Runnable provoke) throws Exception {
 		BreakpointRequest request = breakAt(type, method);
 		try {
 			long begun = System.nanoTime();
-			long provoked = begun - PROVOKE_NANOS;
-			do {
-				long now = System.nanoTime();
-				if (now - begun > LIMIT.toNanos()) {
-					throw new AssertionError("No thread '%s' came to %s.%s".formatted(thread, type, method));
-				}
-				if (now - provoked >= PROVOKE_NANOS) {
-					provoked = now;
-					provoke.run();
+			provoke.run();
+			while (!hasThrown(request, thread)) {
+				if (System.nanoTime() - begun > LIMIT.toNanos()) {
+					throw new AssertionError("No thread '%s' reached %s.%s".formatted(thread, type, method));
 				}
 			}
-			while (!hasThrown(request, thread));
 		}
 		finally {
 			this.machine.eventRequestManager().deleteAllBreakpoints();

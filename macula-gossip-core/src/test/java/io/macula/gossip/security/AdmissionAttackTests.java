@@ -12,11 +12,12 @@ import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
 import io.macula.gossip.AnnouncementResult;
@@ -220,8 +221,8 @@ class AdmissionAttackTests {
 	 * Announce a node, and answer whoever asks it with the key.
 	 */
 	private void answer(DatagramChannel evil, ChallengeFormat format, int port) {
-		try {
-			evil.configureBlocking(false);
+		try (Selector selector = Selector.open()) {
+			evil.configureBlocking(false).register(selector, SelectionKey.OP_READ);
 			while (true) {
 				Loopback.send(evil, this.cluster.port(), ("MACULA_GOSSIP:" + EVIL).getBytes(StandardCharsets.UTF_8));
 				ByteBuffer buffer = ByteBuffer.allocate(2000);
@@ -232,7 +233,9 @@ class AdmissionAttackTests {
 						evil.send(ByteBuffer.wrap(format.response(ask, port, 77, false)), source);
 					}
 				}
-				LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+				// Announce again after a challenge, or after an interval
+				selector.select(TestCluster.INTERVAL.toMillis());
+				selector.selectedKeys().clear();
 			}
 		}
 		catch (IOException ex) {
@@ -253,9 +256,8 @@ class AdmissionAttackTests {
 			recorded = record(ear, "MACULA_GOSSIP:" + name);
 		}
 		NodeName node = NodeName.of(name + "@127.0.0.1");
-		// Time for the proof that a new link is asked for: without it the node could be
-		// one that has none to give
-		await().pollDelay(Duration.ofSeconds(1)).until(() -> victim.getConnected().contains(node));
+		// The link's handshake also shows that the node supports challenges
+		await().until(() -> victim.getConnected().contains(node));
 		member.stop();
 		await().until(() -> !victim.getConnected().contains(node));
 		try (ServerSocket server = this.script.listenAs(name)) {

@@ -39,7 +39,9 @@ class LeaderJobControllerTests {
 		assertThat(this.controller.job().runs()).isZero();
 		this.network.grantLeadership();
 		assertThat(this.controller.job().leader()).isEqualTo("self@127.0.0.1");
-		Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(this.controller.job().runs()).isPositive());
+		Awaitility.await()
+			.atMost(Duration.ofMinutes(1))
+			.untilAsserted(() -> assertThat(this.controller.job().runs()).isPositive());
 	}
 
 }

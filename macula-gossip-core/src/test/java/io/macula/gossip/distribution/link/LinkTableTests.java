@@ -1,11 +1,12 @@
 package io.macula.gossip.distribution.link;
 
 import java.io.Closeable;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.OwnedThreads;
@@ -17,6 +18,7 @@ import io.macula.gossip.distribution.handshake.HandshakeStatus;
 import io.macula.gossip.distribution.node.LinkEvents;
 import io.macula.gossip.etf.AtomTerm;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,16 +158,16 @@ class LinkTableTests {
 		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
 		assertThat(this.table.registerIncoming(acceptance)).isEqualTo(HandshakeStatus.OK);
 		AtomicBoolean over = new AtomicBoolean();
-		Thread thread = new Thread(() -> {
-			// So that the attempt has begun to wait, or has not waited
-			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-			over.set(true);
-			this.table.unregisterIncoming(acceptance);
-		});
-		thread.start();
-		assertThat(this.table.begin(dial)).isTrue();
-		assertThat(over).isTrue();
-		thread.join();
+		FutureTask<List<Boolean>> attempt = new FutureTask<>(() -> List.of(this.table.begin(dial), over.get()));
+		Thread dialling = new Thread(attempt);
+		dialling.start();
+		Awaitility.await("the attempt waits or has ended")
+			.pollInSameThread()
+			.until(() -> dialling.getState() == Thread.State.TIMED_WAITING || attempt.isDone());
+		over.set(true);
+		this.table.unregisterIncoming(acceptance);
+		assertThat(attempt.get()).as("the attempt continues, and only after the incoming handshake")
+			.containsExactly(true, true);
 	}
 
 	@Test

@@ -3,6 +3,7 @@ package io.macula.gossip.integration;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,6 +22,7 @@ import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
 import io.macula.gossip.service.diagnostics.ClusterHealth;
+import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.WarningSource;
 
 import org.springframework.boot.SpringApplication;
@@ -84,6 +86,7 @@ public class InstanceApplication {
 			case "price" -> context.getBean(Prices.class).get(words[1]);
 			case "evict" -> context.getBean(Prices.class).evict(words[1]);
 			case "leader" -> context.getBean(Leadership.class).getLeader().map(NodeName::value).orElse("none");
+			case "knows-port-of-leader" -> knowsPortOfLeader(context);
 			case "hazelcast" -> context.getBean(HazelcastInstance.class).getCluster().getMembers().size();
 			case "put" ->
 				String.valueOf(context.getBean(HazelcastInstance.class).getMap("shared").put(words[1], words[2]));
@@ -125,6 +128,20 @@ public class InstanceApplication {
 		this.exitWhenRevoked = true;
 		leadership.yield();
 		return true;
+	}
+
+	/**
+	 * Return whether this follower is linked with the leader and knows its link port.
+	 * Without the port, a refusal check completes at once.
+	 */
+	private static boolean knowsPortOfLeader(ApplicationContext context) {
+		GossipClusterService cluster = context.getBean(GossipClusterService.class);
+		return context.getBean(Leadership.class)
+			.getLeader()
+			.filter(cluster.getConnected()::contains)
+			.map((leader) -> ServiceInternals.of(cluster).awaitRefusal(leader, Duration.ofSeconds(1)))
+			.map((check) -> check.cancel(false))
+			.orElse(false);
 	}
 
 	@EventListener(LeadershipRevokedEvent.class)

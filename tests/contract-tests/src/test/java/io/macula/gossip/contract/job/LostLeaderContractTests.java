@@ -1,9 +1,13 @@
 package io.macula.gossip.contract.job;
 
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
@@ -11,6 +15,7 @@ import io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.testing.ApplicationProcess;
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Lan;
@@ -61,7 +66,7 @@ class LostLeaderContractTests {
 		this.lan.run("reset", 1);
 		follower.awaitLine("> returned"::equals);
 		awaitPortOfLeader(follower);
-		assertThat(follower.printed("released")).isEmpty();
+		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> follower.printed("released").isEmpty());
 		assertThat(follower.log()).doesNotContain("is now the leader");
 
 		this.lan.run("firewall", 1, 45892, 22);
@@ -84,11 +89,8 @@ class LostLeaderContractTests {
 		return instance;
 	}
 
-	/**
-	 * A follower learns it within an announcement and a step of the election.
-	 */
 	private static void awaitPortOfLeader(ApplicationProcess follower) {
-		Awaitility.await().during(Duration.ofSeconds(4)).until(follower::isAlive);
+		Awaitility.await("the port of the leader").until(() -> follower.ask("knows-port").equals("true"));
 	}
 
 	@ImportAutoConfiguration({ GossipAutoConfiguration.class, GossipLeaderAutoConfiguration.class })
@@ -105,6 +107,22 @@ class LostLeaderContractTests {
 				.atMost(Duration.ofMinutes(1))
 				.until(() -> context.getBean(Leadership.class).getLeader().isPresent());
 			System.out.println("> started " + Cluster.service(context).getNodeName());
+			new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
+				.forEach((line) -> System.out.println("> = " + knowsPortOfLeader(context)));
+		}
+
+		/**
+		 * Return whether this follower is linked with the leader and knows its link port.
+		 * Without the port, a refusal check completes at once.
+		 */
+		private static boolean knowsPortOfLeader(ApplicationContext context) {
+			GossipClusterService cluster = context.getBean(GossipClusterService.class);
+			return context.getBean(Leadership.class)
+				.getLeader()
+				.filter(cluster.getConnected()::contains)
+				.map((leader) -> ServiceInternals.of(cluster).awaitRefusal(leader, Duration.ofSeconds(1)))
+				.map((check) -> check.cancel(false))
+				.orElse(false);
 		}
 
 		@EventListener

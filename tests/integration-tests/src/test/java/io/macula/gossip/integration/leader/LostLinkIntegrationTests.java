@@ -198,11 +198,8 @@ class LostLinkIntegrationTests {
 		return instances;
 	}
 
-	/**
-	 * A follower learns it within an announcement and a step of the election.
-	 */
 	private static void awaitPortOfLeader(Instance follower) {
-		Awaitility.await().during(Duration.ofSeconds(3)).until(follower::isAlive);
+		follower.awaitAnswer("knows-port-of-leader", true);
 	}
 
 	private static List<Long> countWarnings(List<Instance> instances) {
