@@ -20,6 +20,8 @@
 		<!-- .ci/contracts sets others; the library stays compiled with the newest -->
 		<contract.boot.version>${spring-boot.version}</contract.boot.version>
 		<contract.cloud.version>${spring-cloud.version}</contract.cloud.version>
+		<!-- The profile "full" and -Dtest select the contracts -->
+		<contract.includes>**/TwoInstancesTests.java</contract.includes>
 	</properties>
 
 	<dependencyManagement>
@@ -165,6 +167,9 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
+					<includes combine.self="override">
+						<include>${contract.includes}</include>
+					</includes>
 					<!-- These tests often wait, and each has its own network -->
 					<forkCount>2</forkCount>
 				</configuration>
@@ -178,5 +183,14 @@
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<profile>
+			<id>full</id>
+			<properties>
+				<contract.includes>**/*Tests.java</contract.includes>
+			</properties>
+		</profile>
+	</profiles>
 
 </project>

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,6 +15,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Counts the election's calls in a simulation. A follower that joins, leaves or is paused
  * must cost every other node a constant number.
  */
+@Tag("slow")
+@Tag("gate")
 class ElectionCostTests {
 
 	private static final Duration SETTLE = Duration.ofSeconds(10);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the job rules on a virtual clock. {@code -Dgossip.test.seeds} sets the number
  * of random histories.
  */
+@Tag("slow")
+@Tag("gate")
 class JobSimulationTests {
 
 	private static final SimulatedJob CRON = new SimulatedJob("report", SimulatedJob.Kind.CRON, 20_000, 100);

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.LeaderOnly;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link LeaderOnly} listeners of {@link NodeDownEvent}, on a virtual clock.
  */
+@Tag("slow")
+@Tag("gate")
 class NodeDownSimulationTests {
 
 	private SimulatedApplication application;

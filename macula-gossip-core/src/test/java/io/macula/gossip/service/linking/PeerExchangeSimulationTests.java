@@ -11,6 +11,7 @@ import java.util.function.BiPredicate;
 
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.service.linking.SimulatedExchange.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,6 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * its seed. {@code -Dgossip.test.seeds} sets the number of histories of each test.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
+@Tag("slow")
+@Tag("gate")
 class PeerExchangeSimulationTests {
 
 	private static final int MAX_NODES = 10;
