@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Cookies, names, dead links and ticks with a node of Erlang/OTP.
+ * Tests handshakes with a real Erlang/OTP node: cookies, node names, replacement of dead
+ * links, and ticks.
  */
 @RequiresBeam
 @Timeout(120)
@@ -49,7 +50,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenSecondCookieIsRightShouldLinkInEitherDirection() throws Exception {
+	void whenSecondCookieMatchesShouldLinkInEitherDirection() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA,
 				(options) -> options.cookies(Cookie.of("other"), TestNode.COOKIE)); BeamNode beam = beam()) {
 			java.connect(BEAM);
@@ -79,7 +80,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenWeStillHoldADeadLinkShouldReplaceItWithErlangs() throws Exception {
+	void whenJavaNodeStillHoldsDeadLinkShouldReplaceItWhenErlangConnects() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA);
 				RawLink dead = RawLink.open(java.node().port(), BEAM, 5, java.name());
 				BeamNode beam = beam()) {
@@ -92,7 +93,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenAnotherNodeAnswersShouldSayWho() throws Exception {
+	void whenPeerHasUnexpectedNameShouldFailAndReportItsName() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA); BeamNode beam = beam()) {
 			java.connect("b@localhost");
 			assertThat(java.next()).startsWith("failed b@localhost: b@localhost at ").contains("b@127.0.0.1");
@@ -101,7 +102,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenErlangIsHiddenShouldSaySo() throws Exception {
+	void whenErlangNodeIsHiddenShouldReportLinkAsHidden() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA,
 				(options) -> options.links((links) -> links.setHidden(false))); BeamNode beam = beam("-hidden")) {
 			java.connect(BEAM);
@@ -111,7 +112,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenNothingButTicksPassesShouldKeepTheLinkOnBothSides() throws Exception {
+	void whenOnlyTicksAreExchangedShouldKeepLinkOnBothSides() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA,
 				(options) -> options.links((links) -> links.setTickTime(Duration.ofSeconds(2))));
 				BeamNode beam = beam("-kernel", "net_ticktime", "2")) {
@@ -125,21 +126,21 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenErlangsTickTimeIsMuchShorterShouldOutlastIt() throws Exception {
+	void whenErlangTickTimeIsMuchShorterShouldKeepLink() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA);
 				BeamNode beam = beam("-kernel", "net_ticktime", "3")) {
 			beam.eval("net_kernel:monitor_nodes(true, [{node_type, all}])");
 			java.connect(BEAM);
 			assertThat(java.next()).isEqualTo("up b@127.0.0.1 visible");
 			assertThat(received(beam)).startsWith("nodeup");
-			assertThat(beam.eval("receive Any -> Any after 10000 -> quiet end")).as("three times as long")
+			assertThat(beam.eval("receive Any -> Any after 10000 -> quiet end")).as("the link stays up for three times Erlang's tick time")
 				.isEqualTo("quiet");
 			assertThat(java.events().isEmpty()).isTrue();
 		}
 	}
 
 	@Test
-	void whenErlangIsStoppedShouldCloseTheLink() throws Exception {
+	void whenErlangNodeIsPausedShouldCloseLinkAfterTickTime() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA,
 				(options) -> options.links((links) -> links.setTickTime(Duration.ofSeconds(1))));
 				BeamNode beam = beam("-kernel", "net_ticktime", "1")) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Links with nodes of Erlang/OTP.
+ * Tests opening, probing and closing links to a real Erlang/OTP node.
  */
 @RequiresBeam
 @Timeout(120)
@@ -42,14 +42,14 @@ class BeamLinkTests {
 		try (BeamNode beam = beam()) {
 			assertThat(beam.eval("net_adm:ping('java@127.0.0.1')")).isEqualTo("pong");
 			assertThat(this.java.next()).isEqualTo("up b@127.0.0.1 visible");
-			assertThat(this.java.events().introducesItself()).isFalse();
+			assertThat(this.java.events().peerSendsMetadata()).isFalse();
 			assertThat(beam.eval("nodes(hidden)")).isEqualTo("['java@127.0.0.1']");
 			assertThat(beam.eval("nodes()")).isEqualTo("[]");
 		}
 	}
 
 	@Test
-	void whenConnectingShouldBeLinkedAndProbed() throws Exception {
+	void whenConnectingToErlangShouldLinkAndReceiveProbeResponse() throws Exception {
 		try (BeamNode beam = beam()) {
 			this.java.connect(BEAM);
 			assertThat(this.java.next()).isEqualTo("up b@127.0.0.1 visible");
@@ -97,7 +97,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenClosedShouldBeSeenByErlangsMonitorOfHiddenNodes() throws Exception {
+	void whenJavaNodeClosesShouldTriggerNodedownInErlang() throws Exception {
 		try (BeamNode beam = beam()) {
 			beam.eval("net_kernel:monitor_nodes(true, [{node_type, hidden}])");
 			this.java.connect(BEAM);
@@ -113,7 +113,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenDisconnectingShouldBeSeenByErlang() throws Exception {
+	void whenJavaNodeDisconnectsShouldTriggerNodedownInErlang() throws Exception {
 		try (BeamNode beam = linked()) {
 			beam.eval("monitor_node('java@127.0.0.1', true)");
 			this.java.node().disconnect(BEAM_NAME, "not wanted");
@@ -123,7 +123,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenErlangReturnsUnderItsNameShouldBeAnotherIncarnation() throws Exception {
+	void whenErlangRestartsWithSameNameShouldReportNewIncarnation() throws Exception {
 		long first;
 		try (BeamNode beam = linked()) {
 			first = this.java.events().incarnation();
@@ -136,7 +136,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenConnectingToNobodyShouldSayWhy() throws Exception {
+	void whenTargetIsUnknownSelfOrUnresolvableShouldFailWithReason() throws Exception {
 		this.java.connect(BEAM);
 		assertThat(this.java.next()).startsWith("failed " + BEAM)
 			.contains("port " + this.epmdPort, "no node named 'b'");

@@ -41,7 +41,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Messages, calls and requests to and from a node of Erlang/OTP.
+ * Tests messages and calls in both directions between a Java node and a real Erlang/OTP
+ * node.
  */
 @RequiresBeam
 @Timeout(120)
@@ -75,7 +76,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenSendingToNameShouldArrive() throws Exception {
+	void whenSendingToRegisteredNameShouldDeliverToErlangProcess() throws Exception {
 		assertThat(this.beam.eval("register(here, self())")).isEqualTo("true");
 		assertThat(this.java.node().send(BEAM, "here", Term.of("text"))).isTrue();
 		assertThat(received()).isEqualTo("<<\"text\">>");
@@ -83,8 +84,8 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenErlangSendsShouldBeHandledInOrder() throws Exception {
-		this.java.node().register("here", this::keep);
+	void whenErlangSendsMessagesShouldHandleThemInOrder() throws Exception {
+		this.java.node().register("here", this::collect);
 		this.beam.eval("[{here, 'java@127.0.0.1'} ! N || N <- lists:seq(1, 1000)]");
 		this.beam.eval("gen_server:cast({here, 'java@127.0.0.1'}, {last, <<\"one\">>})");
 		for (long i = 1; i <= 1000; i++) {
@@ -95,7 +96,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenErlangCallsShouldBeAnswered() throws Exception {
+	void whenErlangCallsHandlerShouldReturnItsResponse() throws Exception {
 		this.java.node().register("here", (message) -> Term.of("got " + message.kind() + " " + message.body()));
 		assertThat(call("{a, [1]}")).isEqualTo("<<\"got CALL {a,[1]}\">>");
 		assertThat(this.beam.eval("element(2, gen_server:multi_call(['java@127.0.0.1'], here, 1))")).isEqualTo("[]");
@@ -106,8 +107,8 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenErlangSendsWithPriorityShouldArrive() throws Exception {
-		this.java.node().register("here", this::keep);
+	void whenErlangSendsPriorityMessageShouldDeliverIt() throws Exception {
+		this.java.node().register("here", this::collect);
 		this.beam.eval("case erlang:system_info(otp_release) >= \"28\" of"
 				+ " true -> erlang:send({here, 'java@127.0.0.1'}, urgent, [priority]);"
 				+ " false -> {here, 'java@127.0.0.1'} ! urgent end");
@@ -116,7 +117,7 @@ class BeamMessageTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void whenCallingEachOtherWithFlaggedMessagesOrWithoutShouldAnswer(boolean flagged) throws Exception {
+	void callsShouldWorkInBothDirectionsWithOtp25AndOtp28Flags(boolean flagged) throws Exception {
 		long flags = (flagged) ? MemoryPeer.OTP_28_FLAGS : MemoryPeer.OTP_25_FLAGS;
 		int port = Integer.parseInt(this.beam.eval("element(2, erl_epmd:port_please(\"b\", {127,0,0,1}))"));
 		HandshakeNode self = MemoryPeer.node("raw@127.0.0.1", flags, 77);
@@ -143,7 +144,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenHandlerFailsShouldEndTheCall() throws Exception {
+	void whenHandlerThrowsShouldFailErlangCall() throws Exception {
 		this.java.node().register("here", (message) -> {
 			throw new IllegalStateException("for the test");
 		});
@@ -151,15 +152,15 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenNameIsUnknownShouldEndTheCall() throws Exception {
+	void whenNameIsNotRegisteredShouldFailErlangCallWithNoproc() throws Exception {
 		assertThat(call("1")).startsWith("{'EXIT',{noproc,");
 		this.beam.eval("{here, 'java@127.0.0.1'} ! ignored");
 		assertThat(this.beam.eval("net_adm:ping('java@127.0.0.1')")).isEqualTo("pong");
 	}
 
 	@Test
-	void whenErlangSendsMoreThanTheLimitsAllowShouldDropItAndKeepTheLink() throws Exception {
-		this.java.node().register("here", this::keep);
+	void whenErlangMessageExceedsLimitsShouldDropItAndKeepLink() throws Exception {
+		this.java.node().register("here", this::collect);
 		this.beam.eval("is_list({nobody, 'java@127.0.0.1'} ! lists:seq(1, 100001))");
 		this.beam.eval("is_binary({nobody, 'java@127.0.0.1'} ! binary:copy(<<0>>, 1000000))");
 		this.beam
@@ -167,7 +168,7 @@ class BeamMessageTests {
 		this.beam.eval("is_binary({here, 'java@127.0.0.1'} ! binary:copy(<<0>>, 40000000))");
 		this.beam.eval("{here, 'java@127.0.0.1'} ! last");
 		assertThat(next()).isEqualTo(new Message(BEAM, Message.Kind.PLAIN, AtomTerm.of("last"), false));
-		assertThat(this.java.node().droppedMessages()).as("what nobody wants is no loss").isEqualTo(2);
+		assertThat(this.java.node().droppedMessages()).as("only the two messages to a registered name count as dropped").isEqualTo(2);
 		assertThat(this.java.events().isEmpty()).isTrue();
 	}
 
@@ -177,7 +178,7 @@ class BeamMessageTests {
 		DistributionLimits raised = new DistributionLimits(64 * megabyte, 100, 128 * megabyte, 256L * megabyte,
 				256L * megabyte, 100, 4, 16, 1000, 10);
 		try (TestNode big = TestNode.start(this.epmdPort, "big@127.0.0.1", (options) -> options.limits(raised))) {
-			big.node().register("here", this::keep);
+			big.node().register("here", this::collect);
 			big.connect(BEAM.value());
 			assertThat(big.next()).startsWith("up");
 			this.beam.eval("register(back, spawn(fun() -> receive B -> {here, 'big@127.0.0.1'} ! B end end))");
@@ -192,7 +193,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenBothSendBurstsShouldLoseNothingThatWasTakenAndKeepTheLink() throws Exception {
+	void whenBothNodesSendBurstsShouldDeliverAllMessagesAndKeepLink() throws Exception {
 		int count = 50_000;
 		this.java.node().register("here", Message::body);
 		this.beam.eval("register(counter, spawn(fun() -> (fun Loop(N) -> receive {count, From} -> From ! {count, N},"
@@ -203,32 +204,33 @@ class BeamMessageTests {
 		for (int i = 0; i < count; i++) {
 			assertThat(this.java.node().send(BEAM, "counter", (typed) -> message, TIMEOUT)).isTrue();
 		}
-		Awaitility.await("all arrived, and all calls were answered")
+		Awaitility.await("Erlang has received every message and every call response")
 			.until(() -> this.beam.eval("begin counter ! {count, self()}, receive {count, N} -> N end end")
 				.equals(String.valueOf(count + 500)));
 		assertThat(this.java.events().isEmpty()).isTrue();
 	}
 
 	@Test
-	void whenCallingShouldAwaitTheAnswer() throws Exception {
+	void whenCallingErlangProcessShouldReturnResponseAndRemoveMonitor() throws Exception {
 		server("{reply, {Request, is_pid(element(1, From))}}");
 		assertThat(call(Term.of(7)).get()).hasToString("{7,true}");
-		// Who waits has the answer before the other node is told that nobody watches.
-		// Its own code server may watch it while it loads a module for it
-		Awaitility.await("nobody watches the process from here")
+		// The caller gets the response before the demonitor signal is sent, so poll. Only
+		// remote monitors count, because Erlang's code server may monitor the process
+		// while it loads a module.
+		Awaitility.await("the Java node no longer monitors the called process")
 			.until(() -> this.beam
 				.eval("[P || P <- element(2, process_info(whereis(server), monitored_by)), node(P) =/= node()]")
 				.equals("[]"));
 	}
 
 	@Test
-	void whenProcessDoesNotExistShouldFailAtOnce() {
+	void whenProcessDoesNotExistShouldFailCallAtOnce() {
 		assertThatFails(call(Term.of(7)), CallException.Reason.NO_PROCESS,
 				"Call to 'server' on b@127.0.0.1 failed: no handler or process");
 	}
 
 	@Test
-	void whenProcessEndsShouldFailWithItsReason() throws Exception {
+	void whenProcessExitsShouldFailCallWithExitReason() throws Exception {
 		server("exit(on_purpose)");
 		assertThatFails(call(Term.of(7)), CallException.Reason.PROCESS_ENDED, "exited: on_purpose");
 	}
@@ -245,7 +247,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenNodeEndsShouldFailAtOnce() throws Exception {
+	void whenErlangNodeHaltsShouldFailCallAtOnce() throws Exception {
 		server("halt()");
 		assertThatFails(call(Term.of(7)), CallException.Reason.NODE_DOWN, "link to the node closed");
 		assertThat(this.java.next()).startsWith("down ");
@@ -253,7 +255,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenAnswerIsLateShouldFailInTime() throws Exception {
+	void whenProcessDoesNotRespondShouldTimeOutCall() throws Exception {
 		server("noreply");
 		assertThatFails(this.java.node().call(BEAM, "server", Term.of(7), Duration.ofMillis(50)),
 				CallException.Reason.TIMED_OUT, "within 50 ms");
@@ -274,14 +276,14 @@ class BeamMessageTests {
 		return this.java.node().call(BEAM, "server", request, TIMEOUT);
 	}
 
-	private static void assertThatFails(CompletableFuture<Term> answer, CallException.Reason reason, String words) {
+	private static void assertThatFails(CompletableFuture<Term> answer, CallException.Reason reason, String expectedMessage) {
 		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> answer.get(30, TimeUnit.SECONDS))
 			.havingCause()
 			.isInstanceOfSatisfying(CallException.class, (ex) -> assertThat(ex.getReason()).isEqualTo(reason))
-			.withMessageContaining(words);
+			.withMessageContaining(expectedMessage);
 	}
 
-	private Term keep(Message message) {
+	private Term collect(Message message) {
 		this.messages.add(message);
 		return AtomTerm.of("ok");
 	}

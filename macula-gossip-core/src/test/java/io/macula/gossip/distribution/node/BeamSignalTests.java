@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a node of Erlang/OTP may ask of a member, and how it is refused.
+ * Tests how a Java node handles signals from a real Erlang/OTP node. It supports monitors
+ * and process links, and refuses spawn requests and RPC.
  */
 @RequiresBeam
 @Timeout(60)
@@ -40,13 +41,13 @@ class BeamSignalTests {
 
 	@AfterEach
 	void stop() throws Exception {
-		assertThat(this.java.events().isEmpty()).as("the link has stood").isTrue();
+		assertThat(this.java.events().isEmpty()).as("the link stayed up throughout the test").isTrue();
 		this.java.close();
 		this.beam.close();
 	}
 
 	@Test
-	void whenUnknownNameIsMonitoredShouldBeNoproc() throws Exception {
+	void whenUnknownNameIsMonitoredShouldReplyNoproc() throws Exception {
 		assertThat(monitor("{nobody, 'java@127.0.0.1'}"))
 			.matches("\\{'DOWN',#Ref<.*>,process,\\{nobody,'java@127\\.0\\.0\\.1'},noproc}");
 	}
@@ -65,7 +66,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenPidIsUnknownShouldBeNoprocForMonitorsAndLinks() throws Exception {
+	void whenPidIsUnknownShouldReplyNoprocToMonitorsAndLinks() throws Exception {
 		assertThat(monitor(UNKNOWN_PID)).contains(",noproc}");
 		this.beam.eval("process_flag(trap_exit, true)");
 		this.beam.eval("link(" + UNKNOWN_PID + ")");
@@ -121,7 +122,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenOldSignalsArriveShouldIgnoreThem() throws Exception {
+	void whenSignalsTargetUnknownPidShouldIgnoreThem() throws Exception {
 		String pid = UNKNOWN_PID;
 		this.beam.eval("exit(" + pid + ", kill)");
 		this.beam.eval(pid + " ! message");

@@ -29,7 +29,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 /**
- * Calls that come to their end, whatever holds them up or goes wrong.
+ * Tests that every call between two nodes completes, even if handlers or callbacks block
+ * or fail.
  */
 @Timeout(60)
 class CallTests {
@@ -51,9 +52,9 @@ class CallTests {
 	private final CountDownLatch end = new CountDownLatch(1);
 
 	/**
-	 * As many answers of the late process as there are permits.
+	 * Each permit lets the handler named "late" send one response.
 	 */
-	private final Semaphore go = new Semaphore(0);
+	private final Semaphore lateResponses = new Semaphore(0);
 
 	private TestNode a;
 
@@ -68,7 +69,7 @@ class CallTests {
 		this.b = TestNode.start(epmdPort, B.value(), (options) -> options.handlers(this.handlersOfB));
 		this.b.node().register("echo", Message::body);
 		this.b.node().register("late", (message) -> {
-			this.go.acquire();
+			this.lateResponses.acquire();
 			return message.body();
 		});
 		this.b.node().register("silent", (message) -> {
@@ -119,7 +120,7 @@ class CallTests {
 				}
 			}));
 		}
-		this.go.release(OPEN_CALLS / 2);
+		this.lateResponses.release(OPEN_CALLS / 2);
 		for (CompletableFuture<Term> answer : second) {
 			assertThat(answer.get(20, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
 		}
@@ -136,16 +137,16 @@ class CallTests {
 	}
 
 	@Test
-	void whenReaderThrowsShouldFailTheCall() {
+	void whenResponseReaderThrowsShouldFailCall() {
 		assertThatFails(this.a.node().call(B, "echo", (typed) -> Term.of(7), LONG, (response) -> {
 			throw new CallException(CallException.Reason.ANSWER_UNREADABLE, "for the test");
 		}), CallException.Reason.ANSWER_UNREADABLE);
 	}
 
 	@Test
-	void callbacksDoNotRunOnALinksThread() throws Exception {
+	void callbacksShouldNotRunOnLinkThread() throws Exception {
 		CompletableFuture<String> thread = call("late", LONG).thenApply((response) -> Thread.currentThread().getName());
-		this.go.release();
+		this.lateResponses.release();
 		assertThat(thread.get()).startsWith("gossip-answers-");
 	}
 
@@ -157,7 +158,7 @@ class CallTests {
 	}
 
 	@Test
-	void callsBeyondTheLimitAreRefusedUntilOthersHaveEnded() throws Exception {
+	void whenAtPendingCallLimitShouldRefuseCallsUntilOneCompletes() throws Exception {
 		List<CompletableFuture<Term>> open = openAllCalls();
 		assertThatFails(call("echo", LONG), CallException.Reason.TOO_MANY);
 		open.get(0).cancel(false);
@@ -181,7 +182,7 @@ class CallTests {
 			assertThat(call("echo", LONG).get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
 		}
 		List<CompletableFuture<Term>> open = openAllCalls();
-		assertThat(open).as("none was refused").noneMatch(CompletableFuture::isDone);
+		assertThat(open).as("earlier calls leaked no permits, so no new call is refused").noneMatch(CompletableFuture::isDone);
 		this.a.node().disconnect(B, "done");
 		open.forEach((call) -> assertThatFails(call, CallException.Reason.NODE_DOWN));
 	}
@@ -225,10 +226,10 @@ class CallTests {
 
 	@Test
 	void whenCallbackIsRunningShouldCountCallAgainstLimit() throws Exception {
-		List<CompletableFuture<Term>> taken = new ArrayList<>();
+		List<CompletableFuture<Term>> calls = new ArrayList<>();
 		for (int i = 0; i < 2 * OPEN_CALLS; i++) {
 			CountDownLatch arrived = new CountDownLatch(1);
-			taken.add(call("late", LONG).thenApply((answer) -> {
+			calls.add(call("late", LONG).thenApply((answer) -> {
 				arrived.countDown();
 				try {
 					this.end.await();
@@ -238,12 +239,12 @@ class CallTests {
 					throw new IllegalStateException(ex);
 				}
 			}));
-			this.go.release();
+			this.lateResponses.release();
 			assertThat(arrived.await(10, TimeUnit.SECONDS)).isTrue();
 		}
 		assertThatFails(call("echo", LONG), CallException.Reason.TOO_MANY);
 		this.end.countDown();
-		for (CompletableFuture<Term> answer : taken) {
+		for (CompletableFuture<Term> answer : calls) {
 			assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
 		}
 	}

@@ -20,9 +20,10 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Two nodes whose connections to each other cross on a slow way, so that both have begun
- * before either is answered: one of the two becomes the link, and neither node is ever
- * down.
+ * Tests two nodes that connect to each other over a slow network, so that both handshakes
+ * start before either gets a response. Exactly one connection must become the link, and
+ * neither node may be reported down. "Greater" and "lesser" refer to the sort order of
+ * the node names.
  */
 @Timeout(60)
 class CrossingConnectionsTests {
@@ -32,7 +33,8 @@ class CrossingConnectionsTests {
 	private static final NodeName LESSER = NodeName.of("a@127.0.0.1");
 
 	/**
-	 * After which an attempt that is not answered lets another one go on beside it.
+	 * Long enough for an unanswered connection attempt to count as stuck. The node then
+	 * lets an incoming handshake proceed in parallel.
 	 */
 	private static final long STUCK_NANOS = TimeUnit.MILLISECONDS.toNanos(600);
 
@@ -78,7 +80,7 @@ class CrossingConnectionsTests {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
 			long answered = System.nanoTime();
-			Awaitility.await("it would have gone on").until(() -> System.nanoTime() - answered > WAITED_NANOS);
+			Awaitility.await("the greater node has had time to continue its handshake").until(() -> System.nanoTime() - answered > WAITED_NANOS);
 			this.fromLesser.back().open();
 			assertThatBothAreUpOnce(lesser);
 			fromGreater.there().awaitEnd();
@@ -113,7 +115,7 @@ class CrossingConnectionsTests {
 				BeamNode beam = BeamNode.start(otherEpmdPort, "-name", LESSER.value(), "-start_epmd", "false")) {
 			script.register("m", this.fromLesser.port());
 			try (Relay fromGreater = new Relay(script.portOf("a"))) {
-				beginAtGreater(fromGreater);
+				startStuckDialFromGreater(fromGreater);
 				beam.eval("is_pid(spawn(fun() -> net_kernel:connect_node('m@127.0.0.1') end))");
 				this.fromLesser.back().awaitBytes();
 				fromGreater.there().open();
@@ -129,21 +131,22 @@ class CrossingConnectionsTests {
 	}
 
 	/**
-	 * Have both connect, until each has answered the other's name and has read no answer.
+	 * Make both nodes connect to each other. On return, each node has responded to the
+	 * other's name message, and the relays still hold back both responses.
 	 */
 	private void cross(TestNode lesser, Relay fromGreater) throws Exception {
-		beginAtGreater(fromGreater);
+		startStuckDialFromGreater(fromGreater);
 		lesser.node().connect(GREATER, Destination.at(InetAddress.getLoopbackAddress(), this.fromLesser.port(), 0));
 		this.fromLesser.back().awaitBytes();
 		fromGreater.there().open();
 		fromGreater.back().awaitBytes();
 	}
 
-	private void beginAtGreater(Relay way) throws Exception {
-		this.greater.node().connect(LESSER, Destination.at(InetAddress.getLoopbackAddress(), way.port(), 0));
-		way.there().awaitBytes();
-		long named = System.nanoTime();
-		Awaitility.await("it has waited long for an answer").until(() -> System.nanoTime() - named > STUCK_NANOS);
+	private void startStuckDialFromGreater(Relay relay) throws Exception {
+		this.greater.node().connect(LESSER, Destination.at(InetAddress.getLoopbackAddress(), relay.port(), 0));
+		relay.there().awaitBytes();
+		long nameSentAt = System.nanoTime();
+		Awaitility.await("the greater node's connection attempt counts as stuck").until(() -> System.nanoTime() - nameSentAt > STUCK_NANOS);
 	}
 
 	private void assertThatBothAreUpOnce(TestNode lesser) throws Exception {

@@ -22,6 +22,9 @@ import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link Dialer}.
+ */
 @Timeout(30)
 class DialerTests {
 
@@ -39,7 +42,7 @@ class DialerTests {
 	}
 
 	@Test
-	void whenDialsAreQueuedShouldPrioritizeNodesThatDoNotConnectFirst() throws Exception {
+	void whenDialsAreQueuedShouldDelayPeersThatAreExpectedToConnectFirst() throws Exception {
 		DistributionLimits limits = DistributionLimits.defaults();
 		DistributionLimits one = new DistributionLimits(limits.frameBytes(), limits.queuedFrames(),
 				limits.queuedBytes(), limits.incomingBytes(), limits.outgoingBytes(), limits.links(), 1,
@@ -58,7 +61,7 @@ class DialerTests {
 			List<NodeName> first = new ArrayList<>();
 			List<NodeName> second = new ArrayList<>();
 			others.forEach((other, destination) -> {
-				assertThat(Dialer.connectsFirst(other, node.name())).as("one of the two connects first")
+				assertThat(Dialer.connectsFirst(other, node.name())).as("exactly one node of each pair connects first")
 					.isNotEqualTo(Dialer.connectsFirst(node.name(), other));
 				(Dialer.connectsFirst(other, node.name()) ? second : first).add(other);
 				node.node().connect(other, destination);
@@ -73,7 +76,8 @@ class DialerTests {
 	}
 
 	/**
-	 * Listen in the place of a node that takes a connection and ends it.
+	 * Start a fake node that accepts one connection, records its own name as dialled, and
+	 * closes the connection.
 	 */
 	private int listen(NodeName name) throws IOException {
 		ServerSocket server = new ServerSocket(0, 50, HOST);

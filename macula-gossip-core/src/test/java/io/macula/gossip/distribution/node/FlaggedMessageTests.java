@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Messages whose target is told by flags, as nodes send them since OTP 28.
+ * Tests the send operation that Erlang uses since OTP 28 (operation 37), in which flags
+ * give the type of the target.
  */
 @Timeout(60)
 class FlaggedMessageTests {
@@ -86,12 +87,12 @@ class FlaggedMessageTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, not of type PidTerm", "8, not of type AtomTerm", "1267650600228229401496703205376, is too large" })
-	void whenFlagsAreInvalidShouldCloseLinkWithReason(BigInteger flags, String words) throws Exception {
+	void whenFlagsAreInvalidShouldCloseLinkWithReason(BigInteger flags, String expectedMessage) throws Exception {
 		try (RawLink link = open(MemoryPeer.OTP_28_FLAGS)) {
 			link.write(ControlMessage.write(TupleTerm.of(IntegerTerm.of(37), IntegerTerm.of(flags), SENDER, REFERENCE),
 					Term.of(1)));
 			assertThat(this.java.next()).startsWith("down " + NAME + ": received an unreadable message")
-				.contains(words);
+				.contains(expectedMessage);
 		}
 	}
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Calls that a process passes on to one on a third node, as those of Erlang may.
+ * Tests calls that an Erlang process forwards to a process on a third node.
  */
 @Timeout(60)
 class ForwardedCallTests {
@@ -40,7 +40,7 @@ class ForwardedCallTests {
 
 	private RawLink caller;
 
-	private RawLink between;
+	private RawLink forwarder;
 
 	@BeforeEach
 	void start() throws Exception {
@@ -50,7 +50,7 @@ class ForwardedCallTests {
 			throw new IllegalStateException("for the test");
 		});
 		this.caller = open(CALLER.name());
-		this.between = open("between@127.0.0.1");
+		this.forwarder = open("between@127.0.0.1");
 	}
 
 	private RawLink open(String name) throws Exception {
@@ -62,29 +62,30 @@ class ForwardedCallTests {
 	@AfterEach
 	void stop() throws Exception {
 		this.caller.close();
-		this.between.close();
+		this.forwarder.close();
 		this.java.close();
 	}
 
 	@Test
 	void shouldRespondToCallerRatherThanForwarder() throws Exception {
-		this.between.write(Frames.sendToName(PID, "echo", GenCall.message(PID, REFERENCE, Term.of(7))));
+		this.forwarder.write(Frames.sendToName(PID, "echo", GenCall.message(PID, REFERENCE, Term.of(7))));
 		ControlMessage answer = this.caller.read();
 		assertThat(answer.pid(2)).isEqualTo(PID);
 		assertThat(answer.message(new TermDecoder())).isEqualTo(TupleTerm.of(REFERENCE, Term.of(7)));
 	}
 
 	/**
-	 * A node ends the link by which it is told of a process of another one.
+	 * An Erlang node closes a link on which it receives a signal for another node's
+	 * process.
 	 */
 	@Test
 	void whenHandlerFailsShouldSendNoExitSignalToForwarder() throws Exception {
-		this.between.write(Frames.sendToName(PID, "failing", GenCall.message(PID, REFERENCE, Term.of(7))));
+		this.forwarder.write(Frames.sendToName(PID, "failing", GenCall.message(PID, REFERENCE, Term.of(7))));
 		PidTerm other = new PidTerm(AtomTerm.of("between@127.0.0.1"), 1, 0, 77);
 		ReferenceTerm reference = new ReferenceTerm(other.node(), 77, List.of(1L, 2L, 3L));
-		this.between.write(Frames.sendToName(other, "failing", GenCall.message(other, REFERENCE, Term.of(8))));
-		this.between.write(Frames.sendToName(other, "echo", GenCall.message(other, reference, Term.of(9))));
-		assertThat(this.between.read().message(new TermDecoder())).isEqualTo(TupleTerm.of(reference, Term.of(9)));
+		this.forwarder.write(Frames.sendToName(other, "failing", GenCall.message(other, REFERENCE, Term.of(8))));
+		this.forwarder.write(Frames.sendToName(other, "echo", GenCall.message(other, reference, Term.of(9))));
+		assertThat(this.forwarder.read().message(new TermDecoder())).isEqualTo(TupleTerm.of(reference, Term.of(9)));
 	}
 
 	@Test
@@ -96,7 +97,7 @@ class ForwardedCallTests {
 			message = this.caller.read();
 		}
 		GenCall call = GenCall.read(message.message(new TermDecoder()));
-		this.between.write(Frames.send(call.from(), TupleTerm.of(call.tag(), Term.of(8))));
+		this.forwarder.write(Frames.send(call.from(), TupleTerm.of(call.tag(), Term.of(8))));
 		assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(8));
 	}
 

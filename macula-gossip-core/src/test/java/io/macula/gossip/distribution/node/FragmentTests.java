@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Large messages in fragments: between two nodes, and from a script that knows the wire
- * and none of the classes here.
+ * Tests the fragmentation of large messages. The sender is either another node or a
+ * script that writes the wire format without using production code.
  */
 @Timeout(60)
 class FragmentTests {
@@ -59,7 +59,7 @@ class FragmentTests {
 	@BeforeEach
 	void start() throws Exception {
 		this.node = TestNode.start(this.epmdPort, "a@127.0.0.1", (options) -> options.limits(LIMITS));
-		this.node.node().register("here", this::keep);
+		this.node.node().register("here", this::collect);
 	}
 
 	@AfterEach
@@ -74,7 +74,7 @@ class FragmentTests {
 				TestNode d = TestNode.start(this.epmdPort, "d@127.0.0.1", (options) -> options.limits(RAISED))) {
 			c.connect("d@127.0.0.1");
 			assertThat(c.next()).startsWith("up");
-			d.node().register("here", this::keep);
+			d.node().register("here", this::collect);
 			byte[] bytes = new byte[40 * MEGABYTE];
 			new Random(Seed.of(FragmentTests.class)).nextBytes(bytes);
 			BinaryTerm message = BinaryTerm.of(bytes);
@@ -84,7 +84,7 @@ class FragmentTests {
 			assertThat(this.messages.poll(30, TimeUnit.SECONDS)).isEqualTo(AtomTerm.of("last"));
 			assertThat(c.events().isEmpty()).isTrue();
 			assertThat(d.node().memory().outgoing().held()).isZero();
-			Awaitility.await("all is given back").until(() -> d.node().memory().incoming().held() == 0);
+			Awaitility.await("all memory for incoming messages is released").until(() -> d.node().memory().incoming().held() == 0);
 		}
 	}
 
@@ -95,7 +95,7 @@ class FragmentTests {
 						MemoryPeer.node("x@127.0.0.1", DistributionFlags.ours(true), 77), c.name())) {
 			assertThat(c.next()).startsWith("up");
 			NodeName peer = NodeName.of("x@127.0.0.1");
-			// More than the buffers of the system take
+			// The message is larger than the operating system's socket buffers
 			assertThat(c.node().send(peer, "anyone", BinaryTerm.of(new byte[40 * MEGABYTE]))).isTrue();
 			DataInputStream input = link.input();
 			input.skipNBytes(input.readInt());
@@ -110,7 +110,7 @@ class FragmentTests {
 			assertThat(before).isBetween(0, 500);
 			length = input.readInt();
 			byte[] next = input.readNBytes(length);
-			assertThat(next).as("the next fragment").startsWith(131, 70).hasSizeGreaterThan(60_000);
+			assertThat(next).as("the large message continues after the priority frame").startsWith(131, 70).hasSizeGreaterThan(60_000);
 		}
 	}
 
@@ -129,8 +129,8 @@ class FragmentTests {
 		assertThat(size()).isEqualTo(1);
 		assertThat(size()).isEqualTo(200_000);
 		assertThat(size()).isEqualTo(300_000);
-		assertThat(size()).as("its number may be used again").isEqualTo(300_000);
-		Awaitility.await("all is given back").until(() -> this.node.node().memory().incoming().held() == 0);
+		assertThat(size()).as("the sequence ID of a completed message can be reused").isEqualTo(300_000);
+		Awaitility.await("all memory for incoming messages is released").until(() -> this.node.node().memory().incoming().held() == 0);
 	}
 
 	@Test
@@ -149,7 +149,7 @@ class FragmentTests {
 		write(link, message("here", 1, 3));
 		assertThat(size()).isEqualTo(1);
 		assertThat(this.node.node().droppedMessages()).isEqualTo(2);
-		Awaitility.await("nothing is held").until(() -> this.node.node().memory().incoming().held() == 0);
+		Awaitility.await("the dropped messages hold no memory").until(() -> this.node.node().memory().incoming().held() == 0);
 		assertThat(this.node.events().isEmpty()).isTrue();
 	}
 
@@ -175,12 +175,12 @@ class FragmentTests {
 			assertThat(this.node.next()).startsWith("up");
 			Term large = BinaryTerm.of(new byte[3 * MEGABYTE]);
 			c.node().register("large", (message) -> large);
-			Duration patience = Duration.ofSeconds(50);
-			assertThat(this.node.node().call(c.name(), "large", Term.of(1), patience))
+			Duration timeout = Duration.ofSeconds(50);
+			assertThat(this.node.node().call(c.name(), "large", Term.of(1), timeout))
 				.failsWithin(Duration.ofSeconds(10))
 				.withThrowableThat()
 				.withMessageContaining("larger than the limit of " + 2 * MEGABYTE);
-			assertThat(c.node().call(this.node.name(), "here", large, patience)).failsWithin(Duration.ofSeconds(10))
+			assertThat(c.node().call(this.node.name(), "here", large, timeout)).failsWithin(Duration.ofSeconds(10))
 				.withThrowableThat()
 				.withMessageContaining("system_limit");
 			assertThat(this.messages).isEmpty();
@@ -197,36 +197,36 @@ class FragmentTests {
 			}
 			assertThat(this.node.node().memory().incoming().held()).isLessThanOrEqualTo(8 * MEGABYTE);
 		}
-		Awaitility.await("some had no room").until(() -> this.node.node().droppedMessages() > 0);
+		Awaitility.await("a message is dropped because the memory budget is exhausted").until(() -> this.node.node().droppedMessages() > 0);
 		assertThat(this.node.node().links()).hasSize(6);
 		this.script.close();
-		Awaitility.await("all is given back").until(() -> this.node.node().memory().incoming().held() == 0);
+		Awaitility.await("all memory for incoming messages is released").until(() -> this.node.node().memory().incoming().held() == 0);
 	}
 
 	@Test
 	void whenFragmentIsInvalidShouldCloseLink() throws Exception {
 		byte[] one = new byte[1];
-		assertEnds("sequence 0", first(0, 2));
-		assertEnds("id 0", first(1, 0));
-		assertEnds("id -1", first(1, -1));
-		assertEnds("1 atoms", new byte[] { (byte) 131, 69, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 2, 1 });
-		assertEnds("expected none", next(1, 1));
-		assertEnds("expected 2", first(1, 3), next(1, 1));
-		assertEnds("expected 2", first(1, 3), next(1, 3));
-		assertEnds("sequence 1 was already started", first(1, 3), first(1, 3));
-		assertEnds("empty", (byte[]) null);
+		assertLinkCloses("sequence 0", first(0, 2));
+		assertLinkCloses("id 0", first(1, 0));
+		assertLinkCloses("id -1", first(1, -1));
+		assertLinkCloses("1 atoms", new byte[] { (byte) 131, 69, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 2, 1 });
+		assertLinkCloses("expected none", next(1, 1));
+		assertLinkCloses("expected 2", first(1, 3), next(1, 1));
+		assertLinkCloses("expected 2", first(1, 3), next(1, 3));
+		assertLinkCloses("sequence 1 was already started", first(1, 3), first(1, 3));
+		assertLinkCloses("empty", (byte[]) null);
 		byte[][] many = new byte[17][];
 		for (int i = 0; i < many.length; i++) {
 			many[i] = first(i + 1, 2);
 		}
-		assertEnds("16 other fragmented messages", many);
+		assertLinkCloses("16 other fragmented messages", many);
 		Socket beam = this.script.link(this.node.node().port(), "beam@127.0.0.1", "epmdtests");
 		assertThat(this.node.next()).startsWith("up");
 		write(beam, first(1, 2), one, 0, 1);
-		assertThat(this.node.next()).as("it never agreed to fragments").contains("type is 131, expected 112");
+		assertThat(this.node.next()).as("a fragment is rejected if the peer did not negotiate fragmentation").contains("type is 131, expected 112");
 	}
 
-	private void assertEnds(String why, byte[]... headers) throws Exception {
+	private void assertLinkCloses(String expectedReason, byte[]... headers) throws Exception {
 		Socket link = link("x@127.0.0.1");
 		assertThat(this.node.next()).startsWith("up");
 		for (byte[] header : headers) {
@@ -237,7 +237,7 @@ class FragmentTests {
 				write(link, first(1, 2));
 			}
 		}
-		assertThat(this.node.next()).startsWith("down x@127.0.0.1: received an unreadable message").contains(why);
+		assertThat(this.node.next()).startsWith("down x@127.0.0.1: received an unreadable message").contains(expectedReason);
 		link.close();
 	}
 
@@ -251,7 +251,7 @@ class FragmentTests {
 		return ((BinaryTerm) message).length();
 	}
 
-	private Term keep(Message message) {
+	private Term collect(Message message) {
 		this.messages.add(message.body());
 		return AtomTerm.of("ok");
 	}
@@ -278,7 +278,7 @@ class FragmentTests {
 	}
 
 	/**
-	 * Return a message to a name: REG_SEND, and a binary.
+	 * Return a REG_SEND frame that sends a binary of the given size to a registered name.
 	 */
 	private static byte[] message(String name, int size, int fill) throws IOException {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -303,7 +303,7 @@ class FragmentTests {
 			this.node.connect("c@127.0.0.1");
 			assertThat(this.node.next()).startsWith("up");
 			assertThat(c.next()).startsWith("up");
-			c.node().register("here", this::keep);
+			c.node().register("here", this::collect);
 			assertThat(this.node.node().send(c.name(), "here", BinaryTerm.of(new byte[MEGABYTE]))).isTrue();
 			assertThat(this.node.node().send(c.name(), "here", AtomTerm.of("last"))).isTrue();
 			assertThat(this.messages.poll(20, TimeUnit.SECONDS)).isEqualTo(AtomTerm.of("last"));
@@ -329,11 +329,11 @@ class FragmentTests {
 		byte[] piece = new byte[Fragments.BYTES];
 		int fits = 2 * MEGABYTE / Fragments.BYTES + 1;
 		write(link, first(1, fits), piece, 0, piece.length);
-		Awaitility.await("it is begun").until(() -> this.node.node().memory().incoming().held() > 0);
+		Awaitility.await("memory is reserved for the message that fits the limit").until(() -> this.node.node().memory().incoming().held() > 0);
 		write(link, first(2, fits + 1), piece, 0, piece.length);
 		write(link, first(3, Long.MAX_VALUE), piece, 0, piece.length);
-		Awaitility.await("both are dropped").until(() -> this.node.node().droppedMessages() == 2);
-		assertThat(this.node.node().memory().incoming().held()).as("the first alone").isLessThan(5 * piece.length);
+		Awaitility.await("both oversized messages are dropped").until(() -> this.node.node().droppedMessages() == 2);
+		assertThat(this.node.node().memory().incoming().held()).as("only the message that fits the limit holds memory").isLessThan(5 * piece.length);
 		write(link, next(2, fits), piece, 0, piece.length);
 		write(link, message("here", 1, 3));
 		assertThat(size()).isEqualTo(1);

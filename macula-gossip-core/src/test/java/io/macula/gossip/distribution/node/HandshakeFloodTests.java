@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Connections of who never gets to the end of a handshake.
+ * Tests a node that is flooded with connections that never complete the handshake.
  */
 @Tag("slow")
 class HandshakeFloodTests {
@@ -28,7 +28,7 @@ class HandshakeFloodTests {
 	private static final String NAME = "x@127.0.0.1";
 
 	/**
-	 * With places for four handshakes.
+	 * Limits that allow four concurrent incoming handshakes.
 	 */
 	private static final DistributionLimits LIMITS = new DistributionLimits(1024 * 1024, 100, 1024 * 1024, 1024 * 1024,
 			8 * 1024 * 1024, 10, 4, 4, 10, 10);
@@ -48,14 +48,14 @@ class HandshakeFloodTests {
 				flood.add(RawLink.connect(a.node().port()));
 			}
 			try (TestNode b = TestNode.start(this.epmdPort, "b@127.0.0.1")) {
-				Awaitility.await("it is linked while all places are held").until(() -> {
+				Awaitility.await("node b links although idle connections hold all handshake permits").until(() -> {
 					b.connect("a@127.0.0.1");
 					return b.next().startsWith("up a@127.0.0.1");
 				});
 				assertThat(flood).filteredOn(RawLink::isOpen)
-					.as("of those that came before")
+					.as("idle connections that are still open")
 					.hasSizeBetween(1, LIMITS.accepting());
-				assertThat(a.node().droppedHandshakes()).as("all but those, and b")
+				assertThat(a.node().droppedHandshakes()).as("every idle connection beyond the handshake limit counts as dropped")
 					.isGreaterThanOrEqualTo(30 - LIMITS.accepting());
 			}
 		}
@@ -67,7 +67,7 @@ class HandshakeFloodTests {
 	}
 
 	@Test
-	void whenConnectionsComeAndGoShouldStartNoThreadForEach() throws Exception {
+	void whenManyShortConnectionsArriveShouldReuseHandshakeThreads() throws Exception {
 		List<Thread> threads = Collections.synchronizedList(new ArrayList<>());
 		try (TestNode a = start((options) -> options.limits(LIMITS).links((links) -> links.useThreads((task) -> {
 			Thread thread = new Thread(task);
@@ -77,7 +77,7 @@ class HandshakeFloodTests {
 			for (int i = 0; i < 100; i++) {
 				try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), a.node().port())) {
 					socket.shutdownOutput();
-					assertThat(socket.getInputStream().read()).as("the handshake is over").isEqualTo(-1);
+					assertThat(socket.getInputStream().read()).as("the node closes the connection of an abandoned handshake").isEqualTo(-1);
 				}
 			}
 			assertThat(threads).filteredOn((thread) -> thread.getName().startsWith("gossip-handshake"))
@@ -86,11 +86,11 @@ class HandshakeFloodTests {
 	}
 
 	/**
-	 * A connection that lost its place leaves no thread behind that still asks whether
-	 * the node of its name is alive.
+	 * Each handshake probes the existing link of the same name. Evicting the connection
+	 * must also free the thread that waits for the probe response.
 	 */
 	@Test
-	void whenManyClaimTheNameOfASilentNodeShouldHoldNoThreadForThoseItHasClosed() throws Exception {
+	void whenManyConnectionsClaimSilentNodesNameShouldFreeThreadsOfEvictedOnes() throws Exception {
 		List<Thread> threads = Collections.synchronizedList(new ArrayList<>());
 		List<RawLink> claims = new ArrayList<>();
 		try (TestNode a = start((options) -> options.limits(LIMITS).links((links) -> links.useThreads((task) -> {
@@ -100,10 +100,10 @@ class HandshakeFloodTests {
 		}))); RawLink silent = open(a)) {
 			assertThat(a.next()).startsWith("up " + NAME);
 			for (int i = 0; i < 20; i++) {
-				Awaitility.await("another one has a place").until(() -> {
+				Awaitility.await("a new connection gets a handshake permit").until(() -> {
 					RawLink claim = RawLink.connect(a.node().port());
 					claims.add(claim);
-					return isTaken(claim);
+					return isAdmitted(claim);
 				});
 			}
 			assertThat(threads).filteredOn((thread) -> thread.getName().startsWith("gossip-handshake"))
@@ -116,19 +116,19 @@ class HandshakeFloodTests {
 		}
 	}
 
-	private static boolean isTaken(RawLink claim) throws IOException {
+	private static boolean isAdmitted(RawLink claim) throws IOException {
 		try {
 			claim.sendName(NAME, 78);
 			return claim.isOpen();
 		}
 		catch (SocketException ex) {
-			// It was closed before it had told its name
+			// The node closed the connection before the name was sent
 			return false;
 		}
 	}
 
 	@Test
-	void whenNoThreadIsAvailableShouldReleasePermit() throws Exception {
+	void whenNoThreadIsAvailableShouldReleaseHandshakePermit() throws Exception {
 		AtomicBoolean exhausted = new AtomicBoolean();
 		try (TestNode a = start((options) -> options.limits(LIMITS).links((links) -> links.useThreads((task) -> {
 			if (exhausted.get()) {
@@ -146,7 +146,7 @@ class HandshakeFloodTests {
 			try (RawLink link = open(a)) {
 				assertThat(a.next()).startsWith("up " + NAME);
 			}
-			assertThat(a.node().droppedHandshakes()).as("as many places as ever").isZero();
+			assertThat(a.node().droppedHandshakes()).as("no handshake is dropped, because no permit has leaked").isZero();
 		}
 	}
 

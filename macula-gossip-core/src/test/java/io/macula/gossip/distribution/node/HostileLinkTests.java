@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Peers that flood, stall or send what is no message.
+ * Tests a node whose peers flood it, stall or send malformed frames.
  */
 @Timeout(60)
 class HostileLinkTests {
@@ -66,17 +66,17 @@ class HostileLinkTests {
 	@CsvSource({ "0000000144, 'type is 68'", "00000001 70, 'Malformed term at byte 0'",
 			"00000003 708361, 'Malformed term at byte 2'", "00000004 70836101, 'does not begin with a control tuple'",
 			"00000006 708368016102, 'operation 2 has 1 elements'" })
-	void whenFrameIsNotAMessageShouldCloseLinkWithReason(String hex, String words) throws Exception {
+	void whenFrameIsNotAMessageShouldCloseLinkWithReason(String hex, String expectedMessage) throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			link.output().write(HexFormat.of().parseHex(hex.replace(" ", "")));
 			assertThat(a.next()).startsWith("up");
-			assertThat(a.next()).startsWith("down x@127.0.0.1: ").contains(words);
+			assertThat(a.next()).startsWith("down x@127.0.0.1: ").contains(expectedMessage);
 			assertThat(link.isEnded()).isTrue();
 		}
 	}
 
 	@RepeatedTest(50)
-	void whenBytesAreAtRandomShouldCloseTheLink(RepetitionInfo repetition) throws Exception {
+	void whenFrameContainsRandomBytesShouldCloseLink(RepetitionInfo repetition) throws Exception {
 		Random random = new Random(SEED + repetition.getCurrentRepetition());
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			byte[] noise = new byte[1 + random.nextInt(1000)];
@@ -104,7 +104,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenPeerTicksShouldAnswerWithATickLongBeforeItsOwn() throws Exception {
+	void whenPeerSendsTickShouldReplyWithoutWaitingForTickInterval() throws Exception {
 		try (TestNode a = start((options) -> options.links((links) -> links.setTickTime(Duration.ofHours(1))));
 				RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -143,7 +143,7 @@ class HostileLinkTests {
 				accepted.add(silent.accept());
 			}
 			silent.setSoTimeout(250);
-			assertThatExceptionOfType(SocketTimeoutException.class).as("no more than a half of four to one host")
+			assertThatExceptionOfType(SocketTimeoutException.class).as("one host gets at most two of the four dial permits")
 				.isThrownBy(silent::accept);
 			for (int i = 0; i < 6; i++) {
 				assertThat(a.next()).matches("failed s\\d@127\\.0\\.0\\.1: no link within 1000 ms.*");
@@ -167,17 +167,17 @@ class HostileLinkTests {
 				accepted.add(silent.accept());
 			}
 			silent.setSoTimeout(250);
-			assertThatExceptionOfType(SocketTimeoutException.class).as("no more than three quarters of four")
+			assertThatExceptionOfType(SocketTimeoutException.class).as("unknown nodes get at most three of the four dial permits")
 				.isThrownBy(silent::accept);
 			assertThat(accepted).extracting(Socket::getLocalAddress)
-				.as("each host has its turn")
+				.as("each of the three hosts gets one dial")
 				.doesNotHaveDuplicates();
 			connect(a, "127.0.0.4", silent.getLocalPort(), 7, true);
 			connect(a, "127.0.0.5", silent.getLocalPort(), 8, true);
 			silent.setSoTimeout(2000);
 			accepted.add(silent.accept());
 			silent.setSoTimeout(250);
-			assertThatExceptionOfType(SocketTimeoutException.class).as("no more than four").isThrownBy(silent::accept);
+			assertThatExceptionOfType(SocketTimeoutException.class).as("at most four dials run concurrently").isThrownBy(silent::accept);
 		}
 	}
 
@@ -190,21 +190,21 @@ class HostileLinkTests {
 	@Requires(LoopbackAliases.class)
 	void whenAddressWasVerifiedShouldConnectToItRegardlessOfDns() throws Exception {
 		InetAddress checked = InetAddress.getByName("127.0.0.3");
-		try (ServerSocket elsewhere = new ServerSocket(Loopback.freePort(), 50, InetAddress.getLoopbackAddress());
-				ServerSocket there = new ServerSocket(elsewhere.getLocalPort(), 50, checked);
+		try (ServerSocket resolvedServer = new ServerSocket(Loopback.freePort(), 50, InetAddress.getLoopbackAddress());
+				ServerSocket verifiedServer = new ServerSocket(resolvedServer.getLocalPort(), 50, checked);
 				TestNode a = start((options) -> {
 				})) {
-			a.node().connect(NodeName.of("s@localhost"), Destination.at(checked, there.getLocalPort(), 0));
-			there.setSoTimeout(15_000);
-			there.accept().close();
+			a.node().connect(NodeName.of("s@localhost"), Destination.at(checked, verifiedServer.getLocalPort(), 0));
+			verifiedServer.setSoTimeout(15_000);
+			verifiedServer.accept().close();
 			assertThat(a.next()).startsWith("failed s@localhost: ");
-			elsewhere.setSoTimeout(1);
-			assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(elsewhere::accept);
+			resolvedServer.setSoTimeout(1);
+			assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(resolvedServer::accept);
 		}
 	}
 
 	@Test
-	void whenLinkAnswersShouldNotLetItBeReplacedWhateverIncarnationComes() throws Exception {
+	void whenLinkIsResponsiveShouldNotReplaceItEvenForSameIncarnation() throws Exception {
 		try (TestNode a = start((options) -> {
 		}); TestNode b = TestNode.start(this.epmdPort, "b@127.0.0.1")) {
 			b.connect("a@127.0.0.1");
@@ -215,7 +215,7 @@ class HostileLinkTests {
 				.isThrownBy(() -> RawLink.open(a.node().port(), "b@127.0.0.1", incarnation, a.name()));
 			assertThat(b.node().probe(a.name())).isTrue();
 			assertThat(b.next()).isEqualTo("alive a@127.0.0.1");
-			assertThat(a.events().isEmpty()).as("nothing has happened to it").isTrue();
+			assertThat(a.events().isEmpty()).as("the existing link is unaffected").isTrue();
 		}
 	}
 
@@ -233,7 +233,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenFirstCookieIsRefusedShouldNotTryAcceptedOnlyCookie() throws Exception {
+	void whenFirstCookieIsRefusedShouldNotDialWithAcceptOnlyCookie() throws Exception {
 		try (TestNode a = start((options) -> options
 			.cookies(new Cookies(List.of(Cookie.of("known")), List.of(Cookie.of("from-a-file")))));
 				WireScript script = new WireScript(this.epmdPort)) {
@@ -256,14 +256,14 @@ class HostileLinkTests {
 			dialler.close();
 			assertThat(a.next()).startsWith("failed evil@127.0.0.1: ");
 			evil.setSoTimeout(1);
-			assertThatExceptionOfType(SocketTimeoutException.class).as("no second attempt").isThrownBy(evil::accept);
+			assertThatExceptionOfType(SocketTimeoutException.class).as("the node does not reconnect with the accept-only cookie").isThrownBy(evil::accept);
 		}
 	}
 
 	@Test
 	void whenHandlersDoNotKeepUpShouldDropMessagesAndRefuseCalls() throws Exception {
-		List<Runnable> never = new ArrayList<>();
-		try (TestNode a = start((options) -> options.limits(LIMITS).handlers(never::add));
+		List<Runnable> pendingTasks = new ArrayList<>();
+		try (TestNode a = start((options) -> options.limits(LIMITS).handlers(pendingTasks::add));
 				TestNode b = TestNode.start(this.epmdPort, "b@127.0.0.1")) {
 			a.node().register("slow", (message) -> null);
 			b.connect("a@127.0.0.1");
@@ -275,10 +275,10 @@ class HostileLinkTests {
 				.failsWithin(Duration.ofSeconds(5))
 				.withThrowableThat()
 				.withMessageContaining("system_limit");
-			assertThat(never).hasSize(1);
-			assertThat(a.node().droppedMessages()).as("the call").isEqualTo(1);
+			assertThat(pendingTasks).hasSize(1);
+			assertThat(a.node().droppedMessages()).as("the refused call counts as a dropped message").isEqualTo(1);
 			b.node().send(a.name(), "slow", AtomTerm.of("message"));
-			Awaitility.await("the message is counted").until(() -> a.node().droppedMessages() == 2);
+			Awaitility.await("the message to the full mailbox counts as dropped").until(() -> a.node().droppedMessages() == 2);
 			a.node().unregister("slow");
 			assertThat(a.next()).startsWith("up b@127.0.0.1");
 			assertThat(a.next()).isEqualTo("dropping slow, where 10 wait, from b@127.0.0.1");

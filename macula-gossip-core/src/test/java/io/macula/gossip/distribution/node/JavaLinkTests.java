@@ -31,7 +31,7 @@ import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
 
 /**
- * Links of nodes of this product with each other.
+ * Tests links between Java nodes.
  */
 @Timeout(60)
 class JavaLinkTests {
@@ -54,7 +54,7 @@ class JavaLinkTests {
 			a.connect("b@127.0.0.1");
 			assertThat(a.next()).isEqualTo("up b@127.0.0.1 visible");
 			assertThat(b.next()).isEqualTo("up a@127.0.0.1 hidden");
-			assertThat(a.events().introducesItself() && b.events().introducesItself()).isTrue();
+			assertThat(a.events().peerSendsMetadata() && b.events().peerSendsMetadata()).isTrue();
 			assertThat(a.node().links()).singleElement().satisfies((link) -> {
 				assertThat(link.node()).isEqualTo(b.name());
 				assertThat(link.remote().isLoopbackAddress()).isTrue();
@@ -86,12 +86,12 @@ class JavaLinkTests {
 		try (TestNode a = start("a")) {
 			assertThat(a.node().port()).isPositive();
 			a.close();
-			assertThat(a.node().port()).as("somebody else may have it").isZero();
+			assertThat(a.node().port()).as("a closed node reports no port, because another process may reuse it").isZero();
 		}
 	}
 
 	@Test
-	void whenCookiesDifferShouldSaySoOnBothSides() throws Exception {
+	void whenCookiesDifferShouldReportMismatchOnBothNodes() throws Exception {
 		try (TestNode a = start("a", (options) -> options.cookies(ONE));
 				TestNode b = start("b", (options) -> options.cookies(TWO))) {
 			a.connect("b@127.0.0.1");
@@ -108,7 +108,8 @@ class JavaLinkTests {
 				TestNode b = start("b", (options) -> options.cookies(TWO, three))) {
 			a.connect("b@127.0.0.1");
 			assertThat(a.next()).isEqualTo("up b@127.0.0.1 hidden");
-			// Of two connections, each with a thread of its own
+			// Each cookie is tried on a separate connection with its own thread, so the
+			// events can arrive in either order
 			assertThat(List.of(b.next(), b.next())).satisfiesExactlyInAnyOrder(
 					(event) -> assertThat(event).startsWith("refused a@127.0.0.1 WRONG_COOKIE"),
 					(event) -> assertThat(event).isEqualTo("up a@127.0.0.1 hidden"));
@@ -116,7 +117,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenAnErrorEndsAnAttemptShouldSayWhich() throws Exception {
+	void whenDialThrowsErrorShouldReportItAsFailureReason() throws Exception {
 		try (TestNode a = start("a", (options) -> options.links((links) -> links.followTls(() -> {
 			throw new NoClassDefFoundError("gone");
 		}))); TestNode b = start("b")) {
@@ -147,7 +148,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenNodeReturnsWhileItsOldLinkIsHalfDeadShouldReplaceIt() throws Exception {
+	void whenNodeRestartsWhileOldLinkIsHalfOpenShouldReplaceLink() throws Exception {
 		try (TestNode a = start("a");
 				RawLink dead = RawLink.open(a.node().port(), "b@127.0.0.1", 1234, a.name());
 				TestNode b = start("b")) {
@@ -162,9 +163,9 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenSameIncarnationConnectsAnewShouldReplaceItsLinkThatAnswersNoProbe() throws Exception {
+	void whenSameIncarnationReconnectsShouldReplaceUnresponsiveLink() throws Exception {
 		try (TestNode a = start("a"); RawLink first = RawLink.open(a.node().port(), "b@127.0.0.1", 1234, a.name())) {
-			assertThat(a.next()).as("told before it is replaced").isEqualTo("up b@127.0.0.1 hidden");
+			assertThat(a.next()).as("the first link is reported up before it is replaced").isEqualTo("up b@127.0.0.1 hidden");
 			RawLink second = RawLink.open(a.node().port(), "b@127.0.0.1", 1234, a.name());
 			assertThat(first.isEnded()).isTrue();
 			assertThat(a.next()).startsWith("down b@127.0.0.1: replaced");
@@ -175,7 +176,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenCallingEachOtherShouldAnswer() throws Exception {
+	void callShouldSucceedOnlyWhileHandlerIsRegistered() throws Exception {
 		try (TestNode a = start("a"); TestNode b = start("b")) {
 			b.node().register("double", (message) -> Term.of(List.of(message.body(), message.body())));
 			a.connect("b@127.0.0.1");
@@ -207,7 +208,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenNameIsTakenShouldSaySo() throws Exception {
+	void whenHandlerNameIsTakenShouldRejectRegistration() throws Exception {
 		try (TestNode a = start("a")) {
 			a.node().register("here", (message) -> null);
 			assertThatIllegalArgumentException().isThrownBy(() -> a.node().register("here", (message) -> null))
@@ -217,7 +218,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenStartedAgainShouldSaySo() throws Exception {
+	void whenStartedTwiceShouldThrow() throws Exception {
 		try (TestNode a = start("a")) {
 			assertThatIllegalStateException().isThrownBy(a.node()::start)
 				.withMessageContainingAll("'a@127.0.0.1'", "already started");
@@ -237,12 +238,12 @@ class JavaLinkTests {
 			a.close();
 			b.close();
 			assertThat(waiting.isEnded()).isTrue();
-			Awaitility.await("no thread is left").until(() -> threads().isEmpty());
+			Awaitility.await("all threads of both nodes have ended").until(() -> threads().isEmpty());
 		}
 	}
 
 	@Test
-	void whenIdleShouldKeepAReaderPerLinkAndOneWriterInAll() throws Exception {
+	void whenIdleShouldKeepOneReaderThreadPerLinkAndOneSharedWriterThread() throws Exception {
 		try (TestNode a = start("idle-a"); TestNode b = start("idle-b"); TestNode c = start("idle-c")) {
 			for (TestNode other : List.of(b, c)) {
 				other.node().register("echo", Message::body);
@@ -285,7 +286,7 @@ class JavaLinkTests {
 			Thread end = new Thread(a::close);
 			end.start();
 			assertThat(b.nextAtOnce()).startsWith("down a@127.0.0.1");
-			assertThat(end.isAlive()).as("it waits for the other").isTrue();
+			assertThat(end.isAlive()).as("close() is still waiting for the silent peer").isTrue();
 			end.join();
 			assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(Duration.ofMillis(400),
 					Duration.ofSeconds(1));

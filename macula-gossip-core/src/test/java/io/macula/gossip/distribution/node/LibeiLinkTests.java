@@ -26,8 +26,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Links to nodes written in C with {@code libei}: they have agreed to messages and little
- * else, and end at what they have not agreed to.
+ * Tests links to C nodes that use {@code libei}. Such a node negotiates little more than
+ * plain messages, and terminates if it receives an operation that it has not negotiated.
  */
 @Timeout(60)
 class LibeiLinkTests {

@@ -26,6 +26,9 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link LinkAcceptor}.
+ */
 class LinkAcceptorTests {
 
 	private final List<Thread> threads = new CopyOnWriteArrayList<>();
@@ -33,20 +36,20 @@ class LinkAcceptorTests {
 	private final AtomicInteger accepted = new AtomicInteger();
 
 	/**
-	 * It closes the socket that such a thread waits at.
+	 * Interrupting a virtual thread closes the server socket that it is blocked on.
 	 */
 	@Test
 	@Requires(VirtualThreads.class)
 	void whenVirtualThreadIsInterruptedShouldKeepListening() throws Exception {
-		listensAfterAnInterrupt(new VirtualThreadTaskExecutor("test-").getVirtualThreadFactory());
+		assertKeepsListeningAfterInterrupt(new VirtualThreadTaskExecutor("test-").getVirtualThreadFactory());
 	}
 
 	@Test
 	void whenPlatformThreadIsInterruptedShouldKeepListening() throws Exception {
-		listensAfterAnInterrupt(Thread::new);
+		assertKeepsListeningAfterInterrupt(Thread::new);
 	}
 
-	private void listensAfterAnInterrupt(ThreadFactory factory) throws Exception {
+	private void assertKeepsListeningAfterInterrupt(ThreadFactory factory) throws Exception {
 		DistributionSettings settings = new DistributionSettings(NodeName.of("a@127.0.0.1"),
 				new Cookies(List.of(TestNode.COOKIE), List.of()), new LinkSettings(), DistributionLimits.defaults(),
 				Runnable::run, false, ListeningScope.everywhere(), null, LinkEncryption.NONE);

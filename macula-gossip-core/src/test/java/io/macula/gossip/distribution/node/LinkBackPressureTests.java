@@ -61,7 +61,7 @@ class LinkBackPressureTests {
 				assertThat(a.node().call(peer, "anyone", message, Duration.ofSeconds(10)))
 					.failsWithin(Duration.ofSeconds(5));
 			}
-			assertThat(a.events().isEmpty()).as("the link stands").isTrue();
+			assertThat(a.events().isEmpty()).as("the link stays up").isTrue();
 			link.input().skipNBytes(sent * 50_000L);
 			assertThat(a.node().send(peer, "anyone", (typed) -> message, Duration.ofSeconds(10))).isTrue();
 		}
@@ -76,12 +76,12 @@ class LinkBackPressureTests {
 			while (a.node().send(NodeName.of(NAME), "anyone", message)) {
 				link.output().writeInt(0);
 			}
-			Awaitility.await("it is closed").until(() -> {
+			Awaitility.await("the node closes the link to the peer that does not read").until(() -> {
 				try {
 					link.output().writeInt(0);
 				}
 				catch (IOException ex) {
-					// It is
+					// The node has already closed the connection
 				}
 				return !a.events().isEmpty();
 			});
@@ -93,7 +93,7 @@ class LinkBackPressureTests {
 	void whenPeerSendsRequestsWithoutReadingShouldCloseLinkAtLimit() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
-			assertThatIOException().isThrownBy(() -> askWithoutReading(link));
+			assertThatIOException().isThrownBy(() -> sendRequestsWithoutReading(link));
 			assertThat(a.next()).startsWith("down x@127.0.0.1: ").contains("send queue is full");
 		}
 	}
@@ -104,14 +104,14 @@ class LinkBackPressureTests {
 				10, 4, 16, 10, 10);
 		try (TestNode a = start((options) -> options.limits(wide)); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
-			assertThatIOException().isThrownBy(() -> askWithoutReading(link));
+			assertThatIOException().isThrownBy(() -> sendRequestsWithoutReading(link));
 			assertThat(a.next()).startsWith("down x@127.0.0.1: ").contains("send queue is full");
 			assertThat(a.node().memory().control().held()).isZero();
 		}
 	}
 
 	@Test
-	void whenMessageIsLargerThanALinkCarriesShouldRefuseItAndKeepTheLink() throws Exception {
+	void whenMessageExceedsSizeLimitShouldRefuseItAndKeepLink() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
 			NodeName peer = NodeName.of(NAME);
@@ -126,7 +126,7 @@ class LinkBackPressureTests {
 			assertThatExceptionOfType(MessageTooLargeException.class)
 				.isThrownBy(() -> a.node().call(peer, "anyone", message, Duration.ofSeconds(10)));
 			link.awaitRead();
-			assertThat(a.events().isEmpty()).as("the link stands").isTrue();
+			assertThat(a.events().isEmpty()).as("the link stays up").isTrue();
 		}
 	}
 
@@ -150,7 +150,7 @@ class LinkBackPressureTests {
 					small.add(i);
 				}
 			}
-			assertThat(small).as("the question and the newer state, one after the other")
+			assertThat(small).as("the probe and the latest state message are sent back to back")
 				.containsExactly(small.get(0), small.get(0) + 1);
 			assertThat(small.get(0)).isLessThan(sent - 10);
 		}
@@ -213,7 +213,7 @@ class LinkBackPressureTests {
 	}
 
 	/**
-	 * Send until nothing moves any more.
+	 * Send until the send queue stays full, and return the number of messages accepted.
 	 */
 	private static int fill(TestNode node, BinaryTerm message) throws Exception {
 		int sent = 0;
@@ -223,7 +223,7 @@ class LinkBackPressureTests {
 		return sent;
 	}
 
-	private static void askWithoutReading(RawLink link) throws IOException {
+	private static void sendRequestsWithoutReading(RawLink link) throws IOException {
 		byte[] request = Frames.monitor(new PidTerm(AtomTerm.of(NAME), 1, 0, 77), AtomTerm.of("nobody"),
 				new ReferenceTerm(AtomTerm.of(NAME), 77, List.of(1L)));
 		DataOutputStream output = new DataOutputStream(new BufferedOutputStream(link.output()));

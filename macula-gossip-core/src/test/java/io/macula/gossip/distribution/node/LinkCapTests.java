@@ -32,8 +32,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * How much of a node its peers can have, and what one of them can do to what concerns
- * another.
+ * Tests the limits on links, pending calls and handshake time. Also tests that one peer
+ * cannot interfere with a call to another.
  */
 @Tag("once")
 @Timeout(60)
@@ -55,7 +55,7 @@ class LinkCapTests {
 	@Test
 	void whenAtLinkLimitShouldRefuseOtherNodes() throws Exception {
 		try (TestNode a = start(2, 10); RawLink b = open(a, "b"); RawLink c = open(a, "c")) {
-			assertThat(List.of(a.next(), a.next())).as("in whichever order")
+			assertThat(List.of(a.next(), a.next())).as("both links are reported up, in any order")
 				.containsExactlyInAnyOrder("up b@127.0.0.1 hidden", "up c@127.0.0.1 hidden");
 			assertThatIOException().isThrownBy(() -> open(a, "d"));
 			assertThat(a.next()).startsWith("refused d@127.0.0.1 NOT_ALLOWED: ").contains("limit of 2 links");
@@ -86,18 +86,18 @@ class LinkCapTests {
 	}
 
 	/**
-	 * As where a key is being added, node by node.
+	 * A node accepts both cookies while a key is being rolled out to an open cluster.
 	 */
 	@Test
 	void whenPeerUsesWellKnownCookieShouldRequireNameToMatchItsHost() throws Exception {
 		Cookies both = new Cookies(List.of(TestNode.COOKIE), List.of(Cookie.WELL_KNOWN));
 		try (TestNode a = TestNode.start(this.epmdPort, "a@127.0.0.1", (options) -> options.cookies(both));
-				TestNode guest = stranger("guest@127.0.0.1", Cookie.WELL_KNOWN);
-				TestNode thief = stranger("orders@10.77.0.9", Cookie.WELL_KNOWN);
-				TestNode member = stranger("member@10.77.0.9", TestNode.COOKIE)) {
+				TestNode guest = startPeer("guest@127.0.0.1", Cookie.WELL_KNOWN);
+				TestNode impostor = startPeer("orders@10.77.0.9", Cookie.WELL_KNOWN);
+				TestNode member = startPeer("member@10.77.0.9", TestNode.COOKIE)) {
 			guest.connect("a@127.0.0.1");
 			assertThat(a.next()).startsWith("up guest@127.0.0.1");
-			thief.connect("a@127.0.0.1");
+			impostor.connect("a@127.0.0.1");
 			assertThat(a.next()).startsWith("refused orders@10.77.0.9 NOT_ALLOWED: ")
 				.contains("connects from 127.0.0.1");
 			member.connect("a@127.0.0.1");
@@ -105,7 +105,7 @@ class LinkCapTests {
 		}
 	}
 
-	private TestNode stranger(String name, Cookie cookie) throws Exception {
+	private TestNode startPeer(String name, Cookie cookie) throws Exception {
 		return TestNode.start(this.epmdPort, name, (options) -> options.cookies(cookie));
 	}
 
@@ -115,9 +115,9 @@ class LinkCapTests {
 			assertThat(a.next()).startsWith("up b@127.0.0.1");
 			CompletableFuture<Term> first = call(a, Duration.ofMillis(500));
 			CompletableFuture<Term> second = call(a, Duration.ofSeconds(50));
-			assertRefused(call(a, Duration.ofSeconds(50)), CallException.Reason.TOO_MANY);
-			assertRefused(first, CallException.Reason.TIMED_OUT);
-			assertThat(call(a, Duration.ofSeconds(50))).as("in the place of the first").isNotDone();
+			assertCallFails(call(a, Duration.ofSeconds(50)), CallException.Reason.TOO_MANY);
+			assertCallFails(first, CallException.Reason.TIMED_OUT);
+			assertThat(call(a, Duration.ofSeconds(50))).as("a new call is accepted after the first one has timed out").isNotDone();
 			assertThat(second).isNotDone();
 		}
 	}
@@ -125,7 +125,7 @@ class LinkCapTests {
 	@Test
 	void whenAnotherNodeReportsProcessExitShouldKeepWaitingForCalledNode() throws Exception {
 		try (TestNode a = start(10, 10); RawLink b = open(a, "b"); RawLink c = open(a, "c")) {
-			assertThat(List.of(a.next(), a.next())).as("in whichever order")
+			assertThat(List.of(a.next(), a.next())).as("both links are reported up, in any order")
 				.containsExactlyInAnyOrder("up b@127.0.0.1 hidden", "up c@127.0.0.1 hidden");
 			CompletableFuture<Term> answer = call(a, Duration.ofSeconds(50));
 			TupleTerm monitor = read(b.input(), MONITOR);
@@ -180,7 +180,7 @@ class LinkCapTests {
 		return node.node().call(B, "server", AtomTerm.of("question"), timeout);
 	}
 
-	private static void assertRefused(CompletableFuture<Term> answer, CallException.Reason reason) {
+	private static void assertCallFails(CompletableFuture<Term> answer, CallException.Reason reason) {
 		assertThat(answer).failsWithin(Duration.ofSeconds(15))
 			.withThrowableThat()
 			.havingCause()
@@ -189,7 +189,7 @@ class LinkCapTests {
 	}
 
 	/**
-	 * Read until a control message comes.
+	 * Read frames until a control message with the given operation arrives.
 	 */
 	private static TupleTerm read(DataInputStream input, int operation) throws IOException {
 		while (true) {

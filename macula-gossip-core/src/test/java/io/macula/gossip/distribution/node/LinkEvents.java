@@ -16,7 +16,7 @@ import io.macula.gossip.distribution.handshake.HandshakeException;
 import io.macula.gossip.etf.Term;
 
 /**
- * Keeps what a node tells its listener, as text.
+ * A {@link DistributionListener} that records each event as a line of text.
  */
 public final class LinkEvents implements DistributionListener {
 
@@ -26,18 +26,18 @@ public final class LinkEvents implements DistributionListener {
 
 	private volatile long incarnation;
 
-	private volatile boolean introducesItself;
+	private volatile boolean peerSendsMetadata;
 
 	@Override
 	public void linkUp(NodeLink link) {
 		this.incarnation = link.incarnation();
-		this.introducesItself = link.sendsMetadata();
+		this.peerSendsMetadata = link.sendsMetadata();
 		add("up " + link.node() + ((link.hidden()) ? " hidden" : " visible"));
 	}
 
 	@Override
-	public void metadataReceived(NodeName node, Term introduction) {
-		add("told " + node + ": " + introduction);
+	public void metadataReceived(NodeName node, Term metadata) {
+		add("told " + node + ": " + metadata);
 	}
 
 	@Override
@@ -97,22 +97,23 @@ public final class LinkEvents implements DistributionListener {
 
 	/**
 	 * Return the next event.
-	 * @param within how long it may take
+	 * @param timeout how long to wait
 	 * @return the event, or {@code nothing} if there is none in time
 	 */
-	String next(Duration within) throws InterruptedException {
-		String event = this.events.poll(within.toNanos(), TimeUnit.NANOSECONDS);
+	String next(Duration timeout) throws InterruptedException {
+		String event = this.events.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
 		return (event != null) ? event : "nothing";
 	}
 
 	/**
-	 * Return all events that begin with a word, heard by {@link #next()} or not.
-	 * @param word the word
+	 * Return all events that start with a prefix, including those that {@link #next()}
+	 * has already returned.
+	 * @param prefix the prefix
 	 * @return the events
 	 */
-	public List<String> all(String word) {
+	public List<String> all(String prefix) {
 		synchronized (this.all) {
-			return this.all.stream().filter((event) -> event.startsWith(word)).toList();
+			return this.all.stream().filter((event) -> event.startsWith(prefix)).toList();
 		}
 	}
 
@@ -124,8 +125,8 @@ public final class LinkEvents implements DistributionListener {
 		return this.incarnation;
 	}
 
-	boolean introducesItself() {
-		return this.introducesItself;
+	boolean peerSendsMetadata() {
+		return this.peerSendsMetadata;
 	}
 
 }

@@ -41,7 +41,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What comes in takes no more memory than all links together may, and gives it back.
+ * Tests that incoming messages stay within the memory budget that all links reservation, and
+ * that their memory is released.
  */
 @Tag("once")
 @Timeout(60)
@@ -50,9 +51,9 @@ class LinkMemoryTests {
 
 	private static final int FRAME = 1024 * 1024;
 
-	private static final long ALL = 10L * FRAME;
+	private static final long BUDGET = 10L * FRAME;
 
-	private static final DistributionLimits LIMITS = new DistributionLimits(FRAME, 100, FRAME, ALL, ALL, 100, 4, 64,
+	private static final DistributionLimits LIMITS = new DistributionLimits(FRAME, 100, FRAME, BUDGET, BUDGET, 100, 4, 64,
 			1000, 10);
 
 	private static final PidTerm SENDER = new PidTerm(AtomTerm.of("x@127.0.0.1"), 1, 0, 77);
@@ -71,9 +72,9 @@ class LinkMemoryTests {
 				link.output().write(frame, 0, frame.length - 1);
 			}
 			ByteBudget incoming = a.node().memory().incoming();
-			Awaitility.await("some had no room").until(() -> a.node().droppedMessages() > 0);
+			Awaitility.await("a message is dropped because the memory budget is exhausted").until(() -> a.node().droppedMessages() > 0);
 			for (RawLink link : links) {
-				assertThat(incoming.held()).isLessThanOrEqualTo(ALL);
+				assertThat(incoming.held()).isLessThanOrEqualTo(BUDGET);
 				link.output().write(frame[frame.length - 1]);
 				link.awaitRead();
 			}
@@ -88,7 +89,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenLinksEndAmidFramesShouldGiveTheirMemoryBack() throws Exception {
+	void whenLinksCloseMidFrameShouldReleaseTheirMemory() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS))) {
 			ByteBudget incoming = a.node().memory().incoming();
 			for (int i = 0; i < 30; i++) {
@@ -96,17 +97,17 @@ class LinkMemoryTests {
 					assertThat(a.next()).startsWith("up");
 					link.output().writeInt(FRAME);
 					link.output().write(new byte[FRAME - 1]);
-					Awaitility.await("it is being read").until(() -> incoming.held() == FRAME);
+					Awaitility.await("the node has reserved memory for the incomplete message").until(() -> incoming.held() == FRAME);
 				}
 				assertThat(a.next()).startsWith("down");
-				Awaitility.await("all is given back").until(() -> incoming.held() == 0);
+				Awaitility.await("all memory for incoming messages is released").until(() -> incoming.held() == 0);
 			}
 			assertThat(a.node().droppedMessages()).isZero();
 		}
 	}
 
 	@Test
-	void whenMessagesWaitForTheirHandlerShouldCountThemUntilTheyAreHandled() throws Exception {
+	void queuedMessagesShouldCountAgainstMemoryBudgetUntilHandled() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS).handlers(this.handlers::add));
 				RawLink link = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name())) {
 			a.node().register("here", (message) -> null);
@@ -115,8 +116,8 @@ class LinkMemoryTests {
 				link.write(Frames.sendToName(SENDER, "here", BinaryTerm.of(new byte[FRAME / 2])));
 			}
 			link.awaitRead();
-			assertThat(incoming.held()).isBetween(1L, ALL);
-			assertThat(a.node().droppedMessages()).as("half of what there is room for, whatever they might have held")
+			assertThat(incoming.held()).isBetween(1L, BUDGET);
+			assertThat(a.node().droppedMessages()).as("some messages are dropped, but only after half of the memory budget is used")
 				.isBetween(1L, 20L);
 			this.handlers.take().run();
 			assertThat(incoming.held()).isZero();
@@ -124,7 +125,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenMessagesAreCompressedShouldCountWhatTheyInflateTo() throws Exception {
+	void whenMessagesAreCompressedShouldCountTheirUncompressedSize() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS).handlers(this.handlers::add));
 				RawLink link = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name())) {
 			a.node().register("here", (message) -> null);
@@ -133,13 +134,13 @@ class LinkMemoryTests {
 				link.write(compressed("nobody"));
 			}
 			link.awaitRead();
-			assertThat(a.node().droppedMessages()).as("what nobody wants takes nothing").isZero();
+			assertThat(a.node().droppedMessages()).as("messages to an unregistered name use no memory and do not count as dropped").isZero();
 			for (int i = 0; i < 30; i++) {
 				link.write(compressed("here"));
 			}
 			link.awaitRead();
-			assertThat(incoming.held()).isBetween(FRAME / 2L, ALL);
-			assertThat(a.node().droppedMessages()).as("half of what there is room for, whatever they might have held")
+			assertThat(incoming.held()).isBetween(FRAME / 2L, BUDGET);
+			assertThat(a.node().droppedMessages()).as("some messages are dropped, but only after half of the memory budget is used")
 				.isBetween(1L, 20L);
 			this.handlers.take().run();
 			assertThat(incoming.held()).isZero();
@@ -148,27 +149,27 @@ class LinkMemoryTests {
 
 	@Test
 	void whenFrameStarvesOtherLinksBeyondTickTimeShouldSkipIt() throws Exception {
-		DistributionLimits two = new DistributionLimits(FRAME, 100, FRAME, 2L * FRAME, ALL, 100, 4, 64, 1000, 10);
+		DistributionLimits two = new DistributionLimits(FRAME, 100, FRAME, 2L * FRAME, BUDGET, 100, 4, 64, 1000, 10);
 		byte[] frame = Frames.sendToName(SENDER, "nobody", BinaryTerm.of(new byte[FRAME / 8 * 7]));
 		try (TestNode a = start(
 				(options) -> options.limits(two).links((links) -> links.setTickTime(Duration.ofSeconds(1))));
-				RawLink hoard = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name());
+				RawLink slowLink = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name());
 				RawLink other = RawLink.open(a.node().port(), "y@127.0.0.1", 77, a.name())) {
-			hoard.output().writeInt(FRAME);
-			hoard.output().write(frame);
-			Awaitility.await("it is being read").until(() -> a.node().memory().incoming().held() == FRAME);
+			slowLink.output().writeInt(FRAME);
+			slowLink.output().write(frame);
+			Awaitility.await("the node has reserved memory for the incomplete message").until(() -> a.node().memory().incoming().held() == FRAME);
 			other.write(frame);
 			AtomicInteger more = new AtomicInteger(FRAME - frame.length);
-			Awaitility.await("both have lost their frames").until(() -> {
-				hoard.output().write(0);
+			Awaitility.await("the slow frame and the frame that waited for memory are both dropped").until(() -> {
+				slowLink.output().write(0);
 				more.decrementAndGet();
 				other.output().writeInt(0);
 				return a.node().droppedMessages() == 2;
 			});
 			other.write(frame);
 			other.awaitRead();
-			hoard.output().write(new byte[more.get()]);
-			hoard.awaitRead();
+			slowLink.output().write(new byte[more.get()]);
+			slowLink.awaitRead();
 			assertThat(a.node().droppedMessages()).isEqualTo(2);
 			assertThat(a.node().links()).hasSize(2);
 		}
@@ -176,22 +177,22 @@ class LinkMemoryTests {
 
 	@Test
 	void whenTricklingFragmentsStarveOtherLinksShouldSkipThem() throws Exception {
-		DistributionLimits few = new DistributionLimits(FRAME, 100, FRAME, FRAME / 2 * 3, ALL, 100, 4, 64, 1000, 10);
+		DistributionLimits few = new DistributionLimits(FRAME, 100, FRAME, FRAME / 2 * 3, BUDGET, 100, 4, 64, 1000, 10);
 		byte[] fragment = new byte[FRAME / 4];
 		byte[] frame = Frames.sendToName(SENDER, "nobody", BinaryTerm.of(new byte[FRAME / 8 * 7]));
 		try (TestNode a = start(
 				(options) -> options.limits(few).links((links) -> links.setTickTime(Duration.ofSeconds(1))));
-				RawLink hoard = RawLink.open(a.node().port(),
+				RawLink slowLink = RawLink.open(a.node().port(),
 						MemoryPeer.node("x@127.0.0.1", DistributionFlags.ours(true), 77), a.name());
 				RawLink other = RawLink.open(a.node().port(), "y@127.0.0.1", 77, a.name())) {
 			byte[] header = Fragments.header(1, 2, true);
-			hoard.output().writeInt(header.length + fragment.length);
-			hoard.output().write(header);
-			hoard.output().write(fragment);
-			hoard.output().writeInt(60_000);
-			Awaitility.await("it is being read").until(() -> a.node().memory().incoming().held() >= fragment.length);
-			Awaitility.await("it is lost").until(() -> {
-				hoard.output().write(0);
+			slowLink.output().writeInt(header.length + fragment.length);
+			slowLink.output().write(header);
+			slowLink.output().write(fragment);
+			slowLink.output().writeInt(60_000);
+			Awaitility.await("the node has reserved memory for the incomplete message").until(() -> a.node().memory().incoming().held() >= fragment.length);
+			Awaitility.await("the slow fragmented message is dropped and its memory is released").until(() -> {
+				slowLink.output().write(0);
 				other.write(frame);
 				return a.node().memory().incoming().held() == 0;
 			});
@@ -200,7 +201,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenTheLinkEndsAmidAFrameShouldKeepNothingOfIt() throws Exception {
+	void whenLinkClosesMidFrameShouldNotRetainFrameBuffer() throws Exception {
 		AtomicReference<WeakReference<byte[]>> array = new AtomicReference<>();
 		InputStream input = new InputStream() {
 
@@ -221,17 +222,17 @@ class LinkMemoryTests {
 
 		};
 		byte[] length = ByteBuffer.allocate(Integer.BYTES).putInt(FRAME).array();
-		ByteBudget memory = new ByteBudget(ALL);
+		ByteBudget memory = new ByteBudget(BUDGET);
 		IncomingFrames frames = new IncomingFrames(new SequenceInputStream(new ByteArrayInputStream(length), input),
 				FRAME, Duration.ofMinutes(1), memory, (beginning, reason) -> {
 				}, true);
 		assertThatExceptionOfType(EOFException.class).isThrownBy(() -> frames.next(() -> {
-		}, (message, share) -> {
+		}, (message, reservation) -> {
 		}));
 		assertThat(array.get().get()).hasSizeGreaterThan(IncomingFrames.PER_LINK_BYTES);
 		frames.close();
 		assertThat(memory.held()).isZero();
-		Awaitility.await("who has the reader does not have the array").until(() -> {
+		Awaitility.await("the frame buffer is garbage collected while the reader is still reachable").until(() -> {
 			System.gc();
 			return array.get().get() == null;
 		});
@@ -239,7 +240,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenMessageIsOverTheLimitShouldSkipItAndGoOn() throws Exception {
+	void whenMessageExceedsLimitShouldSkipItAndKeepReading() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS));
 				RawLink link = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name())) {
 			link.write(new byte[FRAME + 1]);
@@ -252,7 +253,7 @@ class LinkMemoryTests {
 		byte[] control = Frames.sendToName(SENDER, name, Term.of(1));
 		ByteArrayOutputStream frame = new ByteArrayOutputStream();
 		DataOutputStream output = new DataOutputStream(frame);
-		// The message, an integer, takes three bytes
+		// Leave out the placeholder payload, an integer of three bytes
 		output.write(control, 0, control.length - 3);
 		output.write(new byte[] { (byte) 131, 80 });
 		output.writeInt(FRAME / 2 + 5);

@@ -20,8 +20,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Somebody connects under the name of a node that is linked, as it does itself when it
- * returns and nobody saw its link end.
+ * Tests a new connection that uses the name of an already linked node. This happens
+ * legitimately when a node reconnects before the loss of its old link is detected.
  */
 @Timeout(60)
 class LinkTakeOverTests {
@@ -29,11 +29,11 @@ class LinkTakeOverTests {
 	private static final String LINKED = "b@127.0.0.1";
 
 	/**
-	 * That of {@link TestNode#COOKIE}.
+	 * The value of {@link TestNode#COOKIE}.
 	 */
 	private static final String COOKIE = "epmdtests";
 
-	private static final int OTHER = WireScript.CREATION + 1;
+	private static final int OTHER_CREATION = WireScript.CREATION + 1;
 
 	private final int epmdPort = Loopback.freePort();
 
@@ -51,10 +51,10 @@ class LinkTakeOverTests {
 	}
 
 	/**
-	 * A node whose process is stopped is as silent.
+	 * A silent link may belong to a live node whose process is only paused.
 	 */
 	@ParameterizedTest
-	@ValueSource(ints = { WireScript.CREATION, OTHER })
+	@ValueSource(ints = { WireScript.CREATION, OTHER_CREATION })
 	void whenPeerLacksCookieShouldNotReplaceSilentLink(int creation) throws Exception {
 		try (TestNode a = start(); WireScript script = new WireScript(this.epmdPort)) {
 			Socket silent = script.link(a.node().port(), LINKED, COOKIE);
@@ -64,7 +64,7 @@ class LinkTakeOverTests {
 				assertThat(a.next()).startsWith("refused b@127.0.0.1 WRONG_COOKIE: ");
 			}
 			assertReachedBy(silent, a);
-			assertThat(a.events().isEmpty()).as("nothing else has happened to it").isTrue();
+			assertThat(a.events().isEmpty()).as("the existing link is unaffected").isTrue();
 		}
 	}
 
@@ -83,7 +83,7 @@ class LinkTakeOverTests {
 			assertThat(a.next()).startsWith("refused b@127.0.0.1 NOT_ALLOWED: another live node of this name");
 			assertThat(b.node().probe(a.name())).isTrue();
 			assertThat(b.next()).isEqualTo("alive a@127.0.0.1");
-			assertThat(a.events().isEmpty()).as("nothing else has happened to it").isTrue();
+			assertThat(a.events().isEmpty()).as("the existing link is unaffected").isTrue();
 		}
 	}
 
@@ -92,7 +92,7 @@ class LinkTakeOverTests {
 	}
 
 	/**
-	 * Assert that what is sent to the node goes by a link.
+	 * Assert that a message to the linked node arrives on the given socket.
 	 */
 	private static void assertReachedBy(Socket link, TestNode from) throws IOException {
 		assertThat(from.node().send(NodeName.of(LINKED), "anyone", AtomTerm.of("still-there"))).isTrue();

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a process had no memory for is in nobody's way once it has.
+ * Tests that {@link LinkTable} recovers after an {@link OutOfMemoryError} has interrupted
+ * the clean-up of a dial or a link.
  */
 @Timeout(30)
 class MemoryShortageTests {
@@ -43,7 +44,7 @@ class MemoryShortageTests {
 	}
 
 	@Test
-	void whenDialEndsUnreportedShouldAllowNextDial() {
+	void whenDialEndsWithoutReportingOutcomeShouldAllowNextDial() {
 		Dial ended = new Dial(PEER, null);
 		this.table.offer(ended);
 		ended.end();

@@ -11,100 +11,100 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Who holds connections open keeps nobody out.
+ * Tests for {@link PendingHandshakes}. Idle connections must not lock other nodes out.
  */
 class PendingHandshakesTests {
 
 	private final AtomicLong now = new AtomicLong();
 
-	private final PendingHandshakes places = new PendingHandshakes(4, this.now::get);
+	private final PendingHandshakes permits = new PendingHandshakes(4, this.now::get);
 
 	@Test
 	void shouldLimitSourceToHalfOfPermits() {
-		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
-		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
-		assertThat(this.places.dropped()).isZero();
-		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isFalse();
-		assertThat(this.places.tryAcquire(from("10.0.0.2"))).isTrue();
-		assertThat(this.places.dropped()).isEqualTo(1);
+		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isTrue();
+		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isTrue();
+		assertThat(this.permits.dropped()).isZero();
+		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isFalse();
+		assertThat(this.permits.tryAcquire(from("10.0.0.2"))).isTrue();
+		assertThat(this.permits.dropped()).isEqualTo(1);
 	}
 
 	@Test
 	void shouldTreatIpv6NetworkAsOneSource() {
-		assertThat(this.places.tryAcquire(from("2001:db8::1"))).isTrue();
-		assertThat(this.places.tryAcquire(from("2001:db8::2"))).isTrue();
-		assertThat(this.places.tryAcquire(from("2001:db8::3"))).isFalse();
-		assertThat(this.places.tryAcquire(from("2001:db8:0:1::1"))).isTrue();
+		assertThat(this.permits.tryAcquire(from("2001:db8::1"))).isTrue();
+		assertThat(this.permits.tryAcquire(from("2001:db8::2"))).isTrue();
+		assertThat(this.permits.tryAcquire(from("2001:db8::3"))).isFalse();
+		assertThat(this.permits.tryAcquire(from("2001:db8:0:1::1"))).isTrue();
 	}
 
 	@Test
-	void whenSourceIsAtQuotaShouldEvictItsOldestAfter100Millis() {
+	void whenSourceIsAtQuotaShouldEvictItsOldestConnectionAfterGracePeriod() {
 		FakeSocket oldest = from("10.0.0.1");
-		this.places.tryAcquire(oldest);
-		pass(60);
+		this.permits.tryAcquire(oldest);
+		advanceMillis(60);
 		FakeSocket second = from("10.0.0.1");
-		this.places.tryAcquire(second);
-		pass(39);
-		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isFalse();
-		pass(1);
-		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
+		this.permits.tryAcquire(second);
+		advanceMillis(39);
+		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isFalse();
+		advanceMillis(1);
+		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isTrue();
 		assertThat(oldest.isClosed()).isTrue();
 		assertThat(second.isClosed()).isFalse();
-		assertThat(this.places.dropped()).as("the one that came too soon, and the oldest").isEqualTo(2);
-		// The one that came last is newer than both
-		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isFalse();
+		assertThat(this.permits.dropped()).as("the refused connection and the evicted one both count as dropped").isEqualTo(2);
+		// Both remaining connections are still in their grace period
+		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isFalse();
 	}
 
 	@Test
 	void whenFullShouldEvictFromSourceWithMostPermits() {
-		this.places.tryAcquire(from("10.0.0.3"));
+		this.permits.tryAcquire(from("10.0.0.3"));
 		FakeSocket oldest = from("10.0.0.1");
-		this.places.tryAcquire(oldest);
-		this.places.tryAcquire(from("10.0.0.1"));
-		this.places.tryAcquire(from("10.0.0.2"));
-		assertThat(this.places.tryAcquire(from("10.0.0.1"))).as("to itself").isFalse();
-		assertThat(this.places.tryAcquire(from("10.0.0.4"))).isTrue();
+		this.permits.tryAcquire(oldest);
+		this.permits.tryAcquire(from("10.0.0.1"));
+		this.permits.tryAcquire(from("10.0.0.2"));
+		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).as("a source at its quota cannot evict its own connections during their grace period").isFalse();
+		assertThat(this.permits.tryAcquire(from("10.0.0.4"))).isTrue();
 		assertThat(oldest.isClosed()).isTrue();
-		assertThat(this.places.tryAcquire(from("10.0.0.5"))).as("each has one, and that for certain").isFalse();
+		assertThat(this.permits.tryAcquire(from("10.0.0.5"))).as("a source's only connection is not evicted during its grace period").isFalse();
 	}
 
 	@Test
 	void whenTwoSourcesFloodShouldStillAdmitOthers() {
 		for (int i = 0; i < 100; i++) {
-			pass(1);
-			this.places.tryAcquire(from("10.0.0.1"));
-			this.places.tryAcquire(from("10.0.0.2"));
+			advanceMillis(1);
+			this.permits.tryAcquire(from("10.0.0.1"));
+			this.permits.tryAcquire(from("10.0.0.2"));
 		}
 		FakeSocket newcomer = from("10.0.0.3");
-		assertThat(this.places.tryAcquire(newcomer)).isTrue();
+		assertThat(this.permits.tryAcquire(newcomer)).isTrue();
 		for (int i = 0; i < 99; i++) {
-			pass(1);
-			this.places.tryAcquire(from("10.0.0.1"));
-			this.places.tryAcquire(from("10.0.0.2"));
-			this.places.tryAcquire(from("10.0.0." + (4 + i)));
+			advanceMillis(1);
+			this.permits.tryAcquire(from("10.0.0.1"));
+			this.permits.tryAcquire(from("10.0.0.2"));
+			this.permits.tryAcquire(from("10.0.0." + (4 + i)));
 		}
-		assertThat(newcomer.isClosed()).as("within its tenth of a second").isFalse();
+		assertThat(newcomer.isClosed()).as("a new connection is not evicted during its 100 ms grace period").isFalse();
 	}
 
 	@Test
 	void whenTwoNetworksFloodShouldStillAdmitOthers() {
 		for (int i = 0; i < 100; i++) {
-			pass(1);
-			this.places.tryAcquire(from("2001:db8:0:1::" + i));
-			this.places.tryAcquire(from("2001:db8:0:2::" + i));
+			advanceMillis(1);
+			this.permits.tryAcquire(from("2001:db8:0:1::" + i));
+			this.permits.tryAcquire(from("2001:db8:0:2::" + i));
 		}
-		assertThat(this.places.tryAcquire(from("2001:db8:0:3::1"))).isTrue();
+		assertThat(this.permits.tryAcquire(from("2001:db8:0:3::1"))).isTrue();
 	}
 
 	@Test
 	void shouldReleasePermitOnlyOnce() {
 		FakeSocket first = from("10.0.0.1");
-		this.places.tryAcquire(first);
-		this.places.tryAcquire(from("10.0.0.1"));
-		this.places.release(first);
-		this.places.release(first);
-		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
-		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isFalse();
+		this.permits.tryAcquire(first);
+		this.permits.tryAcquire(from("10.0.0.1"));
+		this.permits.release(first);
+		this.permits.release(first);
+		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isTrue();
+		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isFalse();
 	}
 
 	@Test
@@ -113,71 +113,71 @@ class PendingHandshakesTests {
 		FakeSocket busy = from("2001:db8::1");
 		assertThat(eight.tryAcquire(busy)).isTrue();
 		assertThat(eight.tryAcquire(from("2001:db8::1"))).isTrue();
-		assertThat(eight.tryAcquire(from("2001:db8::1"))).as("half of its network's half").isFalse();
+		assertThat(eight.tryAcquire(from("2001:db8::1"))).as("one IPv6 address gets at most half of its network's quota").isFalse();
 		FakeSocket other = from("2001:db8::2");
 		assertThat(eight.tryAcquire(other)).isTrue();
 		assertThat(eight.tryAcquire(from("2001:db8::3"))).isTrue();
-		pass(100);
+		advanceMillis(100);
 		assertThat(eight.tryAcquire(from("2001:db8::4"))).isTrue();
-		assertThat(busy.isClosed()).as("the oldest of the address that has the most").isTrue();
+		assertThat(busy.isClosed()).as("the oldest connection of the address with the most permits is evicted").isTrue();
 		assertThat(other.isClosed()).isFalse();
 	}
 
 	@Test
-	void whenBusiestAddressIsTooRecentShouldEvictOldestSilentOne() {
+	void whenBusiestAddressIsInGracePeriodShouldEvictOldestOtherConnection() {
 		PendingHandshakes eight = new PendingHandshakes(8, this.now::get);
 		FakeSocket silent = from("2001:db8::2");
 		eight.tryAcquire(silent);
 		eight.tryAcquire(from("2001:db8::3"));
-		pass(100);
+		advanceMillis(100);
 		FakeSocket busy = from("2001:db8::1");
 		eight.tryAcquire(busy);
 		eight.tryAcquire(from("2001:db8::1"));
 		assertThat(eight.tryAcquire(from("2001:db8::4"))).isTrue();
-		assertThat(silent.isClosed()).as("the oldest of those that may give theirs").isTrue();
+		assertThat(silent.isClosed()).as("the oldest connection whose grace period is over is evicted").isTrue();
 		assertThat(busy.isClosed()).isFalse();
 	}
 
 	@Test
-	void whenBusiestSourceIsTooRecentShouldEvictOlderHandshakeOfAnother() {
-		this.places.tryAcquire(from("10.0.0.2"));
-		this.places.tryAcquire(from("10.0.0.3"));
-		pass(100);
-		this.places.tryAcquire(from("10.0.0.1"));
-		this.places.tryAcquire(from("10.0.0.1"));
-		assertThat(this.places.tryAcquire(from("10.0.0.4"))).isTrue();
-		assertThat(this.places.tryAcquire(from("10.0.0.5"))).isTrue();
-		assertThat(this.places.tryAcquire(from("10.0.0.6"))).as("one of two new ones").isTrue();
-		assertThat(this.places.tryAcquire(from("10.0.0.7"))).isFalse();
+	void whenBusiestSourceIsInGracePeriodShouldEvictFromOtherSources() {
+		this.permits.tryAcquire(from("10.0.0.2"));
+		this.permits.tryAcquire(from("10.0.0.3"));
+		advanceMillis(100);
+		this.permits.tryAcquire(from("10.0.0.1"));
+		this.permits.tryAcquire(from("10.0.0.1"));
+		assertThat(this.permits.tryAcquire(from("10.0.0.4"))).isTrue();
+		assertThat(this.permits.tryAcquire(from("10.0.0.5"))).isTrue();
+		assertThat(this.permits.tryAcquire(from("10.0.0.6"))).as("a source with two permits loses one to a source with none, despite the grace period").isTrue();
+		assertThat(this.permits.tryAcquire(from("10.0.0.7"))).isFalse();
 	}
 
 	@Test
-	void shouldNeitherEvictReleasedNorReleaseEvictedHandshake() {
+	void releaseAndEvictionShouldBeMutuallyExclusive() {
 		FakeSocket done = from("10.0.0.1");
 		FakeSocket slow = from("10.0.0.1");
-		this.places.tryAcquire(done);
-		this.places.tryAcquire(slow);
-		assertThat(this.places.release(done)).isTrue();
-		pass(100);
-		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
-		assertThat(this.places.tryAcquire(from("10.0.0.1"))).isTrue();
+		this.permits.tryAcquire(done);
+		this.permits.tryAcquire(slow);
+		assertThat(this.permits.release(done)).isTrue();
+		advanceMillis(100);
+		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isTrue();
+		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isTrue();
 		assertThat(done.isClosed()).isFalse();
 		assertThat(slow.isClosed()).isTrue();
-		assertThat(this.places.release(slow)).isFalse();
+		assertThat(this.permits.release(slow)).isFalse();
 	}
 
 	@Test
 	void whenClosedShouldCloseAllHandshakes() {
 		FakeSocket one = from("10.0.0.1");
 		FakeSocket other = from("10.0.0.2");
-		this.places.tryAcquire(one);
-		this.places.tryAcquire(other);
-		this.places.close();
+		this.permits.tryAcquire(one);
+		this.permits.tryAcquire(other);
+		this.permits.close();
 		assertThat(one.isClosed()).isTrue();
 		assertThat(other.isClosed()).isTrue();
 	}
 
-	private void pass(long millis) {
+	private void advanceMillis(long millis) {
 		this.now.addAndGet(TimeUnit.MILLISECONDS.toNanos(millis));
 	}
 

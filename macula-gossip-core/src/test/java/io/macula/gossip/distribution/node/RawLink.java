@@ -29,8 +29,8 @@ import io.macula.gossip.etf.TermDecoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The far end of a link without a node: after the handshake a test has the bytes in its
- * own hands.
+ * A fake peer on a plain socket. After the handshake, the test reads and writes the
+ * frames itself.
  */
 final class RawLink implements AutoCloseable {
 
@@ -59,7 +59,7 @@ final class RawLink implements AutoCloseable {
 	/**
 	 * Connect to a node and do the handshake.
 	 * @param port the port of the node
-	 * @param self what to say of this end
+	 * @param self the name, flags and creation that this end sends
 	 * @param peer the name of the node
 	 * @return the link
 	 */
@@ -70,9 +70,9 @@ final class RawLink implements AutoCloseable {
 	/**
 	 * Connect to a node and do the handshake.
 	 * @param port the port of the node
-	 * @param self what to say of this end
+	 * @param self the name, flags and creation that this end sends
 	 * @param peer the name of the node
-	 * @param cookie what to prove
+	 * @param cookie the cookie to authenticate with
 	 * @return the link
 	 */
 	static RawLink open(int port, HandshakeNode self, NodeName peer, Cookie cookie) throws IOException {
@@ -85,7 +85,7 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Connect to a node and do nothing.
+	 * Connect to a node without starting the handshake.
 	 * @param port the port of the node
 	 * @return the connection
 	 */
@@ -96,8 +96,8 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Return what the other end said of itself.
-	 * @return what it said, or {@code null} without a handshake
+	 * Return the details that the node sent in the handshake.
+	 * @return the details, or {@code null} if there was no handshake
 	 */
 	@Nullable HandshakeNode peer() {
 		return this.peer;
@@ -112,7 +112,7 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Return the next message, over ticks.
+	 * Return the next message, skipping ticks.
 	 * @return the message
 	 */
 	ControlMessage read() throws IOException {
@@ -131,21 +131,21 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until the node has read all that was written, by monitoring a name that nobody
-	 * has. A tick would not do: the node also sends its own, and omits the reply if it
-	 * has just written.
+	 * Wait until the node has read everything written so far. This method monitors an
+	 * unregistered name and waits for the exit signal. A tick would not work, because the
+	 * node also sends its own ticks and omits the reply if it has just written.
 	 */
 	void awaitRead() throws IOException {
 		AtomTerm node = AtomTerm.of(this.self.name().value());
 		write(Frames.monitor(new PidTerm(node, 1, 0, this.self.creation()), AtomTerm.of("nobody"),
 				new ReferenceTerm(node, this.self.creation(), List.of(1L))));
 		while (read().operation() != Operation.MONITOR_P_EXIT) {
-			// What it sent before
+			// Discard what the node sent earlier
 		}
 	}
 
 	/**
-	 * Begin a handshake with a name, and leave it at that.
+	 * Send only the first handshake message, which carries the node name.
 	 * @param name the name
 	 * @param creation the creation
 	 */
@@ -161,8 +161,8 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Return whether the node has not ended the connection.
-	 * @return whether it has not, as far as could be seen in 50 ms
+	 * Return whether the connection is still open.
+	 * @return {@code false} if the node closes it within 50 ms
 	 */
 	boolean isOpen() {
 		try {
@@ -178,13 +178,13 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Return whether the node ends the connection.
-	 * @return whether it does, within 15 s
+	 * Wait for the node to close the connection.
+	 * @return {@code false} if the connection is still open after 15 s without data
 	 */
 	boolean isEnded() {
 		try {
 			while (this.socket.getInputStream().read() >= 0) {
-				// What it sent before
+				// Discard what the node sent earlier
 			}
 			return true;
 		}

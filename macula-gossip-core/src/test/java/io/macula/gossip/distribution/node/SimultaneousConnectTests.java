@@ -18,18 +18,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Two nodes that connect to each other at once have one link.
+ * Tests that two nodes that connect to each other simultaneously end up with one link.
  */
 @Timeout(120)
 class SimultaneousConnectTests {
 
 	@Test
-	void whenJavaNodesConnectAtOnceShouldHaveOneLink() throws Exception {
+	void whenJavaNodesConnectSimultaneouslyShouldHaveOneLink() throws Exception {
 		int epmdPort = Loopback.freePort();
 		try (TestNode a = TestNode.start(epmdPort, "a@127.0.0.1");
 				TestNode b = TestNode.start(epmdPort, "b@127.0.0.1")) {
 			for (int i = 0; i < 100; i++) {
-				atOnce(() -> a.connect("b@127.0.0.1"), () -> b.connect("a@127.0.0.1"));
+				runConcurrently(() -> a.connect("b@127.0.0.1"), () -> b.connect("a@127.0.0.1"));
 				assertThat(a.next()).isEqualTo("up b@127.0.0.1 hidden");
 				assertThat(b.next()).isEqualTo("up a@127.0.0.1 hidden");
 				assertThat(a.node().probe(b.name())).isTrue();
@@ -46,13 +46,13 @@ class SimultaneousConnectTests {
 	@RequiresBeam
 	@ParameterizedTest
 	@ValueSource(strings = { "a@127.0.0.1", "z@127.0.0.1" })
-	void whenErlangConnectsAtOnceShouldHaveOneLink(String name) throws Exception {
+	void whenErlangAndJavaConnectSimultaneouslyShouldHaveOneLink(String name) throws Exception {
 		int epmdPort = Loopback.freePort();
 		try (TestNode java = TestNode.start(epmdPort, name);
 				BeamNode beam = BeamNode.start(epmdPort, "-name", "m@127.0.0.1", "-start_epmd", "false")) {
 			for (int i = 0; i < 30; i++) {
 				String[] pong = new String[1];
-				atOnce(() -> java.connect("m@127.0.0.1"),
+				runConcurrently(() -> java.connect("m@127.0.0.1"),
 						() -> pong[0] = beam.eval("net_adm:ping('%s')".formatted(name)));
 				assertThat(pong).containsExactly("pong");
 				assertThat(java.next()).isEqualTo("up m@127.0.0.1 visible");
@@ -67,7 +67,7 @@ class SimultaneousConnectTests {
 	}
 
 	@Test
-	void whenManyNodesConnectToAllAtOnceShouldHaveOneLinkEach() throws Exception {
+	void whenManyNodesConnectSimultaneouslyShouldHaveOneLinkPerPair() throws Exception {
 		int epmdPort = Loopback.freePort();
 		List<TestNode> nodes = new ArrayList<>();
 		try {
@@ -80,11 +80,11 @@ class SimultaneousConnectTests {
 					.forEach((other) -> node.node().connect(other.name(), null));
 			}
 			for (TestNode node : nodes) {
-				Awaitility.await("all are up").until(() -> node.events().all("up").size() >= 9);
+				Awaitility.await("the node is linked to all nine other nodes").until(() -> node.events().all("up").size() >= 9);
 			}
 			for (TestNode node : nodes) {
 				assertThat(node.events().all("up")).hasSize(9).doesNotHaveDuplicates();
-				assertThat(node.events().all("")).as("nothing but registered and up").hasSize(10);
+				assertThat(node.events().all("")).as("the only events are one registration and nine link-up events").hasSize(10);
 				assertThat(node.node().links()).hasSize(9);
 			}
 		}
@@ -93,7 +93,7 @@ class SimultaneousConnectTests {
 		}
 	}
 
-	private static void atOnce(Action one, Action other) throws Exception {
+	private static void runConcurrently(Action one, Action other) throws Exception {
 		CyclicBarrier barrier = new CyclicBarrier(2);
 		Thread thread = new Thread(() -> {
 			try {
@@ -111,7 +111,7 @@ class SimultaneousConnectTests {
 	}
 
 	/**
-	 * Something to do.
+	 * An action that may throw a checked exception.
 	 */
 	private interface Action {
 

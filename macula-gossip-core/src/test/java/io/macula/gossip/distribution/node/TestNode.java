@@ -16,8 +16,8 @@ import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.net.ListeningScope;
 
 /**
- * A node of this product on 127.0.0.1, with an EPMD port of the test's own that it serves
- * itself where nobody else does.
+ * A {@link DistributionNode} on 127.0.0.1 that records its events. It uses the test's own
+ * EPMD port, and serves EPMD there if no other process does.
  */
 public final class TestNode implements AutoCloseable {
 
@@ -78,8 +78,8 @@ public final class TestNode implements AutoCloseable {
 	}
 
 	/**
-	 * Return the next event, if it comes within the second in which nodes promise to tell
-	 * what takes no silence to be noticed.
+	 * Return the next event, waiting at most one second. A node must report an event
+	 * within that time unless detecting it requires a timeout.
 	 * @return the event, or {@code nothing} if there is none in time
 	 */
 	String nextAtOnce() throws InterruptedException {
@@ -96,7 +96,7 @@ public final class TestNode implements AutoCloseable {
 	}
 
 	/**
-	 * What a test wants otherwise than it is by default.
+	 * The settings that a test can override.
 	 */
 	public static final class Options {
 

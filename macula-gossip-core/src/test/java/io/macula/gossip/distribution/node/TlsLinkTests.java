@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Links over TLS, with nodes of this product and of Erlang/OTP.
+ * Tests TLS links between Java nodes, and between a Java node and an Erlang/OTP node.
  */
 @Timeout(120)
 @Tag("slow")
@@ -96,7 +96,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenCertificateIsForAnotherHostShouldLinkUnlessHostsAreVerified() throws Exception {
+	void whenHostVerificationIsOffShouldAcceptCertificateForAnotherHost() throws Exception {
 		try (TestNode a = tls(JAVA, "node", false); TestNode b = tls(BEAM, "other", false)) {
 			a.connect(BEAM);
 			assertThat(a.next()).isEqualTo("up b@127.0.0.1 hidden");
@@ -104,7 +104,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenHostsAreVerifiedAndCertificatesAreForThemShouldLink() throws Exception {
+	void whenHostVerificationIsOnAndCertificatesMatchShouldLink() throws Exception {
 		try (TestNode a = tls(JAVA, "node", true); TestNode b = tls("b@localhost", "node", true)) {
 			a.connect("b@localhost");
 			assertThat(a.next()).isEqualTo("up b@localhost hidden");
@@ -113,7 +113,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenHostsAreVerifiedShouldNotLinkToOneWithACertificateForAnother() throws Exception {
+	void whenHostVerificationIsOnShouldRejectServerCertificateForAnotherHost() throws Exception {
 		try (TestNode a = tls(JAVA, "node", true); TestNode b = tls(BEAM, "other", false)) {
 			a.connect(BEAM);
 			assertThat(a.next()).startsWith("failed b@127.0.0.1: ")
@@ -123,7 +123,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenHostsAreVerifiedShouldNotAdmitOneWithACertificateForAnother() throws Exception {
+	void whenHostVerificationIsOnShouldRejectClientCertificateForAnotherHost() throws Exception {
 		try (TestNode a = tls(JAVA, "node", true); TestNode b = tls(BEAM, "other", false)) {
 			b.connect(JAVA);
 			assertThat(a.next()).startsWith("refused b@127.0.0.1 NOT_ALLOWED: ")
@@ -134,7 +134,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenTlsIsReplacedShouldUseItForNewLinksAndKeepTheOthers(@TempDir Path later) throws Exception {
+	void whenTlsContextIsReplacedShouldUseItForNewLinksAndKeepExistingLinks(@TempDir Path later) throws Exception {
 		TestCertificates renewed = TestCertificates.create(later);
 		AtomicReference<LinkTls> current = new AtomicReference<>(tls());
 		try (TestNode a = TestNode.start(this.epmdPort, JAVA,
@@ -174,7 +174,7 @@ class TlsLinkTests {
 	@ParameterizedTest
 	@CsvSource({ "tlsv1.2, false", "tlsv1.3, false", "tlsv1.2, true", "tlsv1.3, true" })
 	void whenErlangUsesTlsShouldLinkInEitherDirection(String version, boolean verifyHost) throws Exception {
-		// OTP compares the name of the host with names in the certificate, never with
+		// OTP matches the host against the certificate's DNS names, never its IP
 		// addresses
 		try (TestNode java = tls("java@localhost", "node", verifyHost);
 				BeamNode beam = BeamNode.start(this.epmdPort, "-sname", "b@localhost", "-start_epmd", "false",

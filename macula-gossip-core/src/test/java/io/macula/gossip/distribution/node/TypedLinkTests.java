@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Types are told to nodes that have agreed to it in the handshake, and to no other.
+ * Tests that a node sends type information only to peers that negotiated it in the
+ * handshake.
  */
 @Timeout(60)
 class TypedLinkTests {
@@ -38,7 +39,8 @@ class TypedLinkTests {
 	private static final Duration LONG = Duration.ofSeconds(10);
 
 	/**
-	 * A flag that the code must never say otherwise, since nodes of other versions do.
+	 * The handshake flag for typed messages. Its value must never change, because nodes
+	 * of other versions rely on it.
 	 */
 	private static final long TYPED = 1L << 61;
 
@@ -62,9 +64,9 @@ class TypedLinkTests {
 	void messageShouldUseNegotiatedFormat(boolean typed) throws Exception {
 		try (RawLink link = link(typed)) {
 			assertThat(this.java.node().send(C, "there", PAYLOAD)).isTrue();
-			assertThat(message(link)).isEqualTo(form(typed));
+			assertThat(message(link)).isEqualTo(expectedPayload(typed));
 			assertThat(this.java.node().send(C, "there", PAYLOAD, LONG)).isTrue();
-			assertThat(message(link)).isEqualTo(form(typed));
+			assertThat(message(link)).isEqualTo(expectedPayload(typed));
 		}
 	}
 
@@ -75,7 +77,7 @@ class TypedLinkTests {
 			CompletableFuture<Term> answer = this.java.node().call(C, "there", PAYLOAD, LONG, (term) -> term);
 			assertThat(link.read().operation()).isEqualTo(Operation.MONITOR_P);
 			GenCall call = GenCall.read(message(link));
-			assertThat(call.request()).isEqualTo(form(typed));
+			assertThat(call.request()).isEqualTo(expectedPayload(typed));
 			link.write(Frames.send(call.from(), TupleTerm.of(call.tag(), Term.of(8))));
 			assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(8));
 		}
@@ -88,7 +90,7 @@ class TypedLinkTests {
 			PidTerm pid = new PidTerm(AtomTerm.of(C.value()), 1, 0, 77);
 			ReferenceTerm reference = new ReferenceTerm(pid.node(), 77, List.of(1L, 2L, 3L));
 			link.write(Frames.sendToName(pid, "here", GenCall.message(pid, reference, Term.of(7))));
-			assertThat(message(link)).isEqualTo(TupleTerm.of(reference, form(typed)));
+			assertThat(message(link)).isEqualTo(TupleTerm.of(reference, expectedPayload(typed)));
 		}
 	}
 
@@ -106,7 +108,7 @@ class TypedLinkTests {
 		return link;
 	}
 
-	private static AtomTerm form(boolean typed) {
+	private static AtomTerm expectedPayload(boolean typed) {
 		return AtomTerm.of((typed) ? "typed" : "plain");
 	}
 

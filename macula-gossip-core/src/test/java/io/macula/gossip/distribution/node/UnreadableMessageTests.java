@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Messages with a kind of term that came after this version, such as the records of OTP
- * 29, and those that are too large: each is lost by itself, and whoever waits is told.
+ * Tests messages that are too large or contain an unknown term type, such as an OTP 29
+ * record. The node drops only that message, and any call that waits for it fails.
  */
 @Timeout(60)
 class UnreadableMessageTests {
@@ -73,25 +73,25 @@ class UnreadableMessageTests {
 
 	@Test
 	void whenMessageIsUnreadableShouldCountItAndKeepLink() throws Exception {
-		this.link.write(ofUnknownKind(Term.of(7)));
-		Awaitility.await("it is counted").until(() -> this.java.node().droppedMessages() == 1);
+		this.link.write(frameWithUnknownTag(Term.of(7)));
+		Awaitility.await("the unreadable message counts as dropped").until(() -> this.java.node().droppedMessages() == 1);
 		assertThat(this.java.node().links()).hasSize(1);
 	}
 
 	@Test
 	void whenRequestIsUnreadableShouldFailCallAtOnce() throws Exception {
 		this.link.write(Frames.monitor(SENDER, AtomTerm.of("here"), REFERENCE));
-		this.link.write(ofUnknownKind(GenCall.message(SENDER, REFERENCE, BinaryTerm.of(new byte[10_000]))));
-		byte[] told = Frames.monitorExit(AtomTerm.of("here"), SENDER, REFERENCE, Delivery.REQUEST_UNREADABLE);
-		assertThat(this.link.read()).isEqualTo(ControlMessage.read(ByteBuffer.wrap(told), new TermDecoder()));
+		this.link.write(frameWithUnknownTag(GenCall.message(SENDER, REFERENCE, BinaryTerm.of(new byte[10_000]))));
+		byte[] expectedExit = Frames.monitorExit(AtomTerm.of("here"), SENDER, REFERENCE, Delivery.REQUEST_UNREADABLE);
+		assertThat(this.link.read()).isEqualTo(ControlMessage.read(ByteBuffer.wrap(expectedExit), new TermDecoder()));
 	}
 
 	@Test
 	void whenRequestIsTooLargeShouldFailCallAtOnce() throws Exception {
 		this.link.write(Frames.monitor(SENDER, AtomTerm.of("here"), REFERENCE));
 		this.link.write(Frames.sendToName(SENDER, "here", GenCall.message(SENDER, REFERENCE, TOO_LARGE)));
-		byte[] told = Frames.monitorExit(AtomTerm.of("here"), SENDER, REFERENCE, ControlMessageHandler.SYSTEM_LIMIT);
-		assertThat(this.link.read()).isEqualTo(ControlMessage.read(ByteBuffer.wrap(told), new TermDecoder()));
+		byte[] expectedExit = Frames.monitorExit(AtomTerm.of("here"), SENDER, REFERENCE, ControlMessageHandler.SYSTEM_LIMIT);
+		assertThat(this.link.read()).isEqualTo(ControlMessage.read(ByteBuffer.wrap(expectedExit), new TermDecoder()));
 	}
 
 	@Test
@@ -111,9 +111,9 @@ class UnreadableMessageTests {
 		TupleTerm request = TupleTerm.of(IntegerTerm.of(Operation.SPAWN_REQUEST), REFERENCE, SENDER, SENDER,
 				TupleTerm.of(AtomTerm.of("m"), AtomTerm.of("f"), Term.of(1)), ListTerm.of());
 		this.link.write(ControlMessage.write(request, TOO_LARGE));
-		ControlMessage told = this.link.read();
-		assertThat(told.operation()).isEqualTo(Operation.SPAWN_REPLY);
-		assertThat(told.reference(1)).isEqualTo(REFERENCE);
+		ControlMessage reply = this.link.read();
+		assertThat(reply.operation()).isEqualTo(Operation.SPAWN_REPLY);
+		assertThat(reply.reference(1)).isEqualTo(REFERENCE);
 	}
 
 	@Test
@@ -129,7 +129,7 @@ class UnreadableMessageTests {
 			.withMessageContaining("unreadable_reason");
 	}
 
-	private void assertUnreadableResponseFailsCall(Term body, String why, Consumer<byte[]> change) throws Exception {
+	private void assertUnreadableResponseFailsCall(Term body, String expectedMessage, Consumer<byte[]> change) throws Exception {
 		CompletableFuture<Term> answer = this.java.node()
 			.call(NodeName.of(NODE.name()), "server", Term.of(7), Duration.ofSeconds(30));
 		ControlMessage message = this.link.read();
@@ -145,7 +145,7 @@ class UnreadableMessageTests {
 			.havingCause()
 			.isInstanceOfSatisfying(CallException.class,
 					(ex) -> assertThat(ex.getReason()).isEqualTo(CallException.Reason.ANSWER_UNREADABLE))
-			.withMessageContaining(why);
+			.withMessageContaining(expectedMessage);
 	}
 
 	@Test
@@ -159,9 +159,9 @@ class UnreadableMessageTests {
 	}
 
 	/**
-	 * Make a message whose last value is of a kind that nobody knows.
+	 * Return a frame whose last term has an unknown type tag.
 	 */
-	private static byte[] ofUnknownKind(Term message) {
+	private static byte[] frameWithUnknownTag(Term message) {
 		byte[] frame = Frames.sendToName(SENDER, "here", message);
 		byte[] last = TermEncoder.encode((message instanceof TupleTerm tuple) ? tuple.get(2) : message);
 		int at = frame.length - (last.length - 1);

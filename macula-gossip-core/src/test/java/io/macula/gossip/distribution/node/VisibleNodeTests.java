@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A visible node of this product among nodes of Erlang/OTP disturbs nothing of what they
- * do with all visible nodes.
+ * Tests that a visible Java node does not disrupt the Erlang/OTP services that involve
+ * all visible nodes, such as {@code global}, {@code pg} and multicalls.
  */
 @RequiresBeam
 @Timeout(120)
@@ -54,7 +54,7 @@ class VisibleNodeTests {
 	}
 
 	@Test
-	void shouldBeAmongTheVisibleNodesAndMonitoredAsSuch() throws Exception {
+	void erlangShouldListAndMonitorJavaNodeAsVisible() throws Exception {
 		assertThat(this.b.eval("lists:sort(nodes())")).isEqualTo("['c@127.0.0.1','java@127.0.0.1']");
 		assertThat(this.b.eval("nodes(hidden)")).isEqualTo("[]");
 		this.b.eval("net_kernel:monitor_nodes(true)");
@@ -64,38 +64,38 @@ class VisibleNodeTests {
 	}
 
 	@Test
-	void shouldNotHoldUpGlobalNamesAndLocks() throws Exception {
-		assertThat(within(this.b, "global:sync()")).isEqualTo("ok");
-		assertThat(within(this.c, "global:sync()")).isEqualTo("ok");
-		assertThat(within(this.b, "global:register_name(one, whereis(init))")).isEqualTo("yes");
-		assertThat(within(this.c, "node(global:whereis_name(one))")).isEqualTo("'b@127.0.0.1'");
-		assertThat(within(this.c, "global:register_name(one, whereis(user))")).isEqualTo("no");
-		assertThat(within(this.c, "global:trans({lock, self()}, fun() -> done end)")).isEqualTo("done");
-		assertThat(within(this.b, "global:unregister_name(one)")).isEqualTo("ok");
-		assertThat(within(this.c, "global:whereis_name(one)")).isEqualTo("undefined");
+	void shouldNotBlockGlobalNamesAndLocks() throws Exception {
+		assertThat(evalWithTimeout(this.b, "global:sync()")).isEqualTo("ok");
+		assertThat(evalWithTimeout(this.c, "global:sync()")).isEqualTo("ok");
+		assertThat(evalWithTimeout(this.b, "global:register_name(one, whereis(init))")).isEqualTo("yes");
+		assertThat(evalWithTimeout(this.c, "node(global:whereis_name(one))")).isEqualTo("'b@127.0.0.1'");
+		assertThat(evalWithTimeout(this.c, "global:register_name(one, whereis(user))")).isEqualTo("no");
+		assertThat(evalWithTimeout(this.c, "global:trans({lock, self()}, fun() -> done end)")).isEqualTo("done");
+		assertThat(evalWithTimeout(this.b, "global:unregister_name(one)")).isEqualTo("ok");
+		assertThat(evalWithTimeout(this.c, "global:whereis_name(one)")).isEqualTo("undefined");
 	}
 
 	@Test
-	void shouldNotHoldUpNodesThatJoin() throws Exception {
-		assertThat(within(this.b, "global:register_name(one, whereis(init))")).isEqualTo("yes");
+	void shouldNotBlockJoiningErlangNodes() throws Exception {
+		assertThat(evalWithTimeout(this.b, "global:register_name(one, whereis(init))")).isEqualTo("yes");
 		try (BeamNode d = beam("d")) {
 			assertThat(d.eval("net_adm:ping('java@127.0.0.1')")).isEqualTo("pong");
 			assertThat(d.eval("net_adm:ping('b@127.0.0.1')")).isEqualTo("pong");
-			assertThat(within(d, "global:sync()")).isEqualTo("ok");
-			assertThat(within(d, "node(global:whereis_name(one))")).isEqualTo("'b@127.0.0.1'");
-			Awaitility.await("d is linked to all")
+			assertThat(evalWithTimeout(d, "global:sync()")).isEqualTo("ok");
+			assertThat(evalWithTimeout(d, "node(global:whereis_name(one))")).isEqualTo("'b@127.0.0.1'");
+			Awaitility.await("node d is linked to the three other nodes")
 				.until(() -> d.eval("lists:sort(nodes())").equals("['b@127.0.0.1','c@127.0.0.1','java@127.0.0.1']"));
 		}
 	}
 
 	@Test
-	void whenOneOfItsLinksEndsShouldKeepTheOthers() throws Exception {
-		assertThat(within(this.b, "global:sync()")).isEqualTo("ok");
+	void whenOneLinkClosesShouldKeepOtherLinks() throws Exception {
+		assertThat(evalWithTimeout(this.b, "global:sync()")).isEqualTo("ok");
 		this.java.node().disconnect(B, "for the test");
 		assertThat(this.java.next()).isEqualTo("down b@127.0.0.1: for the test");
-		Awaitility.await("b has seen it").until(() -> this.b.eval("nodes()").equals("['c@127.0.0.1']"));
-		assertThat(within(this.b, "global:sync()")).isEqualTo("ok");
-		assertThat(within(this.c, "global:sync()")).isEqualTo("ok");
+		Awaitility.await("node b no longer lists the Java node").until(() -> this.b.eval("nodes()").equals("['c@127.0.0.1']"));
+		assertThat(evalWithTimeout(this.b, "global:sync()")).isEqualTo("ok");
+		assertThat(evalWithTimeout(this.c, "global:sync()")).isEqualTo("ok");
 		assertThat(this.c.eval("lists:sort(nodes())")).isEqualTo("['b@127.0.0.1','java@127.0.0.1']");
 		assertThat(this.java.events().isEmpty()).isTrue();
 	}
@@ -104,25 +104,25 @@ class VisibleNodeTests {
 	void shouldNotDisturbProcessGroups() throws Exception {
 		this.b.eval("pg:start(scope)");
 		this.c.eval("pg:start(scope)");
-		assertThat(within(this.b, "pg:join(scope, group, whereis(init))")).isEqualTo("ok");
-		Awaitility.await("c sees the member")
+		assertThat(evalWithTimeout(this.b, "pg:join(scope, group, whereis(init))")).isEqualTo("ok");
+		Awaitility.await("node c sees the process that joined the group on node b")
 			.until(() -> this.c.eval("[node(P) || P <- pg:get_members(scope, group)]").equals("['b@127.0.0.1']"));
 	}
 
 	@Test
-	void shouldAnswerCallsToAllNodesAtOnceWithAnError() throws Exception {
-		assertThat(within(this.b, "lists:sort(element(1, rpc:multicall(nodes(), erlang, node, [])))"))
+	void whenErlangMulticallsShouldReturnErrorWithoutBlocking() throws Exception {
+		assertThat(evalWithTimeout(this.b, "lists:sort(element(1, rpc:multicall(nodes(), erlang, node, [])))"))
 			.isEqualTo("['c@127.0.0.1',{badrpc,notsup}]");
-		assertThat(within(this.b, "lists:sort(erpc:multicall(nodes(), erlang, node, []))"))
+		assertThat(evalWithTimeout(this.b, "lists:sort(erpc:multicall(nodes(), erlang, node, []))"))
 			.isEqualTo("[{error,{erpc,notsup}},{ok,'c@127.0.0.1'}]");
-		assertThat(within(this.b, "lists:sort(element(2, gen_server:multi_call(nodes(), nobody, any)))"))
+		assertThat(evalWithTimeout(this.b, "lists:sort(element(2, gen_server:multi_call(nodes(), nobody, any)))"))
 			.isEqualTo("['c@127.0.0.1','java@127.0.0.1']");
-		assertThat(within(this.b, "lists:sort(element(2, rpc:sbcast(nodes(), nobody, any)))"))
+		assertThat(evalWithTimeout(this.b, "lists:sort(element(2, rpc:sbcast(nodes(), nobody, any)))"))
 			.isEqualTo("['c@127.0.0.1','java@127.0.0.1']");
 	}
 
-	// The name server waits for ever where it waits at all
-	private static String within(BeamNode beam, String expression) throws Exception {
+	// Calls to the global name server have no timeout of their own
+	private static String evalWithTimeout(BeamNode beam, String expression) throws Exception {
 		return beam.eval("S = self(), spawn(fun() -> S ! {result, catch " + expression
 				+ "} end), receive {result, R} -> R after 10000 -> hangs end");
 	}
