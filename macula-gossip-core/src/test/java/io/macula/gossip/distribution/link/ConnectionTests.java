@@ -19,14 +19,14 @@ class ConnectionTests {
 	@Test
 	@Requires(LoopbackAliases.class)
 	void whenUsingLoopbackAliasShouldNotReportLocalAddressLost() throws Exception {
-		// Where Debian has the machine's own name lead to
+		// Debian resolves the machine's own host name to this address
 		InetAddress alias = InetAddress.getByName("127.0.1.1");
 		try (ServerSocket server = new ServerSocket(0, 1, alias);
 				Socket client = new Socket(alias, server.getLocalPort());
 				Connection connection = Connection.accepted(server.accept(), null, LinkEncryption.NONE)) {
 			assertThat(connection.hasLostLocalAddress()).isFalse();
 			connection.shutdownOutput();
-			assertThat(connection.isClosed()).as("it is read from until the other side closes it").isFalse();
+			assertThat(connection.isClosed()).as("the connection stays open for reading after its output is shut down").isFalse();
 			assertThat(client.getInputStream().read()).isEqualTo(-1);
 		}
 	}

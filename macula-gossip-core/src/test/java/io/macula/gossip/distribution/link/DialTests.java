@@ -14,13 +14,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * An attempt to connect that is given up.
+ * Tests for cancelling a {@link Dial}.
  */
 @Timeout(10)
 class DialTests {
 
 	@Test
-	void whenCancelledShouldCloseFurtherSockets() throws Exception {
+	void whenCancelledShouldCloseSocketThatIsSetLater() throws Exception {
 		Dial dial = new Dial(NodeName.of("a@host"), null);
 		dial.end();
 		try (Socket next = new Socket()) {
@@ -30,19 +30,20 @@ class DialTests {
 	}
 
 	/**
-	 * An end in order would have the system send it again, for as long as it takes: the
-	 * other node could make the link of it that the two have long had elsewhere.
+	 * After a graceful close, the operating system would keep retransmitting lost
+	 * handshake data. The peer could then make this connection the link while the two
+	 * nodes already use another.
 	 */
 	@Test
 	void whenCancelledShouldResetConnection() throws Exception {
 		try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 				Socket socket = new Socket(server.getInetAddress(), server.getLocalPort());
-				Socket there = server.accept()) {
+				Socket accepted = server.accept()) {
 			Dial dial = new Dial(NodeName.of("a@host"), null);
 			dial.setSocket(socket);
 			dial.begin(0);
 			dial.end();
-			InputStream input = there.getInputStream();
+			InputStream input = accepted.getInputStream();
 			assertThatExceptionOfType(SocketException.class).isThrownBy(input::read).withMessage("Connection reset");
 		}
 	}

@@ -11,8 +11,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Two connections of two nodes that cross, where ours began once it had waited for the
- * other one in vain.
+ * Tests for {@link LinkSlot} during a simultaneous connect. In each test, the local dial
+ * has started after it timed out waiting for a slow incoming handshake. "Greater" and
+ * "lesser" refer to the sort order of the node names.
  */
 class LinkSlotTests {
 
@@ -22,7 +23,7 @@ class LinkSlotTests {
 
 	private static final HandshakeNode GREATER = new HandshakeNode(NodeName.of("z@host"), 0, 1, null);
 
-	private static final HandshakeNode LESSER_OF_OURS = new HandshakeNode(LESSER.name(), -1, 1, null);
+	private static final HandshakeNode LESSER_JAVA = new HandshakeNode(LESSER.name(), -1, 1, null);
 
 	private final LinkSlot slot = new LinkSlot();
 
@@ -44,9 +45,9 @@ class LinkSlotTests {
 
 	@Test
 	void whenLesserPeerIsJavaNodeShouldAllowIncomingUntilDialAuthenticates() {
-		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, 0)).isTrue();
+		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, 0)).isTrue();
 		assertThat(this.dial.beginAuthentication(0)).isTrue();
-		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, 0)).isFalse();
+		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, 0)).isFalse();
 	}
 
 	@Test
@@ -71,16 +72,16 @@ class LinkSlotTests {
 	void whenDialAuthenticationStallsShouldAllowIncoming() {
 		this.dial.beginAuthentication(0);
 		long second = TimeUnit.SECONDS.toNanos(1);
-		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, second)).isFalse();
+		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, second)).isFalse();
 		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, second))
 			.isEqualTo(HandshakeStatus.NOK);
-		assertThat(this.slot.isFreeFor(this.slow, LESSER_OF_OURS, SELF, second + 1)).isTrue();
+		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, second + 1)).isTrue();
 		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, second + 1))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 	}
 
 	@Test
-	void whenDialHasAlreadyWaitedForIncomingShouldNotBlockItAgain() {
+	void whenDialHasAlreadyWaitedForIncomingHandshakeShouldNotWaitAgain() {
 		assertThat(this.slot.isBlocked(this.dial)).isFalse();
 	}
 
@@ -88,10 +89,10 @@ class LinkSlotTests {
 	void whenLesserJavaNodeConnectsLaterShouldDelayDialAuthentication() {
 		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
-		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_OF_OURS, SELF)).isTrue();
-		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER, SELF)).as("a BEAM node has given up its own")
+		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_JAVA, SELF)).isTrue();
+		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER, SELF)).as("the dial does not wait for a BEAM peer, which has abandoned its own connection")
 			.isFalse();
-		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_OF_OURS, NodeName.of("A@host"))).isFalse();
+		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_JAVA, NodeName.of("A@host"))).isFalse();
 	}
 
 }

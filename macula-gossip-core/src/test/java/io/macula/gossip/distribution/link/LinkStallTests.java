@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * In a TLS key update, the reader of a link can block without a timeout.
+ * Tests for stall detection in {@link Link}. During a TLS key update, the link's reader
+ * can block without a timeout.
  */
 class LinkStallTests {
 

@@ -28,7 +28,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * One link at most with each node, and the listener told of each once.
+ * Tests for {@link LinkTable}. Each peer has at most one link, and the listener is
+ * notified of each link once. "Greater" and "lesser" refer to the sort order of the node
+ * names.
  */
 @Timeout(30)
 class LinkTableTests {
@@ -75,7 +77,7 @@ class LinkTableTests {
 
 	@Test
 	void whenLesserNodeConnectsSimultaneouslyShouldKeepOutgoingConnection() throws Exception {
-		Dial dial = begun(LESSER);
+		Dial dial = startDial(LESSER);
 		assertThat(this.table.registerIncoming(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.NOK);
 		assertThat(dial.isCancelled()).isFalse();
 		this.table.beginAuthentication(dial, node(dial.peer()));
@@ -87,54 +89,54 @@ class LinkTableTests {
 
 	@Test
 	void whenLesserNodeDoesNotAnswerDialShouldAcceptItsConnection() throws Exception {
-		Dial dial = begun(LESSER);
+		Dial dial = startDial(LESSER);
 		this.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(501));
-		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
-		assertThat(this.table.registerIncoming(acceptance)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
-		assertThat(dial.isCancelled()).as("until that has come through").isFalse();
+		IncomingHandshake incoming = new IncomingHandshake(LESSER);
+		assertThat(this.table.registerIncoming(incoming)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
+		assertThat(dial.isCancelled()).as("the dial continues until the incoming connection becomes the link").isFalse();
 		Link link = link(LESSER);
-		this.table.claim(link, acceptance);
+		this.table.claim(link, incoming);
 		assertThat(dial.isCancelled()).isTrue();
 		assertThatFails(() -> this.table.beginAuthentication(dial, node(dial.peer())), Reason.ALREADY_CONNECTED);
-		this.table.unregisterIncoming(acceptance);
+		this.table.unregisterIncoming(incoming);
 		this.table.reportUp(link);
 		assertThat(this.events.next()).isEqualTo("up a@host hidden");
 	}
 
 	@Test
 	void whenDialIsAuthenticatingShouldRefuseIncomingConnection() throws Exception {
-		Dial dial = begun(LESSER);
+		Dial dial = startDial(LESSER);
 		this.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(501));
-		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
-		this.table.registerIncoming(acceptance);
+		IncomingHandshake incoming = new IncomingHandshake(LESSER);
+		this.table.registerIncoming(incoming);
 		this.table.beginAuthentication(dial, node(dial.peer()));
-		assertThatFails(() -> this.table.claim(link(LESSER), acceptance), Reason.ALREADY_CONNECTED);
+		assertThatFails(() -> this.table.claim(link(LESSER), incoming), Reason.ALREADY_CONNECTED);
 		this.table.claim(link(LESSER), dial);
 	}
 
 	@Test
 	void whenGreaterNodeConnectsSimultaneouslyShouldUseItsConnection() throws Exception {
-		Dial dial = begun(GREATER);
-		IncomingHandshake acceptance = new IncomingHandshake(GREATER);
-		assertThat(this.table.registerIncoming(acceptance)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
+		Dial dial = startDial(GREATER);
+		IncomingHandshake incoming = new IncomingHandshake(GREATER);
+		assertThat(this.table.registerIncoming(incoming)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		this.table.yield(dial);
 		assertThat(dial.isCancelled()).isTrue();
 		this.table.fail(dial, "its connection was closed");
 		assertThatFails(() -> this.table.claim(link(GREATER), dial), Reason.ALREADY_CONNECTED);
 		Link link = link(GREATER);
 		this.table.claim(link, new IncomingHandshake(link.name()));
-		this.table.unregisterIncoming(acceptance);
+		this.table.unregisterIncoming(incoming);
 		this.table.reportUp(link);
 		assertThat(this.events.next()).isEqualTo("up z@host hidden");
 	}
 
 	@Test
 	void whenGreaterNodeYieldsShouldKeepOutgoingConnection() throws Exception {
-		Dial dial = begun(GREATER);
-		IncomingHandshake acceptance = new IncomingHandshake(GREATER);
-		this.table.registerIncoming(acceptance);
+		Dial dial = startDial(GREATER);
+		IncomingHandshake incoming = new IncomingHandshake(GREATER);
+		this.table.registerIncoming(incoming);
 		this.table.beginAuthentication(dial, node(dial.peer()));
-		this.table.unregisterIncoming(acceptance);
+		this.table.unregisterIncoming(incoming);
 		assertThat(dial.isCancelled()).isFalse();
 		Link link = link(GREATER);
 		this.table.claim(link, dial);
@@ -145,37 +147,37 @@ class LinkTableTests {
 
 	@Test
 	void whenYieldedDialIsNotLinkedInTimeShouldReportFailure() throws Exception {
-		Dial dial = begun(GREATER);
+		Dial dial = startDial(GREATER);
 		this.table.yield(dial);
 		this.table.expire(dial, ConnectFailure.of("for the test"));
 		assertThat(this.events.next()).isEqualTo("failed z@host: for the test");
 	}
 
 	@Test
-	void whenNodeConnectsBeforeItKnowsOfUsShouldWaitForItsOutcome() throws Exception {
+	void whenIncomingHandshakeStartsFirstShouldDelayDialUntilItEnds() throws Exception {
 		Dial dial = new Dial(LESSER, null);
 		this.table.offer(dial);
-		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
-		assertThat(this.table.registerIncoming(acceptance)).isEqualTo(HandshakeStatus.OK);
-		AtomicBoolean over = new AtomicBoolean();
-		FutureTask<List<Boolean>> attempt = new FutureTask<>(() -> List.of(this.table.begin(dial), over.get()));
+		IncomingHandshake incoming = new IncomingHandshake(LESSER);
+		assertThat(this.table.registerIncoming(incoming)).isEqualTo(HandshakeStatus.OK);
+		AtomicBoolean incomingEnded = new AtomicBoolean();
+		FutureTask<List<Boolean>> attempt = new FutureTask<>(() -> List.of(this.table.begin(dial), incomingEnded.get()));
 		Thread dialling = new Thread(attempt);
 		dialling.start();
-		Awaitility.await("the attempt waits or has ended")
+		Awaitility.await("the dial is waiting for the incoming handshake or has finished")
 			.pollInSameThread()
 			.until(() -> dialling.getState() == Thread.State.TIMED_WAITING || attempt.isDone());
-		over.set(true);
-		this.table.unregisterIncoming(acceptance);
-		assertThat(attempt.get()).as("the attempt continues, and only after the incoming handshake")
+		incomingEnded.set(true);
+		this.table.unregisterIncoming(incoming);
+		assertThat(attempt.get()).as("the dial continues, but only after the incoming handshake has ended")
 			.containsExactly(true, true);
 	}
 
 	@Test
-	void whenNodeIsLinkedMeanwhileShouldNotBegin() throws Exception {
+	void whenPeerLinksBeforeDialBeginsShouldCancelDial() throws Exception {
 		Dial dial = new Dial(LESSER, null);
 		this.table.offer(dial);
-		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
-		this.table.registerIncoming(acceptance);
+		IncomingHandshake incoming = new IncomingHandshake(LESSER);
+		this.table.registerIncoming(incoming);
 		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		assertThat(this.table.begin(dial)).isFalse();
 		assertThat(dial.isCancelled()).isTrue();
@@ -183,7 +185,7 @@ class LinkTableTests {
 
 	@Test
 	void whenDialTimesOutShouldReportItOnce() throws Exception {
-		Dial dial = begun(LESSER);
+		Dial dial = startDial(LESSER);
 		this.table.expire(dial, ConnectFailure.of("too slow"));
 		this.table.fail(dial, "closed");
 		assertThat(dial.isCancelled()).isTrue();
@@ -248,8 +250,8 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenAttemptHasLedToALinkShouldNotEndItsConnection() throws Exception {
-		Dial dial = begun(LESSER);
+	void whenDialTimesOutAfterLinkingShouldNotCancelIt() throws Exception {
+		Dial dial = startDial(LESSER);
 		this.table.beginAuthentication(dial, node(dial.peer()));
 		this.table.claim(link(LESSER), dial);
 		this.table.expire(dial, ConnectFailure.of("too slow"));
@@ -257,15 +259,15 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenReplacedShouldReportDownBeforeUpAndIgnoreOldProbeResponse() throws Exception {
+	void whenLinkIsReplacedShouldReportDownBeforeUpAndIgnoreOldProbeResponse() throws Exception {
 		Link old = link(LESSER);
 		this.table.claim(old, new IncomingHandshake(LESSER));
 		this.table.reportUp(old);
 		assertThatFails(() -> this.table.claim(link(LESSER), new IncomingHandshake(LESSER)), Reason.ALREADY_CONNECTED);
 		Link link = link(LESSER);
-		IncomingHandshake acceptance = new IncomingHandshake(LESSER);
-		assertThat(this.table.registerIncoming(acceptance)).isEqualTo(HandshakeStatus.ALIVE);
-		this.table.claim(link, acceptance);
+		IncomingHandshake incoming = new IncomingHandshake(LESSER);
+		assertThat(this.table.registerIncoming(incoming)).isEqualTo(HandshakeStatus.ALIVE);
+		this.table.claim(link, incoming);
 		this.table.remove(old, "closed");
 		this.table.reportUp(link);
 		this.table.reportProbeAnswered(old);
@@ -298,13 +300,13 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenTwoConnectAtOnceWhereThereIsRoomForOneShouldMakeOneLink() throws Exception {
+	void whenTwoPeersRaceForLastAllowedLinkShouldLinkOnlyOne() throws Exception {
 		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
-		Dial dial = begun(GREATER);
-		IncomingHandshake acceptance = new IncomingHandshake(OTHER);
-		this.table.registerIncoming(acceptance);
+		Dial dial = startDial(GREATER);
+		IncomingHandshake incoming = new IncomingHandshake(OTHER);
+		this.table.registerIncoming(incoming);
 		assertThat(this.table.rejectionReason(GREATER)).isNull();
-		this.table.claim(link(OTHER), acceptance);
+		this.table.claim(link(OTHER), incoming);
 		assertThatFails(() -> this.table.claim(link(GREATER), dial), Reason.NOT_ALLOWED);
 		assertThat(this.table.link(GREATER)).isNull();
 	}
@@ -315,7 +317,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenAConnectIsAskedForWhileTheLinkIsClosingShouldAnswerIt() throws Exception {
+	void whenDialIsRequestedWhileLinkIsClosingShouldReportFailure() throws Exception {
 		Link link = link(LESSER, () -> assertThat(this.table.offer(new Dial(LESSER, null))).isFalse());
 		this.table.claim(link, new IncomingHandshake(LESSER));
 		this.table.reportUp(link);
@@ -327,7 +329,7 @@ class LinkTableTests {
 
 	@Test
 	void whenClosedShouldAcceptNoMoreLinks() throws Exception {
-		Dial dial = begun(LESSER);
+		Dial dial = startDial(LESSER);
 		Link link = link(GREATER);
 		this.table.claim(link, new IncomingHandshake(GREATER));
 		this.table.close("for the test");
@@ -337,7 +339,7 @@ class LinkTableTests {
 		assertThatFails(() -> this.table.claim(link(LESSER), dial), Reason.CLOSED);
 	}
 
-	private Dial begun(NodeName peer) throws InterruptedException {
+	private Dial startDial(NodeName peer) throws InterruptedException {
 		Dial dial = new Dial(peer, null);
 		assertThat(this.table.offer(dial)).isTrue();
 		assertThat(this.table.begin(dial)).isTrue();

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A peer that has closed the connection fails our writes, although its last messages have
- * arrived.
+ * Tests for write failures in {@link Link}. Writes fail once the peer has closed the
+ * connection, but the peer's last messages may still be waiting to be read.
  */
 class LinkWriteFailureTests {
 
@@ -33,7 +33,7 @@ class LinkWriteFailureTests {
 	private volatile Runnable write;
 
 	@Test
-	void whenAWriteFailsShouldStillReadWhatHasArrived() {
+	void whenWriteFailsShouldStillDeliverReceivedFrames() {
 		failAWrite();
 		this.arrived.complete(new ByteArrayInputStream(new byte[] { 0, 0, 0, 1, 7, 0, 0, 0, 1, 8 }));
 		assertThat(this.closed.join()).contains("the other node closed");

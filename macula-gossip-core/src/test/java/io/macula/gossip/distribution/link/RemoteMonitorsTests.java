@@ -10,18 +10,18 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Another node can set as many monitors and links as it likes, and has ten thousand of
- * each.
+ * Tests for {@link RemoteMonitors}. A peer can hold at most 10,000 monitors and 10,000
+ * process links.
  */
 class RemoteMonitorsTests {
 
 	private static final int LIMIT = 10_000;
 
-	private static final AtomTerm THERE = new AtomTerm("there@h");
+	private static final AtomTerm REMOTE_NODE = new AtomTerm("there@h");
 
-	private static final PidTerm OURS = new PidTerm(new AtomTerm("here@h"), 7, 0, 1);
+	private static final PidTerm LOCAL_PID = new PidTerm(new AtomTerm("here@h"), 7, 0, 1);
 
-	private final RemoteMonitors watches = new RemoteMonitors();
+	private final RemoteMonitors monitors = new RemoteMonitors();
 
 	@Test
 	void shouldLimitMonitorsToTenThousand() {
@@ -29,33 +29,33 @@ class RemoteMonitorsTests {
 			assertThat(monitor(i)).isTrue();
 		}
 		assertThat(monitor(LIMIT)).isFalse();
-		this.watches.demonitor(reference(0));
+		this.monitors.demonitor(reference(0));
 		assertThat(monitor(LIMIT)).isTrue();
-		assertThat(this.watches.end(OURS.id(), AtomTerm.TRUE)).hasSize(LIMIT);
+		assertThat(this.monitors.end(LOCAL_PID.id(), AtomTerm.TRUE)).hasSize(LIMIT);
 	}
 
 	@Test
 	void shouldLimitProcessLinksToTenThousand() {
 		for (int i = 0; i < LIMIT; i++) {
-			assertThat(this.watches.link(OURS, theirs(i))).isTrue();
+			assertThat(this.monitors.link(LOCAL_PID, remotePid(i))).isTrue();
 		}
-		assertThat(this.watches.link(OURS, theirs(LIMIT))).isFalse();
-		assertThat(this.watches.link(OURS, theirs(0))).as("it is there already").isTrue();
-		this.watches.unlink(OURS, theirs(0));
-		assertThat(this.watches.link(OURS, theirs(LIMIT))).isTrue();
-		assertThat(this.watches.end(OURS.id(), AtomTerm.TRUE)).hasSize(LIMIT);
+		assertThat(this.monitors.link(LOCAL_PID, remotePid(LIMIT))).isFalse();
+		assertThat(this.monitors.link(LOCAL_PID, remotePid(0))).as("repeating an existing process link succeeds at the limit").isTrue();
+		this.monitors.unlink(LOCAL_PID, remotePid(0));
+		assertThat(this.monitors.link(LOCAL_PID, remotePid(LIMIT))).isTrue();
+		assertThat(this.monitors.end(LOCAL_PID.id(), AtomTerm.TRUE)).hasSize(LIMIT);
 	}
 
 	private boolean monitor(int number) {
-		return this.watches.monitor(reference(number), OURS, theirs(number), OURS.id());
+		return this.monitors.monitor(reference(number), LOCAL_PID, remotePid(number), LOCAL_PID.id());
 	}
 
 	private static ReferenceTerm reference(int number) {
-		return new ReferenceTerm(THERE, 1, List.of((long) number));
+		return new ReferenceTerm(REMOTE_NODE, 1, List.of((long) number));
 	}
 
-	private static PidTerm theirs(int number) {
-		return new PidTerm(THERE, number, 0, 1);
+	private static PidTerm remotePid(int number) {
+		return new PidTerm(REMOTE_NODE, number, 0, 1);
 	}
 
 }

@@ -21,7 +21,7 @@ import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.net.ListeningScope;
 
 /**
- * A link on which nothing comes and nothing goes.
+ * Creates {@link Link} instances that use in-memory streams instead of a socket.
  */
 public final class SilentLink {
 
@@ -29,10 +29,10 @@ public final class SilentLink {
 	}
 
 	/**
-	 * Create one.
+	 * Create a link that receives nothing and discards everything that is sent.
 	 * @param peer the node at its other end
-	 * @param closer called when it is closed
-	 * @param closed told then that it is, and why
+	 * @param closer called to close the link's connection
+	 * @param closed called with the link and the reason once the link has closed
 	 * @return the link
 	 */
 	public static Link create(NodeName peer, Closeable closer, BiConsumer<Link, String> closed) {
@@ -59,7 +59,7 @@ public final class SilentLink {
 			}
 
 			@Override
-			public void received(Link link, ByteBuffer frame, ByteBudget.Reservation share) {
+			public void received(Link link, ByteBuffer frame, ByteBudget.Reservation reservation) {
 				received.accept(frame);
 			}
 
