@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What depends on answers never runs where they arrive.
+ * Tests for {@link CallbackExecutor}. Until the executor is closed, callbacks must not
+ * run on the thread that received the response.
  */
 @Timeout(30)
 class CallbackExecutorTests {
@@ -29,18 +30,18 @@ class CallbackExecutorTests {
 	@Test
 	void whenAllThreadsAreBusyShouldRunFallbackOnReserveThread() throws Exception {
 		this.threads.start();
-		CountDownLatch over = new CountDownLatch(1);
+		CountDownLatch release = new CountDownLatch(1);
 		CountDownLatch held = new CountDownLatch(2);
 		for (int i = 0; i < 2; i++) {
 			this.threads.run(() -> {
 				held.countDown();
-				await(over);
+				await(release);
 			}, () -> {
 			});
 		}
 		held.await();
-		assertThat(instead()).isNotSameAs(Thread.currentThread());
-		over.countDown();
+		assertThat(fallbackThread()).isNotSameAs(Thread.currentThread());
+		release.countDown();
 		this.threads.close();
 	}
 
@@ -48,19 +49,19 @@ class CallbackExecutorTests {
 	void whenNoThreadCanStartShouldRunFallbackOnReserveThread() throws Exception {
 		this.threads.start();
 		this.exhausted.set(true);
-		assertThat(instead()).isNotSameAs(Thread.currentThread());
+		assertThat(fallbackThread()).isNotSameAs(Thread.currentThread());
 		this.threads.close();
 	}
 
 	@Test
 	void whenClosedShouldRunFallbackOnCallingThread() throws Exception {
 		this.threads.close();
-		assertThat(instead()).isSameAs(Thread.currentThread());
+		assertThat(fallbackThread()).isSameAs(Thread.currentThread());
 	}
 
-	private Thread instead() throws Exception {
+	private Thread fallbackThread() throws Exception {
 		CompletableFuture<Thread> ran = new CompletableFuture<>();
-		this.threads.run(() -> ran.completeExceptionally(new AssertionError("it is run")),
+		this.threads.run(() -> ran.completeExceptionally(new AssertionError("The task ran although it should have been rejected")),
 				() -> ran.complete(Thread.currentThread()));
 		return ran.get(10, TimeUnit.SECONDS);
 	}

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whatever the frame of a link holds is a control message, which can be written again, or
- * an {@link IOException} that ends the link.
+ * Fuzz tests for {@link ControlMessage}. Every frame must either parse to a message that
+ * survives a round trip, or cause an {@link IOException}, which closes the link.
  */
 class ControlMessageFuzzTests {
 
@@ -30,12 +30,12 @@ class ControlMessageFuzzTests {
 	private static final ParserCost COST = new ParserCost(ControlMessageFuzzTests.class, 400);
 
 	/**
-	 * What a compressed term may cost beside.
+	 * The extra allocation allowed for each compressed term, expressed in input bytes.
 	 */
 	private static final long INFLATED = 2L * LIMITS.bytes() / 400 + LIMITS.elements();
 
 	/**
-	 * What such a term begins with.
+	 * The first two bytes of a compressed term.
 	 */
 	private static final byte[] COMPRESSED = { (byte) 131, 80 };
 
@@ -45,7 +45,7 @@ class ControlMessageFuzzTests {
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
 	void anyFrameShouldBeControlMessageOrCloseLink(byte[] bytes) throws Exception {
-		// A frame without a byte is a tick
+		// An empty frame is a tick
 		if (bytes.length == 0) {
 			return;
 		}
@@ -66,7 +66,8 @@ class ControlMessageFuzzTests {
 	}
 
 	/**
-	 * Return how many of the two terms may be compressed.
+	 * Return an upper bound on the number of compressed terms in a frame. A frame has at
+	 * most two terms: the control tuple and the payload.
 	 */
 	private static long compressed(byte[] bytes) {
 		return IntStream.range(1, bytes.length)

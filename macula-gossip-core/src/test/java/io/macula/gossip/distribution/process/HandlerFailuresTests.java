@@ -10,13 +10,14 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What other nodes can have a handler write to the log.
+ * Tests for {@link HandlerFailures}. Other nodes must not be able to flood the log by
+ * making a handler fail.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class HandlerFailuresTests {
 
 	@Test
-	void shouldTruncateMessageFramesAndCauses() {
+	void shouldTruncateLongMessagesStackTracesAndCauseChains() {
 		Throwable failure = new StackOverflowError();
 		for (int i = 0; i < 50; i++) {
 			failure = new IllegalStateException("long ".repeat(200_000), failure);
@@ -38,7 +39,7 @@ class HandlerFailuresTests {
 	}
 
 	@Test
-	void oneOfManyFailuresInASecondIsLogged(CapturedOutput output) {
+	void whenManyFailuresOccurInOneSecondShouldLogFirstFailure(CapturedOutput output) {
 		HandlerFailures failures = new HandlerFailures("broken");
 		for (int i = 0; i < 1000; i++) {
 			failures.add(NodeName.of("b@h"), new IllegalStateException("for the test " + i));

@@ -21,13 +21,16 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link Mailbox}.
+ */
 class MailboxTests {
 
 	private static final int CAPACITY = 4;
 
 	private static final NodeName NODE = NodeName.of("b@127.0.0.1");
 
-	private static final String BEGAN = "dropping slow, where 4 wait, from b@127.0.0.1";
+	private static final String DROPPING_BEGAN = "dropping slow, where 4 wait, from b@127.0.0.1";
 
 	private final LinkEvents events = new LinkEvents();
 
@@ -67,7 +70,7 @@ class MailboxTests {
 		mailbox.reportDropped();
 		mailbox.reportDropped();
 		this.listener.close();
-		assertThat(this.events.all("dropp")).containsExactly(BEGAN, "dropped 3 to slow", BEGAN, "dropped 2 to slow");
+		assertThat(this.events.all("dropp")).containsExactly(DROPPING_BEGAN, "dropped 3 to slow", DROPPING_BEGAN, "dropped 2 to slow");
 	}
 
 	@Test
@@ -81,14 +84,14 @@ class MailboxTests {
 		post(mailboxes.get(0), CAPACITY + 1);
 		this.tasks.remove(0).run();
 		this.listener.close();
-		assertThat(this.events.all("dropp")).containsExactly(BEGAN, "dropped 2 to slow");
+		assertThat(this.events.all("dropp")).containsExactly(DROPPING_BEGAN, "dropped 2 to slow");
 	}
 
 	@Test
 	void whenExecutorRejectsShouldDropMessagesAndKeepMailbox() {
-		boolean[] gone = { true };
+		boolean[] rejecting = { true };
 		Mailbox mailbox = mailbox((task) -> {
-			if (gone[0]) {
+			if (rejecting[0]) {
 				throw new RejectedExecutionException();
 			}
 			this.tasks.add(task);
@@ -96,7 +99,7 @@ class MailboxTests {
 		post(mailbox, 2);
 		assertThat(this.refused).isEqualTo(2);
 		assertThat(this.drops.total()).isEqualTo(2);
-		gone[0] = false;
+		rejecting[0] = false;
 		post(mailbox, 1);
 		this.tasks.remove(0).run();
 		assertThat(this.delivered).isEqualTo(1);
@@ -116,7 +119,7 @@ class MailboxTests {
 
 	@Test
 	void whenBatchRunsOutOfMemoryShouldRetryIt() {
-		AtomicInteger turns = new AtomicInteger();
+		AtomicInteger attempts = new AtomicInteger();
 		Mailbox mailbox = new Mailbox("slow", 1, new MessageHandler() {
 
 			@Override
@@ -126,7 +129,7 @@ class MailboxTests {
 
 			@Override
 			public void runBatch(Runnable messages) {
-				if (turns.incrementAndGet() == 1) {
+				if (attempts.incrementAndGet() == 1) {
 					throw new OutOfMemoryError("for the test");
 				}
 				messages.run();
@@ -136,7 +139,7 @@ class MailboxTests {
 		post(mailbox, 2);
 		this.tasks.remove(0).run();
 		assertThat(this.delivered).isEqualTo(2);
-		assertThat(turns).hasValue(2);
+		assertThat(attempts).hasValue(2);
 	}
 
 	@Test
@@ -147,7 +150,7 @@ class MailboxTests {
 			senders.add(new Thread(() -> post(mailbox, 1000)));
 		}
 		senders.forEach(Thread::start);
-		Awaitility.await("all have sent").until(() -> senders.stream().noneMatch(Thread::isAlive));
+		Awaitility.await("all sender threads have finished").until(() -> senders.stream().noneMatch(Thread::isAlive));
 		assertThat(this.drops.total()).isEqualTo(4000 - CAPACITY);
 	}
 
