@@ -9,12 +9,15 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link LinkEncryption}.
+ */
 class LinkEncryptionTests {
 
 	private final LinkEncryption encryption = new LinkEncryption(List.of(Cookie.of("hush")), false);
 
 	@Test
-	void whenTheThreadIsInterruptedShouldStillPassTheCheck() {
+	void whenThreadIsInterruptedShouldStillPassTlsSelfCheck() {
 		Thread.currentThread().interrupt();
 		this.encryption.prepare();
 		assertThat(Thread.interrupted()).isTrue();
@@ -23,7 +26,7 @@ class LinkEncryptionTests {
 	}
 
 	@Test
-	void whenAProviderIsAddedAfterTheCheckShouldCheckAgain() {
+	void whenSecurityProviderIsAddedShouldRepeatTlsSelfCheck() {
 		this.encryption.prepare();
 		Security.addProvider(new Provider("late", "1", "") {
 		});
