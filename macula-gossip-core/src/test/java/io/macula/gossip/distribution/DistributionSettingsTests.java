@@ -19,27 +19,27 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Settings and what they refuse.
+ * Tests for {@link DistributionSettings} and the validation of its values.
  */
 class DistributionSettingsTests {
 
 	private static final NodeName NAME = NodeName.of("a@host");
 
 	@Test
-	void whenLimitIsOutsideItsRangeShouldNameItAndItsRange() {
+	void whenLimitIsOutOfRangeShouldReportItsNameAndRange() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> new DistributionLimits(1, 1, 1024, 1024, 1024, 1, 1, 1, 1, 1))
 			.withMessageContainingAll("'frameBytes' is 1", "1024", "134217728");
 	}
 
 	@Test
-	void whenThereIsNoCookieShouldSaySo() {
+	void whenNoCookieIsGivenShouldThrow() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new Cookies(List.of(), List.of()))
 			.withMessageContaining("one cookie");
 	}
 
 	@Test
-	void whenCookieIsAcceptedOnlyShouldNeverAuthenticateWithIt() {
+	void acceptOnlyCookieShouldNotBeUsedForOutgoingConnections() {
 		Cookie one = Cookie.of("one");
 		Cookie two = Cookie.of("two");
 		Cookies cookies = new Cookies(List.of(one), List.of(two, one));
@@ -56,7 +56,7 @@ class DistributionSettingsTests {
 	}
 
 	@Test
-	void whenNameCannotLinkShouldSaySo() {
+	void whenNodeNameIsNotLatin1ShouldThrow() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> settings(NodeName.of("\u65e5@host"), new LinkSettings()))
 			.withMessageStartingWith("node-name: ")
@@ -64,7 +64,7 @@ class DistributionSettingsTests {
 	}
 
 	@Test
-	void whenPortIsTakenShouldSaySo() throws Exception {
+	void whenPortIsInUseShouldFailToStartWithAdvice() throws Exception {
 		try (ServerSocket taken = new ServerSocket(Loopback.freePort());
 				TestNode node = TestNode.create(Loopback.freePort(), "a@127.0.0.1",
 						(options) -> options.links((links) -> links.setPort(taken.getLocalPort())))) {
