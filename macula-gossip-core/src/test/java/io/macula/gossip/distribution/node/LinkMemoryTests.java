@@ -41,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests that incoming messages stay within the memory budget that all links reservation, and
+ * Tests that incoming messages stay within the memory budget that all links share, and
  * that their memory is released.
  */
 @Tag("once")
