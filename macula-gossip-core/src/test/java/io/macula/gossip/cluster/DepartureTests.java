@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for how a node that has gone is explained.
+ * Tests for the down event and the explanation of a node that has stopped or crashed.
  */
 @Timeout(60)
 class DepartureTests {
@@ -44,7 +44,7 @@ class DepartureTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenANodeWasStoppedShouldSaySoEvenAfterItIsForgotten(ConnectionMode mode) {
+	void whenNodeWasStoppedShouldExplainNormalStopEvenAfterItIsForgotten(ConnectionMode mode) {
 		GossipClusterService a = this.cluster.linkedNode("a@127.0.0.1", (builder) -> builder.connectionMode(mode));
 		GossipClusterService b = this.cluster.linkedNode(B.value(), (builder) -> builder.connectionMode(mode));
 		this.cluster.startAndAwaitFullMesh();
@@ -58,14 +58,14 @@ class DepartureTests {
 	}
 
 	/**
-	 * Repeat it with {@code -Dgossip.test.rounds=50}.
+	 * To run more rounds, set {@code -Dgossip.test.rounds=50}.
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	@Requires(Unix.class)
 	@Tag("slow")
 	@Timeout(600)
-	void eventShouldBeGracefulAfterSigtermButNotAfterSigkill(boolean multicast) throws Exception {
+	void downEventShouldBeGracefulAfterSigtermButNotAfterSigkill(boolean multicast) throws Exception {
 		BlockingQueue<NodeDownEvent> events = new LinkedBlockingQueue<>();
 		GossipClusterService a = this.cluster.linkedNode("a@127.0.0.1",
 				(builder) -> builder.interval(Duration.ofMillis(1500)).listener(GossipListener.of((event) -> {
@@ -75,21 +75,21 @@ class DepartureTests {
 				})));
 		a.start();
 		for (int i = 0; i < 2 * Integer.getInteger("gossip.test.rounds", 2); i++) {
-			boolean stops = i % 2 == 0;
+			boolean graceful = i % 2 == 0;
 			String discovery = multicast ? "port=" + this.cluster.port() : "peers=127.0.0.1:" + this.cluster.port();
 			try (JvmPeer b = new JvmPeer(List.of(), "port=" + Loopback.freePort(), discovery,
 					"epmd=" + this.cluster.epmdPort(), "ttl=0", "interfaces=127.0.0.1", "shutdown-hook=")) {
 				Awaitility.await().pollInterval(Duration.ofMillis(5)).until(() -> !a.getConnected().isEmpty());
-				b.signal(stops ? "TERM" : "KILL");
-				assertThat(events.take()).as("departure %d", i)
+				b.signal(graceful ? "TERM" : "KILL");
+				assertThat(events.take()).as("down event of departure number %d", i)
 					.returns(NodeDownReason.LINK_CLOSED, NodeDownEvent::getReason)
-					.returns(stops, NodeDownEvent::isGraceful);
+					.returns(graceful, NodeDownEvent::isGraceful);
 			}
 		}
 	}
 
 	@Test
-	void whenANodeWasKilledShouldSayThatItsLinkClosed() throws Exception {
+	void whenNodeWasKilledShouldExplainThatItsProcessMayHaveCrashed() throws Exception {
 		GossipClusterService a = this.cluster.linkedNode("a@127.0.0.1",
 				(builder) -> builder.interval(Duration.ofMillis(1500)));
 		a.start();

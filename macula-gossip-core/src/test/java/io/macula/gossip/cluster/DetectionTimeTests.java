@@ -16,19 +16,20 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that changes which need no timeout are reported within a second at the default
- * interval: processes that join, stop, are killed, and restart under the same name.
+ * Tests that a node is reported within a second when its process joins, stops, is killed
+ * or restarts under the same name. Detecting these changes needs no timeout. The nodes
+ * use the default interval.
  */
 @Tag("alone")
 @Timeout(90)
 class DetectionTimeTests {
 
-	private static final Duration BOUND = Duration.ofSeconds(1);
+	private static final Duration MAX_DELAY = Duration.ofSeconds(1);
 
 	/**
-	 * What a JVM takes to start.
+	 * Time allowed for a JVM to start.
 	 */
-	private static final Duration START = Duration.ofSeconds(5);
+	private static final Duration JVM_START_TIME = Duration.ofSeconds(5);
 
 	private final HostCluster hosts = new HostCluster();
 
@@ -39,7 +40,7 @@ class DetectionTimeTests {
 
 	@Test
 	void whenNodeJoinsStopsOrIsKilledShouldReportItWithinASecondAndFreeItsName() throws Exception {
-		// Whoever is first serves EPMD
+		// The first node to start serves EPMD
 		JvmPeer first = this.hosts.startOnLoopback("first");
 		Awaitility.await().atMost(Duration.ofSeconds(20)).until(first::isReady);
 		JvmPeer second = this.hosts.startOnLoopback("second");
@@ -50,7 +51,7 @@ class DetectionTimeTests {
 		assertJoined(fourth, "up");
 		long ready = fourth.told("ready").get(0).at();
 		this.hosts.heartbeat()
-			.assertSeen(ready, BOUND, List.of(fourth), this.hosts.heartbeat().names(others(fourth)), "up");
+			.assertSeen(ready, MAX_DELAY, List.of(fourth), this.hosts.heartbeat().names(others(fourth)), "up");
 
 		long stopped = HostCluster.now();
 		fourth.stop();
@@ -58,48 +59,49 @@ class DetectionTimeTests {
 		assertSeen(this.hosts.links(), stopped, fourth, "up", "down LINK_CLOSED");
 		assertSeen(this.hosts.heartbeat(), stopped, fourth, "up", "down LEFT");
 
-		assertKilledAndBack(second, "second");
-		assertKilledAndBack(first, "first");
+		killRestartAndAssertEvents(second, "second");
+		killRestartAndAssertEvents(first, "first");
 		assertThat(third.seen("links", "second@127.0.0.1")).hasSize(3);
 		assertThat(third.seen("links", "first@127.0.0.1")).hasSize(3);
 		for (JvmPeer peer : this.hosts.peers()) {
-			assertThat(peer.status("links")).as("%s", peer).contains("health UP");
-			assertThat(peer.status("heartbeat")).as("%s", peer).contains("health UP");
+			assertThat(peer.status("links")).as("status of %s in distribution mode", peer).contains("health UP");
+			assertThat(peer.status("heartbeat")).as("status of %s in heartbeat mode", peer).contains("health UP");
 			assertThat(peer.count("links", AnnouncementResult.CONFLICT)).isZero();
 			assertThat(peer.count("heartbeat", AnnouncementResult.CONFLICT)).isZero();
 		}
 	}
 
-	private void assertKilledAndBack(JvmPeer victim, String name) throws Exception {
+	private void killRestartAndAssertEvents(JvmPeer victim, String name) throws Exception {
 		long killed = HostCluster.now();
 		victim.kill();
 		this.hosts.remove(victim);
-		JvmPeer back = this.hosts.startOnLoopback(name);
-		assertSeen(this.hosts.links(), killed, back, "up", "down LINK_CLOSED");
-		assertJoined(back, "up", "down LINK_CLOSED", "up");
-		// Heartbeats know of no incarnations: to the others it was never away, and no
-		// newcomer to be answered before their next announcement
+		JvmPeer restarted = this.hosts.startOnLoopback(name);
+		assertSeen(this.hosts.links(), killed, restarted, "up", "down LINK_CLOSED");
+		assertJoined(restarted, "up", "down LINK_CLOSED", "up");
+		// Heartbeat mode cannot detect a quick restart. The other nodes do not treat the
+		// node as new, so it has to wait for their next regular announcement.
 		this.hosts.heartbeat()
-			.assertSeen(killed, HostCluster.UP_WITHIN.plus(START), List.of(back),
-					this.hosts.heartbeat().names(others(back)), "up");
+			.assertSeen(killed, HostCluster.UP_WITHIN.plus(JVM_START_TIME), List.of(restarted),
+					this.hosts.heartbeat().names(others(restarted)), "up");
 		for (JvmPeer other : this.hosts.peers()) {
-			assertThat(other.seen("heartbeat", back.name("heartbeat"))).as("%s", other)
+			assertThat(other.seen("heartbeat", restarted.name("heartbeat"))).as("%s reports no down event for the restarted node in heartbeat mode", other)
 				.noneMatch((line) -> line.what().startsWith("down"));
 		}
 	}
 
 	/**
-	 * Assert what the others saw of a node that was started, and that it sees them.
+	 * Assert that the other nodes reported the given events for a newly started node, and
+	 * that the new node reports them as up.
 	 */
 	private void assertJoined(JvmPeer joining, String... seen) {
 		Awaitility.await().atMost(Duration.ofSeconds(20)).until(joining::isReady);
 		long ready = joining.told("ready").get(0).at();
 		assertSeen(this.hosts.links(), ready, joining, seen);
-		this.hosts.links().assertSeen(ready, BOUND, List.of(joining), this.hosts.links().names(others(joining)), "up");
+		this.hosts.links().assertSeen(ready, MAX_DELAY, List.of(joining), this.hosts.links().names(others(joining)), "up");
 	}
 
 	private void assertSeen(ClusterView cluster, long since, JvmPeer subject, String... seen) {
-		cluster.assertSeen(since, BOUND, others(subject), cluster.names(List.of(subject)), seen);
+		cluster.assertSeen(since, MAX_DELAY, others(subject), cluster.names(List.of(subject)), seen);
 	}
 
 	private List<JvmPeer> others(JvmPeer peer) {

@@ -59,7 +59,7 @@ class DuplicateNameTests {
 			.asString()
 			.startsWith("Another node on this host has the same name")
 			.contains("name"));
-		started.tell("Health is DOWN for a second node of one name");
+		started.tell("The node with the duplicate name reported health DOWN");
 		assertThat(new ClusterHealth(second, 0).check().status()).isEqualTo("DOWN");
 		assertThat(new ClusterHealth(first, 0).check().status()).isEqualTo("UP");
 		assertThat(first.getAnnouncementCount(AnnouncementResult.CONFLICT)).isPositive();
@@ -70,20 +70,20 @@ class DuplicateNameTests {
 		first.stop();
 		await().until(() -> second.getConnected().equals(Set.of(witness.getNodeName()))
 				&& second.getStatus().problems().isEmpty());
-		stopped.tell("The second node of one name is linked, and its health UP,");
+		stopped.tell("The node with the duplicate name was linked and healthy");
 		await().until(() -> this.witnessed.events.size() == 4);
 		assertThat(this.witnessed.events).endsWith("NodeDownEvent " + NAME + " LINK_CLOSED", "NodeUpEvent " + NAME);
 	}
 
 	/**
-	 * Both announce themselves under the name, from one host.
+	 * Both nodes announce the same name from the same host.
 	 */
 	@ParameterizedTest
 	@NullSource
 	@ValueSource(strings = "cookie")
 	void whenNameIsDuplicatedShouldLinkNewNodesWithTheFirstOwner(@Nullable String cookie) throws Exception {
-		GossipClusterService first = patient(NAME.value(), cookie);
-		GossipClusterService second = patient(NAME.value(), cookie);
+		GossipClusterService first = nodeWithLongInterval(NAME.value(), cookie);
+		GossipClusterService second = nodeWithLongInterval(NAME.value(), cookie);
 		first.start();
 		try (WireScript epmd = new WireScript(this.cluster.epmdPort())) {
 			await().until(() -> epmd.isRegistered(NAME.localPart()));
@@ -92,7 +92,7 @@ class DuplicateNameTests {
 		await().until(() -> !second.getStatus().problems().isEmpty());
 		List<GossipClusterService> newcomers = new ArrayList<>();
 		for (int i = 1; i <= 12; i++) {
-			newcomers.add(patient("n" + i + "@127.0.0.1", cookie));
+			newcomers.add(nodeWithLongInterval("n" + i + "@127.0.0.1", cookie));
 		}
 		newcomers.forEach(GossipClusterService::start);
 		await().until(() -> first.getConnected().size() == newcomers.size());
@@ -104,10 +104,10 @@ class DuplicateNameTests {
 	}
 
 	/**
-	 * Return a node that still knows of its namesake when the machine stood still for a
-	 * while.
+	 * Create a node with a long interval. A short pause of the machine then does not make
+	 * it forget that another node has its name.
 	 */
-	private GossipClusterService patient(String name, @Nullable String cookie) {
+	private GossipClusterService nodeWithLongInterval(String name, @Nullable String cookie) {
 		return node(name, cookie, (builder) -> builder.interval(Duration.ofSeconds(1)));
 	}
 

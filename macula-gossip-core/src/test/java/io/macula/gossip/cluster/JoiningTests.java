@@ -15,11 +15,14 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for the joining state of a node that is starting.
+ */
 class JoiningTests {
 
 	private final TestCluster cluster = new TestCluster();
 
-	private final List<Boolean> answers = new CopyOnWriteArrayList<>();
+	private final List<Boolean> statesDuringStart = new CopyOnWriteArrayList<>();
 
 	private GossipClusterService node;
 
@@ -30,26 +33,27 @@ class JoiningTests {
 
 	@Test
 	void whenStartHasNotReturnedShouldBeJoiningWithoutMakingCallersWait() {
-		InstantSource clock = this::askDuringStart;
+		InstantSource clock = this::recordStateDuringStart;
 		this.node = this.cluster.linkedNode("a@127.0.0.1", (builder) -> builder.clock(clock.withZone(ZoneOffset.UTC)));
 		for (int start = 0; start < 2; start++) {
-			this.answers.clear();
+			this.statesDuringStart.clear();
 			assertThat(this.node.isJoining()).isFalse();
 			this.node.start();
-			assertThat(this.answers).as("joining, starting, finding nodes").containsExactly(true, true, false);
+			assertThat(this.statesDuringStart).as("isJoining(), isStarting() and isFindingNodes() while start() is running").containsExactly(true, true, false);
 			Awaitility.await().until(() -> !this.node.isJoining());
 			this.node.stop();
 		}
 	}
 
 	/**
-	 * A starting node reads its clock before it can find any node. A caller that waited
-	 * for the others here would wait for itself.
+	 * Record the joining state from inside {@code start()}, which reads the clock before
+	 * the node can find other nodes. A caller that blocked here until other nodes were
+	 * found would deadlock.
 	 */
-	private Instant askDuringStart() {
-		if (this.answers.isEmpty() && this.node != null && this.node.isRunning()) {
+	private Instant recordStateDuringStart() {
+		if (this.statesDuringStart.isEmpty() && this.node != null && this.node.isRunning()) {
 			JoinProgress progress = new JoinProgress(this.node);
-			this.answers.addAll(List.of(this.node.isJoining(), progress.isStarting(), progress.isFindingNodes()));
+			this.statesDuringStart.addAll(List.of(this.node.isJoining(), progress.isStarting(), progress.isFindingNodes()));
 		}
 		return Instant.now();
 	}

@@ -39,13 +39,13 @@ class LinkPortTests {
 	@ParameterizedTest
 	@NullSource
 	@ValueSource(strings = "cookie")
-	void nodesNeedNoEpmdAmongThemselves(@Nullable String cookie) {
-		UnaryOperator<GossipClusterBuilder> alone = (builder) -> builder.links((links) -> {
+	void whenNoEpmdIsRunningJvmNodesShouldStillLink(@Nullable String cookie) {
+		UnaryOperator<GossipClusterBuilder> withoutEpmd = (builder) -> builder.links((links) -> {
 			links.setEmbeddedEpmd(false);
 			links.setCookie(cookie);
 		});
-		GossipClusterService first = this.cluster.linkedNode("first@127.0.0.1", alone);
-		GossipClusterService second = this.cluster.linkedNode("second@127.0.0.1", alone);
+		GossipClusterService first = this.cluster.linkedNode("first@127.0.0.1", withoutEpmd);
+		GossipClusterService second = this.cluster.linkedNode("second@127.0.0.1", withoutEpmd);
 		first.start();
 		second.start();
 		await().until(() -> first.getConnected().size() == 1 && second.getConnected().size() == 1);
@@ -56,7 +56,7 @@ class LinkPortTests {
 	}
 
 	@Test
-	void whenNodesNeedEpmdToLinkItsAbsenceShouldBeAProblem() {
+	void whenEpmdIsRequiredButNotRunningShouldReportAProblem() {
 		GossipClusterService node = this.cluster.linkedNode("first@127.0.0.1", (builder) -> builder.links((links) -> {
 			links.setEmbeddedEpmd(false);
 			links.setConnectTo(ConnectTo.ANNOUNCED);

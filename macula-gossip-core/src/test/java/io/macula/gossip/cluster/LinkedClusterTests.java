@@ -39,7 +39,7 @@ class LinkedClusterTests {
 	}
 
 	@Test
-	void nodesLinkAndAreUpOnce() {
+	void whenNodeLinksShouldPublishOneUpEventPerLink() {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		this.a.start();
 		b.start();
@@ -57,7 +57,7 @@ class LinkedClusterTests {
 	}
 
 	@Test
-	void manyNodesMakeAFullMeshWithOneUpEach() {
+	void whenFiveNodesStartShouldFormAFullMeshWithOneUpEventPerNode() {
 		List<GossipClusterService> nodes = List.of(this.a, this.cluster.linkedNode("b@127.0.0.1"),
 				this.cluster.linkedNode("c@127.0.0.1"), this.cluster.linkedNode("d@127.0.0.1"),
 				this.cluster.linkedNode("e@127.0.0.1"));
@@ -68,7 +68,7 @@ class LinkedClusterTests {
 	}
 
 	@Test
-	void stopReportsLinkedNodesAsDown() {
+	void whenStoppedShouldReportLinkedNodesAsDown() {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		this.a.start();
 		b.start();

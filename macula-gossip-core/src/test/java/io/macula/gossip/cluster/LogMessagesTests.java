@@ -14,7 +14,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for what a user without Erlang reads in the log.
+ * Tests that the log messages make sense to a user who does not know Erlang.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class LogMessagesTests {
@@ -27,7 +27,7 @@ class LogMessagesTests {
 	}
 
 	@Test
-	void whenANodeStartsAndStopsShouldUseNoErlangTermAndReportNoOtherAsDown(CapturedOutput output) {
+	void whenNodeStartsAndStopsShouldLogNoErlangJargonAndNoOtherNodeAsDown(CapturedOutput output) {
 		GossipClusterService first = node("a", "hush");
 		GossipClusterService second = node("b", "hush");
 		this.cluster.startAndAwaitFullMesh();
@@ -40,7 +40,7 @@ class LogMessagesTests {
 	}
 
 	@Test
-	void whenOnlyOneNodeHasTheSecretShouldLogItOnBoth(CapturedOutput output) {
+	void whenOnlyOneNodeHasTheSecretBothNodesShouldLogAWarning(CapturedOutput output) {
 		GossipClusterService closed = node("a", "hush");
 		GossipClusterService open = node("b", null);
 		closed.start();

@@ -52,7 +52,7 @@ class NodeMetadataTests {
 	}
 
 	@Test
-	void everyNodeIsUpWithItsMetadataAtEveryOther() {
+	void upEventsShouldCarryTheApplicationNameAndMetadataOfEachNode() {
 		List<Events> seen = new ArrayList<>();
 		List<GossipClusterService> nodes = new ArrayList<>();
 		for (int i = 0; i < 4; i++) {
@@ -92,10 +92,10 @@ class NodeMetadataTests {
 
 	@Test
 	void whenMetadataSupplierBlocksShouldDelayOnlyTheMetadata() {
-		CountDownLatch answer = new CountDownLatch(1);
+		CountDownLatch supplierReleased = new CountDownLatch(1);
 		GossipClusterService a = node("a@127.0.0.1", "billing", () -> Map.of("zone", "a"), this.seenByA);
-		GossipClusterService b = node("b@127.0.0.1", "orders", afterTheFirst(() -> {
-			awaitUninterruptibly(answer);
+		GossipClusterService b = node("b@127.0.0.1", "orders", emptyOnFirstCall(() -> {
+			awaitUninterruptibly(supplierReleased);
 			return Map.of("zone", "b");
 		}), this.seenByB);
 		a.start();
@@ -108,12 +108,12 @@ class NodeMetadataTests {
 		await().until(() -> this.seenByB.kinds().contains(GossipEvent.Kind.DOWN));
 		a.start();
 		await().until(() -> this.seenByB.of(GossipEvent.Kind.UP).size() == 2);
-		answer.countDown();
+		supplierReleased.countDown();
 		await().until(() -> a.getNode(B).orElseThrow().metadata().equals(Map.of("zone", "b")));
 	}
 
 	@Test
-	void whenMetadataSupplierFailsShouldSendTheNameAndThePreviousValues() {
+	void whenMetadataSupplierFailsShouldSendApplicationNameAndPreviousValues() {
 		AtomicBoolean fails = new AtomicBoolean();
 		GossipClusterService a = node("a@127.0.0.1", null, Map::of, this.seenByA);
 		GossipClusterService b = node("b@127.0.0.1", "orders", () -> {
@@ -169,9 +169,9 @@ class NodeMetadataTests {
 		assertThat(answer.toString()).contains("spring.application.name", "orders", "zone");
 	}
 
-	private static Supplier<Map<String, String>> afterTheFirst(Supplier<Map<String, String>> metadata) {
-		AtomicBoolean asked = new AtomicBoolean();
-		return () -> asked.getAndSet(true) ? metadata.get() : Map.of();
+	private static Supplier<Map<String, String>> emptyOnFirstCall(Supplier<Map<String, String>> metadata) {
+		AtomicBoolean called = new AtomicBoolean();
+		return () -> called.getAndSet(true) ? metadata.get() : Map.of();
 	}
 
 	private static void awaitUninterruptibly(CountDownLatch latch) {
@@ -194,7 +194,7 @@ class NodeMetadataTests {
 	}
 
 	/**
-	 * Remembers events.
+	 * A listener that records every event.
 	 */
 	private static final class Events implements GossipListener {
 

@@ -43,19 +43,19 @@ class PeerClusterTests {
 
 	@Test
 	void whenNodeWithoutPeersReceivesUnicastShouldAnswer() {
-		GossipClusterService told = told("told@127.0.0.1", ConnectionMode.HEARTBEAT);
+		GossipClusterService withPeers = nodeWithPeer("told@127.0.0.1", ConnectionMode.HEARTBEAT);
 		GossipClusterService other = this.cluster.node("other@127.0.0.1", (builder) -> builder.listener(this.recorder));
 		other.start();
-		told.start();
-		await(() -> isUp(told, other) && isUp(other, told));
-		await(() -> told.getNode(other.getNodeName())
+		withPeers.start();
+		await(() -> isUp(withPeers, other) && isUp(other, withPeers));
+		await(() -> withPeers.getNode(other.getNodeName())
 			.orElseThrow()
 			.lastHeardAt()
-			.isAfter(told.getNode(other.getNodeName())
+			.isAfter(withPeers.getNode(other.getNodeName())
 				.orElseThrow()
 				.discoveredAt()
 				.plus(TestCluster.INTERVAL.multipliedBy(5))));
-		told.stop();
+		withPeers.stop();
 		await(() -> this.recorder.events.size() == 3);
 		assertThat(this.recorder.events).containsExactly("NodeDiscoveredEvent told@127.0.0.1",
 				"NodeUpEvent told@127.0.0.1", "NodeDownEvent told@127.0.0.1 LEFT");
@@ -66,35 +66,35 @@ class PeerClusterTests {
 		List<GossipClusterService> multicast = List.of(this.cluster.node("a@127.0.0.1"),
 				this.cluster.node("b@127.0.0.1"));
 		multicast.forEach(GossipClusterService::start);
-		GossipClusterService told = told("told@127.0.0.1", ConnectionMode.HEARTBEAT);
-		told.start();
-		await(() -> multicast.stream().anyMatch((node) -> isUp(node, told)));
-		await(() -> told.getConnected().size() == 1);
+		GossipClusterService withPeers = nodeWithPeer("told@127.0.0.1", ConnectionMode.HEARTBEAT);
+		withPeers.start();
+		await(() -> multicast.stream().anyMatch((node) -> isUp(node, withPeers)));
+		await(() -> withPeers.getConnected().size() == 1);
 		Awaitility.await()
 			.during(TestCluster.INTERVAL.multipliedBy(10))
 			.atMost(Duration.ofSeconds(20))
-			.until(() -> told.getConnected().size() == 1
-					&& multicast.stream().filter((node) -> isUp(node, told)).count() == 1);
+			.until(() -> withPeers.getConnected().size() == 1
+					&& multicast.stream().filter((node) -> isUp(node, withPeers)).count() == 1);
 	}
 
 	@Test
-	void nodesLinkToPeers() {
-		GossipClusterService told = this.cluster.node("told@127.0.0.1",
+	void whenPeerIsConfiguredShouldLinkToIt() {
+		GossipClusterService withPeers = this.cluster.node("told@127.0.0.1",
 				(builder) -> TestCluster.linked(builder)
 					.port(this.otherPort)
 					.peers(List.of("localhost:" + this.cluster.port())));
 		GossipClusterService other = this.cluster.node("other@127.0.0.1", TestCluster::linked);
 		other.start();
-		told.start();
-		await(() -> isUp(told, other) && isUp(other, told));
-		assertThat(told.getStatus().peers()).singleElement().satisfies((peer) -> {
+		withPeers.start();
+		await(() -> isUp(withPeers, other) && isUp(other, withPeers));
+		assertThat(withPeers.getStatus().peers()).singleElement().satisfies((peer) -> {
 			assertThat(peer.name()).isEqualTo("localhost:" + this.cluster.port());
 			assertThat(peer.addresses()).isNotEmpty();
 		});
 	}
 
 	/**
-	 * What a user writes to have hosts told by something of their own.
+	 * Shows how an application supplies peers from its own source.
 	 */
 	@Test
 	void whenPeerSourceReadsAFileShouldPickUpChanges(@TempDir Path directory) throws Exception {
@@ -107,23 +107,23 @@ class PeerClusterTests {
 
 		}
 		Path file = directory.resolve("hosts.txt");
-		GossipClusterService told = this.cluster.node("told@127.0.0.1",
+		GossipClusterService withPeers = this.cluster.node("told@127.0.0.1",
 				(builder) -> builder.port(this.otherPort).peerSources(List.of(new HostsFile(file))));
 		GossipClusterService other = this.cluster.node("other@127.0.0.1");
-		told.start();
+		withPeers.start();
 		other.start();
-		await(() -> told.explain(other.getNodeName())
+		await(() -> withPeers.explain(other.getNodeName())
 			.stream()
 			.anyMatch(
 					(sentence) -> sentence.startsWith("Announcing to the peer 'HostsFile' fails: the source failed")));
 		Files.writeString(file, "127.0.0.1:" + this.cluster.port());
-		await(() -> isUp(told, other) && isUp(other, told));
-		assertThat(told.getStatus().peers()).containsExactly(new GossipPeer("127.0.0.1:" + this.cluster.port(),
+		await(() -> isUp(withPeers, other) && isUp(other, withPeers));
+		assertThat(withPeers.getStatus().peers()).containsExactly(new GossipPeer("127.0.0.1:" + this.cluster.port(),
 				List.of(new InetSocketAddress("127.0.0.1", this.cluster.port())), null));
 	}
 
 	@Test
-	void aNodeWithoutAnInterfaceRunsAndSaysWhatItWaitsFor() {
+	void whenConfiguredInterfaceIsMissingShouldRunAndReportItAsAProblem() {
 		GossipClusterService service = this.cluster.node("a@127.0.0.1",
 				(builder) -> builder.nodeName(null).interfaces(List.of("nosuch7")));
 		service.start();
@@ -136,15 +136,15 @@ class PeerClusterTests {
 		service.broadcastNow();
 	}
 
-	private GossipClusterService told(String name, ConnectionMode mode) {
+	private GossipClusterService nodeWithPeer(String name, ConnectionMode mode) {
 		return this.cluster.node(name,
 				(builder) -> builder.connectionMode(mode)
 					.port(this.otherPort)
 					.peers(List.of("127.0.0.1:" + this.cluster.port())));
 	}
 
-	private static boolean isUp(GossipClusterService at, GossipClusterService node) {
-		return at.getConnected().contains(node.getNodeName());
+	private static boolean isUp(GossipClusterService observer, GossipClusterService node) {
+		return observer.getConnected().contains(node.getNodeName());
 	}
 
 	private static void await(Callable<Boolean> condition) {

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for when nodes exchange peers. Each node has its own port, so multicast connects
- * none.
+ * Tests for the conditions under which nodes exchange their peer lists. Each node has its
+ * own port, so the nodes cannot find each other by multicast.
  */
 @Timeout(60)
 class PeerExchangeTests {
@@ -32,8 +32,8 @@ class PeerExchangeTests {
 	}
 
 	@Test
-	void whenNodesHaveAKeyOneSeedShouldConnectAll() {
-		List<GossipClusterService> nodes = seeded((builder) -> builder);
+	void whenNodesHaveAKeyAndShareOneSeedShouldFormAFullMesh() {
+		List<GossipClusterService> nodes = startNodesWithOneSeed((builder) -> builder);
 		Awaitility.await().until(() -> TestCluster.isFullMesh(nodes, (name) -> false));
 		Awaitility.await()
 			.untilAsserted(() -> assertThat(nodes.get(1).getLearnedPeers()).extracting(GossipPeer::name)
@@ -41,13 +41,13 @@ class PeerExchangeTests {
 	}
 
 	@Test
-	void whenTheClusterIsOpenShouldExchangeNothing() {
-		assertOnlyTheSeedIsKnown(seeded((builder) -> builder.links((links) -> links.setCookie("macula"))));
+	void whenClusterIsOpenShouldNotExchangePeers() {
+		assertOnlyTheSeedIsKnown(startNodesWithOneSeed((builder) -> builder.links((links) -> links.setCookie("macula"))));
 	}
 
 	@Test
-	void whenTurnedOffShouldExchangeNothing() {
-		assertOnlyTheSeedIsKnown(seeded((builder) -> builder.peerExchange(false)));
+	void whenPeerExchangeIsDisabledShouldNotExchangePeers() {
+		assertOnlyTheSeedIsKnown(startNodesWithOneSeed((builder) -> builder.peerExchange(false)));
 	}
 
 	private static void assertOnlyTheSeedIsKnown(List<GossipClusterService> nodes) {
@@ -59,7 +59,7 @@ class PeerExchangeTests {
 		});
 	}
 
-	private List<GossipClusterService> seeded(UnaryOperator<GossipClusterBuilder> settings) {
+	private List<GossipClusterService> startNodesWithOneSeed(UnaryOperator<GossipClusterBuilder> settings) {
 		List<GossipClusterService> nodes = new ArrayList<>(List.of(this.cluster.linkedNode("a@127.0.0.1", settings)));
 		for (String name : List.of("b@127.0.0.1", "c@127.0.0.1")) {
 			nodes.add(this.cluster.linkedNode(name,

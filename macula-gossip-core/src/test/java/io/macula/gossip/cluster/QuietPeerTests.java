@@ -29,8 +29,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a member that supports monitors but answers no probes. If it never announced
- * itself, it stays up for as long as it sends ticks.
+ * Tests for a linked node that supports Erlang monitors but does not answer probes. If
+ * that node has never announced itself, it stays up for as long as it sends ticks
+ * (keep-alive frames).
  */
 @Tag("timed")
 @Timeout(60)
@@ -43,7 +44,8 @@ class QuietPeerTests {
 	private static final Duration TICK_TIME = Duration.ofSeconds(4);
 
 	/**
-	 * Longer than it takes to suspect a node and take it down, between two ticks.
+	 * Time between two ticks. It is long enough for a probed node to be suspected and
+	 * reported as down.
 	 */
 	private static final Duration BETWEEN_TICKS = TestCluster.INTERVAL.multipliedBy(7);
 
@@ -53,7 +55,7 @@ class QuietPeerTests {
 
 	private final WireScript script = new WireScript(this.cluster.epmdPort());
 
-	private final CountDownLatch quiet = new CountDownLatch(1);
+	private final CountDownLatch stopTicking = new CountDownLatch(1);
 
 	private final AtomicInteger ticks = new AtomicInteger();
 
@@ -74,7 +76,7 @@ class QuietPeerTests {
 
 	@AfterEach
 	void close() throws Exception {
-		this.quiet.countDown();
+		this.stopTicking.countDown();
 		this.script.close();
 		this.cluster.close();
 	}
@@ -85,9 +87,9 @@ class QuietPeerTests {
 		await().until(() -> this.ticks.get() == 5);
 		assertThat(this.recorder.events).containsExactly("NodeDiscoveredEvent " + QUIET, "NodeUpEvent " + QUIET);
 		Stopwatch silent = Stopwatch.start();
-		this.quiet.countDown();
+		this.stopTicking.countDown();
 		await().until(() -> this.recorder.events.size() == 3);
-		silent.tell("Who ticks no more is down");
+		silent.tell("The node that stopped sending ticks was reported as down");
 		assertThat(this.recorder.events).endsWith("NodeDownEvent " + QUIET + " LINK_CLOSED");
 		assertThat(this.received).doesNotContain("macula_gossip_nobody");
 		ticking.join();
@@ -101,7 +103,7 @@ class QuietPeerTests {
 		}
 		await().until(() -> this.recorder.events.size() == 3);
 		assertThat(this.recorder.events).endsWith("NodeDownEvent " + QUIET + " UNRESPONSIVE");
-		this.quiet.countDown();
+		this.stopTicking.countDown();
 		ticking.join();
 		assertThat(this.received).contains("macula_gossip_nobody");
 	}
@@ -140,10 +142,10 @@ class QuietPeerTests {
 				link.getOutputStream().write(new byte[4]);
 				this.ticks.incrementAndGet();
 			}
-			while (!this.quiet.await(BETWEEN_TICKS.toMillis(), TimeUnit.MILLISECONDS));
+			while (!this.stopTicking.await(BETWEEN_TICKS.toMillis(), TimeUnit.MILLISECONDS));
 		}
 		catch (IOException | InterruptedException ex) {
-			// It has ended
+			// The link is closed or the test is over
 		}
 	}
 
@@ -156,7 +158,7 @@ class QuietPeerTests {
 			}
 		}
 		catch (IOException ex) {
-			// It has ended
+			// The link is closed
 		}
 	}
 

@@ -31,6 +31,9 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for how a node publishes its readiness and metadata, and for draining it.
+ */
 @ExtendWith(OutputCaptureExtension.class)
 class ReadinessTests {
 
@@ -85,7 +88,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void whenDrainReturnsShouldNoLongerBeRoutedToEvenIfListenersBlock() {
+	void whenDrainReturnsNoNodeShouldSeeItAsReadyEvenIfListenersBlock() {
 		GossipClusterService a = start("a", (builder) -> builder.publishTo((event) -> block()));
 		GossipClusterService b = start("b", UnaryOperator.identity());
 		awaitLink(a, b);
@@ -99,7 +102,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void whenNodeDoesNotAcknowledgeShouldStopWaitingAndNameIt(CapturedOutput output) {
+	void whenDrainIsNotAcknowledgedShouldTimeOutAndLogWhichNodeDidNotReply(CapturedOutput output) {
 		GossipClusterService a = start("a", UnaryOperator.identity());
 		AtomicBoolean frozen = new AtomicBoolean();
 		GossipClusterService b = start("b", (builder) -> builder.metadata(() -> {
@@ -142,7 +145,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void whenEntryExceedsTheLimitsShouldChangeNothing() {
+	void whenMetadataEntryIsInvalidShouldThrowAndKeepExistingMetadata() {
 		GossipClusterService a = start("a", (builder) -> builder.metadata(() -> Map.of("zone", "north")));
 		assertThatIllegalArgumentException().isThrownBy(() -> a.putMetadata("zone", "x".repeat(1025)));
 		assertThatIllegalArgumentException().isThrownBy(() -> a.putMetadata("spring.application.name", "x"));

@@ -26,9 +26,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Another program holds the cluster's UDP port for unicast, as
- * {@code macula_cluster_gossip} does on macOS. A socket on the loopback address has the
- * same effect on Linux.
+ * Tests for a node whose UDP port is already bound for unicast by another program.
+ * {@code macula_cluster_gossip} causes this on macOS. On Linux, the tests get the same
+ * effect by binding a socket to the loopback address.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems let a wildcard socket share a port with a specific one")
 @ExtendWith(OutputCaptureExtension.class)
@@ -50,7 +50,7 @@ class SharedPortTests {
 	}
 
 	@Test
-	void whenUnicastPortIsTakenShouldLinkByMulticastAndLogWhatIsLost(CapturedOutput output) {
+	void whenUnicastPortIsTakenShouldLinkByMulticastAndLogTheLimitation(CapturedOutput output) {
 		UnaryOperator<GossipClusterBuilder> linked = (builder) -> builder.connectionMode(ConnectionMode.DISTRIBUTION)
 			.secret("a long random text");
 		GossipClusterService a = this.cluster.node("a@127.0.0.1", linked);

@@ -49,7 +49,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Timeout(60)
 class StopTests {
 
-	private static final Duration BOUND = Duration.ofSeconds(1);
+	private static final Duration MAX_STOP_TIME = Duration.ofSeconds(1);
 
 	private static final NodeName B = NodeName.of("b@127.0.0.1");
 
@@ -70,10 +70,10 @@ class StopTests {
 	void whenStoppingShouldAnswerRunningCallsAndRejectQueuedOnes() throws Exception {
 		startLinkedNodes();
 		CountDownLatch begun = new CountDownLatch(1);
-		CountDownLatch go = new CountDownLatch(1);
+		CountDownLatch handlerReleased = new CountDownLatch(1);
 		this.b.getMessenger().register("server", (message) -> {
 			begun.countDown();
-			go.await();
+			handlerReleased.await();
 			return new byte[1 << 20];
 		});
 		CompletableFuture<byte[]> first = call("server", 1, byte[].class);
@@ -83,8 +83,8 @@ class StopTests {
 		call("later", null, Object.class).join();
 		Thread stop = new Thread(this.b::stop);
 		stop.start();
-		Awaitility.await("it waits for the handler").until(() -> stop.getState() == Thread.State.TIMED_WAITING);
-		go.countDown();
+		Awaitility.await("stop() waits for the running handler").until(() -> stop.getState() == Thread.State.TIMED_WAITING);
+		handlerReleased.countDown();
 		assertThat(first.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
 		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> second.get(10, TimeUnit.SECONDS))
 			.havingCause()
@@ -93,7 +93,7 @@ class StopTests {
 			.withMessageEndingWith("exited: shutdown");
 		stop.join();
 		this.b.start();
-		Awaitility.await("it is linked again").until(() -> this.a.getConnected().contains(B));
+		Awaitility.await("the restarted node is linked again").until(() -> this.a.getConnected().contains(B));
 		assertThat(call("server", 3, byte[].class).get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
 	}
 
@@ -101,19 +101,19 @@ class StopTests {
 	void whenStoppingUnderConstantTrafficShouldAnswerRunningCalls() throws Exception {
 		startLinkedNodes();
 		Semaphore begun = new Semaphore(0);
-		Semaphore go = new Semaphore(0);
+		Semaphore handlerReleased = new Semaphore(0);
 		this.b.getMessenger().register("sink", (message) -> null);
 		this.b.getMessenger().register("server", (message) -> {
 			begun.release();
-			go.acquire();
+			handlerReleased.acquire();
 			return new byte[1 << 20];
 		});
-		AtomicBoolean over = new AtomicBoolean();
+		AtomicBoolean finished = new AtomicBoolean();
 		AtomicBoolean flooding = new AtomicBoolean();
 		AtomicInteger sent = new AtomicInteger();
 		Thread sender = new Thread(() -> {
 			byte[] message = new byte[1 << 16];
-			while (!over.get()) {
+			while (!finished.get()) {
 				if (flooding.get() && this.a.getMessenger().send(B, "sink", message)) {
 					sent.incrementAndGet();
 				}
@@ -126,37 +126,37 @@ class StopTests {
 		try {
 			for (int round = 0; round < 5; round++) {
 				CompletableFuture<byte[]> call = call("server", round, byte[].class);
-				Awaitility.await("it is called").until(() -> begun.tryAcquire() || call.isDone());
-				// Not earlier: on busy cores, the call would time out behind a full queue
+				Awaitility.await("the handler receives the call").until(() -> begun.tryAcquire() || call.isDone());
+				// Flood only now: on a busy machine, the call would time out in the queue
 				sent.set(0);
 				flooding.set(true);
-				Awaitility.await("traffic flows").until(() -> sent.get() > 10);
+				Awaitility.await("more than 10 flood messages are sent").until(() -> sent.get() > 10);
 				Thread stop = new Thread(this.b::stop);
 				stop.start();
-				Awaitility.await("it waits for the handler").until(() -> stop.getState() == Thread.State.TIMED_WAITING);
-				go.release();
+				Awaitility.await("stop() waits for the running handler").until(() -> stop.getState() == Thread.State.TIMED_WAITING);
+				handlerReleased.release();
 				assertThat(call.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
 				stop.join();
 				flooding.set(false);
-				Awaitility.await("it is missed").until(() -> !this.a.getConnected().contains(B));
+				Awaitility.await("the stopped node is detected as down").until(() -> !this.a.getConnected().contains(B));
 				this.b.start();
-				Awaitility.await("it is linked again").until(() -> this.a.getConnected().contains(B));
+				Awaitility.await("the restarted node is linked again").until(() -> this.a.getConnected().contains(B));
 			}
 		}
 		finally {
-			over.set(true);
-			go.release();
+			finished.set(true);
+			handlerReleased.release();
 			sender.join();
 		}
 	}
 
 	/**
-	 * One node takes the connection and says nothing, and the system of another takes
-	 * none.
+	 * The node stops while two connection attempts hang. One remote node accepts the
+	 * connection and never replies. The other has a full accept backlog.
 	 */
 	@Test
 	@Tag("slow")
-	void stopDuringConnectsTakesNoLongerThanASecondAndLeavesNothingBehind() throws Exception {
+	void whenConnectionAttemptsHangShouldStopWithinASecondAndReleaseResources() throws Exception {
 		List<Socket> backlog = new ArrayList<>();
 		try (WireScript script = new WireScript(this.cluster.epmdPort());
 				DatagramChannel sender = Loopback.openSender();
@@ -165,7 +165,7 @@ class StopTests {
 			GossipClusterService node = node("stopping");
 			node.start();
 			Awaitility.await().until(() -> node.getAnnouncementCount(AnnouncementResult.SENT) > 0);
-			fill(full, backlog);
+			fillBacklog(full, backlog);
 			script.register("silent", silent.getLocalPort());
 			script.register("full", full.getLocalPort());
 			for (String name : List.of("silent", "full")) {
@@ -179,14 +179,14 @@ class StopTests {
 			long begun = System.nanoTime();
 			node.stop();
 			stop.tell("Stopped during connects");
-			assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(BOUND);
+			assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(MAX_STOP_TIME);
 			assertThat(this.recorder.events).containsExactlyInAnyOrder("NodeDiscoveredEvent silent@127.0.0.1",
 					"NodeDiscoveredEvent full@127.0.0.1");
-			// Whatever came of its name message, the end follows
-			dialled.setSoTimeout((int) BOUND.toMillis());
+			// The connection is reset, whether or not the handshake had begun
+			dialled.setSoTimeout((int) MAX_STOP_TIME.toMillis());
 			assertThatExceptionOfType(SocketException.class).isThrownBy(() -> dialled.getInputStream().readAllBytes())
 				.withMessage("Connection reset");
-			Awaitility.await().atMost(BOUND).untilAsserted(() -> assertThat(threads("stopping@")).isEmpty());
+			Awaitility.await().atMost(MAX_STOP_TIME).untilAsserted(() -> assertThat(threads("stopping@")).isEmpty());
 			node.start();
 			assertThat(node.isRunning()).isTrue();
 		}
@@ -234,10 +234,10 @@ class StopTests {
 	}
 
 	/**
-	 * Take all the places of those who wait to be accepted, so that the system answers
-	 * nobody else.
+	 * Fill the accept backlog of a server socket, so that further connection attempts
+	 * hang.
 	 */
-	private static void fill(ServerSocket full, List<Socket> backlog) throws Exception {
+	private static void fillBacklog(ServerSocket full, List<Socket> backlog) throws Exception {
 		for (int i = 0; i < 4; i++) {
 			Socket socket = new Socket();
 			backlog.add(socket);
@@ -248,7 +248,7 @@ class StopTests {
 				return;
 			}
 		}
-		throw new AssertionError("The system takes more connections than it was told to");
+		throw new AssertionError("The operating system accepted more connections than the backlog allows");
 	}
 
 	private static List<String> threads(String part) {
