@@ -44,7 +44,7 @@ class LinkedMessageTests {
 	}
 
 	@Test
-	void messagesGoFromNodeToNodeAndHandlersOutliveARestart() throws Exception {
+	void whenNodeRestartsItsHandlersShouldStillAnswerRemoteCalls() throws Exception {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		b.getMessenger().register("double", (message) -> 2 * (Integer) message.body());
 		this.a.start();
@@ -62,7 +62,7 @@ class LinkedMessageTests {
 	}
 
 	@Test
-	void handlersMayWaitForEachOther() throws Exception {
+	void whenHandlersWaitForEachOtherShouldRunThemConcurrently() throws Exception {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		CountDownLatch allAreCalled = new CountDownLatch(20);
 		for (int i = 0; i < 20; i++) {

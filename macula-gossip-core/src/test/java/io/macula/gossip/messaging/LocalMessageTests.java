@@ -15,6 +15,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for messages and calls that a node sends to itself.
+ */
 class LocalMessageTests {
 
 	private final TestCluster cluster = new TestCluster();
@@ -37,7 +40,7 @@ class LocalMessageTests {
 	}
 
 	@Test
-	void whenTheLocalNodeIsCalledShouldCopyTheValueAlsoAfterARestart() {
+	void whenLocalNodeIsCalledShouldCopyTheValueBeforeAndAfterARestart() {
 		byte[] large = new byte[3_000_000];
 		this.messenger.register("echo", GossipMessage::body);
 		for (int start = 0; start < 2; start++) {
@@ -59,7 +62,7 @@ class LocalMessageTests {
 	}
 
 	@Test
-	void whenALocalCallFailsShouldGiveTheReasonOfARemoteOne() {
+	void whenLocalCallFailsShouldReportTheSameReasonAsARemoteCall() {
 		this.messenger.register("divide", (message) -> 1 / message.body(Integer.class));
 		assertThat(reason("absent", 1)).isEqualTo(CallException.Reason.NO_PROCESS);
 		assertThat(reason("divide", 0)).isEqualTo(CallException.Reason.HANDLER_FAILED);

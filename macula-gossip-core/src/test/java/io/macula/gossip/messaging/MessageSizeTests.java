@@ -26,9 +26,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class MessageSizeTests {
 
 	/**
-	 * More than what addresses a message takes.
+	 * Upper bound, in bytes, for the header that names a message's sender and recipient.
 	 */
-	private static final int ADDRESS = 1024;
+	private static final int HEADER_BYTES = 1024;
 
 	private static final NodeName B = NodeName.of("b@127.0.0.1");
 
@@ -47,15 +47,15 @@ class MessageSizeTests {
 			assertRefused(limit, () -> messenger.send(B, "length", larger));
 			assertRefused(limit, () -> messenger.send(B, "length", larger, Duration.ofSeconds(10)));
 			assertRefused(limit, () -> messenger.call(B, "length", larger, Integer.class));
-			assertThat(messenger.call(B, "length", new byte[limit - ADDRESS], Integer.class, Duration.ofSeconds(10))
-				.join()).as("by the same link").isEqualTo(limit - ADDRESS);
+			assertThat(messenger.call(B, "length", new byte[limit - HEADER_BYTES], Integer.class, Duration.ofSeconds(10))
+				.join()).as("a message below the limit is still delivered over the same link").isEqualTo(limit - HEADER_BYTES);
 			assertThat(b.getMessageStatistics().dropped()).isZero();
 		}
 	}
 
 	private static void assertRefused(int limit, ThrowingCallable sending) {
 		assertThatExceptionOfType(MessageTooLargeException.class).isThrownBy(sending).satisfies((refusal) -> {
-			assertThat(refusal.getSize()).isBetween(limit + 1L, (long) limit + ADDRESS);
+			assertThat(refusal.getSize()).isBetween(limit + 1L, (long) limit + HEADER_BYTES);
 			assertThat(refusal.getLimit()).isEqualTo(limit);
 			assertThat(refusal).hasMessageStartingWith("Message to b@127.0.0.1 is %d bytes, above the limit of %d;",
 					refusal.getSize(), limit);

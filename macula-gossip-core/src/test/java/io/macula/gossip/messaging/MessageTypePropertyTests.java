@@ -46,7 +46,7 @@ class MessageTypePropertyTests {
 	@Property(tries = 500)
 	void anyValueShouldArriveUnchanged(@ForAll("values") Object value) throws Exception {
 		Object arrived = echo(value);
-		assertThat(SentValues.isSame(arrived, value)).as("%s arrived as %s", value, arrived).isTrue();
+		assertThat(SentValues.isSame(arrived, value)).as("the value %s arrives unchanged (received: %s)", value, arrived).isTrue();
 	}
 
 	@Provide
@@ -55,13 +55,13 @@ class MessageTypePropertyTests {
 	}
 
 	@Example
-	void bytesThatHappenToBeTextStayBytes() throws Exception {
+	void byteArrayAndStringWithTheSameContentShouldKeepTheirTypes() throws Exception {
 		assertThat(echo(new byte[] { 1, 2, 3 })).isEqualTo(new byte[] { 1, 2, 3 });
 		assertThat(echo("\u0001\u0002\u0003")).isEqualTo("\u0001\u0002\u0003");
 	}
 
 	@Example
-	void aNumberKeepsItsWidth() throws Exception {
+	void numbersShouldKeepTheirJavaType() throws Exception {
 		assertThat(echo(7)).isEqualTo(7);
 		assertThat(echo(7L)).isEqualTo(7L);
 		assertThat(echo(0.5f)).isEqualTo(0.5f);

@@ -34,7 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Records, errors and messages that cannot be read, over a link between two JVM nodes.
+ * Tests for records, call failures and unreadable messages on a link between two JVM
+ * nodes.
  */
 @Timeout(60)
 class MessageTypesTests {
@@ -75,14 +76,14 @@ class MessageTypesTests {
 	}
 
 	@Test
-	void aRecordIsAnsweredWithARecord() {
+	void callShouldSupportRecordsAsRequestAndResponse() {
 		assertThat(call("prices", new Quote("ACME"), Price.class).join()).isEqualTo(new Price("ACME", 42));
 		assertThat(a.getMessenger().call(B, "prices", new Quote("ACME"), Price.class).join())
 			.isEqualTo(new Price("ACME", 42));
 	}
 
 	@Test
-	void anAnswerMayBeOfAGenericType() {
+	void whenResponseTypeIsGenericShouldDecodeItsElements() {
 		List<Quote> quotes = List.of(new Quote("ACME"));
 		assertThat(a.getMessenger().call(B, "echo", quotes, new ParameterizedTypeReference<List<Quote>>() {
 		}, CALL_TIMEOUT).join()).isEqualTo(quotes);
@@ -96,7 +97,7 @@ class MessageTypesTests {
 	}
 
 	@Test
-	void anErrorSaysWhichSideFailedAndWhy() {
+	void whenCallFailsShouldReportTheReasonAndWhichSideFailed() {
 		assertFails(call("broken", 1, Object.class), Reason.HANDLER_FAILED, Side.THERE, "handler failed");
 		assertFails(call("prices", "ACME", Price.class), Reason.REQUEST_UNREADABLE, Side.THERE,
 				"cannot read the request");
@@ -114,7 +115,7 @@ class MessageTypesTests {
 	}
 
 	@Test
-	void anAnswerThatCannotBeReadKeepsItsCause() {
+	void whenResponseIsUnreadableShouldKeepTheDecodingErrorAsCause() {
 		assertThat(call("echo", "text", Integer.class)).failsWithin(CALL_TIMEOUT)
 			.withThrowableThat()
 			.havingCause()
@@ -136,7 +137,7 @@ class MessageTypesTests {
 			assertFails(c.call(A, "mirror", TupleTerm.of(mark, BinaryTerm.ofUtf8("4"), AtomTerm.of("x")), CALL_TIMEOUT),
 					Reason.REQUEST_UNREADABLE, Side.THERE, "cannot read the request");
 			c.send(A, "mirror", TupleTerm.of(mark, BinaryTerm.ofUtf8("lll"), Term.of(List.of())));
-			// What tells no types is what a BEAM node could have sent
+			// A message without Java type information is read as if a BEAM node sent it
 			assertThat(c.call(A, "mirror", AtomTerm.of("ok"), CALL_TIMEOUT).get(10, TimeUnit.SECONDS))
 				.hasToString("{'$java',<<\"s\">>,<<\"ok\">>}");
 			assertThat(c.links()).hasSize(1);
