@@ -21,6 +21,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.mockito.Mockito.mock;
 
+/**
+ * Tests for {@link DistinctClusters}.
+ */
 class DistinctClustersTests {
 
 	private final Map<String, GossipClusterService> services = new LinkedHashMap<>();
@@ -43,7 +46,7 @@ class DistinctClustersTests {
 	void whenTwoClustersShareGroupPortAndAnAcceptedSecretShouldFail() {
 		add("first", (builder) -> builder.secret("old"));
 		add("second", (builder) -> builder.cluster("audit").secret("new").acceptedSecrets(List.of("old")));
-		// The derived cookies are as many as the secrets
+		// Each secret derives its own cookie, so both clusters accept the one for "old"
 		assertRefused("port: ", "'default' and 'audit'", "230.1.1.251", "45892");
 	}
 
@@ -76,7 +79,7 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void whenTwoClustersShareAnExclusiveResourceShouldFail() {
+	void whenTwoClustersShareANodeNameOrLinkPortShouldFail() {
 		add("first", (builder) -> builder.nodeName("a@10.0.0.1"));
 		add("second", (builder) -> builder.cluster("audit").port(1).nodeName("a@10.1.0.1"));
 		assertRefused("node-name: ", "'default' and 'audit'", "'a'", "nodeName(name)");
@@ -116,7 +119,7 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void whenServicesAreOtherImplementationsShouldSkipThem() {
+	void whenServicesAreCustomImplementationsShouldNotCheckThem() {
 		this.services.put("first", mock());
 		this.services.put("second", mock());
 		assertThatNoException().isThrownBy(() -> DistinctClusters.check(this.services));

@@ -19,6 +19,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.Mockito.mock;
 
+/**
+ * Tests for {@link GossipClusterBuilder}.
+ */
 class GossipClusterBuilderTests {
 
 	private final GossipClusterBuilder builder = new GossipClusterBuilder(mock(TaskScheduler.class));
@@ -50,7 +53,7 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void whenNoPrivateKeyGuardsMembershipShouldReportTheClusterOpen() {
+	void whenNodesCanJoinWithoutAPrivateKeyShouldReportTheClusterAsOpen() {
 		assertThat(isOpen((builder) -> builder)).isTrue();
 		assertThat(isOpen((builder) -> builder.secret("s"))).isFalse();
 		assertThat(isOpen((builder) -> builder.links((links) -> links.setCookie("cookie")))).isFalse();
@@ -70,7 +73,7 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void aScopeAndInterfacesAtOnceAreRefused() {
+	void whenGroupHasAnIpv6ScopeAndInterfacesAreAlsoSetShouldFail() {
 		assertRefused((builder) -> builder.addr("ff02::251%eth0").interfaces(List.of("eth1")), "interfaces: ", "[eth1]",
 				"ff02::251%eth0");
 	}
@@ -83,7 +86,7 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void addressesThatTheGroupCannotBeReachedFromAreRefused() {
+	void whenInterfaceAndGroupHaveDifferentIpVersionsShouldFail() {
 		for (String pattern : List.of("fd00::/8", "fe80::7%eth7", "::1")) {
 			assertRefused((builder) -> builder.interfaces(List.of("10.0.0.0/8", pattern)),
 					"interfaces: '%s'".formatted(pattern), "230.1.1.251", "IP version");
@@ -93,7 +96,7 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void whenBroadcastIsLimitedToThisMachineShouldFail() {
+	void whenBroadcastAddressIsUsedWithTtlZeroShouldFail() {
 		assertRefused((builder) -> builder.addr("255.255.255.255").ttl(0), "ttl: ", "broadcast", "macula.gossip.addr");
 	}
 
@@ -117,22 +120,22 @@ class GossipClusterBuilderTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "PT0S", "PT-1S", "PT0.009S", "PT1H0.001S" })
-	void anIntervalOutOfRangeIsRefused(Duration interval) {
+	void whenIntervalIsOutOfRangeShouldFail(Duration interval) {
 		assertRefused((builder) -> builder.interval(interval), "interval: " + interval, "10ms to 1h");
 	}
 
 	@Test
-	void anEmptySecretIsRefused() {
+	void whenSecretIsEmptyShouldFail() {
 		assertRefused((builder) -> builder.secret(""), "secret: ", "empty", "open cluster");
 		assertRefused((builder) -> builder.secret("s").acceptedSecrets(List.of(" ")), "accepted-secrets: ", "empty");
 	}
 
 	@Test
-	void acceptedSecretsAloneAreRefusedUnlessTheLinksHaveACookie() {
-		UnaryOperator<GossipClusterBuilder> alone = (builder) -> builder.acceptedSecrets(List.of("new"));
-		UnaryOperator<GossipClusterBuilder> cookie = (builder) -> alone.apply(builder)
+	void whenAcceptedSecretsAreSetWithoutASecretShouldFailUnlessLinksHaveACookie() {
+		UnaryOperator<GossipClusterBuilder> withoutSecret = (builder) -> builder.acceptedSecrets(List.of("new"));
+		UnaryOperator<GossipClusterBuilder> cookie = (builder) -> withoutSecret.apply(builder)
 			.links((links) -> links.setCookie("cookie"));
-		assertRefused(alone, "accepted-secrets: ", "macula.gossip.secret");
+		assertRefused(withoutSecret, "accepted-secrets: ", "macula.gossip.secret");
 		assertRefused((builder) -> cookie.apply(builder).protocol(Protocol.LIBCLUSTER), "accepted-secrets: ",
 				"macula.gossip.secret");
 		this.builder.protocol(Protocol.MACULA);
@@ -143,13 +146,13 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void anInvalidNodeNameIsRefused() {
+	void whenNodeNameIsInvalidShouldFail() {
 		assertRefused((builder) -> builder.nodeName("orders"), "node-name: 'orders'", "name@host");
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1_000_001 })
-	void aNumberOfNodesOutOfRangeIsRefused(int maxNodes) {
+	void whenMaxNodesIsOutOfRangeShouldFail(int maxNodes) {
 		assertRefused((builder) -> builder.maxNodes(maxNodes), "max-nodes: " + maxNodes, "1 to 1000000");
 	}
 
@@ -164,7 +167,7 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void aClusterWithoutANameIsRefused() {
+	void whenClusterNameIsBlankShouldFail() {
 		assertRefused((builder) -> builder.cluster(" "), "cluster: ", "empty");
 	}
 

@@ -32,6 +32,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.mockito.Mockito.spy;
 
+/**
+ * Tests for {@link GossipClusterService} in heartbeat mode.
+ */
 @Timeout(60)
 class GossipClusterServiceTests {
 
@@ -54,7 +57,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void nodesFindEachOther() {
+	void whenTwoNodesStartShouldDiscoverEachOther() {
 		this.a.start();
 		this.b.start();
 		await().until(() -> this.a.getConnected().contains(B) && this.b.getConnected().contains(A));
@@ -115,7 +118,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void stopReportsEachNodeThatWasUpAsDownBeforeItReturns() {
+	void stopShouldReportEveryConnectedNodeAsDownBeforeReturning() {
 		this.a.start();
 		this.b.start();
 		await().until(() -> this.a.getConnected().contains(B));
@@ -130,7 +133,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void startAndStopCanBeRepeated() {
+	void startAndStopShouldBeIdempotent() {
 		this.a.stop();
 		this.a.start();
 		this.a.start();
@@ -143,7 +146,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void aSilentNodeIsDown() throws Exception {
+	void whenNodeStopsAnnouncingShouldReportItDown() throws Exception {
 		this.a.start();
 		announce("c@127.0.0.1");
 		await().until(() -> this.recorder.events.contains("NodeDownEvent c@127.0.0.1 SILENT"));
@@ -154,7 +157,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void broadcastNowAnnouncesNow() {
+	void broadcastNowShouldSendAnAnnouncementImmediately() {
 		GossipClusterService slow = this.cluster.node("slow@127.0.0.1",
 				(builder) -> builder.interval(Duration.ofHours(1)));
 		assertThatIllegalStateException().isThrownBy(slow::broadcastNow)
@@ -168,14 +171,14 @@ class GossipClusterServiceTests {
 	@Test
 	void whenSecretIsSetShouldDiscoverOnlyNodesThatHaveIt() {
 		GossipClusterService member = this.cluster.node("member@127.0.0.1", (builder) -> builder.secret("right"));
-		GossipClusterService friend = this.cluster.node("friend@127.0.0.1", (builder) -> builder.secret("right"));
-		GossipClusterService stranger = this.cluster.node("stranger@127.0.0.1", (builder) -> builder.secret("wrong"));
-		List.of(member, friend, stranger, this.a).forEach(GossipClusterService::start);
+		GossipClusterService sameSecret = this.cluster.node("friend@127.0.0.1", (builder) -> builder.secret("right"));
+		GossipClusterService wrongSecret = this.cluster.node("stranger@127.0.0.1", (builder) -> builder.secret("wrong"));
+		List.of(member, sameSecret, wrongSecret, this.a).forEach(GossipClusterService::start);
 		await()
 			.until(() -> !member.getConnected().isEmpty() && member.getAnnouncementCount(AnnouncementResult.FORGED) > 3
 					&& member.getAnnouncementCount(AnnouncementResult.UNSIGNED) > 3);
 		assertThat(member.getDiscovered()).containsExactly(NodeName.of("friend@127.0.0.1"));
-		assertThat(stranger.getDiscovered()).isEmpty();
+		assertThat(wrongSecret.getDiscovered()).isEmpty();
 		assertThat(member.getStatus().authenticated()).isTrue();
 	}
 
@@ -195,12 +198,12 @@ class GossipClusterServiceTests {
 			assertThat(service.explain(service.getNodeName())).last()
 				.asString()
 				.contains("also announced from 127.0.0.1", "macula.gossip.node-name");
-			assertThat(service.getStatus().problems()).as("anybody can send that").isEmpty();
+			assertThat(service.getStatus().problems()).as("a name conflict is not a health problem, because any host can forge one").isEmpty();
 		}
 	}
 
 	@Test
-	void aDefaultNameHoldsApplicationProcessAndAddress() {
+	void defaultNodeNameShouldContainApplicationProcessIdAndAddress() {
 		GossipClusterService named = this.cluster.node("ignored@h",
 				(builder) -> builder.nodeName(null).applicationName("orders"));
 		named.start();
@@ -223,9 +226,9 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void aListenerThatBlocksOrThrowsChangesNothingInTheProtocol() throws Exception {
+	void whenListenerBlocksOrThrowsShouldKeepAnnouncingAndTrackingNodes() throws Exception {
 		CountDownLatch blocked = new CountDownLatch(1);
-		CountDownLatch thirtySeconds = new CountDownLatch(1);
+		CountDownLatch listenerReleased = new CountDownLatch(1);
 		GossipClusterService troubled = this.cluster.node("troubled@127.0.0.1",
 				(builder) -> builder.listener(new GossipListener() {
 
@@ -233,7 +236,7 @@ class GossipClusterServiceTests {
 					public void onNodeUp(NodeUpEvent event) {
 						blocked.countDown();
 						try {
-							thirtySeconds.await(30, TimeUnit.SECONDS);
+							listenerReleased.await(30, TimeUnit.SECONDS);
 						}
 						catch (InterruptedException ex) {
 							Thread.currentThread().interrupt();
@@ -259,7 +262,7 @@ class GossipClusterServiceTests {
 		assertThat(troubled.getStatus().problems()).isEmpty();
 		assertThat(this.recorder.events).doesNotContain("NodeUpEvent late@127.0.0.1");
 
-		thirtySeconds.countDown();
+		listenerReleased.countDown();
 		await().until(() -> this.recorder.events.contains("NodeDownEvent late@127.0.0.1 LEFT"));
 		assertThat(this.recorder.events).containsSubsequence("NodeDiscoveredEvent late@127.0.0.1",
 				"NodeUpEvent late@127.0.0.1", "NodeDownEvent late@127.0.0.1 LEFT");

@@ -36,8 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SettingsFuzzTests {
 
 	/**
-	 * What an operator writes is short, and trusted: 15 bytes took 109 KB where the
-	 * fuzzer watches regular expressions.
+	 * The allocation limit is generous, because settings are short and trusted. With the
+	 * fuzzer's instrumentation of regular expressions, 15 bytes of input allocate 109 KB.
 	 */
 	private static final ParserCost COST = new ParserCost(SettingsFuzzTests.class, 8192);
 
@@ -55,10 +55,10 @@ class SettingsFuzzTests {
 				() -> check(() -> SettingChecks.basics(text, PORT, 1, INTERVAL, 10), "cluster"),
 				() -> check(() -> cookies(text, null), "distribution.cookie"), () -> check(() -> keys(text), "secret"),
 				() -> check(() -> PeerAddress.parse(text, PORT), "peers"));
-		addressesComeBack(text);
+		assertAddressesRoundTrip(text);
 		Duration duration = duration(text);
 		if (duration != null) {
-			durations(duration);
+			checkDurationSettings(duration);
 		}
 	}
 
@@ -71,7 +71,7 @@ class SettingsFuzzTests {
 		CookieChoice.choose(cookie, List.of(), secret, List.of(), (name) -> null, Path.of("none"));
 	}
 
-	private static void addressesComeBack(String text) {
+	private static void assertAddressesRoundTrip(String text) {
 		if (NodeName.isValid(text)) {
 			assertThat(NodeName.of(text).localPart() + "@" + NodeName.of(text).host()).isEqualTo(text);
 		}
@@ -95,7 +95,7 @@ class SettingsFuzzTests {
 		}
 	}
 
-	private static void durations(Duration duration) {
+	private static void checkDurationSettings(Duration duration) {
 		check(() -> SettingChecks.basics("default", PORT, 1, duration, 10), "interval");
 		LinkSettings tick = new LinkSettings();
 		tick.setTickTime(duration);
@@ -103,19 +103,19 @@ class SettingsFuzzTests {
 		LinkSettings connect = new LinkSettings();
 		connect.setConnectTimeout(duration);
 		check(connect::check, "distribution.connect-timeout");
-		for (int place = 0; place < 4; place++) {
+		for (int timeoutIndex = 0; timeoutIndex < 4; timeoutIndex++) {
 			FailureDetectionSettings limits = new FailureDetectionSettings();
-			switch (place) {
+			switch (timeoutIndex) {
 				case 0 -> limits.setSuspectAfter(duration);
 				case 1 -> limits.setDownAfter(duration);
 				case 2 -> limits.setForgetAfter(duration);
 				default -> limits.setProbeTimeout(duration);
 			}
-			check(() -> starts(limits), "failure-detection");
+			check(() -> createMembership(limits), "failure-detection");
 		}
 	}
 
-	private static void starts(FailureDetectionSettings limits) {
+	private static void createMembership(FailureDetectionSettings limits) {
 		for (ConnectionMode mode : ConnectionMode.values()) {
 			MembershipSettings settings = SettingChecks.membership(mode, INTERVAL, limits, Protocol.MACULA, 10, false);
 			new Membership(settings, new Random(1), (effect) -> {

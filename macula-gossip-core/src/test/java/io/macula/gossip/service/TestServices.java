@@ -4,7 +4,8 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.service.config.GossipSettings;
 
 /**
- * Gives tests in other packages the service's package-private constructor.
+ * Lets tests in other packages call the package-private constructor of
+ * {@link MulticastGossipClusterService}.
  */
 public final class TestServices {
 
