@@ -18,14 +18,14 @@ class AdvertisedAddressTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "10.0.0.1:31000", "http://host", "0.0.0.0", "a b", "a@b", "230.1.1.251" })
-	void whenTheHostIsNotReachableShouldNameTheProperty(String host) {
+	void whenAdvertisedHostIsInvalidShouldFailNamingTheProperty(String host) {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> AdvertisedAddress.of(host, null, null))
 			.withMessageContaining("advertised-host");
 	}
 
 	@Test
-	void whenTheNodeNameHasAnotherHostShouldFail() {
+	void whenAdvertisedHostDiffersFromTheHostInTheNodeNameShouldFail() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> AdvertisedAddress.of("10.0.0.1", null, NodeName.of("a@10.0.0.2")))
 			.withMessageContaining("a@10.0.0.2");
@@ -44,7 +44,7 @@ class AdvertisedAddressTests {
 	}
 
 	@Test
-	void whenTheLinkPortIsRandomShouldRefuseToAdvertiseAnother() {
+	void whenLinkPortIsAdvertisedWithoutAFixedLinkPortShouldFail() {
 		LinkSettings links = new LinkSettings();
 		links.setAdvertisedPort(31001);
 		assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(links::check)

@@ -15,6 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+/**
+ * Tests for {@link CookieChoice}.
+ */
 class CookieChoiceTests {
 
 	@TempDir
@@ -26,7 +29,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void theConfiguredCookieComesFirst() {
+	void configuredCookieShouldTakePrecedenceOverEnvironmentAndSecret() {
 		CookieChoice choice = choose("mine", List.of("old"), List.of("secret"), Map.of("MACULA_COOKIE", "env"));
 		assertThat(choice.cookies().proven()).containsExactly(Cookie.of("mine"), Cookie.of("old"));
 		assertThat(choice.cookies().acceptedOnly()).isEmpty();
@@ -44,7 +47,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void aCookieIsDerivedFromEachSecretAsErlangDerivesIt() {
+	void whenOnlySecretsAreSetShouldDeriveTheSameCookiesAsErlang() {
 		CookieChoice choice = choose(null, List.of(), List.of("hush", "old"), Map.of());
 		assertThat(choice.cookies().proven()).containsExactly(
 				Cookie.of("A4B251331048B88B70A43957CD7CE5EF4BB8EB8AF3A7D1B0E163C46C07991436"),
@@ -61,16 +64,16 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void inAnOpenClusterFurtherCookiesAreOnlyAcceptedAndThereIsNoKey() {
+	void whenClusterIsOpenShouldHaveNoKeyAndNeverDialWithAcceptedCookies() {
 		CookieChoice choice = choose(null, List.of("old"), List.of(), Map.of());
 		assertThat(choice.cookies().proven()).containsExactly(Cookie.of("macula"));
 		assertThat(choice.cookies().acceptedOnly()).contains(Cookie.of("old"));
 		assertThat(choice.keys()).isEmpty();
 		CookieChoice same = choose("macula", List.of(), List.of(), Map.of());
-		assertThat(same.open()).as("it is known to all, whoever sets it").isTrue();
+		assertThat(same.open()).as("the cluster is open if the well-known cookie is configured explicitly").isTrue();
 		assertThat(same.keys()).isEmpty();
 		CookieChoice fromEnvironment = choose(null, List.of("old"), List.of(), Map.of("MACULA_COOKIE", "macula"));
-		assertThat(fromEnvironment.open()).as("it is known to all, wherever it stands").isTrue();
+		assertThat(fromEnvironment.open()).as("the cluster is open if an environment variable holds the well-known cookie").isTrue();
 		assertThat(fromEnvironment.keys()).isEmpty();
 		assertThat(fromEnvironment.cookies().proven()).containsExactly(Cookie.of("macula"));
 	}
@@ -79,13 +82,13 @@ class CookieChoiceTests {
 	void keyShouldBeDerivedFromTheAvailableSecretsAndCookies() {
 		assertThat(choose("mine", List.of(), List.of(), Map.of()).keys()).hasSize(1);
 		assertThat(choose("macula", List.of(), List.of("secret"), Map.of()).keys()).hasSize(1);
-		assertThat(choose(null, List.of(), List.of("new", "old"), Map.of()).keys()).as("each with its own cookie")
+		assertThat(choose(null, List.of(), List.of("new", "old"), Map.of()).keys()).as("each secret forms one key with its own derived cookie")
 			.hasSize(2);
 		assertThat(choose("mine", List.of("other"), List.of("new", "old"), Map.of()).keys()).hasSize(4);
 		assertThat(CookieChoice.choose("mine", List.of(), null, List.of("to-come"), (name) -> null, this.home).keys())
-			.as("without a secret, and with the one to come")
+			.as("the cookie forms one key without a secret and one with the accepted secret")
 			.hasSize(2);
-		assertThat(choose("mine", List.of("macula"), List.of(), Map.of()).keys()).as("what all know proves nothing")
+		assertThat(choose("mine", List.of("macula"), List.of(), Map.of()).keys()).as("the well-known cookie forms no key")
 			.hasSize(1);
 	}
 
@@ -99,7 +102,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void theCookieFileIsAlsoReadFromTheConfigurationDirectory() throws Exception {
+	void whenHomeHasNoCookieFileShouldReadItFromTheConfigurationDirectory() throws Exception {
 		Files.deleteIfExists(this.home.resolve(".erlang.cookie"));
 		Path elsewhere = this.home.resolve("elsewhere");
 		Files.writeString(Files.createDirectories(this.home.resolve(".config/erlang")).resolve(".erlang.cookie"),

@@ -35,16 +35,16 @@ class MetadataFuzzTests {
 			return;
 		}
 		Metadata.isRequest(term);
-		comesBack(term, bytes);
-		comesBack(TupleTerm.of(AtomTerm.of("metadata"), AtomTerm.of(SENDER.value()), term), bytes);
+		assertRejectedOrRoundTrips(term, bytes);
+		assertRejectedOrRoundTrips(TupleTerm.of(AtomTerm.of("metadata"), AtomTerm.of(SENDER.value()), term), bytes);
 	}
 
-	private static void comesBack(Term term, byte[] bytes) {
+	private static void assertRejectedOrRoundTrips(Term term, byte[] bytes) {
 		COST.of(bytes, 0, () -> Metadata.read(SENDER, term));
-		PublishedMetadata introduction = Metadata.read(SENDER, term);
-		if (introduction != null) {
-			assertThat(Metadata.checked(introduction.metadata())).isEqualTo(introduction.metadata());
-			assertThat(Metadata.read(SENDER, Metadata.message(SENDER, introduction))).isEqualTo(introduction);
+		PublishedMetadata published = Metadata.read(SENDER, term);
+		if (published != null) {
+			assertThat(Metadata.checked(published.metadata())).isEqualTo(published.metadata());
+			assertThat(Metadata.read(SENDER, Metadata.message(SENDER, published))).isEqualTo(published);
 		}
 	}
 

@@ -15,45 +15,48 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for {@link Metadata}.
+ */
 class MetadataTests {
 
 	private static final NodeName NODE = NodeName.of("a@h");
 
 	@Test
-	void whenWrittenShouldBeReadBack() {
-		PublishedMetadata introduction = new PublishedMetadata("orders", Map.of("zone", "a", "http.port", "8080"));
-		assertThat(Metadata.read(NODE, Metadata.message(NODE, introduction))).isEqualTo(introduction);
+	void metadataShouldSurviveARoundTrip() {
+		PublishedMetadata published = new PublishedMetadata("orders", Map.of("zone", "a", "http.port", "8080"));
+		assertThat(Metadata.read(NODE, Metadata.message(NODE, published))).isEqualTo(published);
 		assertThat(Metadata.read(NODE, Metadata.message(NODE, PublishedMetadata.NONE)))
 			.isEqualTo(PublishedMetadata.NONE);
 	}
 
 	@Test
 	void applicationNameShouldBeReservedAndNotCountAsAnEntry() {
-		Map<String, String> most = new HashMap<>();
+		Map<String, String> largest = new HashMap<>();
 		for (int i = 0; i < Metadata.MAX_ENTRIES; i++) {
-			most.put("key" + i, "value");
+			largest.put("key" + i, "value");
 		}
-		PublishedMetadata introduction = new PublishedMetadata("orders", Metadata.checked(most));
-		assertThat(Metadata.read(NODE, Metadata.message(NODE, introduction))).isEqualTo(introduction);
+		PublishedMetadata published = new PublishedMetadata("orders", Metadata.checked(largest));
+		assertThat(Metadata.read(NODE, Metadata.message(NODE, published))).isEqualTo(published);
 		assertThatIllegalArgumentException().isThrownBy(() -> Metadata.checked(Map.of("spring.application.name", "a")))
 			.withMessageContainingAll("'spring.application.name'", "reserved");
 	}
 
 	@Test
 	void whenApplicationNameIsTooLongShouldTruncateIt() {
-		PublishedMetadata introduction = new PublishedMetadata("x".repeat(Metadata.MAX_CHARACTERS + 1), Map.of());
-		assertThat(Metadata.read(NODE, Metadata.message(NODE, introduction)).application())
+		PublishedMetadata published = new PublishedMetadata("x".repeat(Metadata.MAX_CHARACTERS + 1), Map.of());
+		assertThat(Metadata.read(NODE, Metadata.message(NODE, published)).application())
 			.isEqualTo("x".repeat(Metadata.MAX_CHARACTERS));
 	}
 
 	@Test
-	void atomsAndNumbersOfBeamNodesBecomeText() {
+	void whenBeamNodeSendsAtomsAndNumbersShouldConvertThemToStrings() {
 		assertThat(read(Map.of(AtomTerm.of("color"), AtomTerm.of("red"), "size", 7, "ratio", 0.5)))
 			.isEqualTo(Map.of("color", "red", "size", "7", "ratio", "0.5"));
 	}
 
 	@Test
-	void metadataOfAnotherNodeIsRefused() {
+	void whenMetadataNamesANodeOtherThanTheSenderShouldRefuseIt() {
 		assertThat(Metadata.read(NODE, Metadata.message(NodeName.of("b@h"), PublishedMetadata.NONE))).isNull();
 	}
 
@@ -76,23 +79,23 @@ class MetadataTests {
 
 	@Test
 	void acceptedMetadataShouldFitTheSmallestMessageSize() {
-		Map<String, String> most = new HashMap<>();
+		Map<String, String> largest = new HashMap<>();
 		for (int i = 0; i < 15; i++) {
-			most.put("key" + i, "\u20ac".repeat(Metadata.MAX_CHARACTERS));
+			largest.put("key" + i, "\u20ac".repeat(Metadata.MAX_CHARACTERS));
 		}
 		NodeName longest = new NodeName("\u20ac".repeat(NodeName.MAX_LENGTH - 2) + "@h");
-		PublishedMetadata introduction = new PublishedMetadata("\u20ac".repeat(Metadata.MAX_CHARACTERS),
-				Metadata.checked(most));
-		assertThat(TermEncoder.encode(Metadata.message(longest, introduction)).length).isBetween(48 * 1024, 60 * 1024);
-		most.put("more", "\u20ac".repeat(Metadata.MAX_CHARACTERS));
-		assertThatIllegalArgumentException().isThrownBy(() -> Metadata.checked(most))
+		PublishedMetadata published = new PublishedMetadata("\u20ac".repeat(Metadata.MAX_CHARACTERS),
+				Metadata.checked(largest));
+		assertThat(TermEncoder.encode(Metadata.message(longest, published)).length).isBetween(48 * 1024, 60 * 1024);
+		largest.put("more", "\u20ac".repeat(Metadata.MAX_CHARACTERS));
+		assertThatIllegalArgumentException().isThrownBy(() -> Metadata.checked(largest))
 			.withMessageContainingAll("49387 bytes", "49152");
 		assertThatIllegalArgumentException().isThrownBy(() -> Metadata.checked(Map.of("key", "\ud83d")))
 			.withMessageContaining("unpaired surrogate");
 	}
 
 	@Test
-	void otherTermsAreRefused() {
+	void whenTermIsNotAMetadataMessageShouldRefuseIt() {
 		assertThat(Metadata.read(NODE, AtomTerm.of("metadata"))).isNull();
 		assertThat(Metadata.read(NODE, TupleTerm.of(AtomTerm.of("metadata"), AtomTerm.of("a@h")))).isNull();
 		assertThat(Metadata.isRequest(AtomTerm.of("metadata"))).isTrue();
@@ -100,9 +103,9 @@ class MetadataTests {
 	}
 
 	private static Map<String, String> read(Map<?, ?> map) {
-		PublishedMetadata introduction = Metadata.read(NODE,
+		PublishedMetadata published = Metadata.read(NODE,
 				TupleTerm.of(AtomTerm.of("metadata"), AtomTerm.of("a@h"), Term.of(map)));
-		return (introduction != null) ? introduction.metadata() : null;
+		return (published != null) ? published.metadata() : null;
 	}
 
 }

@@ -11,11 +11,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link SettingChecks}.
+ */
 class SettingChecksTests {
 
 	/**
-	 * Nodes of libcluster wait for up to five seconds between two announcements, whatever
-	 * the interval is here.
+	 * A libcluster node waits up to five seconds between announcements, regardless of
+	 * this node's interval.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "MACULA, 1500, 1500", "LIBCLUSTER, 1500, 5000", "LIBCLUSTER, 8000, 8000" })
