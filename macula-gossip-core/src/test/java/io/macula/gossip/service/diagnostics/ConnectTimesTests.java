@@ -52,20 +52,21 @@ class ConnectTimesTests {
 	}
 
 	/**
-	 * Else names that lead nowhere, which anybody can announce, would take all places.
+	 * Any host can announce unreachable names. If their entries were kept, they would
+	 * fill the table.
 	 */
 	@ParameterizedTest
 	@EnumSource
-	void whenAttemptEndsShouldKeepNoStateForTheName(End end) {
+	void whenAttemptEndsShouldKeepNoStateForTheName(Outcome outcome) {
 		for (int i = 0; i < MAX; i++) {
 			NodeName forged = NodeName.of("forged-" + i + "@10.0.0.9");
 			this.times.begin(forged);
-			end.of.accept(this.times, forged);
+			outcome.action.accept(this.times, forged);
 		}
 		this.times.begin(NODE);
 		this.times.linked(NODE);
 		this.times.linked(NodeName.of("forged-0@10.0.0.9"));
-		assertThat(this.times.statistics().succeeded()).as("the attempt of %s alone", NODE).isOne();
+		assertThat(this.times.statistics().succeeded()).as("only the attempt to link with %s counts as successful", NODE).isOne();
 	}
 
 	@Test
@@ -80,17 +81,17 @@ class ConnectTimesTests {
 	}
 
 	/**
-	 * What an attempt comes to that makes no link.
+	 * The ways in which an attempt can end without a link.
 	 */
-	enum End {
+	enum Outcome {
 
 		REFUSED((times, node) -> times.refused(node, ConnectRefusal.UNPROVEN)), FAILED(ConnectTimes::failed),
 		FORGOTTEN((times, node) -> times.clear());
 
-		private final BiConsumer<ConnectTimes, NodeName> of;
+		private final BiConsumer<ConnectTimes, NodeName> action;
 
-		End(BiConsumer<ConnectTimes, NodeName> of) {
-			this.of = of;
+		Outcome(BiConsumer<ConnectTimes, NodeName> action) {
+			this.action = action;
 		}
 
 	}

@@ -20,6 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link Diagnosis}.
+ */
 class DiagnosisTests {
 
 	private static final InetAddress ADDRESS = InetAddress.getLoopbackAddress();
@@ -31,14 +34,14 @@ class DiagnosisTests {
 	private final Diagnosis diagnosis = create(true);
 
 	@Test
-	void whileOwnAnnouncementsComeBackThereIsNoProblem() {
+	void whenOwnAnnouncementsLoopBackShouldReportNoProblem() {
 		this.diagnosis.ticked(seconds(9));
-		hearOwn(seconds(9));
+		receiveOwnAnnouncements(seconds(9));
 		assertThat(this.diagnosis.problems(seconds(10))).isEmpty();
 	}
 
 	@Test
-	void whenOwnAnnouncementsDoNotComeBackShouldNameTheInterfaceAndTheGroup() {
+	void whenOwnAnnouncementsDoNotLoopBackShouldReportTheInterfaceAndTheGroup() {
 		this.diagnosis.ticked(seconds(4));
 		assertThat(this.diagnosis.problems(seconds(4))).isEmpty();
 		this.diagnosis.ticked(seconds(5));
@@ -49,7 +52,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenOwnAnnouncementsCameBackBeforeShouldNameAPauseFirst() {
+	void whenOwnAnnouncementsStopLoopingBackShouldSuggestAProcessPauseFirst() {
 		this.diagnosis.ownReceived(ETH0, seconds(1));
 		this.diagnosis.ticked(seconds(9));
 		assertThat(this.diagnosis.problems(seconds(9))).satisfiesExactly(
@@ -58,15 +61,15 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenTheLoopDoesNotRunShouldSayForHowLong() {
-		hearOwn(seconds(9));
+	void whenGossipLoopStallsShouldReportForHowLong() {
+		receiveOwnAnnouncements(seconds(9));
 		assertThat(this.diagnosis.problems(seconds(10))).singleElement()
 			.asString()
 			.contains("gossip loop", "10000 ms", "TaskScheduler");
 	}
 
 	@Test
-	void whenSendingFailsShouldNameTheInterfaceUntilItWorks() {
+	void whenSendingFailsShouldReportTheInterfaceUntilASendSucceeds() {
 		this.diagnosis.sent(ETH1, "Network is unreachable");
 		assertThat(this.diagnosis.problems(0))
 			.containsExactly("Announcements cannot be sent on 'eth1': Network is unreachable.");
@@ -75,7 +78,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenNothingCanBeSentShouldNotExpectAnythingBack() {
+	void whenSendingFailsShouldNotAlsoReportMissingLoopback() {
 		this.diagnosis.sent(ETH0, "no");
 		this.diagnosis.sent(ETH1, "no");
 		this.diagnosis.ticked(seconds(9));
@@ -83,7 +86,8 @@ class DiagnosisTests {
 	}
 
 	/**
-	 * Anybody can send that, and a name is taken on one host.
+	 * Node names are registered per host, and any host can forge a conflicting
+	 * announcement. So only a conflict from this host shows that the name is taken.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "127.0.0.1, true", "10.0.0.9, false" })
@@ -94,7 +98,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenReceivingFailsShouldSaySoUntilItWorks() {
+	void whenReceivingFailsShouldReportItUntilADatagramArrives() {
 		this.diagnosis.receiveFailed("it broke");
 		assertThat(this.diagnosis.problems(0)).containsExactly("Announcements cannot be received: it broke.");
 		this.diagnosis.received(AnnouncementResult.ACCEPTED, null, new InetSocketAddress("10.0.0.9", 5), Origin.OTHER);
@@ -109,7 +113,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenAnInterfaceAppearsShouldGiveItsAnnouncementsTimeToComeBack() {
+	void whenInterfaceIsNewShouldNotReportMissingLoopbackYet() {
 		this.diagnosis.networkChanged(List.of(ETH0), seconds(9));
 		this.diagnosis.ticked(seconds(9));
 		this.diagnosis.ownReceived(ETH0, seconds(9));
@@ -119,7 +123,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenOwnAnnouncementsComeBackShouldReportTheTimePerInterface() {
+	void whenOwnAnnouncementsLoopBackShouldReportTheTimePerInterface() {
 		long now = System.nanoTime();
 		this.diagnosis.ownReceived(ETH1, now);
 		this.diagnosis.sent(ETH0, "no");
@@ -130,28 +134,28 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenTheTableIsFullShouldSuggestAFix() {
+	void whenMemberTableIsFullShouldSuggestRaisingMaxNodes() {
 		this.diagnosis.tableFull(seconds(1));
 		assertThat(this.diagnosis.problems(seconds(2))).singleElement()
 			.asString()
 			.contains("10 nodes is full", "macula.gossip.max-nodes");
 		this.diagnosis.ticked(seconds(9));
-		hearOwn(seconds(9));
+		receiveOwnAnnouncements(seconds(9));
 		assertThat(this.diagnosis.problems(seconds(9))).isEmpty();
 	}
 
-	private static Diagnosis create(boolean mustReturn) {
+	private static Diagnosis create(boolean expectsLoopback) {
 		WallClock wallClock = new WallClock(Clock.systemUTC(), System::nanoTime);
 		Refusals refusals = new Refusals(new RateLimitedLog(LogFactory.getLog(DiagnosisTests.class), System::nanoTime),
 				wallClock);
 		GossipSettings settings = TestSettings.of("230.1.1.251", null,
-				mustReturn ? List.of() : List.of(new FixedPeers(List.of("10.0.0.9"))));
+				expectsLoopback ? List.of() : List.of(new FixedPeers(List.of("10.0.0.9"))));
 		Diagnosis diagnosis = new Diagnosis(settings, refusals, 0);
 		diagnosis.networkChanged(List.of(ETH0, ETH1), 0);
 		return diagnosis;
 	}
 
-	private void hearOwn(long now) {
+	private void receiveOwnAnnouncements(long now) {
 		this.diagnosis.ownReceived(ETH0, now);
 		this.diagnosis.ownReceived(ETH1, now);
 	}

@@ -12,6 +12,9 @@ import static org.mockito.ArgumentMatchers.matches;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 
+/**
+ * Tests for {@link DroppedMessageLog}.
+ */
 class DroppedMessageLogTests {
 
 	private final Log logger = mock();

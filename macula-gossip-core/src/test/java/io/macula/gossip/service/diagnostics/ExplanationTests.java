@@ -34,7 +34,7 @@ class ExplanationTests {
 
 	private static final NodeName FAR = NodeName.of("c@10.77.0.9");
 
-	private @Nullable Instant ownHeardAt = TIME;
+	private @Nullable Instant ownReceivedAt = TIME;
 
 	private List<GossipPeer> peers = List.of();
 
@@ -52,12 +52,12 @@ class ExplanationTests {
 
 	@Test
 	void whenOwnAnnouncementsDoNotLoopBackShouldSaySo() {
-		this.ownHeardAt = null;
+		this.ownReceivedAt = null;
 		assertThat(explain(NEAR)).singleElement().asString().contains("do not loop back");
 	}
 
 	@Test
-	void whenThereIsALocalProblemShouldReportOnlyThat() {
+	void whenThereIsALocalProblemShouldReportOnlyThatProblem() {
 		this.problems = List.of("The cable is cut.");
 		assertThat(explain(NEAR)).containsExactly("The cable is cut.");
 	}
@@ -69,7 +69,7 @@ class ExplanationTests {
 		assertThat(explain(NEAR)).singleElement()
 			.asString()
 			.contains("127.0.0.2", "412", "2026-11-23T10:00:00Z", "they are forged");
-		assertThat(explain(NodeName.of("b@host.example"))).as("its address is not known, so it may be either")
+		assertThat(explain(NodeName.of("b@host.example"))).as("both refused sources are listed for a node whose address is unknown")
 			.hasSize(2);
 	}
 
@@ -102,7 +102,7 @@ class ExplanationTests {
 	}
 
 	@Test
-	void whenNodeIsUpOrSuspectedShouldSaySinceWhen() {
+	void whenNodeIsUpOrSuspectedShouldReportSinceWhen() {
 		assertThat(explain(node(NodeState.CONNECTED, null))).singleElement()
 			.asString()
 			.contains("up since 2026-11-23T10:00:01Z", "2026-11-23T10:00:02Z from 127.0.0.2");
@@ -133,7 +133,7 @@ class ExplanationTests {
 	private GossipStatus status() {
 		return GossipStatus.builder(GROUP)
 			.interfaces(
-					List.of(new GossipInterface("lo", InetAddress.getLoopbackAddress(), "test", this.ownHeardAt, null)))
+					List.of(new GossipInterface("lo", InetAddress.getLoopbackAddress(), "test", this.ownReceivedAt, null)))
 			.peers(this.peers)
 			.refusals(this.refusals)
 			.problems(this.problems)

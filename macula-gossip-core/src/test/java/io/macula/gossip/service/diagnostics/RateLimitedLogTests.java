@@ -10,6 +10,9 @@ import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 
+/**
+ * Tests for {@link RateLimitedLog}.
+ */
 class RateLimitedLogTests {
 
 	private final Log logger = mock();
@@ -19,7 +22,7 @@ class RateLimitedLogTests {
 	private final RateLimitedLog log = new RateLimitedLog(this.logger, () -> this.now);
 
 	@Test
-	void shouldWarnOncePerKindInThirtySecondsAndCountTheRest() {
+	void whenWarningRepeatsShouldLogItEveryThirtySecondsWithTheSuppressedCount() {
 		for (int i = 0; i < 100; i++) {
 			this.log.warn(RateLimitedLog.Kind.FORGED, () -> "forged");
 		}
@@ -63,7 +66,7 @@ class RateLimitedLogTests {
 	}
 
 	@Test
-	void whenKindsDifferShouldLogThemASecondApart() {
+	void whenWarningsAreOfDifferentKindsShouldLogThemASecondApart() {
 		this.log.warn(RateLimitedLog.Kind.FORGED, () -> "forged");
 		this.log.warn(RateLimitedLog.Kind.FULL, () -> "full");
 		this.now += Duration.ofSeconds(1).toNanos();

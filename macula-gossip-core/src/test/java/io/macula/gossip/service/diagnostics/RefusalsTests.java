@@ -16,9 +16,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
 
+/**
+ * Tests for {@link Refusals}.
+ */
 class RefusalsTests {
 
-	private static final InetSocketAddress HERE = new InetSocketAddress("10.0.0.1", 45892);
+	private static final InetSocketAddress SOURCE = new InetSocketAddress("10.0.0.1", 45892);
 
 	private final Log log = mock();
 
@@ -28,11 +31,11 @@ class RefusalsTests {
 
 	@Test
 	void refusalsShouldBeCountedByHostAndReason() {
-		this.refusals.received(AnnouncementResult.FORGED, null, HERE);
+		this.refusals.received(AnnouncementResult.FORGED, null, SOURCE);
 		this.refusals.received(AnnouncementResult.FORGED, null, new InetSocketAddress("10.0.0.1", 50000));
-		this.refusals.received(AnnouncementResult.UNSIGNED, null, HERE);
-		this.refusals.received(AnnouncementResult.ACCEPTED, null, HERE);
-		this.refusals.received(AnnouncementResult.OWN, null, HERE);
+		this.refusals.received(AnnouncementResult.UNSIGNED, null, SOURCE);
+		this.refusals.received(AnnouncementResult.ACCEPTED, null, SOURCE);
+		this.refusals.received(AnnouncementResult.OWN, null, SOURCE);
 		assertThat(this.refusals.list()).extracting(GossipRefusal::reason, GossipRefusal::source, GossipRefusal::count)
 			.containsExactly(tuple(AnnouncementResult.FORGED, 2), tuple(AnnouncementResult.UNSIGNED, 1));
 	}
@@ -47,7 +50,7 @@ class RefusalsTests {
 			CONFLICT | own name.*macula.gossip.node-name
 			""")
 	void whenDatagramIsRefusedShouldLogTheCauseAndTheFix(AnnouncementResult result, String facts) {
-		this.refusals.received(result, null, HERE);
+		this.refusals.received(result, null, SOURCE);
 		then(this.log).shouldHaveNoInteractions();
 		this.warnings.flush();
 		assertThat(this.refusals.list()).hasSize(1);
@@ -58,7 +61,7 @@ class RefusalsTests {
 
 	@Test
 	void whenDatagramIsForeignShouldListItWithoutLogging() {
-		this.refusals.received(AnnouncementResult.FOREIGN, null, HERE);
+		this.refusals.received(AnnouncementResult.FOREIGN, null, SOURCE);
 		this.warnings.flush();
 		then(this.log).shouldHaveNoInteractions();
 		assertThat(this.refusals.list()).singleElement()
@@ -70,7 +73,7 @@ class RefusalsTests {
 	@Test
 	void whenManyHostsAreRefusedShouldKeepOnlyTheMostRecent() {
 		for (int i = 0; i < 1000; i++) {
-			this.refusals.received(AnnouncementResult.FOREIGN, null, HERE);
+			this.refusals.received(AnnouncementResult.FOREIGN, null, SOURCE);
 			this.refusals.received(AnnouncementResult.FORGED, null,
 					new InetSocketAddress("10.1." + i / 256 + "." + i % 256, 1));
 		}
@@ -81,7 +84,7 @@ class RefusalsTests {
 	}
 
 	private static Tuple tuple(AnnouncementResult reason, long count) {
-		return Tuple.tuple(reason, HERE.getAddress(), count);
+		return Tuple.tuple(reason, SOURCE.getAddress(), count);
 	}
 
 }

@@ -6,6 +6,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link Registration}, which tracks whether this node is registered with EPMD.
+ */
 class RegistrationTests {
 
 	private final Registration registration = new Registration(Duration.ofMillis(1500), true, false);
@@ -15,7 +18,7 @@ class RegistrationTests {
 		this.registration.unregistered("the connection to EPMD ended", false, 0);
 		assertThat(this.registration.takeUnreportedProblem(millis(9))).isNull();
 		assertThat(this.registration.problem(millis(9))).isNull();
-		assertThat(this.registration.registered()).as("there is nothing to take back").isFalse();
+		assertThat(this.registration.registered()).as("no recovery is reported, because no problem was reported").isFalse();
 		assertThat(this.registration.takeUnreportedProblem(millis(5000))).isNull();
 	}
 
@@ -35,10 +38,10 @@ class RegistrationTests {
 	@Test
 	void whenEpmdRefusesTheNameAndItsOwnerAnnouncesShouldReportItTaken() {
 		this.registration.duplicateNameReceived(0);
-		assertThat(this.registration.isNameTaken(0)).as("anybody can send that").isFalse();
+		assertThat(this.registration.isNameTaken(0)).as("a duplicate announcement alone does not show that the name is taken").isFalse();
 		this.registration.unregistered("the name is taken", true, millis(1000));
-		assertThat(this.registration.isNameTaken(millis(2799))).as("it may be heard yet").isTrue();
-		assertThat(this.registration.isNameTaken(millis(2800))).as("it hangs").isFalse();
+		assertThat(this.registration.isNameTaken(millis(2799))).as("the name counts as taken while its owner still has time to announce it").isTrue();
+		assertThat(this.registration.isNameTaken(millis(2800))).as("the name no longer counts as taken if its owner has not announced it in time").isFalse();
 		this.registration.duplicateNameReceived(millis(3000));
 		this.registration.unregistered("EPMD does not answer", false, millis(3500));
 		assertThat(this.registration.isNameTaken(millis(7499))).isTrue();
@@ -51,11 +54,11 @@ class RegistrationTests {
 	}
 
 	@Test
-	void whenEpmdIsOptionalATakeoverShouldReportNothing() {
+	void whenEpmdIsOptionalAndAnotherTakesOverInTimeShouldReportNothing() {
 		Registration optional = new Registration(Duration.ofMillis(1500), true, true);
 		optional.unregistered("the connection to EPMD ended", false, 0);
 		assertThat(optional.takeUnreportedLimitation(millis(1999))).isNull();
-		assertThat(optional.registered()).as("nothing was reported").isFalse();
+		assertThat(optional.registered()).as("no recovery is reported, because no limitation was reported").isFalse();
 	}
 
 	@Test

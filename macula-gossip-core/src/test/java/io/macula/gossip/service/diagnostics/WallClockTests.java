@@ -10,6 +10,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link WallClock}.
+ */
 class WallClockTests {
 
 	private static final Instant START = Instant.parse("2026-11-23T10:00:00Z");
@@ -38,22 +41,22 @@ class WallClockTests {
 	}, () -> this.nanos);
 
 	@Test
-	void theSameTimeIsAlwaysTheSameInstant() {
-		pass(Duration.ofSeconds(5), Duration.ofSeconds(5));
+	void whenWallClockDriftsSlightlyShouldKeepConvertingATimeToTheSameInstant() {
+		advance(Duration.ofSeconds(5), Duration.ofSeconds(5));
 		long event = this.nanos;
-		pass(Duration.ofSeconds(60), Duration.ofSeconds(60).plusMillis(400));
+		advance(Duration.ofSeconds(60), Duration.ofSeconds(60).plusMillis(400));
 		assertThat(this.clock.toInstant(event)).isEqualTo(START.plusSeconds(5));
 	}
 
 	@Test
-	void whenTheWallClockIsSetShouldFollowIt() {
-		pass(Duration.ofSeconds(5), Duration.ofHours(8));
+	void whenWallClockJumpsShouldConvertTimesWithTheNewOffset() {
+		advance(Duration.ofSeconds(5), Duration.ofHours(8));
 		assertThat(this.clock.toInstant(this.nanos)).isEqualTo(START.plus(Duration.ofHours(8)));
 		assertThat(this.clock.toInstant(this.nanos - Duration.ofSeconds(1).toNanos()))
 			.isEqualTo(START.plus(Duration.ofHours(8)).minusSeconds(1));
 	}
 
-	private void pass(Duration monotonic, Duration wall) {
+	private void advance(Duration monotonic, Duration wall) {
 		this.nanos += monotonic.toNanos();
 		this.wall = this.wall.plus(wall);
 	}
