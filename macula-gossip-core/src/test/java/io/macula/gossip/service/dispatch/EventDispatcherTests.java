@@ -28,6 +28,9 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 
+/**
+ * Tests for {@link EventDispatcher}.
+ */
 @Timeout(20)
 class EventDispatcherTests {
 
@@ -40,7 +43,7 @@ class EventDispatcherTests {
 	private final List<String> delivered = new CopyOnWriteArrayList<>();
 
 	@Test
-	void eventsAreDeliveredInOrderOnOneThreadThatIsNotTheCallers() {
+	void eventsShouldBeDeliveredInOrderOnOneBackgroundThread() {
 		List<Thread> threads = new CopyOnWriteArrayList<>();
 		EventDispatcher dispatcher = dispatcher(1000,
 				List.of((event) -> threads.add(Thread.currentThread()), this::record));
@@ -95,7 +98,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void whenThreadCannotBeStartedShouldDeliverOnceItCan() {
+	void whenThreadCannotBeStartedShouldDeliverAfterALaterAttemptSucceeds() {
 		AtomicInteger broken = new AtomicInteger(2);
 		EventDispatcher dispatcher = new EventDispatcher((task) -> {
 			if (broken.getAndDecrement() > 0) {
@@ -109,7 +112,7 @@ class EventDispatcherTests {
 		dispatcher.resume();
 		assertThat(this.delivered).isEmpty();
 		dispatcher.resume();
-		assertThat(this.delivered).as("without another event").containsExactly("a@h");
+		assertThat(this.delivered).as("resume() delivers the queued event without a further dispatch").containsExactly("a@h");
 		dispatcher.dispatch(TestEvents.up("b@h"));
 		assertThat(this.delivered).containsExactly("a@h", "b@h");
 		assertThat(dispatcher.statistics().waiting()).isZero();
@@ -145,7 +148,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void theEventsOfOneNodeKeepTheirOrder() {
+	void whenEventsAreQueuedShouldKeepTheOrderForEachNode() {
 		CountDownLatch released = new CountDownLatch(1);
 		CountDownLatch blocked = new CountDownLatch(1);
 		List<String> kinds = new CopyOnWriteArrayList<>();
@@ -163,7 +166,7 @@ class EventDispatcherTests {
 			dispatcher.dispatch(TestEvents.metadata("a@h"));
 		}
 		dispatcher.dispatch(TestEvents.down("a@h"));
-		assertThat(dispatcher.statistics().waiting()).as("only the newest metadata wait").isEqualTo(5);
+		assertThat(dispatcher.statistics().waiting()).as("only a node's latest metadata event stays queued").isEqualTo(5);
 		released.countDown();
 		assertThat(dispatcher.awaitDelivery(LONG)).isTrue();
 		assertThat(kinds).containsExactly("UP first@h", "DISCOVERED a@h", "UP a@h", "METADATA a@h", "DOWN a@h",
@@ -171,7 +174,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void eachFailureOfAListenerIsLogged() {
+	void whenListenerFailsOnUpEventsShouldLogEveryFailure() {
 		EventDispatcher dispatcher = dispatcher(10, List.of((event) -> {
 			throw new IllegalStateException("listener");
 		}));
@@ -183,13 +186,13 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void aListenerThatWaitsForDeliveryDoesNotWaitForItself() {
-		List<Boolean> answers = new CopyOnWriteArrayList<>();
+	void whenListenerAwaitsDeliveryShouldNotDeadlock() {
+		List<Boolean> results = new CopyOnWriteArrayList<>();
 		EventDispatcher[] dispatcher = new EventDispatcher[1];
-		dispatcher[0] = dispatcher(10, List.of((event) -> answers.add(dispatcher[0].awaitDelivery(LONG))));
+		dispatcher[0] = dispatcher(10, List.of((event) -> results.add(dispatcher[0].awaitDelivery(LONG))));
 		dispatcher[0].dispatch(TestEvents.up("a@h"));
 		assertThat(dispatcher[0].awaitDelivery(LONG)).isTrue();
-		assertThat(answers).containsExactly(false);
+		assertThat(results).containsExactly(false);
 	}
 
 	private EventDispatcher dispatcher(int capacity, List<Consumer<GossipEvent>> listeners) {

@@ -10,6 +10,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link HandlerLock}.
+ */
 class HandlerLockTests {
 
 	private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -18,37 +21,37 @@ class HandlerLockTests {
 
 	@Test
 	void whenHolderIsStuckShouldWaitForItOnlyOnce() {
-		HandlerLock turn = new HandlerLock(SECOND / 10);
-		ReentrantLock former = turn.acquire(this.stuck::incrementAndGet);
+		HandlerLock lock = new HandlerLock(SECOND / 10);
+		ReentrantLock held = lock.acquire(this.stuck::incrementAndGet);
 		for (int i = 0; i < 10; i++) {
-			CompletableFuture.runAsync(() -> turn.release(turn.acquire(this.stuck::incrementAndGet))).join();
+			CompletableFuture.runAsync(() -> lock.release(lock.acquire(this.stuck::incrementAndGet))).join();
 		}
 		assertThat(this.stuck).hasValue(1);
-		turn.release(former);
+		lock.release(held);
 	}
 
 	@Test
 	void whenHolderMakesProgressShouldWaitBeyondTheTimeout() throws Exception {
-		HandlerLock turn = new HandlerLock(SECOND);
-		ReentrantLock former = turn.acquire(this.stuck::incrementAndGet);
+		HandlerLock lock = new HandlerLock(SECOND);
+		ReentrantLock held = lock.acquire(this.stuck::incrementAndGet);
 		CompletableFuture<ReentrantLock> next = CompletableFuture
-			.supplyAsync(() -> turn.acquire(this.stuck::incrementAndGet));
+			.supplyAsync(() -> lock.acquire(this.stuck::incrementAndGet));
 		long begin = System.nanoTime();
-		Awaitility.await("time passes").until(() -> {
-			turn.handled();
+		Awaitility.await("the lock holder keeps handling messages for 1.5 times the timeout").until(() -> {
+			lock.handled();
 			return System.nanoTime() - begin > 3 * SECOND / 2;
 		});
 		assertThat(next).isNotDone();
-		turn.release(former);
-		assertThat(next.join()).isSameAs(former);
+		lock.release(held);
+		assertThat(next.join()).isSameAs(held);
 		assertThat(this.stuck).hasValue(0);
 	}
 
 	@Test
 	void whenInterruptedShouldAcquireAndKeepTheInterruptFlag() {
-		HandlerLock turn = new HandlerLock(SECOND);
+		HandlerLock lock = new HandlerLock(SECOND);
 		Thread.currentThread().interrupt();
-		turn.release(turn.acquire(this.stuck::incrementAndGet));
+		lock.release(lock.acquire(this.stuck::incrementAndGet));
 		assertThat(Thread.interrupted()).isTrue();
 		assertThat(this.stuck).hasValue(0);
 	}

@@ -38,6 +38,9 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 
+/**
+ * Tests for {@link Messenger}.
+ */
 class MessengerTests {
 
 	private final CompletableFuture<Term> answer = new CompletableFuture<>();
@@ -141,7 +144,7 @@ class MessengerTests {
 		first.start();
 		this.begun.await();
 		second.start();
-		Awaitility.await("it waits its turn").until(() -> second.getState() == Thread.State.TIMED_WAITING);
+		Awaitility.await("the second thread waits for the handler lock").until(() -> second.getState() == Thread.State.TIMED_WAITING);
 		this.released.countDown();
 		first.join();
 		second.join();
@@ -152,7 +155,7 @@ class MessengerTests {
 	void whenStoppedShouldNotHandleQueuedMessages() throws Exception {
 		this.messenger.register("thing", (message) -> {
 			handleOnceReleased(message);
-			assertThat(awaitStopped(Duration.ofDays(1))).as("it does not wait for itself").isFalse();
+			assertThat(awaitStopped(Duration.ofDays(1))).as("a handler that stops the messenger does not wait for itself to finish").isFalse();
 			return null;
 		});
 		MessageHandler handler = registered(this.links);
@@ -169,7 +172,7 @@ class MessengerTests {
 		this.released.countDown();
 		thread.join();
 		assertThat(awaitStopped(Duration.ofDays(1))).isTrue();
-		assertThat(this.handled).as("though there are links again").containsExactly("first");
+		assertThat(this.handled).as("a message queued before the stop is not handled after a restart").containsExactly("first");
 	}
 
 	@Test

@@ -9,27 +9,30 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link PriorityEventQueue}.
+ */
 class PriorityEventQueueTests {
 
-	private final PriorityEventQueue lanes = new PriorityEventQueue(100, 10);
+	private final PriorityEventQueue queue = new PriorityEventQueue(100, 10);
 
 	@Test
-	void whenBacklogIsLargeShouldDropEventsOfNodesThatCameAndWent() {
+	void whenBacklogIsLargeShouldDropEventsOfNodesThatWentDownBeforeDelivery() {
 		up("known@h");
 		assertThat(next()).isEqualTo("UP known@h");
 		for (int i = 0; i < 10; i++) {
 			up("waiting" + i + "@h");
 		}
 		for (int i = 0; i < 1000; i++) {
-			this.lanes.add(TestEvents.discovered("forged" + i + "@h"));
+			this.queue.add(TestEvents.discovered("forged" + i + "@h"));
 			up("forged" + i + "@h");
-			this.lanes.add(TestEvents.metadata("forged" + i + "@h"));
+			this.queue.add(TestEvents.metadata("forged" + i + "@h"));
 			down("forged" + i + "@h");
 		}
-		assertThat(this.lanes.size()).isEqualTo(10);
+		assertThat(this.queue.size()).isEqualTo(10);
 		down("known@h");
 		down("waiting3@h");
-		assertThat(rest()).as("of whom somebody was told that he is up, he is told that he is down")
+		assertThat(rest()).as("a down event is delivered only for a node whose up event was delivered")
 			.hasSize(10)
 			.endsWith("UP waiting9@h", "DOWN known@h")
 			.doesNotContain("UP waiting3@h");
@@ -44,15 +47,15 @@ class PriorityEventQueueTests {
 	}
 
 	private void up(String node) {
-		this.lanes.add(TestEvents.up(node));
+		this.queue.add(TestEvents.up(node));
 	}
 
 	private void down(String node) {
-		this.lanes.add(TestEvents.down(node));
+		this.queue.add(TestEvents.down(node));
 	}
 
 	private String next() {
-		GossipEvent event = this.lanes.poll();
+		GossipEvent event = this.queue.poll();
 		return (event != null) ? event.getKind() + " " + event.getNode().name() : "nothing";
 	}
 
