@@ -32,7 +32,7 @@ class ChallengeResponderTests {
 	private static final NodeName SELF = NodeName.of("orders@10.0.0.1");
 
 	/**
-	 * More than any budget has.
+	 * A number of challenges that exceeds every quota.
 	 */
 	private static final int MANY = 2100;
 
@@ -40,12 +40,12 @@ class ChallengeResponderTests {
 
 	private final LinkLayer node = mock(LinkLayer.class);
 
-	private final ChallengeResponder answers = new ChallengeResponder(this.format, SELF, () -> 4711, this.node,
+	private final ChallengeResponder responder = new ChallengeResponder(this.format, SELF, () -> 4711, this.node,
 			mock(AnnouncementChannel.class), mock(PendingChallenges.class), mock(), () -> 0);
 
 	private final List<NodeName> alive = new ArrayList<>();
 
-	private int questions;
+	private int nextNonce;
 
 	@BeforeEach
 	void acceptLinks() {
@@ -54,78 +54,79 @@ class ChallengeResponderTests {
 
 	@Test
 	void whenChallengeIsRepeatedShouldNotUseTheQuotaForNewOnes() {
-		byte[] recorded = question();
+		byte[] recorded = newChallenge();
 		for (int i = 0; i < MANY; i++) {
-			ask(recorded, "10.0.0.2");
+			receive(recorded, "10.0.0.2");
 		}
-		assertThat(ask(recorded, "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
-		assertThat(ask(question(), "10.0.0.2")).as("of the one whose question it was")
+		assertThat(receive(recorded, "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
+		assertThat(receive(newChallenge(), "10.0.0.2")).as("a new challenge from the same host is still answered")
 			.isEqualTo(AnnouncementResult.PROOF);
 	}
 
 	@Test
 	void whenChallengeIsRetriedAfterLossShouldRespondEachTime() {
-		byte[] question = question();
+		byte[] challenge = newChallenge();
 		for (int i = 0; i < 8; i++) {
-			assertThat(ask(question, "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
+			assertThat(receive(challenge, "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
 		}
 	}
 
 	@Test
 	void whenHostSendsTooManyChallengesShouldLimitOnlyThatHost() {
 		for (int i = 0; i < MANY; i++) {
-			ask(question(), "10.0.0.2");
+			receive(newChallenge(), "10.0.0.2");
 		}
-		assertThat(ask(question(), "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
-		assertThat(ask(question(), "10.0.0.3")).isEqualTo(AnnouncementResult.PROOF);
+		assertThat(receive(newChallenge(), "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
+		assertThat(receive(newChallenge(), "10.0.0.3")).isEqualTo(AnnouncementResult.PROOF);
 	}
 
 	@Test
 	void whenChallengesComeFromOneIpv6NetworkShouldApplyOneQuota() {
 		for (int i = 0; i < MANY; i++) {
-			ask(question(), "2001:db8:0:1::" + Integer.toHexString(i + 1));
+			receive(newChallenge(), "2001:db8:0:1::" + Integer.toHexString(i + 1));
 		}
-		assertThat(ask(question(), "2001:db8:0:1:f::")).isEqualTo(AnnouncementResult.LIMITED);
-		assertThat(ask(question(), "2001:db8:0:2::1")).isEqualTo(AnnouncementResult.PROOF);
+		assertThat(receive(newChallenge(), "2001:db8:0:1:f::")).isEqualTo(AnnouncementResult.LIMITED);
+		assertThat(receive(newChallenge(), "2001:db8:0:2::1")).isEqualTo(AnnouncementResult.PROOF);
 	}
 
 	@Test
 	void whenResponseIsReceivedShouldMarkTheNodeAlive() {
-		Decoded.Challenge asked = (Decoded.Challenge) this.format.newDecoder().decode(question(), question().length);
-		assertThat(ask(this.format.response(asked, 4711, 1, false), "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
+		Decoded.Challenge decoded = (Decoded.Challenge) this.format.newDecoder().decode(newChallenge(), newChallenge().length);
+		assertThat(receive(this.format.response(decoded, 4711, 1, false), "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
 		assertThat(this.alive).containsExactly(SELF);
 	}
 
 	/**
-	 * An open node is asked by those that have a cookie alone, as they hear it.
+	 * A node that has a cookie but no secret accepts an open node's announcements. It
+	 * then challenges the open node with a key that the open node does not have.
 	 */
 	@Test
 	void whenClusterIsOpenShouldAnswerOnlyChallengesWithoutAKey() {
 		ChallengeFormat open = new ChallengeFormat(new CookieChoice(null, "", true, List.of()).secrets());
-		ChallengeResponder answers = new ChallengeResponder(open, SELF, () -> 4711, this.node, mock(), null, mock(),
+		ChallengeResponder responder = new ChallengeResponder(open, SELF, () -> 4711, this.node, mock(), null, mock(),
 				() -> 0);
-		byte[] question = open.challenge(SELF, ChallengeFormat.newNonce(), 0);
-		assertThat(ask(answers, question, "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
-		assertThat(ask(answers, question(), "10.0.0.2")).isNull();
+		byte[] challenge = open.challenge(SELF, ChallengeFormat.newNonce(), 0);
+		assertThat(receive(responder, challenge, "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
+		assertThat(receive(responder, newChallenge(), "10.0.0.2")).isNull();
 	}
 
 	@Test
 	void whenTooManyChallengesAreRememberedShouldTreatTheOldestAsNew() {
 		AtomicLong now = new AtomicLong();
-		ChallengeResponder answers = new ChallengeResponder(this.format, SELF, () -> 4711, this.node, mock(), mock(),
+		ChallengeResponder responder = new ChallengeResponder(this.format, SELF, () -> 4711, this.node, mock(), mock(),
 				mock(), now::get);
-		byte[] first = question();
+		byte[] first = newChallenge();
 		byte[] last = first;
 		for (int i = 0; i <= 4096; i++) {
-			assertThat(ask(answers, last, "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
+			assertThat(receive(responder, last, "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
 			now.addAndGet(TimeUnit.MILLISECONDS.toNanos(10));
-			last = question();
+			last = newChallenge();
 		}
 		for (int i = 0; i < MANY; i++) {
-			ask(answers, last, "10.0.0.2");
+			receive(responder, last, "10.0.0.2");
 		}
-		assertThat(ask(answers, last, "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
-		assertThat(ask(answers, first, "10.0.0.2")).as("as if it were new").isEqualTo(AnnouncementResult.PROOF);
+		assertThat(receive(responder, last, "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
+		assertThat(receive(responder, first, "10.0.0.2")).as("a challenge that is no longer remembered is answered as a new one").isEqualTo(AnnouncementResult.PROOF);
 	}
 
 	@Test
@@ -133,25 +134,25 @@ class ChallengeResponderTests {
 		ChallengeFormat rotating = new ChallengeFormat(
 				List.of(ChallengeFormat.key("", "cookie"), ChallengeFormat.key("", "next")));
 		byte[] nonce = ChallengeFormat.newNonce();
-		assertThat(ask(rotating.challenge(NodeName.of("stopped@10.0.0.3"), nonce, 1), "10.0.0.2"))
+		assertThat(receive(rotating.challenge(NodeName.of("stopped@10.0.0.3"), nonce, 1), "10.0.0.2"))
 			.isEqualTo(AnnouncementResult.PROOF);
-		assertThat(ask(rotating.challenge(SELF, nonce, 1), "10.0.0.2")).isEqualTo(AnnouncementResult.FORGED);
-		ask(rotating.challenge(SELF, nonce, 0), "10.0.0.2");
-		assertThat(ask(rotating.challenge(SELF, nonce, 1), "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
+		assertThat(receive(rotating.challenge(SELF, nonce, 1), "10.0.0.2")).isEqualTo(AnnouncementResult.FORGED);
+		receive(rotating.challenge(SELF, nonce, 0), "10.0.0.2");
+		assertThat(receive(rotating.challenge(SELF, nonce, 1), "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
 	}
 
-	private byte[] question() {
+	private byte[] newChallenge() {
 		return this.format.challenge(SELF,
-				ByteBuffer.allocate(ChallengeFormat.NONCE_BYTES).putInt(0, this.questions++).array(), 0);
+				ByteBuffer.allocate(ChallengeFormat.NONCE_BYTES).putInt(0, this.nextNonce++).array(), 0);
 	}
 
-	private AnnouncementResult ask(byte[] question, String source) {
-		return ask(this.answers, question, source);
+	private AnnouncementResult receive(byte[] challenge, String source) {
+		return receive(this.responder, challenge, source);
 	}
 
-	private AnnouncementResult ask(ChallengeResponder answers, byte[] question, String source) {
+	private AnnouncementResult receive(ChallengeResponder responder, byte[] challenge, String source) {
 		try {
-			return answers.received(question, question.length, new InetSocketAddress(InetAddress.getByName(source), 9),
+			return responder.received(challenge, challenge.length, new InetSocketAddress(InetAddress.getByName(source), 9),
 					(node, from) -> this.alive.add(node));
 		}
 		catch (IOException ex) {

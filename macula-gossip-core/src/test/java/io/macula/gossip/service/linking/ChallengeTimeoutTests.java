@@ -23,94 +23,96 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ChallengeTimeoutTests extends ChallengesFixture {
 
 	/**
-	 * Four of 100 ms, during which the clock of the test stands.
+	 * Total time of four attempts of 100 ms each. The test clock does not advance during
+	 * the attempts.
 	 */
-	private static final Duration ALL_TRIES = Duration.ofMillis(400);
+	private static final Duration ALL_ATTEMPTS = Duration.ofMillis(400);
 
 	@Test
 	void whenNodeDoesNotRespondShouldTimeOutAndReleaseItsPermit() throws Exception {
 		NodeName absent = NodeName.of("absent@127.0.0.1");
-		this.asks.challenge(absent, LOOPBACK, null, this.answer);
+		this.challenges.challenge(absent, LOOPBACK, null, this.callback);
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
-		assertThat(this.asks.challenge(absent, LOOPBACK, null, this.answer)).as("its place is free again").isTrue();
+		assertThat(this.challenges.challenge(absent, LOOPBACK, null, this.callback)).as("a new challenge is accepted after the first one has timed out").isTrue();
 	}
 
 	@Test
 	void whenResponseArrivesWithinTheGracePeriodShouldAcceptItOnce() throws Exception {
-		PendingChallenges asks = asksWithAClock();
-		Decoded.Response proof = silentUntilNow(asks);
-		this.now.addAndGet(ALL_TRIES.plus(PendingChallenges.GRACE_PERIOD).toNanos() - 1);
-		asks.responseReceived(new Decoded.Response(NODE, proof.nonce(), 4711, 1, 0, false), LOOPBACK);
-		asks.responseReceived(proof, LOOPBACK);
-		asks.responseReceived(proof, LOOPBACK);
+		PendingChallenges challenges = challengesWithTestClock();
+		Decoded.Response response = challengeUntilTimeout(challenges);
+		this.now.addAndGet(ALL_ATTEMPTS.plus(PendingChallenges.GRACE_PERIOD).toNanos() - 1);
+		challenges.responseReceived(new Decoded.Response(NODE, response.nonce(), 4711, 1, 0, false), LOOPBACK);
+		challenges.responseReceived(response, LOOPBACK);
+		challenges.responseReceived(response, LOOPBACK);
 		assertThat(this.outcome).containsExactly("slow@127.0.0.1 at 127.0.0.1 port 4711");
-		assertThat(asks.complete(proof)).isFalse();
-		asks.close();
+		assertThat(challenges.complete(response)).isFalse();
+		challenges.close();
 	}
 
 	@Test
 	void whenResponseArrivesAfterTheGracePeriodShouldIgnoreIt() throws Exception {
-		PendingChallenges asks = asksWithAClock();
-		Decoded.Response proof = silentUntilNow(asks);
-		this.now.addAndGet(ALL_TRIES.plus(PendingChallenges.GRACE_PERIOD).toNanos());
-		asks.responseReceived(proof, LOOPBACK);
+		PendingChallenges challenges = challengesWithTestClock();
+		Decoded.Response response = challengeUntilTimeout(challenges);
+		this.now.addAndGet(ALL_ATTEMPTS.plus(PendingChallenges.GRACE_PERIOD).toNanos());
+		challenges.responseReceived(response, LOOPBACK);
 		assertThat(this.outcome).isEmpty();
-		assertThat(asks.complete(proof)).isFalse();
-		asks.close();
+		assertThat(challenges.complete(response)).isFalse();
+		challenges.close();
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "-1, 1", "0, 0" })
-	void whenTooManyChallengesHaveTimedOutShouldForgetTheOldest(int moreThanMayBe, int told) throws Exception {
-		PendingChallenges asks = asksWithAClock(Duration.ofMillis(20));
-		Decoded.Response proof = silentUntilNow(asks);
-		int others = PendingChallenges.MAX + moreThanMayBe;
+	void whenTooManyChallengesHaveTimedOutShouldForgetTheOldest(int beyondLimit, int expectedResponses) throws Exception {
+		PendingChallenges challenges = challengesWithTestClock(Duration.ofMillis(20));
+		Decoded.Response response = challengeUntilTimeout(challenges);
+		int others = PendingChallenges.MAX + beyondLimit;
 		for (int i = 0; i < others; i++) {
-			assertThat(asks.challenge(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, settling(asks))).isTrue();
+			assertThat(challenges.challenge(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, recordingCallback(challenges))).isTrue();
 			if (i % PendingChallenges.MAX_PER_HOST == PendingChallenges.MAX_PER_HOST - 1 || i == others - 1) {
-				for (int silent = i % PendingChallenges.MAX_PER_HOST; silent >= 0; silent--) {
+				for (int remaining = i % PendingChallenges.MAX_PER_HOST; remaining >= 0; remaining--) {
 					assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 				}
 			}
 		}
-		asks.responseReceived(proof, LOOPBACK);
-		assertThat(this.outcome).hasSize(told);
-		asks.close();
+		challenges.responseReceived(response, LOOPBACK);
+		assertThat(this.outcome).hasSize(expectedResponses);
+		challenges.close();
 	}
 
 	@Test
 	void whenResponseHasAnotherNonceOrNodeShouldIgnoreIt() throws Exception {
 		NodeName absent = NodeName.of("absent@127.0.0.1");
-		this.asks.challenge(absent, LOOPBACK, null, this.answer);
-		Decoded.Challenge ask = (Decoded.Challenge) this.questions.take().decoded();
-		this.asks.responseReceived(new Decoded.Response(absent, "0".repeat(32), 1, 1, 0, false), LOOPBACK);
-		this.asks.responseReceived(new Decoded.Response(NODE, ask.nonce(), 1, 1, 0, false), LOOPBACK);
+		this.challenges.challenge(absent, LOOPBACK, null, this.callback);
+		Decoded.Challenge challenge = (Decoded.Challenge) this.receivedChallenges.take().decoded();
+		this.challenges.responseReceived(new Decoded.Response(absent, "0".repeat(32), 1, 1, 0, false), LOOPBACK);
+		this.challenges.responseReceived(new Decoded.Response(NODE, challenge.nonce(), 1, 1, 0, false), LOOPBACK);
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 	}
 
 	@Test
 	void whenHostExceedsItsQuotaShouldRefuseOnlyThatHost() {
 		ChallengeFormat one = new ChallengeFormat(List.of(ChallengeFormat.key("", "one")));
-		PendingChallenges patient = new PendingChallenges(one, this.asking, this.port,
+		PendingChallenges withLongTimeout = new PendingChallenges(one, this.challenger, this.port,
 				new OwnedThreads(Thread::new).timer("test-ask"), WARNINGS, Duration.ofMinutes(1), System::nanoTime);
 		for (int i = 0; i < PendingChallenges.MAX_PER_HOST; i++) {
-			assertThat(patient.challenge(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, this.answer)).isTrue();
+			assertThat(withLongTimeout.challenge(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, this.callback)).isTrue();
 		}
-		assertThat(patient.challenge(NODE, LOOPBACK, null, this.answer)).isFalse();
-		assertThat(patient.challenge(NODE, new InetSocketAddress("127.0.0.2", 1).getAddress(), null, this.answer))
+		assertThat(withLongTimeout.challenge(NODE, LOOPBACK, null, this.callback)).isFalse();
+		assertThat(withLongTimeout.challenge(NODE, new InetSocketAddress("127.0.0.2", 1).getAddress(), null, this.callback))
 			.isTrue();
-		patient.close();
+		withLongTimeout.close();
 	}
 
 	/**
-	 * Ask a node until it counts as silent, and return the proof that it has not given.
+	 * Challenge a node and wait for the timeout. Return the response that the node would
+	 * have sent.
 	 */
-	private Decoded.Response silentUntilNow(PendingChallenges asks) throws Exception {
+	private Decoded.Response challengeUntilTimeout(PendingChallenges challenges) throws Exception {
 		NodeName slow = NodeName.of("slow@127.0.0.1");
-		asks.challenge(slow, LOOPBACK, null, settling(asks));
-		Decoded.Challenge ask = (Decoded.Challenge) this.questions.take().decoded();
+		challenges.challenge(slow, LOOPBACK, null, recordingCallback(challenges));
+		Decoded.Challenge challenge = (Decoded.Challenge) this.receivedChallenges.take().decoded();
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
-		return new Decoded.Response(slow, ask.nonce(), 4711, 1, 0, false);
+		return new Decoded.Response(slow, challenge.nonce(), 4711, 1, 0, false);
 	}
 
 }

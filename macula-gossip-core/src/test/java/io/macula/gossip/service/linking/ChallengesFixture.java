@@ -31,7 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * Two nodes on the loopback interface, one of which sends challenges.
+ * Base class for tests of {@link PendingChallenges}. It opens two channels on the
+ * loopback interface: one sends challenges, and the other responds.
  */
 abstract class ChallengesFixture {
 
@@ -42,7 +43,7 @@ abstract class ChallengesFixture {
 	static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
 	/**
-	 * Nine keys, as for every combination of three secrets and three cookies.
+	 * Nine keys, as many as a node with three secrets and three cookies has.
 	 */
 	static final List<Secret> KEYS = IntStream.range(0, 9).mapToObj((i) -> ChallengeFormat.key("", "" + i)).toList();
 
@@ -52,35 +53,35 @@ abstract class ChallengesFixture {
 
 	final ChallengeFormat format = new ChallengeFormat(KEYS);
 
-	final GroupChannel asking = open();
+	final GroupChannel challenger = open();
 
-	final GroupChannel asked = open();
+	final GroupChannel responder = open();
 
-	final PendingChallenges asks = new PendingChallenges(new ChallengeFormat(KEYS.subList(0, 2)), this.asking,
+	final PendingChallenges challenges = new PendingChallenges(new ChallengeFormat(KEYS.subList(0, 2)), this.challenger,
 			this.port, new OwnedThreads(Thread::new).timer("test-ask"), WARNINGS);
 
-	private final List<PendingChallenges> repeating = new CopyOnWriteArrayList<>(List.of(this.asks));
+	private final List<PendingChallenges> retrying = new CopyOnWriteArrayList<>(List.of(this.challenges));
 
 	final AtomicLong now = new AtomicLong();
 
 	final BlockingQueue<String> outcome = new LinkedBlockingQueue<>();
 
-	final PendingChallenges.Callback answer = settling(this.asks);
+	final PendingChallenges.Callback callback = recordingCallback(this.challenges);
 
 	final BlockingQueue<InetSocketAddress> announcements = new LinkedBlockingQueue<>();
 
-	final BlockingQueue<Received> questions = new LinkedBlockingQueue<>();
+	final BlockingQueue<Received> receivedChallenges = new LinkedBlockingQueue<>();
 
-	final BlockingQueue<Received> proofs = new LinkedBlockingQueue<>();
+	final BlockingQueue<Received> receivedResponses = new LinkedBlockingQueue<>();
 
-	volatile Set<Arrival> answered = EnumSet.allOf(Arrival.class);
+	volatile Set<Arrival> respondingRoutes = EnumSet.allOf(Arrival.class);
 
-	final List<Thread> threads = List.of(new Thread(() -> receive(this.asked), "asked"),
-			new Thread(() -> receive(this.asking), "asking"));
+	final List<Thread> threads = List.of(new Thread(() -> receive(this.responder), "asked"),
+			new Thread(() -> receive(this.challenger), "asking"));
 
 	@BeforeEach
-	void use() {
-		List.of(this.asking, this.asked).forEach((channel) -> {
+	void startReceiving() {
+		List.of(this.challenger, this.responder).forEach((channel) -> {
 			channel.poll();
 			channel.activate();
 		});
@@ -89,37 +90,37 @@ abstract class ChallengesFixture {
 
 	@AfterEach
 	void close() throws Exception {
-		this.asks.close();
-		this.asking.close();
-		this.asked.close();
+		this.challenges.close();
+		this.challenger.close();
+		this.responder.close();
 		for (Thread thread : this.threads) {
 			thread.join();
 		}
 	}
 
-	PendingChallenges asksWithAClock() {
-		return asksWithAClock(Duration.ofMillis(100));
+	PendingChallenges challengesWithTestClock() {
+		return challengesWithTestClock(Duration.ofMillis(100));
 	}
 
-	PendingChallenges asksWithAClock(Duration eachTry) {
-		return asksWithAClock(KEYS.subList(0, 2), eachTry);
+	PendingChallenges challengesWithTestClock(Duration attemptTimeout) {
+		return challengesWithTestClock(KEYS.subList(0, 2), attemptTimeout);
 	}
 
-	PendingChallenges asksWithAClock(List<Secret> keys, Duration eachTry) {
-		PendingChallenges asks = new PendingChallenges(new ChallengeFormat(keys), this.asking, this.port,
-				new OwnedThreads(Thread::new).timer("test-ask"), WARNINGS, eachTry, this.now::get);
-		this.repeating.add(asks);
-		return asks;
+	PendingChallenges challengesWithTestClock(List<Secret> keys, Duration attemptTimeout) {
+		PendingChallenges challenges = new PendingChallenges(new ChallengeFormat(keys), this.challenger, this.port,
+				new OwnedThreads(Thread::new).timer("test-ask"), WARNINGS, attemptTimeout, this.now::get);
+		this.retrying.add(challenges);
+		return challenges;
 	}
 
-	PendingChallenges.Callback settling(PendingChallenges asks) {
+	PendingChallenges.Callback recordingCallback(PendingChallenges challenges) {
 		return new PendingChallenges.Callback() {
 
 			@Override
-			public void responded(Decoded.Response proof, InetAddress source) {
-				asks.complete(proof);
+			public void responded(Decoded.Response response, InetAddress source) {
+				challenges.complete(response);
 				ChallengesFixture.this.outcome
-					.add(proof.node() + " at " + source.getHostAddress() + " port " + proof.port());
+					.add(response.node() + " at " + source.getHostAddress() + " port " + response.port());
 			}
 
 			@Override
@@ -134,7 +135,7 @@ abstract class ChallengesFixture {
 	 * Send an announcement from the challenged node and return its source address.
 	 */
 	InetSocketAddress announce() throws Exception {
-		this.asked.interfaces().get(0).send(ANNOUNCEMENT);
+		this.responder.interfaces().get(0).send(ANNOUNCEMENT);
 		return this.announcements.take();
 	}
 
@@ -148,8 +149,8 @@ abstract class ChallengesFixture {
 				channel.receive(ByteBuffer.allocate(AnnouncementFormat.MAX_BYTES), Duration.ofMillis(100),
 						(datagram, source, arrival, origin) -> received(channel,
 								Arrays.copyOf(datagram.array(), datagram.position()), source, arrival));
-				if (channel == this.asking) {
-					this.repeating.forEach(PendingChallenges::retrySome);
+				if (channel == this.challenger) {
+					this.retrying.forEach(PendingChallenges::retrySome);
 				}
 			}
 		}
@@ -161,25 +162,25 @@ abstract class ChallengesFixture {
 	private void received(GroupChannel channel, byte[] datagram, InetSocketAddress source, Arrival arrival) {
 		Decoded decoded = this.format.newDecoder().decode(datagram, datagram.length);
 		Received received = new Received(decoded, source, arrival);
-		if (channel == this.asking && decoded instanceof Decoded.Response proof) {
-			this.proofs.add(received);
-			this.asks.responseReceived(proof, source.getAddress());
+		if (channel == this.challenger && decoded instanceof Decoded.Response response) {
+			this.receivedResponses.add(received);
+			this.challenges.responseReceived(response, source.getAddress());
 		}
-		else if (channel == this.asking && Arrays.equals(datagram, ANNOUNCEMENT)) {
+		else if (channel == this.challenger && Arrays.equals(datagram, ANNOUNCEMENT)) {
 			this.announcements.add(source);
 		}
 		// Both sockets share the port, so the OS may deliver a unicast to either one
-		else if ((channel == this.asked || arrival == Arrival.UNICAST) && decoded instanceof Decoded.Challenge ask) {
-			this.questions.add(received);
-			if (ask.node().equals(NODE) && this.answered.contains(arrival)) {
-				answer(channel, ask, source);
+		else if ((channel == this.responder || arrival == Arrival.UNICAST) && decoded instanceof Decoded.Challenge challenge) {
+			this.receivedChallenges.add(received);
+			if (challenge.node().equals(NODE) && this.respondingRoutes.contains(arrival)) {
+				respond(channel, challenge, source);
 			}
 		}
 	}
 
-	private void answer(GroupChannel channel, Decoded.Challenge ask, InetSocketAddress source) {
+	private void respond(GroupChannel channel, Decoded.Challenge challenge, InetSocketAddress source) {
 		try {
-			channel.reply(source, this.format.response(ask, 4711, 17, false));
+			channel.reply(source, this.format.response(challenge, 4711, 17, false));
 		}
 		catch (IOException ex) {
 			throw new IllegalStateException(ex);

@@ -40,8 +40,8 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 
 /**
- * Tests for which nodes {@link DialRule} dials, and at which address. The test passes the
- * challenges and responses itself.
+ * Tests for {@link DialRule}: which nodes it dials, and at which address. The channel is
+ * a mock, so each test delivers the responses itself.
  */
 @Timeout(30)
 class DialRuleTests {
@@ -58,7 +58,7 @@ class DialRuleTests {
 
 	private final ScheduledThreadPoolExecutor timer = new OwnedThreads(Thread::new).timer("test-ask");
 
-	private final PendingChallenges asks = new PendingChallenges(this.format, this.channel, 9, this.timer,
+	private final PendingChallenges challenges = new PendingChallenges(this.format, this.channel, 9, this.timer,
 			ChallengesFixture.WARNINGS);
 
 	private final GossipSettings settings = TestSettings.of("230.1.1.251", null);
@@ -66,11 +66,11 @@ class DialRuleTests {
 	private final UnansweredChallenge unanswered = new UnansweredChallenge(this.settings, NodeName.of("self@127.0.0.1"),
 			new KeyMismatch(this.settings));
 
-	private final DialRule rule = new DialRule(this.settings, this.unanswered, this.links, this.asks,
+	private final DialRule rule = new DialRule(this.settings, this.unanswered, this.links, this.challenges,
 			List.of(new CookieChoice.Key(ChallengeFormat.key("", "cookie"), Cookie.of("cookie"))), (address) -> true,
 			mock());
 
-	private final BlockingQueue<Decoded.Challenge> questions = new LinkedBlockingQueue<>();
+	private final BlockingQueue<Decoded.Challenge> sentChallenges = new LinkedBlockingQueue<>();
 
 	private final BlockingQueue<Destination> dialled = new LinkedBlockingQueue<>();
 
@@ -81,25 +81,25 @@ class DialRuleTests {
 		this.timer.setRejectedExecutionHandler(new ScheduledThreadPoolExecutor.DiscardPolicy());
 		willAnswer((invocation) -> {
 			byte[] datagram = invocation.getArgument(1);
-			return this.questions.add((Decoded.Challenge) this.format.newDecoder().decode(datagram, datagram.length));
+			return this.sentChallenges.add((Decoded.Challenge) this.format.newDecoder().decode(datagram, datagram.length));
 		}).given(this.channel).send(any(), any());
 		willAnswer((invocation) -> invocation.getArgument(1) != null && this.dialled.add(invocation.getArgument(1)))
 			.given(this.links)
 			.connect(any(), any());
-		willAnswer((invocation) -> this.timer.submit(this.asks::retrySome)).given(this.channel).wakeUp();
+		willAnswer((invocation) -> this.timer.submit(this.challenges::retrySome)).given(this.channel).wakeUp();
 	}
 
 	@AfterEach
 	void close() {
 		this.rule.close();
-		this.asks.close();
+		this.challenges.close();
 	}
 
 	@Test
 	void whenResponseComesFromTheNamedHostShouldDialItsPortOnce() throws Exception {
-		Decoded.Response proof = askAndProve();
-		this.asks.responseReceived(proof, ANNOUNCING.getAddress());
-		this.asks.responseReceived(proof, ANNOUNCING.getAddress());
+		Decoded.Response response = challengeAndCreateResponse();
+		this.challenges.responseReceived(response, ANNOUNCING.getAddress());
+		this.challenges.responseReceived(response, ANNOUNCING.getAddress());
 		assertThat(this.dialled.take())
 			.isEqualTo(Destination.at(ANNOUNCING.getAddress(), 4711, 17).withCookie(Cookie.of("cookie")));
 		assertThat(this.dialled).isEmpty();
@@ -111,11 +111,11 @@ class DialRuleTests {
 	 */
 	@Test
 	void whenResponseComesFromAnotherHostShouldKeepTheChallengePending() throws Exception {
-		Decoded.Response proof = askAndProve();
+		Decoded.Response response = challengeAndCreateResponse();
 		for (int i = 1; i < 100; i++) {
-			this.asks.responseReceived(proof, InetAddress.getByName("10.0.1." + i));
+			this.challenges.responseReceived(response, InetAddress.getByName("10.0.1." + i));
 		}
-		this.asks.responseReceived(proof, ANNOUNCING.getAddress());
+		this.challenges.responseReceived(response, ANNOUNCING.getAddress());
 		assertThat(this.dialled.poll(20, TimeUnit.SECONDS)).isNotNull()
 			.extracting(Destination::address)
 			.isEqualTo(ANNOUNCING.getAddress());
@@ -124,14 +124,14 @@ class DialRuleTests {
 
 	@Test
 	void whenOnlyAnotherHostRespondsShouldRefuseAndNameIt() throws Exception {
-		this.asks.responseReceived(askAndProve(), InetAddress.getByName("10.0.1.1"));
+		this.challenges.responseReceived(challengeAndCreateResponse(), InetAddress.getByName("10.0.1.1"));
 		assertThat(this.refused.poll(20, TimeUnit.SECONDS))
 			.startsWith("WRONG_HOST: its announcement came from 10.0.1.1, but its host is 10.0.0.2.");
 		assertThat(this.dialled).isEmpty();
 	}
 
 	/**
-	 * Such names can be long in bytes, and every challenge would go to the announcement's
+	 * An invalid name can take many bytes. Its challenges would go to the announcement's
 	 * source address, which may be spoofed.
 	 */
 	@Test
@@ -145,14 +145,14 @@ class DialRuleTests {
 	@Test
 	void whenNodeLinksMeanwhileShouldCancelItsChallenge() throws Exception {
 		willDoNothing().given(this.channel).wakeUp();
-		Decoded.Response proof = askAndProve();
+		Decoded.Response response = challengeAndCreateResponse();
 		this.rule.linked(link("10.0.0.2", true));
-		assertThat(this.asks.complete(proof)).as("the question was open").isFalse();
+		assertThat(this.challenges.complete(response)).as("the challenge is no longer pending after the node has linked").isFalse();
 	}
 
 	@Test
 	void whenNodeDoesNotRespondShouldNotDial() throws Exception {
-		askAndProve();
+		challengeAndCreateResponse();
 		assertThat(this.refused.poll(20, TimeUnit.SECONDS)).startsWith("UNPROVEN: it did not answer the UDP challenge");
 		assertThat(this.dialled).isEmpty();
 	}
@@ -168,8 +168,8 @@ class DialRuleTests {
 		assertThat(this.refused).noneMatch((refusal) -> refusal.startsWith("LIMITED"));
 		connect(NodeName.of("one-more@10.0.0.9"), many);
 		assertThat(this.refused).contains("LIMITED: too many challenges are outstanding");
-		this.questions.clear();
-		this.asks.responseReceived(askAndProve(), ANNOUNCING.getAddress());
+		this.sentChallenges.clear();
+		this.challenges.responseReceived(challengeAndCreateResponse(), ANNOUNCING.getAddress());
 		assertThat(this.dialled.take().address()).isEqualTo(ANNOUNCING.getAddress());
 	}
 
@@ -179,11 +179,11 @@ class DialRuleTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10.0.0.2, true", "10.0.0.3, false" })
-	void whenNodeWasLinkedAtTheSameHostShouldDialItWithPriority(String host, boolean first) throws Exception {
+	void whenNodeWasLinkedAtTheSameHostShouldDialItWithPriority(String host, boolean priority) throws Exception {
 		this.rule.linked(link(host, true));
-		this.asks.responseReceived(askAndProve(), ANNOUNCING.getAddress());
+		this.challenges.responseReceived(challengeAndCreateResponse(), ANNOUNCING.getAddress());
 		assertThat(this.dialled.take()).returns(ANNOUNCING.getAddress(), Destination::address)
-			.returns(first, Destination::known);
+			.returns(priority, Destination::known);
 	}
 
 	@Test
@@ -192,7 +192,7 @@ class DialRuleTests {
 		connect();
 		assertThat(this.dialled.take())
 			.isEqualTo(Destination.at(InetAddress.getByName("10.0.0.3")).known(true).withCookie(Cookie.of("cookie")));
-		assertThat(this.questions).isEmpty();
+		assertThat(this.sentChallenges).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -200,13 +200,13 @@ class DialRuleTests {
 	void whenClusterIsOpenShouldDialTheAnnouncedPort(int port) throws Exception {
 		DialRule open = new DialRule(this.settings, this.unanswered, this.links, null, List.of(), (address) -> true,
 				mock());
-		open.connect(member(NODE, ANNOUNCING), port, (reason, words) -> this.refused.add(words));
+		open.connect(member(NODE, ANNOUNCING), port, (reason, description) -> this.refused.add(description));
 		assertThat(this.dialled.poll(20, TimeUnit.SECONDS)).isEqualTo(Destination.at(ANNOUNCING.getAddress(), port, 0));
 		open.close();
 	}
 
-	private static NodeLink link(String host, boolean introducesItself) throws Exception {
-		return new NodeLink(NODE, 17, InetAddress.getByName(host), true, introducesItself, false, Cookie.of("cookie"),
+	private static NodeLink link(String host, boolean sendsMetadata) throws Exception {
+		return new NodeLink(NODE, 17, InetAddress.getByName(host), true, sendsMetadata, false, Cookie.of("cookie"),
 				null, false);
 	}
 
@@ -214,11 +214,11 @@ class DialRuleTests {
 	 * Make the rule send a challenge to the node.
 	 * @return a valid response, not yet delivered
 	 */
-	private Decoded.Response askAndProve() throws Exception {
+	private Decoded.Response challengeAndCreateResponse() throws Exception {
 		connect();
-		Decoded.Challenge ask = this.questions.take();
-		byte[] proof = this.format.response(ask, 4711, 17, false);
-		return (Decoded.Response) this.format.newDecoder().decode(proof, proof.length);
+		Decoded.Challenge challenge = this.sentChallenges.take();
+		byte[] response = this.format.response(challenge, 4711, 17, false);
+		return (Decoded.Response) this.format.newDecoder().decode(response, response.length);
 	}
 
 	private void connect() {
@@ -226,7 +226,7 @@ class DialRuleTests {
 	}
 
 	private void connect(NodeName name, InetSocketAddress announcing) {
-		this.rule.connect(member(name, announcing), 0, (reason, words) -> this.refused.add(reason + ": " + words));
+		this.rule.connect(member(name, announcing), 0, (reason, description) -> this.refused.add(reason + ": " + description));
 	}
 
 	private static Member member(NodeName name, InetSocketAddress announcing) {

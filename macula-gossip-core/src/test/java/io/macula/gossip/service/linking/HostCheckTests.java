@@ -32,7 +32,7 @@ class HostCheckTests {
 
 	private final Transport transport = mock(Transport.class);
 
-	private final CountDownLatch over = new CountDownLatch(1);
+	private final CountDownLatch testEnded = new CountDownLatch(1);
 
 	private final BlockingQueue<String> outcome = new LinkedBlockingQueue<>();
 
@@ -47,7 +47,7 @@ class HostCheckTests {
 
 	@AfterEach
 	void close() {
-		this.over.countDown();
+		this.testEnded.countDown();
 		this.check.close();
 	}
 
@@ -116,10 +116,10 @@ class HostCheckTests {
 
 	private void awaitEnd() {
 		try {
-			this.over.await();
+			this.testEnded.await();
 		}
 		catch (InterruptedException ex) {
-			// It has come
+			// The test has ended
 		}
 	}
 

@@ -11,6 +11,10 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link MetadataExchange}. A readiness change must not be lost while the
+ * initial metadata is being sent.
+ */
 class InitialMetadataTests {
 
 	private static final NodeName NODE = NodeName.of("b@127.0.0.1");
@@ -21,18 +25,18 @@ class InitialMetadataTests {
 
 	private final ExecutorService unused = Executors.newSingleThreadExecutor();
 
-	private final MetadataExchange introductions = new MetadataExchange(this.unused, "orders", Map::of,
-			(node, introduction) -> sendAndBecomeReady(), (failure) -> {
+	private final MetadataExchange exchange = new MetadataExchange(this.unused, "orders", Map::of,
+			(node, published) -> sendAndBecomeReady(), (failure) -> {
 			}, (executor) -> this.background::add);
 
 	private boolean ready;
 
 	@Test
 	void whenNodeBecomesReadyWhileSendingInitialMetadataShouldSendTheUpdate() {
-		this.introductions.readMetadata();
-		this.introductions.sendInitial(NODE);
+		this.exchange.readMetadata();
+		this.exchange.sendInitial(NODE);
 		this.background.forEach(Runnable::run);
-		this.introductions.close();
+		this.exchange.close();
 		assertThat(this.sentReadiness).containsExactly(false, true);
 	}
 
@@ -40,7 +44,7 @@ class InitialMetadataTests {
 		this.sentReadiness.add(this.ready);
 		if (!this.ready) {
 			this.ready = true;
-			this.introductions.send(List.of(NODE));
+			this.exchange.send(List.of(NODE));
 		}
 	}
 

@@ -15,112 +15,115 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+/**
+ * Tests for {@link MetadataExchange}.
+ */
 class MetadataExchangeTests {
 
 	private static final NodeName A = NodeName.of("a@host");
 
 	private static final NodeName B = NodeName.of("b@host");
 
-	private final List<String> told = new ArrayList<>();
+	private final List<String> sent = new ArrayList<>();
 
 	private final List<Throwable> failures = new ArrayList<>();
 
 	private final List<Runnable> tasks = new ArrayList<>();
 
-	private @Nullable NodeName untellable;
+	private @Nullable NodeName failingRecipient;
 
 	private Supplier<Map<String, String>> metadata = () -> Map.of("load", "1");
 
-	private final MetadataExchange introductions = new MetadataExchange(
+	private final MetadataExchange exchange = new MetadataExchange(
 			new OwnedThreads(Thread::new).pool("introductions", 1, Integer.MAX_VALUE), "orders",
-			() -> this.metadata.get(), this::tell, this.failures::add, (executor) -> this.tasks::add);
+			() -> this.metadata.get(), this::recordSend, this.failures::add, (executor) -> this.tasks::add);
 
 	@AfterEach
 	void close() {
-		this.introductions.close();
+		this.exchange.close();
 	}
 
 	@Test
 	void whenMetadataIsCachedShouldSendItAtOnceAndAgainIfItChanged() {
-		this.introductions.prepare();
+		this.exchange.prepare();
 		run();
-		this.introductions.sendInitial(A);
-		assertThat(this.told).containsExactly("a orders {load=1}");
+		this.exchange.sendInitial(A);
+		assertThat(this.sent).containsExactly("a orders {load=1}");
 		run();
-		assertThat(this.told).hasSize(1);
+		assertThat(this.sent).hasSize(1);
 		this.metadata = () -> Map.of("load", "2");
-		this.introductions.sendInitial(B);
-		assertThat(this.told).endsWith("b orders {load=1}");
+		this.exchange.sendInitial(B);
+		assertThat(this.sent).endsWith("b orders {load=1}");
 		run();
-		assertThat(this.told).containsExactly("a orders {load=1}", "b orders {load=1}", "b orders {load=2}");
+		assertThat(this.sent).containsExactly("a orders {load=1}", "b orders {load=1}", "b orders {load=2}");
 	}
 
 	@Test
 	void whenMetadataIsNotYetReadShouldWaitBeforeSending() {
-		this.introductions.sendInitial(A);
-		this.introductions.sendInitial(B);
-		assertThat(this.told).isEmpty();
+		this.exchange.sendInitial(A);
+		this.exchange.sendInitial(B);
+		assertThat(this.sent).isEmpty();
 		assertThat(this.tasks).hasSize(1);
 		run();
-		assertThat(this.told).containsExactly("a orders {load=1}", "b orders {load=1}");
+		assertThat(this.sent).containsExactly("a orders {load=1}", "b orders {load=1}");
 	}
 
 	@Test
 	void whenSendIsRequestedShouldSendEvenUnchangedMetadata() {
-		this.introductions.send(List.of(A));
+		this.exchange.send(List.of(A));
 		run();
-		this.introductions.send(List.of(A));
+		this.exchange.send(List.of(A));
 		run();
-		assertThat(this.told).containsExactly("a orders {load=1}", "a orders {load=1}");
+		assertThat(this.sent).containsExactly("a orders {load=1}", "a orders {load=1}");
 	}
 
 	@Test
-	void whenSupplierFailsShouldSendTheNameAndThePreviousValues() {
+	void whenSupplierFailsShouldSendApplicationNameAndPreviousValues() {
 		this.metadata = () -> {
 			throw new IllegalStateException("for the test");
 		};
-		this.introductions.sendInitial(A);
+		this.exchange.sendInitial(A);
 		run();
 		this.metadata = () -> Map.of("load", "1");
-		this.introductions.send(List.of(A));
+		this.exchange.send(List.of(A));
 		run();
 		this.metadata = () -> {
 			throw new AssertionError("for the test");
 		};
-		this.introductions.send(List.of(A));
+		this.exchange.send(List.of(A));
 		run();
-		assertThat(this.told).containsExactly("a orders {}", "a orders {load=1}", "a orders {load=1}");
+		assertThat(this.sent).containsExactly("a orders {}", "a orders {load=1}", "a orders {load=1}");
 		assertThat(this.failures).hasSize(2);
 	}
 
 	@Test
 	void whenSendingToOneNodeFailsShouldStillSendToOthers() {
-		this.untellable = A;
-		this.introductions.send(List.of(A, B));
+		this.failingRecipient = A;
+		this.exchange.send(List.of(A, B));
 		assertThatIllegalStateException().isThrownBy(this::run);
-		this.introductions.send(List.of(A));
+		this.exchange.send(List.of(A));
 		assertThatIllegalStateException().isThrownBy(this::run);
-		assertThat(this.told).containsExactly("b orders {load=1}");
+		assertThat(this.sent).containsExactly("b orders {load=1}");
 	}
 
 	@Test
 	void whenNodeIsNoLongerLinkedShouldNotSendToIt() {
-		this.introductions.sendInitial(A);
-		this.introductions.sendInitial(B);
-		this.introductions.forget(A);
+		this.exchange.sendInitial(A);
+		this.exchange.sendInitial(B);
+		this.exchange.forget(A);
 		run();
-		assertThat(this.told).containsExactly("b orders {load=1}");
+		assertThat(this.sent).containsExactly("b orders {load=1}");
 	}
 
 	@Test
 	void whenClosedShouldSendNothing() {
-		this.introductions.sendInitial(A);
-		this.introductions.close();
+		this.exchange.sendInitial(A);
+		this.exchange.close();
 		run();
-		this.introductions.prepare();
-		this.introductions.send(List.of(A));
+		this.exchange.prepare();
+		this.exchange.send(List.of(A));
 		assertThat(this.tasks).isEmpty();
-		assertThat(this.told).isEmpty();
+		assertThat(this.sent).isEmpty();
 	}
 
 	private void run() {
@@ -129,11 +132,11 @@ class MetadataExchangeTests {
 		waiting.forEach(Runnable::run);
 	}
 
-	private void tell(NodeName node, PublishedMetadata introduction) {
-		if (node.equals(this.untellable)) {
+	private void recordSend(NodeName node, PublishedMetadata published) {
+		if (node.equals(this.failingRecipient)) {
 			throw new IllegalStateException("for the test");
 		}
-		this.told.add(node.localPart() + " " + introduction.application() + " " + introduction.metadata());
+		this.sent.add(node.localPart() + " " + published.application() + " " + published.metadata());
 	}
 
 }

@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link PeerExchange} in seeded simulations of 3 to 10 nodes. A failure names
- * its seed. {@code -Dgossip.test.seeds} sets the number of histories of each test.
+ * Tests for {@link PeerExchange} in seeded simulations of 3 to 10 nodes. A failure
+ * message gives the random seed. {@code -Dgossip.test.seeds} sets the number of
+ * simulations per test.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 @Tag("slow")
@@ -28,14 +29,14 @@ class PeerExchangeSimulationTests {
 
 	private static final int MAX_NODES = 10;
 
-	private static final int SETTLE = 8;
+	private static final int SETTLE_INTERVALS = 8;
 
 	@Test
 	void whenAllOutagesEndShouldFormAFullMesh() {
 		forSeeds((cluster, random) -> {
-			disturb(cluster, random);
+			injectFaults(cluster, random);
 			cluster.cuts().clear();
-			cluster.run(SETTLE);
+			cluster.run(SETTLE_INTERVALS);
 			assertFullMesh(cluster);
 		});
 	}
@@ -43,35 +44,36 @@ class PeerExchangeSimulationTests {
 	@Test
 	void whenOneOutageEndsShouldLinkTwoNodesThatShareANeighbour() {
 		forSeeds((cluster, random) -> {
-			disturb(cluster, random);
+			injectFaults(cluster, random);
 			while (!cluster.cuts().isEmpty()) {
 				List<Node> pair = cluster.cuts().remove(random.nextInt(cluster.cuts().size()));
 				boolean shared = pair.get(0).neighbours().stream().anyMatch(pair.get(1)::isLinkedWith);
-				cluster.run(SETTLE);
-				assertThat(!shared || pair.get(0).isLinkedWith(pair.get(1))).as("%s linked", pair).isTrue();
+				cluster.run(SETTLE_INTERVALS);
+				assertThat(!shared || pair.get(0).isLinkedWith(pair.get(1))).as("nodes %s link again after their outage if they share a neighbour", pair).isTrue();
 			}
 		});
 	}
 
 	@Test
-	void whenANodeIsGoneAllShouldForgetItAndFallSilent() {
+	void whenNodeStopsOthersShouldForgetItAndStopSendingPeerMessages() {
 		forSeeds((cluster, random) -> {
-			disturb(cluster, random);
+			injectFaults(cluster, random);
 			Node gone = cluster.any();
 			cluster.stop(gone, anyStop(random));
-			cluster.run(SETTLE + SimulatedExchange.FORGET_AFTER);
+			cluster.run(SETTLE_INTERVALS + SimulatedExchange.FORGET_AFTER);
 			assertThat(cluster.nodes()).noneMatch((node) -> node.hasLearned(gone));
 			long messages = cluster.messages();
-			cluster.run(SETTLE);
+			cluster.run(SETTLE_INTERVALS);
 			assertThat(cluster.messages()).isEqualTo(messages);
 		});
 	}
 
 	/**
-	 * Cut paths, and start and stop nodes, but never split the cluster. Then wait until
-	 * the nodes have forgotten what nobody reports.
+	 * Inject random faults that never partition the cluster: cut network paths, and start
+	 * and stop nodes. Then run until the nodes have forgotten every member that is no
+	 * longer reported.
 	 */
-	private static void disturb(SimulatedExchange cluster, Random random) {
+	private static void injectFaults(SimulatedExchange cluster, Random random) {
 		if (random.nextBoolean()) {
 			splitAroundOneNode(cluster);
 		}
@@ -92,7 +94,7 @@ class PeerExchangeSimulationTests {
 			}
 			cluster.run(random.nextInt(2) * random.nextInt(5));
 		}
-		cluster.run(SETTLE + SimulatedExchange.FORGET_AFTER);
+		cluster.run(SETTLE_INTERVALS + SimulatedExchange.FORGET_AFTER);
 	}
 
 	private static void splitAroundOneNode(SimulatedExchange cluster) {
@@ -108,7 +110,8 @@ class PeerExchangeSimulationTests {
 	}
 
 	/**
-	 * Count the nodes that one node reaches over some of the links, including itself.
+	 * Count the nodes that are reachable from a node over the usable links, including
+	 * that node.
 	 */
 	private static int reachable(Node start, BiPredicate<Node, Node> usable) {
 		Set<Node> found = new HashSet<>(Set.of(start));
@@ -126,7 +129,7 @@ class PeerExchangeSimulationTests {
 			.allSatisfy((node) -> assertThat(node.neighbours()).hasSize(cluster.nodes().size() - 1));
 	}
 
-	private static void forSeeds(BiConsumer<SimulatedExchange, Random> history) {
+	private static void forSeeds(BiConsumer<SimulatedExchange, Random> scenario) {
 		int first = Integer.getInteger("gossip.test.seed", 0);
 		for (int seed = first; seed < first + Integer.getInteger("gossip.test.seeds", 40); seed++) {
 			Random random = new Random(new SplittableRandom(seed).nextLong());
@@ -136,9 +139,9 @@ class PeerExchangeSimulationTests {
 					cluster.join();
 					cluster.run(random.nextInt(3));
 				}
-				cluster.run(SETTLE);
+				cluster.run(SETTLE_INTERVALS);
 				assertFullMesh(cluster);
-				history.accept(cluster, random);
+				scenario.accept(cluster, random);
 			}
 			catch (AssertionError ex) {
 				throw new AssertionError("Seed " + seed + ": " + ex.getMessage(), ex);

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PeerListTests {
 
 	@Test
-	void whenWrittenShouldBeReadBack() {
+	void peerListShouldSurviveARoundTrip() {
 		PeerList list = new PeerList(IpLiteral.parse("fd00::1"), 31000, List.of(member(1), member(2)));
 		assertThat(PeerList.read(list.toTerm(), 10)).isEqualTo(list);
 		assertThat(PeerList.read(list.toTerm(), 1).members()).containsExactly(member(1));

@@ -36,7 +36,7 @@ import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 
 /**
- * Tests for when {@link PeerExchange} sends and requests lists.
+ * Tests for when {@link PeerExchange} sends and requests peer lists.
  */
 class PeerRequestTests {
 
@@ -76,18 +76,18 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenTheDigestsDifferShouldAskEachNodeInTurn() throws Exception {
+	void whenDigestsDifferShouldRequestListsFromDifferentNodesEachRound() throws Exception {
 		receiveFromAll(new PeerSummary(7, 1).appendTo(EMPTY));
 		then(this.node).should(times(3)).send(any(), any(), eq(PeerSummary.REQUEST));
 		this.exchange.review(List.of(), 0);
 		this.exchange.review(List.of(), 0);
-		ArgumentCaptor<NodeName> asked = ArgumentCaptor.forClass(NodeName.class);
-		then(this.node).should(times(9)).send(asked.capture(), any(), eq(PeerSummary.REQUEST));
-		assertThat(asked.getAllValues()).doesNotHaveDuplicates();
+		ArgumentCaptor<NodeName> requested = ArgumentCaptor.forClass(NodeName.class);
+		then(this.node).should(times(9)).send(requested.capture(), any(), eq(PeerSummary.REQUEST));
+		assertThat(requested.getAllValues()).doesNotHaveDuplicates();
 	}
 
 	@Test
-	void whenANodeSendsNoDigestShouldSendItTheList() throws Exception {
+	void whenNodeSendsNoDigestShouldSendItTheFullPeerList() throws Exception {
 		receiveFromAll(EMPTY.toTerm());
 		then(this.node).should()
 			.sendState(this.links.get(0).node(), ReservedNames.PEERS,
@@ -95,37 +95,37 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenAMemberLeavesShouldTellOnlyTwoSuccessorsAndRequestNothing() throws Exception {
+	void whenMemberLeavesShouldNotifyOnlyTwoNodesAndRequestNothing() throws Exception {
 		agreeOnAll();
 		this.exchange.down(this.links.get(9).node(), NodeDownReason.LEFT);
 		this.exchange.review(members(9), 0);
-		assertThat(told()).containsExactlyInAnyOrder("n0@host", "n1@host");
+		assertThat(notifiedNodes()).containsExactlyInAnyOrder("n0@host", "n1@host");
 		then(this.node).should(never()).send(any(), any(), any(Term.class));
 	}
 
 	@Test
-	void whenAMemberIsLostShouldTellAllOnce() throws Exception {
+	void whenLinkToAMemberIsLostShouldNotifyAllNodesOnce() throws Exception {
 		agreeOnAll();
 		this.exchange.down(this.links.get(9).node(), NodeDownReason.LINK_CLOSED);
 		IntStream.range(0, 5).forEach((i) -> this.exchange.review(members(9), 0));
-		assertThat(told()).hasSize(10).doesNotHaveDuplicates();
+		assertThat(notifiedNodes()).hasSize(10).doesNotHaveDuplicates();
 	}
 
 	@Test
-	void whenMulticastWouldBringALostMemberBackShouldTellOnlyTwoSuccessors() throws Exception {
+	void whenLostMemberIsReachableByMulticastShouldNotifyOnlyTwoNodes() throws Exception {
 		agreeOnAll();
 		this.learned.multicastReceived(this.links.get(9).node(), System.nanoTime());
 		this.exchange.down(this.links.get(9).node(), NodeDownReason.LINK_CLOSED);
 		this.exchange.review(members(9), 0);
-		assertThat(told()).containsExactlyInAnyOrder("n0@host", "n1@host");
+		assertThat(notifiedNodes()).containsExactlyInAnyOrder("n0@host", "n1@host");
 	}
 
 	@Test
-	void whenANodeHoldsTheListShouldTellItOfTheNextChange() throws Exception {
+	void whenNodeHasRequestedThePeerListShouldNotifyItOfTheNextChange() throws Exception {
 		agreeOnAll();
 		this.handler.handle(new Message(this.links.get(5).node(), Message.Kind.PLAIN, PeerSummary.REQUEST, true));
 		this.exchange.review(members(9), 0);
-		assertThat(told()).containsExactlyInAnyOrder("n0@host", "n1@host", "n5@host");
+		assertThat(notifiedNodes()).containsExactlyInAnyOrder("n0@host", "n1@host", "n5@host");
 	}
 
 	@Test
@@ -134,34 +134,34 @@ class PeerRequestTests {
 		this.exchange.review(members(9), 0);
 		clearInvocations(this.node);
 		receive(5, new PeerSummary(7, 2).appendTo(EMPTY));
-		assertThat(told()).containsExactly("n5@host");
+		assertThat(notifiedNodes()).containsExactly("n5@host");
 	}
 
 	@Test
-	void whenANewcomerFindsTheOthersShouldNotTellThem() throws Exception {
+	void whenNewNodeFindsAllMembersItselfShouldNotNotifyAllNodes() throws Exception {
 		agreeOn(9);
 		receive(9, new PeerSummary(7, 1).appendTo(EMPTY));
 		this.exchange.review(members(10), 0);
 		receive(9, summaryOf(10));
 		IntStream.range(0, 5).forEach((i) -> this.exchange.review(members(10), 0));
-		assertThat(told()).containsOnly("n0@host", "n1@host", "n9@host");
+		assertThat(notifiedNodes()).containsOnly("n0@host", "n1@host", "n9@host");
 	}
 
 	@Test
-	void whenANewcomerDoesNotFindTheOthersShouldTellThemOnce() throws Exception {
+	void whenNewNodeDoesNotFindTheMembersShouldNotifyAllNodesOnce() throws Exception {
 		agreeOn(9);
 		receive(9, new PeerSummary(7, 1).appendTo(EMPTY));
 		this.exchange.review(members(10), 0);
 		clearInvocations(this.node);
 		IntStream.range(0, 5).forEach((i) -> this.exchange.review(members(10), 0));
-		assertThat(told()).hasSize(10).doesNotHaveDuplicates();
+		assertThat(notifiedNodes()).hasSize(10).doesNotHaveDuplicates();
 	}
 
 	@Test
-	void whenANewcomerExchangesNoPeersShouldTellAllAtOnce() throws Exception {
+	void whenNewNodeDoesNotExchangePeersShouldNotifyAllNodesImmediately() throws Exception {
 		agreeOn(9);
 		this.exchange.review(members(10), 0);
-		assertThat(told()).hasSize(10).doesNotHaveDuplicates();
+		assertThat(notifiedNodes()).hasSize(10).doesNotHaveDuplicates();
 	}
 
 	private void agreeOnAll() throws Exception {
@@ -194,10 +194,10 @@ class PeerRequestTests {
 			.toList();
 	}
 
-	private List<String> told() {
-		ArgumentCaptor<NodeName> told = ArgumentCaptor.forClass(NodeName.class);
-		then(this.node).should(atLeast(0)).sendState(told.capture(), any(), any());
-		return told.getAllValues().stream().map(NodeName::value).toList();
+	private List<String> notifiedNodes() {
+		ArgumentCaptor<NodeName> recipients = ArgumentCaptor.forClass(NodeName.class);
+		then(this.node).should(atLeast(0)).sendState(recipients.capture(), any(), any());
+		return recipients.getAllValues().stream().map(NodeName::value).toList();
 	}
 
 	private void receiveFromAll(Term message) throws Exception {

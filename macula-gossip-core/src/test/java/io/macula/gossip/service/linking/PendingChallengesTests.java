@@ -31,45 +31,45 @@ class PendingChallengesTests extends ChallengesFixture {
 	@Test
 	void whenNodeHasAnnouncedShouldChallengeItAtTheSourceAddress() throws Exception {
 		InetSocketAddress announcing = announce();
-		assertThat(askUntilProven(announcing)).isEqualTo(NODE + " at 127.0.0.1 port 4711");
-		assertThat(this.questions.remove().arrival()).isEqualTo(Arrival.DIRECT);
-		Received proof = this.proofs.remove();
-		assertThat(proof.source()).isEqualTo(announcing);
-		this.asks.responseReceived((Decoded.Response) proof.decoded(), LOOPBACK);
-		assertThat(this.outcome).as("a proof that is repeated says nothing").isEmpty();
+		assertThat(challengeUntilResponse(announcing)).isEqualTo(NODE + " at 127.0.0.1 port 4711");
+		assertThat(this.receivedChallenges.remove().arrival()).isEqualTo(Arrival.DIRECT);
+		Received response = this.receivedResponses.remove();
+		assertThat(response.source()).isEqualTo(announcing);
+		this.challenges.responseReceived((Decoded.Response) response.decoded(), LOOPBACK);
+		assertThat(this.outcome).as("a duplicate response is ignored").isEmpty();
 	}
 
 	@Test
 	void whenSourceAddressDoesNotRespondShouldChallengeAtTheGossipPort() throws Exception {
-		this.answered = Set.of(Arrival.UNICAST);
-		assertThat(askUntilProven(deaf())).isEqualTo(NODE + " at 127.0.0.1 port 4711");
-		Received question = this.questions.remove();
-		assertThat(question.arrival()).isEqualTo(Arrival.UNICAST);
-		assertThat(((Decoded.Challenge) question.decoded()).key()).as("the next key").isEqualTo(1);
+		this.respondingRoutes = Set.of(Arrival.UNICAST);
+		assertThat(challengeUntilResponse(unusedAddress())).isEqualTo(NODE + " at 127.0.0.1 port 4711");
+		Received challenge = this.receivedChallenges.remove();
+		assertThat(challenge.arrival()).isEqualTo(Arrival.UNICAST);
+		assertThat(((Decoded.Challenge) challenge.decoded()).key()).as("the retry at the gossip port uses the second key").isEqualTo(1);
 	}
 
 	@Test
 	void whenGossipPortDoesNotRespondShouldChallengeByMulticast() throws Exception {
-		this.answered = Set.of(Arrival.GROUP);
-		assertThat(askUntilProven(deaf())).isEqualTo(NODE + " at 127.0.0.1 port 4711");
-		assertThat(this.proofs.remove().arrival()).isEqualTo(Arrival.GROUP);
+		this.respondingRoutes = Set.of(Arrival.GROUP);
+		assertThat(challengeUntilResponse(unusedAddress())).isEqualTo(NODE + " at 127.0.0.1 port 4711");
+		assertThat(this.receivedResponses.remove().arrival()).isEqualTo(Arrival.GROUP);
 	}
 
 	@Test
 	void whenNodeIsSlowShouldUseMulticastOnlyForTheLastTryOfEachKey() throws Exception {
 		InetSocketAddress announcing = announce();
 		NodeName slow = NodeName.of("slow@127.0.0.1");
-		this.asks.challenge(slow, LOOPBACK, announcing, this.answer);
+		this.challenges.challenge(slow, LOOPBACK, announcing, this.callback);
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
-		List<Integer> atTheGroup = new ArrayList<>();
+		List<Integer> multicastKeys = new ArrayList<>();
 		int direct = 0;
-		for (Received question = this.questions.poll(); question != null; question = this.questions.poll()) {
-			if (question.arrival() == Arrival.GROUP) {
-				atTheGroup.add(((Decoded.Challenge) question.decoded()).key());
+		for (Received challenge = this.receivedChallenges.poll(); challenge != null; challenge = this.receivedChallenges.poll()) {
+			if (challenge.arrival() == Arrival.GROUP) {
+				multicastKeys.add(((Decoded.Challenge) challenge.decoded()).key());
 			}
-			direct += (question.arrival() == Arrival.DIRECT) ? 1 : 0;
+			direct += (challenge.arrival() == Arrival.DIRECT) ? 1 : 0;
 		}
-		assertThat(atTheGroup).containsExactly(0, 1);
+		assertThat(multicastKeys).containsExactly(0, 1);
 		assertThat(direct).isEqualTo(4);
 	}
 
@@ -77,66 +77,67 @@ class PendingChallengesTests extends ChallengesFixture {
 	@ValueSource(ints = { 1, 2, 7, 8, 9 })
 	void whenNodeIsSlowShouldTryEachKeyOnEachRoute(int keys) throws Exception {
 		InetSocketAddress announcing = announce();
-		PendingChallenges asks = asksWithAClock(KEYS.subList(0, keys), Duration.ofMillis(100));
-		asks.challenge(NodeName.of("slow@127.0.0.1"), LOOPBACK, announcing, settling(asks));
+		PendingChallenges challenges = challengesWithTestClock(KEYS.subList(0, keys), Duration.ofMillis(100));
+		challenges.challenge(NodeName.of("slow@127.0.0.1"), LOOPBACK, announcing, recordingCallback(challenges));
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
-		Set<Integer> each = IntStream.range(0, keys).boxed().collect(Collectors.toSet());
-		for (Arrival way : EnumSet.of(Arrival.DIRECT, Arrival.UNICAST, Arrival.GROUP)) {
-			Awaitility.await("each key was used in the way " + way)
-				.until(() -> this.questions.stream()
-					.filter((question) -> question.arrival() == way)
-					.map((question) -> ((Decoded.Challenge) question.decoded()).key())
+		Set<Integer> allKeys = IntStream.range(0, keys).boxed().collect(Collectors.toSet());
+		for (Arrival route : EnumSet.of(Arrival.DIRECT, Arrival.UNICAST, Arrival.GROUP)) {
+			Awaitility.await("a challenge with each key arrives by route " + route)
+				.until(() -> this.receivedChallenges.stream()
+					.filter((challenge) -> challenge.arrival() == route)
+					.map((challenge) -> ((Decoded.Challenge) challenge.decoded()).key())
 					.collect(Collectors.toSet())
-					.equals(each));
+					.equals(allKeys));
 		}
-		asks.close();
+		challenges.close();
 	}
 
 	@Test
 	void challengesToTheGossipPortShouldNotUseTheMulticastQuota() throws Exception {
 		InetSocketAddress announcing = announce();
-		PendingChallenges asks = asksWithAClock();
+		PendingChallenges challenges = challengesWithTestClock();
 		for (int i = 0; i < ChallengeSender.FALLBACK_PER_SECOND_AND_HOST + 1; i++) {
-			asks.challenge(NodeName.of("slow" + i + "@127.0.0.1"), LOOPBACK, announcing, settling(asks));
+			challenges.challenge(NodeName.of("slow" + i + "@127.0.0.1"), LOOPBACK, announcing, recordingCallback(challenges));
 		}
 		for (int i = 0; i < ChallengeSender.FALLBACK_PER_SECOND_AND_HOST + 1; i++) {
 			assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 		}
-		Awaitility.await("as many as may be are asked at the group")
-			.until(() -> this.questions.stream()
-				.filter((question) -> question.arrival() == Arrival.GROUP)
+		Awaitility.await("the number of multicast challenges reaches the per-host quota")
+			.until(() -> this.receivedChallenges.stream()
+				.filter((challenge) -> challenge.arrival() == Arrival.GROUP)
 				.count() == ChallengeSender.FALLBACK_PER_SECOND_AND_HOST);
-		asks.close();
+		challenges.close();
 	}
 
 	@Test
 	void whenOneSourceAnnouncesManyNamesShouldRateLimitChallengesToIt() throws Exception {
 		InetSocketAddress announcing = announce();
-		PendingChallenges asks = asksWithAClock(KEYS, Duration.ofMinutes(1));
+		PendingChallenges challenges = challengesWithTestClock(KEYS, Duration.ofMinutes(1));
 		for (int i = 0; i < 2 * ChallengeSender.DIRECT_PER_SECOND_AND_HOST; i++) {
-			asks.challenge(NodeName.of("forged" + i + "@127.0.0.1"), LOOPBACK, announcing, settling(asks));
+			challenges.challenge(NodeName.of("forged" + i + "@127.0.0.1"), LOOPBACK, announcing, recordingCallback(challenges));
 		}
-		Awaitility.await("some wait for the group").until(() -> count(Arrival.GROUP) > 0);
+		Awaitility.await("challenges above the unicast rate limit are sent by multicast").until(() -> count(Arrival.GROUP) > 0);
 		assertThat(count(Arrival.DIRECT)).isLessThanOrEqualTo(ChallengeSender.DIRECT_PER_SECOND_AND_HOST);
-		asks.close();
+		challenges.close();
 	}
 
-	private long count(Arrival way) {
-		return this.questions.stream().filter((question) -> question.arrival() == way).count();
+	private long count(Arrival route) {
+		return this.receivedChallenges.stream().filter((challenge) -> challenge.arrival() == route).count();
 	}
 
-	private static InetSocketAddress deaf() {
+	private static InetSocketAddress unusedAddress() {
 		return new InetSocketAddress(LOOPBACK, Loopback.freePort());
 	}
 
 	/**
-	 * A machine that is busy may let the time of a question pass.
+	 * Challenge the node until it responds. On a busy machine, a single challenge may
+	 * time out.
 	 */
-	private String askUntilProven(InetSocketAddress socket) throws Exception {
+	private String challengeUntilResponse(InetSocketAddress socket) throws Exception {
 		String result;
 		do {
-			this.questions.clear();
-			this.asks.challenge(NODE, LOOPBACK, socket, this.answer);
+			this.receivedChallenges.clear();
+			this.challenges.challenge(NODE, LOOPBACK, socket, this.callback);
 			result = this.outcome.take();
 		}
 		while (result.equals("silent"));

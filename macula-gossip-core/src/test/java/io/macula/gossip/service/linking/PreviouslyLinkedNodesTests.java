@@ -9,14 +9,17 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link PreviouslyLinkedNodes}.
+ */
 class PreviouslyLinkedNodesTests {
 
 	private static final InetAddress ADDRESS = InetAddress.getLoopbackAddress();
 
-	private final PreviouslyLinkedNodes former = new PreviouslyLinkedNodes(2);
+	private final PreviouslyLinkedNodes nodes = new PreviouslyLinkedNodes(2);
 
 	@Test
-	void whenThereAreTooManyTheOneThatLinkedTheLongestAgoIsForgotten() {
+	void whenFullShouldForgetTheLeastRecentlyLinkedNode() {
 		link("a@h");
 		link("b@h");
 		link("a@h");
@@ -24,17 +27,17 @@ class PreviouslyLinkedNodesTests {
 		assertThat(wasLinked("a@h")).isTrue();
 		assertThat(wasLinked("b@h")).isFalse();
 		assertThat(wasLinked("c@h")).isTrue();
-		this.former.markSupportsChallenges(NodeName.of("d@h"));
+		this.nodes.markSupportsChallenges(NodeName.of("d@h"));
 		assertThat(wasLinked("a@h")).isFalse();
 	}
 
 	private void link(String name) {
-		this.former
+		this.nodes
 			.linked(new NodeLink(NodeName.of(name), 17, ADDRESS, true, false, false, Cookie.of("cookie"), null, false));
 	}
 
 	private boolean wasLinked(String name) {
-		return this.former.wasLinked(NodeName.of(name), ADDRESS);
+		return this.nodes.wasLinked(NodeName.of(name), ADDRESS);
 	}
 
 }

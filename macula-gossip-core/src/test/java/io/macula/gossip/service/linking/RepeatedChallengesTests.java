@@ -27,12 +27,12 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 
 /**
- * Tests that challenges are retried no faster than incoming datagrams are read. The test
- * acts as the timer and the receiving thread.
+ * Tests that {@link PendingChallenges} retries challenges no faster than incoming
+ * datagrams are read. The test acts as the timer and the receiving thread.
  */
 class RepeatedChallengesTests {
 
-	private static final Duration EACH_TRY = Duration.ofMillis(200);
+	private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(200);
 
 	private static final Duration LIFETIME = Duration.ofMillis(3600);
 
@@ -46,24 +46,24 @@ class RepeatedChallengesTests {
 
 	private final ScheduledThreadPoolExecutor timer = mock(ScheduledThreadPoolExecutor.class);
 
-	private final PendingChallenges.Callback answer = mock(PendingChallenges.Callback.class);
+	private final PendingChallenges.Callback callback = mock(PendingChallenges.Callback.class);
 
 	private final List<Runnable> scheduled = new ArrayList<>();
 
-	private final List<Decoded.Challenge> questions = new ArrayList<>();
+	private final List<Decoded.Challenge> sentChallenges = new ArrayList<>();
 
 	private long now;
 
 	private boolean woken;
 
-	private final PendingChallenges asks = new PendingChallenges(this.format, this.channel, 9, this.timer,
-			ChallengesFixture.WARNINGS, EACH_TRY, () -> this.now);
+	private final PendingChallenges challenges = new PendingChallenges(this.format, this.channel, 9, this.timer,
+			ChallengesFixture.WARNINGS, ATTEMPT_TIMEOUT, () -> this.now);
 
 	@BeforeEach
 	void listen() throws Exception {
 		willAnswer((invocation) -> {
 			byte[] datagram = invocation.getArgument(1);
-			return this.questions.add((Decoded.Challenge) this.format.newDecoder().decode(datagram, datagram.length));
+			return this.sentChallenges.add((Decoded.Challenge) this.format.newDecoder().decode(datagram, datagram.length));
 		}).given(this.channel).send(argThat((to) -> to.getPort() == SOCKET.getPort()), any());
 		willAnswer((invocation) -> this.woken = true).given(this.channel).wakeUp();
 		willAnswer((invocation) -> {
@@ -74,101 +74,101 @@ class RepeatedChallengesTests {
 
 	@Test
 	void whenNothingIsReadShouldNeitherRetryNorTimeOut() {
-		ask(39);
+		challengeNodes(39);
 		for (int i = 0; i < 5; i++) {
-			pass(EACH_TRY);
+			advance(ATTEMPT_TIMEOUT);
 		}
-		assertThat(this.questions).hasSize(39);
-		verifyNoInteractions(this.answer);
+		assertThat(this.sentChallenges).hasSize(39);
+		verifyNoInteractions(this.callback);
 	}
 
 	@Test
 	void whenRetriesAreDueShouldSendOnePerRoundAndWakeTheReceiverUntilDone() {
-		List<Decoded.Challenge> first = ask(39);
-		pass(EACH_TRY);
+		List<Decoded.Challenge> first = challengeNodes(39);
+		advance(ATTEMPT_TIMEOUT);
 		assertThat(roundsWhileWoken()).isEqualTo(39);
-		assertThat(this.questions.subList(39, this.questions.size())).isEqualTo(first);
+		assertThat(this.sentChallenges.subList(39, this.sentChallenges.size())).isEqualTo(first);
 	}
 
 	@Test
-	void whenResponseWasWaitingToBeReadShouldRetryTheNextChallengeInstead() {
-		List<Decoded.Challenge> first = ask(2);
-		pass(EACH_TRY);
-		assertThat(this.asks.complete(proof(first.get(0)))).isTrue();
-		this.asks.retrySome();
-		assertThat(this.questions).containsExactly(first.get(0), first.get(1), first.get(1));
+	void whenResponseIsReadBeforeItsRetryShouldRetryOnlyTheOtherChallenge() {
+		List<Decoded.Challenge> first = challengeNodes(2);
+		advance(ATTEMPT_TIMEOUT);
+		assertThat(this.challenges.complete(responseTo(first.get(0)))).isTrue();
+		this.challenges.retrySome();
+		assertThat(this.sentChallenges).containsExactly(first.get(0), first.get(1), first.get(1));
 	}
 
 	@Test
 	void whenResponseArrivesInTimeShouldNotWakeTheReceiver() {
-		this.asks.complete(proof(ask(1).get(0)));
-		pass(EACH_TRY);
+		this.challenges.complete(responseTo(challengeNodes(1).get(0)));
+		advance(ATTEMPT_TIMEOUT);
 		assertThat(this.woken).isFalse();
 	}
 
 	@Test
 	void whenChallengeIsCancelledShouldStopRetryingAndReleaseItsPermit() {
-		NodeName linked = ask(PendingChallenges.MAX_PER_HOST).get(0).node();
-		this.questions.clear();
-		pass(Duration.ofSeconds(1));
-		this.asks.cancel(linked);
+		NodeName linked = challengeNodes(PendingChallenges.MAX_PER_HOST).get(0).node();
+		this.sentChallenges.clear();
+		advance(Duration.ofSeconds(1));
+		this.challenges.cancel(linked);
 		roundsWhileWoken();
-		assertThat(this.questions).isNotEmpty().extracting(Decoded.Challenge::node).doesNotContain(linked);
-		assertThat(this.asks.challenge(linked, HOST, SOCKET, mock(PendingChallenges.Callback.class))).isTrue();
-		pass(LIFETIME);
+		assertThat(this.sentChallenges).isNotEmpty().extracting(Decoded.Challenge::node).doesNotContain(linked);
+		assertThat(this.challenges.challenge(linked, HOST, SOCKET, mock(PendingChallenges.Callback.class))).isTrue();
+		advance(LIFETIME);
 		roundsWhileWoken();
-		verify(this.answer, times(PendingChallenges.MAX_PER_HOST - 1)).timedOut();
+		verify(this.callback, times(PendingChallenges.MAX_PER_HOST - 1)).timedOut();
 	}
 
 	@Test
 	void whenOneHostHasManyNamesShouldNotDelayOtherHosts() {
-		ask(PendingChallenges.MAX_PER_HOST);
+		challengeNodes(PendingChallenges.MAX_PER_HOST);
 		NodeName other = NodeName.of("other@10.0.0.3");
 		InetSocketAddress socket = new InetSocketAddress("10.0.0.3", SOCKET.getPort());
-		this.asks.challenge(other, socket.getAddress(), socket, this.answer);
-		this.questions.clear();
-		pass(EACH_TRY);
-		this.asks.retrySome();
-		assertThat(this.questions).extracting(Decoded.Challenge::node).contains(other);
+		this.challenges.challenge(other, socket.getAddress(), socket, this.callback);
+		this.sentChallenges.clear();
+		advance(ATTEMPT_TIMEOUT);
+		this.challenges.retrySome();
+		assertThat(this.sentChallenges).extracting(Decoded.Challenge::node).contains(other);
 		assertThat(roundsWhileWoken()).isLessThan(3 * ChallengeRetries.BATCH_DIVISOR);
 	}
 
 	@Test
-	void whenRoundsAreTooSlowForAllRetriesShouldStillTryEveryRouteForSome() {
-		ask(39);
+	void whenReceiverIsTooSlowForAllRetriesShouldStillRetrySomeByMulticast() {
+		challengeNodes(39);
 		while (this.now < LIFETIME.toNanos()) {
-			pass(EACH_TRY);
-			this.asks.retrySome();
+			advance(ATTEMPT_TIMEOUT);
+			this.challenges.retrySome();
 		}
 		verify(this.channel, times(6)).sendToGroup(any());
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "-1, 1", "0, 0" })
-	void whenReceiverIsDelayedShouldNotExtendTheChallengeLifetime(int nanosBeyond, int told) {
-		Decoded.Response proof = proof(ask(1).get(0));
-		pass(LIFETIME.plusNanos(nanosBeyond));
-		this.asks.responseReceived(proof, HOST);
-		verify(this.answer, times(told)).responded(proof, HOST);
+	void whenReceiverIsDelayedShouldNotExtendTheChallengeLifetime(int nanosBeyond, int expectedResponses) {
+		Decoded.Response response = responseTo(challengeNodes(1).get(0));
+		advance(LIFETIME.plusNanos(nanosBeyond));
+		this.challenges.responseReceived(response, HOST);
+		verify(this.callback, times(expectedResponses)).responded(response, HOST);
 	}
 
 	@Test
 	void whenChallengeHasExpiredShouldTimeOutWithoutARetry() {
-		ask(1);
-		pass(LIFETIME);
+		challengeNodes(1);
+		advance(LIFETIME);
 		roundsWhileWoken();
-		assertThat(this.questions).hasSize(1);
-		verify(this.answer).timedOut();
+		assertThat(this.sentChallenges).hasSize(1);
+		verify(this.callback).timedOut();
 	}
 
-	private List<Decoded.Challenge> ask(int nodes) {
+	private List<Decoded.Challenge> challengeNodes(int nodes) {
 		for (int i = 0; i < nodes; i++) {
-			this.asks.challenge(NodeName.of("n" + i + "@10.0.0.2"), HOST, SOCKET, this.answer);
+			this.challenges.challenge(NodeName.of("n" + i + "@10.0.0.2"), HOST, SOCKET, this.callback);
 		}
-		return List.copyOf(this.questions);
+		return List.copyOf(this.sentChallenges);
 	}
 
-	private void pass(Duration time) {
+	private void advance(Duration time) {
 		this.now += time.toNanos();
 		List<Runnable> due = List.copyOf(this.scheduled);
 		this.scheduled.clear();
@@ -179,14 +179,14 @@ class RepeatedChallengesTests {
 		int rounds = 0;
 		while (this.woken) {
 			this.woken = false;
-			this.asks.retrySome();
+			this.challenges.retrySome();
 			rounds++;
 		}
 		return rounds;
 	}
 
-	private static Decoded.Response proof(Decoded.Challenge ask) {
-		return new Decoded.Response(ask.node(), ask.nonce(), 4711, 17, 0, false);
+	private static Decoded.Response responseTo(Decoded.Challenge challenge) {
+		return new Decoded.Response(challenge.node(), challenge.nonce(), 4711, 17, 0, false);
 	}
 
 }

@@ -30,8 +30,9 @@ import io.macula.gossip.service.peers.Peers;
 import io.macula.gossip.transport.Transport;
 
 /**
- * Nodes without multicast, which run the real {@link PeerExchange} in simulated time. A
- * node links with each of its learned peers, unless the path between them is cut.
+ * A simulated cluster without multicast, whose nodes run the real {@link PeerExchange} in
+ * simulated time. A node links with each of its learned peers, unless the network path
+ * between them is cut.
  */
 final class SimulatedExchange {
 
@@ -69,7 +70,7 @@ final class SimulatedExchange {
 	}
 
 	/**
-	 * Start a node, whose seed is any of the others.
+	 * Start a node and link it to a random existing node, which acts as its seed.
 	 */
 	Node join() {
 		Node node = new Node(NodeName.of("n" + this.random.nextLong(Long.MAX_VALUE) + "@host"));
@@ -130,7 +131,8 @@ final class SimulatedExchange {
 	}
 
 	/**
-	 * Deliver messages in a random order, which keeps the order of each link.
+	 * Deliver messages from randomly chosen links. The messages of one link stay in
+	 * order.
 	 */
 	private void deliver(int count) {
 		for (int i = 0; i < count; i++) {
@@ -155,7 +157,9 @@ final class SimulatedExchange {
 
 		private final NodeName name;
 
-		/** The messages on their way from each linked node. */
+		/**
+		 * Undelivered messages, by the linked node that sent them.
+		 */
 		private final Map<Node, Deque<Term>> inboxes = new LinkedHashMap<>();
 
 		private final LearnedPeers learned = new LearnedPeers(100, INTERVAL.multipliedBy(FORGET_AFTER));

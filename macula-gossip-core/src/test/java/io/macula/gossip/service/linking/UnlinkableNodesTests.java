@@ -22,6 +22,9 @@ import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.times;
 
+/**
+ * Tests for {@link UnlinkableNodes}.
+ */
 class UnlinkableNodesTests {
 
 	private static final NodeName NODE = NodeName.of("orders@10.0.0.2");
@@ -39,10 +42,10 @@ class UnlinkableNodesTests {
 	private long announcedAt;
 
 	@Test
-	void whenAProvenNodeKeepsAnnouncingShouldWarnOnceAndListItsCurrentReasonUntilItLinks() {
+	void whenAuthenticatedNodeCannotLinkShouldWarnOnceAndListTheLatestReason() {
 		this.nodes.dialled(NODE);
-		pass(45, "timed out", true);
-		pass(100, "TCP port 4711: refused", true);
+		advance(45, "timed out", true);
+		advance(100, "TCP port 4711: refused", true);
 		assertThat(this.nodes.warnings()).singleElement().asString().contains(NODE.value(), "TCP port 4711", "refused");
 		then(this.logger).should().warn(any());
 		this.nodes.linked(NODE);
@@ -51,45 +54,45 @@ class UnlinkableNodesTests {
 
 	@Test
 	void whenANodeHasCrashedAndThenStartsSlowlyShouldLogNothing() {
-		pass(100, "timed out", false);
-		pass(15, "timed out", true);
+		advance(100, "timed out", false);
+		advance(15, "timed out", true);
 		then(this.logger).shouldHaveNoInteractions();
 	}
 
 	@Test
 	void whenAnAttemptFailsAfterTwentySecondsShouldLogAtOnce() {
-		pass(25, "timed out", true);
+		advance(25, "timed out", true);
 		then(this.logger).shouldHaveNoInteractions();
 		this.nodes.failed(NODE, ConnectFailure.of("timed out"));
-		pass(1, "timed out", true);
+		advance(1, "timed out", true);
 		then(this.logger).should().info(any());
 	}
 
 	@Test
-	void whenAReasonHasItsOwnWarningShouldLogOnlyALaterReason() {
+	void whenFailureWasAlreadyLoggedElsewhereShouldLogOnlyADifferentFailure() {
 		this.nodes.warnedElsewhere(NODE, "another cookie");
-		pass(100, "another cookie", true);
+		advance(100, "another cookie", true);
 		then(this.logger).shouldHaveNoInteractions();
-		pass(45, "timed out", true);
+		advance(45, "timed out", true);
 		then(this.logger).should().info(ArgumentMatchers.contains("timed out"));
 	}
 
 	@Test
-	void whenNewNamesKeepArrivingShouldLogOneLinePerMinuteAndStillReportAnotherStage() {
+	void whenNewNamesKeepFailingShouldRateLimitTheLogButReportOtherFailureKinds() {
 		for (int i = 0; i < 300; i++) {
 			this.names.add(NodeName.of("forged-" + i + "@10.0.0.2"));
-			pass(1, "timed out", true);
+			advance(1, "timed out", true);
 		}
 		then(this.logger).should(times(7)).info(any());
 		NodeName other = NodeName.of("other@box");
 		this.names.add(other);
 		this.nodes.refused(other, ConnectRefusal.UNKNOWN_HOST);
-		pass(41, "timed out", true);
+		advance(41, "timed out", true);
 		then(this.logger).should().info(ArgumentMatchers.contains("other@box keeps announcing"));
 		assertThat(this.nodes.warnings()).isEmpty();
 	}
 
-	private void pass(int seconds, String reason, boolean announces) {
+	private void advance(int seconds, String reason, boolean announces) {
 		for (int second = 0; second < seconds; second++) {
 			this.now += Duration.ofSeconds(1).toNanos();
 			this.announcedAt = announces ? this.now : this.announcedAt;
