@@ -53,7 +53,7 @@ class GossipLoopTests {
 	}
 
 	@Test
-	void whenExpeditedShouldAnnounceAtOnce() {
+	void announceAtOnceShouldNotWaitForTheScheduledAnnouncement() {
 		this.loop.announceAtOnce();
 		verify(this.owner, timeout(LIMIT_MILLIS)).announce();
 	}

@@ -18,65 +18,69 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.reset;
 
+/**
+ * Tests for {@link LoopTicks}.
+ */
 class LoopTicksTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
 	private final TaskScheduler scheduler = mock();
 
-	private final List<Throwable> refused = new ArrayList<>();
+	private final List<Throwable> rejections = new ArrayList<>();
 
 	private long now;
 
 	private final LoopTicks ticks = new LoopTicks(this.scheduler, () -> this.now, INTERVAL, (number) -> {
-	}, this.refused::add);
+	}, this.rejections::add);
 
 	/**
-	 * When a context is closed its schedulers shut down first, and then its services are
-	 * stopped: nobody is to be alarmed by each stop.
+	 * A closing application context shuts down its schedulers before it stops its
+	 * services. A normal shutdown therefore rejects a few ticks, which must not be
+	 * reported.
 	 */
 	@Test
 	void whenSchedulerRejectsTicksBrieflyShouldReportNothing() {
-		refuse();
-		wantTick();
-		wantTick();
-		assertThat(this.refused).isEmpty();
+		rejectTasks();
+		requestTick();
+		requestTick();
+		assertThat(this.rejections).isEmpty();
 	}
 
 	@Test
 	void whenSchedulerRejectsTicksForAnIntervalShouldReportIt() {
-		refuse();
-		wantTick();
+		rejectTasks();
+		requestTick();
 		this.now = INTERVAL.toNanos();
-		wantTick();
-		assertThat(this.refused).hasSize(1).first().isInstanceOf(TaskRejectedException.class);
+		requestTick();
+		assertThat(this.rejections).hasSize(1).first().isInstanceOf(TaskRejectedException.class);
 	}
 
 	@Test
 	void whenSchedulerAcceptsATickShouldResetTheRejectionPeriod() {
-		refuse();
-		wantTick();
-		take();
-		wantTick();
-		refuse();
+		rejectTasks();
+		requestTick();
+		acceptTasks();
+		requestTick();
+		rejectTasks();
 		this.now = INTERVAL.toNanos();
-		wantTick();
-		assertThat(this.refused).isEmpty();
+		requestTick();
+		assertThat(this.rejections).isEmpty();
 	}
 
-	private void wantTick() {
+	private void requestTick() {
 		this.now++;
 		this.ticks.arrived(Long.MAX_VALUE, this.now);
 		this.ticks.schedule(Objects.requireNonNull(this.ticks.request(this.now, this.now)));
 	}
 
-	private void take() {
+	private void acceptTasks() {
 		reset(this.scheduler);
 		given(this.scheduler.getClock()).willReturn(Clock.systemUTC());
 	}
 
-	private void refuse() {
-		take();
+	private void rejectTasks() {
+		acceptTasks();
 		given(this.scheduler.schedule(any(Runnable.class), any(Instant.class)))
 			.willThrow(new TaskRejectedException("shutting down"));
 	}

@@ -7,6 +7,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link MembershipLog}.
+ */
 class MembershipLogTests {
 
 	private final MembershipLog log = new MembershipLog("default", 0);
@@ -34,7 +37,7 @@ class MembershipLogTests {
 	}
 
 	@Test
-	void whenLastLineIsTakenShouldReturnPendingChangesAtOnce() {
+	void takeLastLineShouldReturnPendingChangesWithoutDelay() {
 		change(0, "first");
 		change(1, "second");
 		assertThat(this.log.takeLastLine()).isEqualTo("Cluster 'default': second");
