@@ -23,14 +23,14 @@ abstract class AbstractPeersTests {
 
 	final AtomicInteger resolved = new AtomicInteger();
 
-	Peers create(int maxHeard, String... configured) {
-		return create(maxHeard, new FixedPeers(List.of(configured)));
+	Peers create(int maxNodes, String... configured) {
+		return create(maxNodes, new FixedPeers(List.of(configured)));
 	}
 
-	Peers create(int maxHeard, GossipPeerSource source) {
+	Peers create(int maxNodes, GossipPeerSource source) {
 		return new Peers(List.of(source), 45892,
-				new PeerLookUps(this::resolve, Runnable::run, this.resolved::incrementAndGet), maxHeard,
-				Duration.ofSeconds(5), new LearnedPeers(maxHeard, Duration.ofSeconds(30)));
+				new PeerLookUps(this::resolve, Runnable::run, this.resolved::incrementAndGet), maxNodes,
+				Duration.ofSeconds(5), new LearnedPeers(maxNodes, Duration.ofSeconds(30)));
 	}
 
 	private InetAddress[] resolve(String host) throws UnknownHostException {

@@ -25,7 +25,7 @@ class LearnedPeersTests {
 	private final LearnedPeers peers = new LearnedPeers(3, Duration.ofSeconds(30));
 
 	@Test
-	void whenMoreAreReportedThanTheLimitShouldKeepTheLimit() {
+	void whenTooManyPeersAreReportedShouldKeepOnlyUpToTheLimit() {
 		this.peers.reported(SEED, IntStream.range(2, 20).mapToObj(LearnedPeersTests::member).toList(), 0);
 		assertThat(targets(0)).hasSize(3);
 	}
@@ -41,8 +41,8 @@ class LearnedPeersTests {
 	}
 
 	@Test
-	void whenAMemberFallsSilentShouldSeekItSlowlyForADay() {
-		fallSilent(member(2));
+	void whenMemberBecomesUnreachableShouldAnnounceToItLessOftenForADay() {
+		markUnreachable(member(2));
 		this.peers.review(List.of(), Set.of(), 10 * MINUTE);
 		assertThat(IntStream.range(0, 2 * LearnedPeers.SLOW_ROUNDS).map((round) -> targets(10 * MINUTE).size()).sum())
 			.isEqualTo(2);
@@ -51,29 +51,29 @@ class LearnedPeersTests {
 	}
 
 	@Test
-	void whenAnotherNodeTakesASilentMembersAddressShouldForgetTheMember() {
-		fallSilent(member(2));
+	void whenAnotherNodeTakesAnUnreachableMembersAddressShouldForgetTheMember() {
+		markUnreachable(member(2));
 		MemberAddress successor = new MemberAddress(NodeName.of("next@10.0.0.2"), member(2).address(), 0);
 		this.peers.review(List.of(successor), Set.of(), MINUTE);
 		assertThat(this.peers.list(MINUTE)).containsExactly(successor);
 	}
 
 	@Test
-	void whenTheLimitIsReachedASilentMemberShouldMakeRoom() {
-		IntStream.range(2, 5).forEach((host) -> fallSilent(member(host)));
+	void whenLimitIsReachedShouldEvictAnUnreachableMember() {
+		IntStream.range(2, 5).forEach((host) -> markUnreachable(member(host)));
 		this.peers.reported(SEED, List.of(member(9)), MINUTE);
 		assertThat(this.peers.list(MINUTE)).hasSize(3).contains(member(9));
 	}
 
 	@Test
-	void whenAMemberIsAnsweredShouldSendItNothingElseInThatRound() {
+	void whenMemberAlreadyGetsAUnicastReplyShouldSkipItForOneRound() {
 		this.peers.review(List.of(member(2)), Set.of(), 0);
 		this.peers.unicastReceived(member(2).node());
 		assertThat(targets(0)).isEmpty();
 		assertThat(targets(0)).hasSize(1);
 	}
 
-	private void fallSilent(MemberAddress member) {
+	private void markUnreachable(MemberAddress member) {
 		this.peers.review(List.of(member), Set.of(), 0);
 		this.peers.down(member.node(), true, 0);
 	}

@@ -8,6 +8,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+/**
+ * Tests for {@link PeerAddress}.
+ */
 class PeerAddressTests {
 
 	@ParameterizedTest
@@ -32,7 +35,7 @@ class PeerAddressTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "db.example:0", "10.0.0.7:65536", "[fd00::7]:99999" })
-	void aPortOutOfRangeIsRefused(String text) {
+	void whenPortIsOutOfRangeShouldFail(String text) {
 		assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(() -> PeerAddress.parse(text, 45892))
 			.withMessageContaining("UDP port");
 	}

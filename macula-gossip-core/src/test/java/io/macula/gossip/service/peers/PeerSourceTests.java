@@ -22,12 +22,12 @@ class PeerSourceTests extends AbstractPeersTests {
 
 	@Test
 	void whenSourceDropsAPeerShouldStopAnnouncingToIt() {
-		List<String> told = new ArrayList<>(List.of("10.0.0.1", "10.0.0.2:7"));
-		Peers sourced = create(10, () -> told);
+		List<String> supplied = new ArrayList<>(List.of("10.0.0.1", "10.0.0.2:7"));
+		Peers sourced = create(10, () -> supplied);
 		sourced.refresh();
 		assertThat(sourced.targets(0)).containsExactly(at("10.0.0.1", 45892), at("10.0.0.2", 7));
-		told.remove(0);
-		told.add("10.0.0.3");
+		supplied.remove(0);
+		supplied.add("10.0.0.3");
 		sourced.refresh();
 		assertThat(sourced.targets(0)).containsExactly(at("10.0.0.2", 7), at("10.0.0.3", 45892));
 	}
@@ -79,7 +79,7 @@ class PeerSourceTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenSourceReturnsMoreHostsThanTheNodeLimitShouldCapThem() {
+	void whenSourceReturnsMoreHostsThanTheNodeLimitShouldRejectTheList() {
 		Peers sourced = create(2, named("hosts.txt", () -> List.of("10.0.0.1", "10.0.0.2", "10.0.0.3")));
 		sourced.refresh();
 		assertThat(sourced.targets(0)).isEmpty();
@@ -91,10 +91,10 @@ class PeerSourceTests extends AbstractPeersTests {
 
 	@Test
 	void whenSourceReturnsNullShouldExplainWhatToReturn() {
-		List<Collection<String>> told = new ArrayList<>(List.of(List.of("10.0.0.1")));
-		told.add(null);
-		told.add(Arrays.asList("10.0.0.2", null));
-		Peers sourced = create(10, named("hosts.txt", () -> told.remove(0)));
+		List<Collection<String>> supplied = new ArrayList<>(List.of(List.of("10.0.0.1")));
+		supplied.add(null);
+		supplied.add(Arrays.asList("10.0.0.2", null));
+		Peers sourced = create(10, named("hosts.txt", () -> supplied.remove(0)));
 		sourced.refresh();
 		sourced.refresh();
 		assertThat(sourced.list()).extracting(GossipPeer::lastError)
@@ -106,7 +106,7 @@ class PeerSourceTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenSourceCannotGiveItsNameShouldUseItsClassName() {
+	void whenGetNameThrowsShouldUseTheClassNameOfTheSource() {
 		Peers sourced = create(10, new GossipPeerSource() {
 
 			@Override

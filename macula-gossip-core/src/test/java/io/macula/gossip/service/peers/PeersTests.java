@@ -15,7 +15,7 @@ class PeersTests extends AbstractPeersTests {
 	private final Peers peers = create(10, "gossip", "10.0.0.9:7");
 
 	@Test
-	void everyAddressOfANameIsAnnouncedTo() {
+	void whenNameResolvesToSeveralAddressesShouldAnnounceToAllOfThem() {
 		this.names.put("gossip", List.of("10.0.0.1", "fd00::1"));
 		this.peers.refresh();
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.1", 45892), at("fd00::1", 45892),
@@ -32,7 +32,7 @@ class PeersTests extends AbstractPeersTests {
 		assertThat(this.resolved).hasValue(before + 1);
 		this.names.put("gossip", List.of("10.0.0.2"));
 		this.peers.refresh();
-		assertThat(this.resolved).as("what comes later has time until the next announcement").hasValue(before + 1);
+		assertThat(this.resolved).as("only a peer's first address triggers a notification, not a later change").hasValue(before + 1);
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.2", 45892), at("10.0.0.9", 7));
 	}
 
@@ -73,7 +73,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenTheLastPodOfAServiceIsDeletedShouldNotBlameItsSelector() {
+	void whenLastPodOfAServiceIsDeletedShouldNotSuggestAWrongSelector() {
 		this.peers.setLocalNode((peer) -> false, true);
 		this.names.put("gossip", List.of("10.0.0.1"));
 		this.peers.refresh();

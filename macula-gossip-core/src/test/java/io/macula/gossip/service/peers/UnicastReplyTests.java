@@ -28,7 +28,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void leaveMessageShouldGoToEveryAnsweredNode() {
+	void leaveMessageShouldGoToConfiguredPeersAndRecentUnicastSenders() {
 		this.peers.refresh();
 		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 0);
 		this.peers.unicastReceived(node(50000), at("10.0.0.4", 50000), 5 * SECOND);
@@ -55,7 +55,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 		}
 		this.peers.unicastReceived(node(50000), at("10.0.0.8", 50000), 10 * SECOND);
 		this.peers.answered(node(50000), at("10.0.0.8", 50000), 10 * SECOND);
-		assertThat(this.peers.targets(0)).as("one that is no peer has nothing but answers")
+		assertThat(this.peers.targets(0)).as("a sender that is not a configured peer keeps receiving replies")
 			.contains(at("10.0.0.8", 50000));
 	}
 
@@ -68,14 +68,15 @@ class UnicastReplyTests extends AbstractPeersTests {
 			sent.add(exchange(one, "10.0.0.1", other, "10.0.0.2", second * SECOND)
 					+ exchange(other, "10.0.0.2", one, "10.0.0.1", second * SECOND));
 		}
-		assertThat(sent.subList(0, 2)).as("until each knows that the other hears it").contains(3);
+		assertThat(sent.subList(0, 2)).as("extra replies are sent until both nodes have confirmed that they are reachable").contains(3);
 		assertThat(sent.subList(3, 50)).containsOnly(2);
-		assertThat(sent.subList(50, 100)).as("now and then they make sure").contains(3).allMatch((count) -> count <= 4);
+		assertThat(sent.subList(50, 100)).as("the nodes occasionally send extra replies to confirm reachability again").contains(3).allMatch((count) -> count <= 4);
 		assertThat(sent.stream().filter((count) -> count > 2)).hasSizeLessThan(8);
 	}
 
 	/**
-	 * Send what the one has to send to the other, which is at port 7 and answers from 9.
+	 * Deliver one round of datagrams from one node to the other, and return their number.
+	 * Each node has port 7 as its configured port and port 9 as its source port.
 	 */
 	private static int exchange(Peers from, String source, Peers to, String host, long now) {
 		from.refresh();
@@ -100,7 +101,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 2 * SECOND);
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 9 * SECOND);
-		assertThat(this.peers.targets(0)).as("the other has gone").containsExactly(at("10.0.0.9", 7));
+		assertThat(this.peers.targets(0)).as("replies stop once the second node on that host has gone silent").containsExactly(at("10.0.0.9", 7));
 	}
 
 	@Test
