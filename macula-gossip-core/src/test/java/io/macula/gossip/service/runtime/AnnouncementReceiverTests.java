@@ -38,6 +38,9 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
+/**
+ * Tests for {@link AnnouncementReceiver}.
+ */
 class AnnouncementReceiverTests {
 
 	private static final Log logger = LogFactory.getLog(AnnouncementReceiverTests.class);
@@ -86,7 +89,7 @@ class AnnouncementReceiverTests {
 	}
 
 	@Test
-	void anotherNodeIsDiscovered() {
+	void whenAnotherNodeAnnouncesItselfShouldDiscoverIt() {
 		NodeName other = NodeName.of("orders@192.168.1.19");
 		receive(this.format.announcement(other), Origin.OTHER);
 		assertThat(members()).containsExactly(other);

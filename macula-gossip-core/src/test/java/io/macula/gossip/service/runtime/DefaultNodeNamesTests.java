@@ -14,9 +14,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link DefaultNodeNames}.
+ */
 class DefaultNodeNamesTests {
 
-	private static final Path NOT_TOLD = Path.of("no-such-file");
+	private static final Path UNKNOWN_PID_NAMESPACE = Path.of("no-such-file");
 
 	private final DefaultNodeNames names = new DefaultNodeNames();
 
@@ -58,7 +61,7 @@ class DefaultNodeNamesTests {
 	}
 
 	@Test
-	void aLongNameIsCutToFit() throws Exception {
+	void whenApplicationNameIsTooLongShouldTruncateIt() throws Exception {
 		NodeName name = acquire("a".repeat(300), "10.0.0.1");
 		assertThat(name.value().codePointCount(0, name.value().length())).isLessThanOrEqualTo(NodeName.MAX_LENGTH);
 		assertThat(name.value()).endsWith("-4711@10.0.0.1");
@@ -71,7 +74,7 @@ class DefaultNodeNamesTests {
 	}
 
 	private NodeName acquire(String application, String address) throws UnknownHostException {
-		return this.names.acquire(DefaultNodeNames.base(application, 4711, NOT_TOLD), InetAddress.getByName(address));
+		return this.names.acquire(DefaultNodeNames.base(application, 4711, UNKNOWN_PID_NAMESPACE), InetAddress.getByName(address));
 	}
 
 }

@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link LocalNodeName}.
+ */
 class LocalNodeNameTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
@@ -35,29 +38,29 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void aDefaultNameHoldsTheAddressOfTheFirstInterface() {
+	void defaultNameShouldContainTheAddressOfTheFirstInterface() {
 		assertThat(this.name.get()).isNull();
-		assertThat(take(ETH0, ETH1).value()).matches("orders-[0-9a-f]+@192\\.168\\.1\\.17");
+		assertThat(acquireName(ETH0, ETH1).value()).matches("orders-[0-9a-f]+@192\\.168\\.1\\.17");
 	}
 
 	@Test
 	void whenThereIsNoInterfaceShouldUseALoopbackName() {
-		assertThat(take().host()).isEqualTo("127.0.0.1");
+		assertThat(acquireName().host()).isEqualTo("127.0.0.1");
 		LocalNodeName ipv6 = new LocalNodeName(TestSettings.of("ff15::251", null));
 		assertThat(ipv6.acquire(network(Set.of())).host()).isEqualTo("0:0:0:0:0:0:0:1");
 		ipv6.release();
 	}
 
 	@Test
-	void whenAddressIsInUseShouldKeepName() {
-		take(ETH0);
+	void whenAddressIsStillAssignedShouldKeepName() {
+		acquireName(ETH0);
 		assertThat(outdated(0, ETH0)).isFalse();
 		assertThat(outdated(100, ETH1, ETH0)).isFalse();
 	}
 
 	@Test
 	void whenThereIsNoNetworkShouldKeepName() {
-		take(ETH0);
+		acquireName(ETH0);
 		assertThat(outdated(0)).isFalse();
 		assertThat(outdated(1000)).isFalse();
 		assertThat(outdated(1001, ETH0)).isFalse();
@@ -65,29 +68,29 @@ class LocalNodeNameTests {
 
 	@Test
 	void whenAddressIsReplacedShouldRenameAtOnce() {
-		take(ETH0, ETH1);
+		acquireName(ETH0, ETH1);
 		assertThat(outdated(0, ETH0, ETH1)).isFalse();
 		assertThat(outdated(1, at("eth0", "192.168.1.18"), ETH1)).isTrue();
 		assertThat(outdated(1)).isFalse();
-		assertThat(outdated(1, at("eth2", "192.168.1.18"))).as("on another interface as well").isTrue();
+		assertThat(outdated(1, at("eth2", "192.168.1.18"))).as("the name is also outdated if the new address is on another interface").isTrue();
 	}
 
 	@Test
 	void whenInterfaceDisappearsShouldMoveToAnotherAfterAGracePeriod() {
-		take(ETH0, ETH1);
+		acquireName(ETH0, ETH1);
 		assertThat(outdated(9, ETH0, ETH1)).isFalse();
 		assertThat(outdated(10, ETH1)).isFalse();
 		assertThat(outdated(12, ETH0, ETH1)).isFalse();
 		assertThat(outdated(20, ETH1)).isFalse();
 		assertThat(outdated(22, ETH1)).isFalse();
 		assertThat(outdated(23, ETH1)).isTrue();
-		assertThat(take(ETH1).host()).isEqualTo("10.0.0.17");
-		assertThat(outdated(24, ETH0, ETH1)).as("nothing is gained by going back").isFalse();
+		assertThat(acquireName(ETH1).host()).isEqualTo("10.0.0.17");
+		assertThat(outdated(24, ETH0, ETH1)).as("the new name is kept when the original interface returns").isFalse();
 	}
 
 	@Test
 	void whenNetworkAddressAppearsShouldReplaceTheLoopbackName() {
-		take(LO);
+		acquireName(LO);
 		assertThat(outdated(0, ETH0)).isTrue();
 	}
 
@@ -98,15 +101,15 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void aNameThatWasSetIsNeverOutdated() {
+	void configuredNameShouldNeverBecomeOutdated() {
 		LocalNodeName set = new LocalNodeName(TestSettings.of("230.1.1.251", NodeName.of("orders@db.example")));
 		assertThat(set.acquire(network(Set.of(), ETH0)).value()).isEqualTo("orders@db.example");
 		assertThat(set.isOutdated(network(Set.of(), ETH1), 0)).isFalse();
 	}
 
 	@Test
-	void aNameThatWasReleasedIsFreeForAnother() {
-		NodeName first = take(ETH0);
+	void whenNameIsReleasedShouldBeAvailableToAnotherNode() {
+		NodeName first = acquireName(ETH0);
 		LocalNodeName other = new LocalNodeName(TestSettings.of("230.1.1.251", null));
 		assertThat(other.acquire(network(Set.of(), ETH0))).isNotEqualTo(first);
 		this.name.release();
@@ -116,14 +119,14 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void whenOtherInterfaceWasUnusedShouldAlsoWaitForTheGracePeriod() {
-		take(ETH0);
+	void whenOnlyAPreviouslyUnusedInterfaceRemainsShouldRenameAfterAGracePeriod() {
+		acquireName(ETH0);
 		assertThat(this.name.isOutdated(network(addresses(ETH0, ETH1), ETH0), 0)).isFalse();
 		assertThat(outdated(1, ETH1)).isFalse();
 		assertThat(outdated(4, ETH1)).isTrue();
 	}
 
-	private NodeName take(InterfaceBinding... interfaces) {
+	private NodeName acquireName(InterfaceBinding... interfaces) {
 		return this.name.acquire(network(addresses(interfaces), interfaces));
 	}
 

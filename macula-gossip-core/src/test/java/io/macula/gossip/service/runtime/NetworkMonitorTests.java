@@ -19,81 +19,84 @@ import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.mock;
 
+/**
+ * Tests for {@link NetworkMonitor}.
+ */
 @Timeout(30)
 class NetworkMonitorTests {
 
 	private final Log log = mock();
 
-	private final Semaphore looks = new Semaphore(0);
+	private final Semaphore polls = new Semaphore(0);
 
 	private final AtomicInteger failures = new AtomicInteger();
 
 	private BooleanSupplier settled = () -> true;
 
-	private final NetworkMonitor follower = new NetworkMonitor(Duration.ofMinutes(10), this::look, this.log, "test");
+	private final NetworkMonitor monitor = new NetworkMonitor(Duration.ofMinutes(10), this::poll, this.log, "test");
 
 	@AfterEach
 	void close() {
-		this.follower.close();
+		this.monitor.close();
 	}
 
 	@Test
 	void whenNetworkIsStableShouldPollRarelyButAtOnceOnWakeUp() throws Exception {
-		this.follower.start();
+		this.monitor.start();
 		for (int i = 0; i < 3; i++) {
-			this.follower.wakeUp();
-			this.looks.acquire();
+			this.monitor.wakeUp();
+			this.polls.acquire();
 		}
-		assertThat(this.looks.tryAcquire(1, TimeUnit.SECONDS)).isFalse();
+		assertThat(this.polls.tryAcquire(1, TimeUnit.SECONDS)).isFalse();
 	}
 
 	@Test
 	void whenNetworkIsIncompleteShouldPollOften() throws Exception {
 		this.settled = () -> false;
-		this.follower.start();
-		this.follower.wakeUp();
-		assertThat(this.looks.tryAcquire(3, 5, TimeUnit.SECONDS)).isTrue();
+		this.monitor.start();
+		this.monitor.wakeUp();
+		assertThat(this.polls.tryAcquire(3, 5, TimeUnit.SECONDS)).isTrue();
 	}
 
 	@Test
-	void aFailureIsLoggedAndSurvived() throws Exception {
+	void whenPollFailsShouldLogAndKeepPolling() throws Exception {
 		this.settled = () -> {
 			if (this.failures.getAndIncrement() == 0) {
 				throw new IllegalStateException("no luck");
 			}
 			return true;
 		};
-		this.follower.start();
-		this.follower.wakeUp();
-		this.looks.acquire(2);
+		this.monitor.start();
+		this.monitor.wakeUp();
+		this.polls.acquire(2);
 		then(this.log).should().error(contains("network interfaces"), any(IllegalStateException.class));
 	}
 
 	@Test
-	void aFailureThatCannotBeLoggedIsSurvived() throws Exception {
+	void whenPollAndLoggingBothFailShouldKeepPolling() throws Exception {
 		this.settled = () -> {
 			throw new OutOfMemoryError();
 		};
 		willThrow(new OutOfMemoryError()).given(this.log).error(any(), any());
-		this.follower.start();
-		this.follower.wakeUp();
-		assertThat(this.looks.tryAcquire(2, 20, TimeUnit.SECONDS)).as("polled again").isTrue();
+		this.monitor.start();
+		this.monitor.wakeUp();
+		assertThat(this.polls.tryAcquire(2, 20, TimeUnit.SECONDS)).as("the monitor polls again after the failure").isTrue();
 		then(this.log).should(atLeastOnce()).error(any(), any(OutOfMemoryError.class));
 	}
 
 	@Test
 	void whenClosedShouldStopPolling() throws Exception {
 		this.settled = () -> false;
-		this.follower.start();
-		this.follower.wakeUp();
-		this.looks.acquire();
-		this.follower.close();
-		this.looks.drainPermits();
-		assertThat(this.looks.tryAcquire(2, 1, TimeUnit.SECONDS)).as("one may have been under way").isFalse();
+		this.monitor.start();
+		this.monitor.wakeUp();
+		this.polls.acquire();
+		this.monitor.close();
+		this.polls.drainPermits();
+		assertThat(this.polls.tryAcquire(2, 1, TimeUnit.SECONDS)).as("at most one poll, already in progress, runs after close()").isFalse();
 	}
 
-	private boolean look() {
-		this.looks.release();
+	private boolean poll() {
+		this.polls.release();
 		return this.settled.getAsBoolean();
 	}
 

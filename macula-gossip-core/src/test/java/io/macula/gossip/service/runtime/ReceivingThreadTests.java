@@ -20,6 +20,9 @@ import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
+/**
+ * Tests for {@link ReceivingThread}.
+ */
 @Timeout(15)
 class ReceivingThreadTests {
 
@@ -55,7 +58,7 @@ class ReceivingThreadTests {
 		});
 		willAnswer((invocation) -> this.rounds.incrementAndGet()).given(this.receiver).roundEnded();
 		this.thread.start();
-		Awaitility.await("it listens again").until(() -> this.rounds.get() > 1);
+		Awaitility.await("the thread keeps receiving after the failure").until(() -> this.rounds.get() > 1);
 		verify(this.receiver).receiveFailed(exception);
 		verify(this.receiver).receiveFailed(error);
 	}
@@ -71,7 +74,7 @@ class ReceivingThreadTests {
 			return null;
 		});
 		this.thread.start();
-		Awaitility.await("it listens again").until(() -> this.rounds.get() > 1);
+		Awaitility.await("the thread keeps receiving after the failure").until(() -> this.rounds.get() > 1);
 	}
 
 	@Test
@@ -87,7 +90,7 @@ class ReceivingThreadTests {
 			return null;
 		});
 		this.thread.start();
-		Awaitility.await("it waits again").until(() -> this.rounds.get() > 2);
+		Awaitility.await("the thread keeps receiving with its interrupt flag cleared").until(() -> this.rounds.get() > 2);
 	}
 
 	@Test
@@ -99,7 +102,7 @@ class ReceivingThreadTests {
 		});
 		willAnswer((invocation) -> this.rounds.incrementAndGet()).given(this.receiver).roundEnded();
 		this.thread.start();
-		Awaitility.await("it listens").until(() -> this.rounds.get() > 1);
+		Awaitility.await("the thread keeps receiving after one socket has failed").until(() -> this.rounds.get() > 1);
 		verify(this.receiver).receiveFailed(failure);
 	}
 

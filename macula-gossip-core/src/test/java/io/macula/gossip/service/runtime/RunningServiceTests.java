@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * A service from start to stop.
+ * Tests for how {@link RunningService} handles errors while it renames or stops the node.
  */
 class RunningServiceTests {
 
@@ -73,9 +73,9 @@ class RunningServiceTests {
 		assertThatExceptionOfType(NoClassDefFoundError.class).isThrownBy(this.service::stop).withMessage("gone");
 		this.broken.set(false);
 		assertThat(this.service.isRunning()).isFalse();
-		try (DatagramSocket alone = new DatagramSocket(null)) {
-			alone.setReuseAddress(false);
-			alone.bind(new InetSocketAddress(this.settings.group().getPort()));
+		try (DatagramSocket exclusive = new DatagramSocket(null)) {
+			exclusive.setReuseAddress(false);
+			exclusive.bind(new InetSocketAddress(this.settings.group().getPort()));
 		}
 		this.service.start();
 		assertThat(this.service.getStatus().interfaces()).isNotEmpty();
@@ -93,7 +93,8 @@ class RunningServiceTests {
 	}
 
 	/**
-	 * Throws an error where it is used while the test says so.
+	 * An announcement format that throws an error on encoding while {@code broken} is
+	 * set.
 	 */
 	private final class FailingFormat implements AnnouncementFormat {
 
