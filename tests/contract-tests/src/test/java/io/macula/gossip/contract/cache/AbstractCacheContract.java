@@ -54,8 +54,9 @@ import org.springframework.data.domain.Sort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * After a change on one instance, the other does not serve the old value, and nothing
- * else happens to its cache.
+ * Contract tests for cache eviction between two instances. After a change on one
+ * instance, the other must not serve the old value. The eviction must have no other
+ * effect on its cache.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -103,21 +104,21 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void eachWayShouldSendOneEvictionThatIsNotSentOn(Subject subject) {
+	void eachKindOfEvictionShouldBeSentOnceAndNotEchoedByTheReceiver(Subject subject) {
 		Stream.of(Way.values()).filter((way) -> subject.isWrapped() || !way.isDirect()).forEach((way) -> {
 			long echoes = Changes.sent(this.receiver.context);
 			assertDrops(subject, "a", way.clears() || subject.hasWriter(), () -> {
 				long sent = Changes.sent(this.sender.context);
 				TestTransactions.commit(() -> way.evict(this.sender.context, this.sender.cache(subject), "a"));
-				assertThat(Changes.sent(this.sender.context) - sent).as("%s: %s", subject, way).isOne();
+				assertThat(Changes.sent(this.sender.context) - sent).as("%s: evictions sent for %s", subject, way).isOne();
 			});
-			assertThat(Changes.sent(this.receiver.context)).as("%s: %s", subject, way).isEqualTo(echoes);
+			assertThat(Changes.sent(this.receiver.context)).as("%s: the receiver sends no eviction back after %s", subject, way).isEqualTo(echoes);
 		});
 	}
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void fillShouldSendNothing(Subject subject) {
+	void populatingTheCacheShouldSendNoEviction(Subject subject) {
 		Cache cache = this.sender.cache(subject);
 		long sent = Changes.sent(this.sender.context);
 		this.sender.changes().read(cache, "annotated", "row");
@@ -137,7 +138,7 @@ abstract class AbstractCacheContract {
 	}
 
 	@Test
-	void whenAKeysModuleIsClosedEachInstanceShouldNameTheFixOnce(CapturedOutput output) {
+	void whenKeyClassIsInAClosedModuleEachInstanceShouldLogTheFixOnce(CapturedOutput output) {
 		Subject subject = new Subject(Store.SIMPLE, Option.PLAIN, this.direct);
 		Object closed = new UnixDomainPrincipal(() -> "ann", () -> "staff");
 		int start = output.length();
@@ -178,7 +179,7 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void evictionShouldOnlyDropTheEntry(Subject subject, CapturedOutput output) {
+	void evictionShouldDropTheRemoteEntryWithoutSideEffects(Subject subject, CapturedOutput output) {
 		int start = output.length();
 		KEYS.forEach((key) -> assertDrops(subject, key, subject.hasWriter(),
 				() -> this.sender.changes().evict(this.sender.cache(subject), key)));
@@ -187,23 +188,23 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void putShouldOnlyDropTheEntry(Subject subject) {
+	void cachePutShouldDropTheRemoteEntryWithoutSideEffects(Subject subject) {
 		KEYS.forEach((key) -> assertDrops(subject, key, subject.hasWriter(),
 				() -> TestTransactions.commit(() -> this.sender.changes().put(this.sender.cache(subject), key))));
 	}
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void clearShouldOnlyDropAllEntries(Subject subject) {
+	void clearShouldDropAllRemoteEntriesWithoutSideEffects(Subject subject) {
 		assertDropsAll(subject, () -> this.sender.changes().clear(this.sender.cache(subject)));
 	}
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void crashShouldOnlyDropAllEntries(Subject subject) {
+	void whenAnotherInstanceCrashesShouldDropAllEntriesWithoutSideEffects(Subject subject) {
 		GossipClusterService service = Cluster.service(this.sender.context);
 		try {
-			// The node leaves without the notice that a closing application sends
+			// Simulate a crash: skip the notice that a closing application sends
 			assertDropsAll(subject, () -> {
 				service.stop();
 				this.cluster.awaitLinks();
@@ -265,7 +266,7 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@CsvSource({ "true,false", "true,true", "false,true" })
-	void whenACacheWithAWriterIsDecoratedShouldWarnOnlyOfTheApplicationsDecorator(boolean own, boolean transactionAware,
+	void whenACacheWithAWriterIsDecoratedShouldWarnOnlyAboutACustomDecorator(boolean own, boolean transactionAware,
 			CapturedOutput output) {
 		String name = "decorated-%s-%s".formatted(own, transactionAware);
 		Cache cache = Store.JCACHE_EHCACHE.create(name, Option.WRITER, new SideEffects(), this.sender.loader)
@@ -282,7 +283,7 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@EnumSource(Store.class)
-	void manualShouldDescribeTheStore(Store store) {
+	void manualShouldDescribeEachCacheStore(Store store) {
 		assertThat(Project.ROOT.resolve("docs/caches.md")).content(StandardCharsets.UTF_8)
 			.contains("| %s | %s | %s |".formatted(store.title,
 					(store == Store.CACHE2K) ? "Only by name" : "By name or by `*`",
@@ -319,14 +320,15 @@ abstract class AbstractCacheContract {
 					.until(() -> applied.isDone() || evictionWaitsInAStore());
 			});
 			evictions.forEach(CompletableFuture::join);
-			assertThat(this.receiver.effects.get(subject).take()).as("%s", subject)
+			assertThat(this.receiver.effects.get(subject).take()).as("%s: a remote eviction does not call the cache writer", subject)
 				.doesNotContain("delete", "deleteAll");
-			assertThat(this.receiver.cache(subject).get("a", String.class)).as("%s: %s", subject, way).isNull();
+			assertThat(this.receiver.cache(subject).get("a", String.class)).as("%s: an entry that was loading during %s is dropped", subject, way).isNull();
 		}
 	}
 
 	/**
-	 * Some stores hold an eviction until the load ends, so it cannot be applied before.
+	 * Return whether an eviction thread is blocked inside a cache store. Some stores
+	 * block an eviction until a running load has ended.
 	 */
 	private static boolean evictionWaitsInAStore() {
 		return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false))
@@ -348,9 +350,9 @@ abstract class AbstractCacheContract {
 		cache.put(OTHER, "other");
 		this.receiver.effects.get(subject).take();
 		deliver(change);
-		assertThat(this.receiver.effects.get(subject).take()).as("%s: side effects of %s", subject, key).isEmpty();
-		assertThat(cache.get(key, String.class)).as("%s: %s", subject, key).isNull();
-		assertThat(cache.get(OTHER, String.class)).as("%s: the entry beside %s", subject, key)
+		assertThat(this.receiver.effects.get(subject).take()).as("%s: side effects on the receiver of evicting key %s", subject, key).isEmpty();
+		assertThat(cache.get(key, String.class)).as("%s: the receiver drops the entry for key %s", subject, key).isNull();
+		assertThat(cache.get(OTHER, String.class)).as("%s: an unrelated entry on the receiver after evicting key %s", subject, key)
 			.isEqualTo(all ? null : "other");
 	}
 

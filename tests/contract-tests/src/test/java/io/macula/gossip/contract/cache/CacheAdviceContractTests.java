@@ -48,8 +48,8 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Where the types of beans show a way around the evictions, one warning names it. A
- * correct application gets none.
+ * Tests the start-up warnings about beans that may change a cache without sending an
+ * eviction. Each such case gets one warning, and a correct application gets none.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class CacheAdviceContractTests {
@@ -90,21 +90,21 @@ class CacheAdviceContractTests {
 	}
 
 	@Test
-	void whenAnAnnotationLacksEnableCachingShouldWarn(CapturedOutput output) {
+	void whenACacheAnnotationIsUsedWithoutEnableCachingShouldWarn(CapturedOutput output) {
 		this.cluster.start(WithAnAnnotation.class, "macula.gossip.cache.names=prices");
 		assertThat(Warnings.in(output)).singleElement().asString().contains("Add @EnableCaching");
 	}
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenTheWildcardFindsNoManagerOrResolverShouldWarn(boolean resolver, CapturedOutput output) {
+	void whenCacheNamesIsAWildcardWithoutManagerOrResolverShouldWarn(boolean resolver, CapturedOutput output) {
 		this.cluster.start(resolver ? Changes.class : WithoutCaches.class, "macula.gossip.cache.names=*");
 		assertThat(Warnings.in(output)).hasSize(resolver ? 0 : 1)
 			.allMatch((line) -> line.matches(".*includes '\\*'.*no cache manager.*"));
 	}
 
 	@Test
-	void whenACheckFailsShouldStillStartAndEvict(CapturedOutput output) {
+	void whenAStartUpCheckThrowsShouldStillStartAndEvict(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Changes.class,
 				(beans) -> beans.registerBean("failing", CacheOperationSource.class, () -> (method, type) -> {
 					throw new IllegalStateException("Not ready");
@@ -176,7 +176,7 @@ class CacheAdviceContractTests {
 	}
 
 	/**
-	 * Keeps its caches for each tenant, and lists none outside a request.
+	 * Simulates a manager with caches per tenant, which lists no cache outside a request.
 	 */
 	static class TenantListeningManager implements CacheManager {
 
@@ -218,7 +218,7 @@ class CacheAdviceContractTests {
 	}
 
 	/**
-	 * Every instance gets these events.
+	 * Listens only to events that every instance receives, so it needs no warning.
 	 */
 	static class ClusterAwareManager extends ConcurrentMapCacheManager {
 

@@ -39,9 +39,9 @@ import org.springframework.util.Assert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A load that begins between an eviction and the end of its transaction does not block
- * the transaction, as in plain Spring. Its value is dropped all the same, without a storm
- * of loads.
+ * Tests cache loads that begin between an eviction and the end of its transaction. As in
+ * plain Spring, such a load must not block the transaction. The loaded value must still
+ * be dropped, without causing a burst of reloads.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -67,7 +67,7 @@ class CacheBlockingContractTests {
 	@ParameterizedTest
 	@CsvSource({ "CAFFEINE, ASYNC, true, false", "CAFFEINE, ASYNC, false, false", "CAFFEINE, ASYNC, true, true",
 			"CAFFEINE, PLAIN, true, false", "SIMPLE, PLAIN, false, false", "SIMPLE, PLAIN, true, true" })
-	void transactionShouldEndDuringALoad(Store store, Option option, boolean commits, boolean clears) {
+	void runningLoadShouldNotBlockTheEndOfATransaction(Store store, Option option, boolean commits, boolean clears) {
 		Cache cache = store.create("prices", option, new SideEffects(), getClass().getClassLoader()).getCache("prices");
 		CompletableFuture<String> row = new CompletableFuture<>();
 		List<CompletableFuture<String>> loads = new ArrayList<>();
@@ -91,7 +91,7 @@ class CacheBlockingContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenOthersReadThroughALoaderAReadAfterTheCommitShouldBeFresh(boolean clears) {
+	void whenOtherThreadsLoadConcurrentlyAReadAfterTheCommitShouldBeFresh(boolean clears) {
 		AtomicReference<String> row = new AtomicReference<>("0");
 		Cache cache = loadingCache((key) -> row.get());
 		AtomicBoolean done = new AtomicBoolean();
@@ -111,7 +111,7 @@ class CacheBlockingContractTests {
 					row.set(value);
 				});
 				return !value.equals(this.changes.read(cache, "a", "unused"));
-			}).toList()).as("stale reads").isEmpty();
+			}).toList()).as("commits that were followed by a stale read").isEmpty();
 		}
 		finally {
 			done.set(true);
@@ -142,7 +142,7 @@ class CacheBlockingContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenManyReadsWaitForOneLoadTheEndOfATransactionShouldCauseNoStormOfLoads(boolean clears) {
+	void whenManyReadsWaitForOneLoadACommitShouldCauseOnlyAFewReloads(boolean clears) {
 		CompletableFuture<String> slow = new CompletableFuture<>();
 		AtomicInteger loads = new AtomicInteger();
 		Cache cache = loadingCache((key) -> {
@@ -183,7 +183,7 @@ class CacheBlockingContractTests {
 	}
 
 	/**
-	 * End a transaction while some reads wait for a load, and then let those end.
+	 * Commit a transaction while reads wait for a load, then complete the load.
 	 */
 	private void commitDuringReads(Cache cache, boolean clears, int reads, CompletableFuture<String> load) {
 		List<Thread> readers = Stream.generate(() -> new Thread(() -> this.changes.read(cache, "a", "unused")))

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The cache contract without {@code direct-evictions}.
+ * Runs {@link AbstractCacheContract} without {@code direct-evictions}.
  */
 class CacheContractTests extends AbstractCacheContract {
 

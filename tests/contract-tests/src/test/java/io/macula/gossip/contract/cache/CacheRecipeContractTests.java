@@ -37,7 +37,7 @@ import org.springframework.context.annotation.Import;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the recipes for caches outside Spring in {@code caches.md}.
+ * Tests the recipes in {@code caches.md} for caches that Spring does not manage.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class CacheRecipeContractTests {

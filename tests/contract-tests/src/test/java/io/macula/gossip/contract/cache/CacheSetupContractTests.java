@@ -58,8 +58,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * However an application sets up and reaches its caches, the other instance is fresh, or
- * the log says why not.
+ * Tests the ways in which an application can set up and access its caches. In each,
+ * evictions must reach the other instance, or the log must say why they cannot.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class CacheSetupContractTests {
@@ -80,7 +80,7 @@ class CacheSetupContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cache.cache-names=prices", "spring.cache.type=caffeine",
 			"spring.main.lazy-initialization=true" })
-	void whenThePropertyIsNotSetShouldNameTheBeansThatMayEvict(String property, CapturedOutput output) {
+	void whenDirectEvictionsIsUnsetShouldWarnAboutBeansThatMayEvictDirectly(String property, CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Users.class, ALL, property,
 				"management.endpoints.web.exposure.include=*");
 		assertThat(Warnings.in(output)).singleElement()
@@ -93,7 +93,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { DIRECT, "macula.gossip.cache.direct-evictions=false", "spring.cache.type=none" })
-	void whenThePropertyIsSetOrNoCacheIsCoveredShouldNotWarn(String property, CapturedOutput output) {
+	void whenDirectEvictionsIsSetOrCachingIsOffShouldNotWarn(String property, CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Users.class, this.cluster::control, ALL, property);
 		prices(context).evict("a");
 		assertThat(Changes.sent(context)).isEqualTo(property.equals(DIRECT) ? 1 : 0);
@@ -123,9 +123,9 @@ class CacheSetupContractTests {
 			prices(receiver).put("a", "old");
 			long sent = Changes.sent(sender);
 			TestTransactions.commit(() -> way.evict(sender, prices(sender), "a"));
-			assertThat(Changes.sent(sender) - sent).as("%s", way).isOne();
+			assertThat(Changes.sent(sender) - sent).as("evictions sent for %s", way).isOne();
 			Changes.deliver(this.cluster, sender, receiver);
-			assertThat(prices(receiver).get("a")).as("%s", way).isNull();
+			assertThat(prices(receiver).get("a")).as("the receiver drops the entry after %s", way).isNull();
 		}
 		assertThat(Changes.sent(receiver)).isZero();
 		assertThat(Warnings.in(output)).isEmpty();
@@ -142,7 +142,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@MethodSource("unwrappable")
-	void whenAManagerOrCacheCannotBeWrappedShouldLeaveItAndWarn(CacheManager manager, String subject, String reason,
+	void whenAManagerOrCacheCannotBeWrappedShouldLeaveItUnchangedAndWarn(CacheManager manager, String subject, String reason,
 			CapturedOutput output) {
 		ApplicationContext context = start(manager, PRICES, DIRECT);
 		assertThat(prices(context)).isSameAs(manager.getCache("prices"));
@@ -177,7 +177,7 @@ class CacheSetupContractTests {
 
 	@Test
 	void whenAManagerResetsItsCachesShouldSendAnEvictionForEach() {
-		assumeThat(ClassUtils.hasMethod(CaffeineCacheManager.class, "resetCaches")).as("Spring has resetCaches")
+		assumeThat(ClassUtils.hasMethod(CaffeineCacheManager.class, "resetCaches")).as("this Spring version has CaffeineCacheManager.resetCaches()")
 			.isTrue();
 		ApplicationContext context = start(new CaffeineCacheManager("prices", "rates"), ALL, DIRECT);
 		context.getBean(CaffeineCacheManager.class).resetCaches();
@@ -208,7 +208,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenAManagerRemovesManyCachesShouldFreeThem(boolean decorated, CapturedOutput output) {
+	void cachesRemovedFromAManagerShouldBeGarbageCollected(boolean decorated, CapturedOutput output) {
 		CaffeineCacheManager manager = start(decorated ? new TracingManager() : new CaffeineCacheManager(), ALL, DIRECT)
 			.getBean(CaffeineCacheManager.class);
 		List<WeakReference<Object>> stores = IntStream.range(0, 300).mapToObj((index) -> {
@@ -224,7 +224,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenOnlyCodeUsesATenantsCacheShouldEvictItOnTheOtherInstance(boolean decorated) {
+	void whenATenantCacheIsUsedWithoutAnnotationsShouldEvictOnTheOtherInstance(boolean decorated) {
 		ApplicationContext sender = start(new TenantManager(decorated), PRICES, DIRECT);
 		ApplicationContext receiver = start(new TenantManager(decorated), PRICES, DIRECT);
 		prices(receiver).put("a", "old");
@@ -236,7 +236,7 @@ class CacheSetupContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cache.type=caffeine", "spring.cache.type=simple",
 			"spring.main.lazy-initialization=true" })
-	void whenAnInstanceClearsAllShouldReachAListedCacheThatItHasNotUsed(String property, CapturedOutput output) {
+	void whenAnInstanceClearsAllCachesShouldAlsoClearRemotelyAListedCacheItNeverUsed(String property, CapturedOutput output) {
 		String[] properties = { PRICES + ",usres", DIRECT, property };
 		CacheManager manager = this.cluster.start(Annotated.class, this.cluster::control, properties)
 			.getBean("cacheManager", CacheManager.class);
@@ -256,7 +256,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "*,1", "'*,prices',0" })
-	void whenTheWildcardCoversAnApplicationsOwnClassShouldWarn(String names, int warnings, CapturedOutput output) {
+	void whenOnlyTheWildcardMatchesACustomCacheClassShouldWarn(String names, int warnings, CapturedOutput output) {
 		ApplicationContext context = start(managerOf(new Traced(new CaffeineCacheManager().getCache("prices"))),
 				"macula.gossip.cache.names=" + names);
 		Way.CACHE_EVICT.evict(context, prices(context), "a");
@@ -265,7 +265,7 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenAResolverDiscardsItsCachesShouldKeepFewAndStillCoverOneInUse(CapturedOutput output) {
+	void whenAResolverCreatesManyCachesShouldRetainFewAndStillEvictFromOneInUse(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Changes.class, this.cluster::control, ALL);
 		Changes changes = context.getBean(Changes.class);
 		List<WeakReference<Cache>> discarded = IntStream.range(0, 1000).mapToObj((index) -> {
@@ -325,7 +325,7 @@ class CacheSetupContractTests {
 	}
 
 	/**
-	 * Each thread is a tenant.
+	 * Keeps separate caches for each tenant. Each thread stands for one tenant.
 	 */
 	@RequiredArgsConstructor
 	static class TenantManager implements CacheManager {

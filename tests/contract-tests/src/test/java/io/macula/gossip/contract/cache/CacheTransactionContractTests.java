@@ -34,8 +34,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Wherever one instance of plain Spring reads the committed row after a transaction, both
- * instances do.
+ * Tests evictions in transactions against plain Spring. Whenever a single plain Spring
+ * instance reads the committed row after a transaction, both cluster instances must read
+ * it too.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CacheTransactionContractTests {
@@ -89,7 +90,7 @@ class CacheTransactionContractTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "COMMIT", "ROLLBACK" })
-	void evictionShouldBeSentAndRepeatedWhenTheTransactionEnds(Outcome outcome) {
+	void whenTheTransactionEndsShouldSendTheEvictionAndRepeatItLocally(Outcome outcome) {
 		Cache cache = cache(this.sender, "immediate");
 		long sent = Changes.sent(this.sender);
 		run(Propagation.REQUIRED, outcome, () -> {

@@ -23,7 +23,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 
 /**
- * An application whose annotations use the cache in the first argument.
+ * An application whose cache annotations act on the cache passed as the first argument.
  */
 @EnableAutoConfiguration
 @EnableCaching
@@ -77,8 +77,9 @@ class Changes {
 	}
 
 	/**
-	 * Wait until the receiver has applied a change. Evictions arrive in order, and a
-	 * crash drops the marker too.
+	 * Run a change and wait until the receiver has applied it. Evictions arrive in order,
+	 * so this waits for the eviction of a marker entry that is sent afterwards. If the
+	 * sender crashes, the receiver drops the marker too.
 	 */
 	static void deliver(Cluster cluster, ApplicationContext sender, ApplicationContext receiver, Runnable change) {
 		Cache markers = receiver.getBean("markers", CacheManager.class).getCache("markers");

@@ -12,7 +12,7 @@ import org.springframework.cache.CacheManager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The cache contract with {@code direct-evictions=true}.
+ * Runs {@link AbstractCacheContract} with {@code direct-evictions=true}.
  */
 class DirectCacheContractTests extends AbstractCacheContract {
 
@@ -22,7 +22,7 @@ class DirectCacheContractTests extends AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void managerAndCacheShouldKeepTheirClasses(Subject subject) {
+	void wrappedManagerAndCacheShouldKeepTheirOriginalTypes(Subject subject) {
 		CacheManager manager = this.sender.managers.get(subject);
 		Cache own = manager.getCache(subject.toString());
 		Cache cache = this.sender.cache(subject);

@@ -14,7 +14,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 
 /**
- * An application with one cache manager for each subject.
+ * An application with one cache manager for each {@link Subject}.
  */
 final class Instance {
 
@@ -23,14 +23,15 @@ final class Instance {
 	final Map<Subject, SideEffects> effects = new HashMap<>();
 
 	/**
-	 * The managers as the application created them.
+	 * The original cache managers, before the starter wraps them.
 	 */
 	final Map<Subject, CacheManager> managers = new HashMap<>();
 
 	final ApplicationContext context;
 
 	/**
-	 * Only one instance in a JVM can register a cache's statistics with JMX.
+	 * Start the application. Enable {@code statistics} on only one instance per JVM,
+	 * because a cache's statistics can be registered with JMX only once.
 	 */
 	Instance(Cluster cluster, boolean direct, boolean statistics) {
 		String named = Subject.all(direct)

@@ -24,7 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * JCache's annotations send no evictions, so the log and the endpoint must say so.
+ * Tests that the log and the endpoint report caches changed by JCache annotations,
+ * because those annotations send no evictions.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JCacheAnnotationTests {

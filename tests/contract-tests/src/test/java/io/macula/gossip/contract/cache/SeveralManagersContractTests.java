@@ -34,8 +34,8 @@ import org.springframework.context.support.GenericApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Direct evictions change nothing for an application whose cache managers are several, or
- * nested.
+ * Tests that {@code direct-evictions} does not break an application with several or
+ * nested cache managers.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class SeveralManagersContractTests {
@@ -57,7 +57,7 @@ class SeveralManagersContractTests {
 
 	@ParameterizedTest
 	@MethodSource("otherManagers")
-	void whenThereAreTwoManagersShouldCreateAListedCacheInNeither(UnaryOperator<CacheManager> other) {
+	void whenThereAreTwoManagersShouldNotCreateListedCachesAtStartUp(UnaryOperator<CacheManager> other) {
 		CacheManager caffeine = new CaffeineCacheManager();
 		ApplicationContext context = this.cluster.start(Prices.class, (beans) -> {
 			beans.registerBean("caffeine", CacheManager.class, () -> caffeine);

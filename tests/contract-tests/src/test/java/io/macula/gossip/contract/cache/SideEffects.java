@@ -15,12 +15,12 @@ import javax.cache.expiry.ExpiryPolicy;
 import org.ehcache.spi.loaderwriter.CacheLoaderWriter;
 
 /**
- * Records what a cache does besides holding entries.
+ * Records the side effects of a cache: loader and writer calls, expiry renewals and hits.
  */
 public final class SideEffects {
 
 	/**
-	 * Takes the calls of the next {@link Table} that Ehcache creates from its XML.
+	 * The recorder for the next {@link Table} that Ehcache creates from its XML file.
 	 */
 	static final ThreadLocal<SideEffects> CURRENT = new ThreadLocal<>();
 
@@ -37,7 +37,8 @@ public final class SideEffects {
 	}
 
 	/**
-	 * Run an action inside the next call of that name, and return its result from there.
+	 * Run an action inside the next call with the given name. That call returns the
+	 * action's result.
 	 */
 	void during(String call, Supplier<Object> action) {
 		this.actions.put(call, action);
@@ -51,7 +52,7 @@ public final class SideEffects {
 	}
 
 	/**
-	 * Return what has happened since the last call.
+	 * Return the side effects recorded so far, and reset them.
 	 */
 	List<String> take() {
 		List<String> taken = new ArrayList<>(this.calls);
@@ -65,7 +66,8 @@ public final class SideEffects {
 	}
 
 	/**
-	 * Implement a store's interface for a loader or a writer. It loads nothing.
+	 * Create a proxy for a store's loader or writer interface that records each call. By
+	 * default, it loads nothing.
 	 */
 	@SuppressWarnings("unchecked")
 	<T> T recorder(Class<? super T> type) {
@@ -75,7 +77,7 @@ public final class SideEffects {
 	}
 
 	/**
-	 * A store asks this policy whenever it would renew a time to idle.
+	 * Return an expiry policy that records each renewal of an entry's time to idle.
 	 */
 	ExpiryPolicy timeToIdle() {
 		return new ExpiryPolicy() {
@@ -100,7 +102,7 @@ public final class SideEffects {
 	}
 
 	/**
-	 * A loader and writer that JCache's configuration does not show.
+	 * An Ehcache loader and writer that is invisible in JCache's configuration.
 	 */
 	public static final class Table implements CacheLoaderWriter<Object, Object> {
 

@@ -21,7 +21,8 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 
 /**
- * The local stores in {@code caches.md}, with the options that each has.
+ * The local cache stores listed in {@code caches.md}, with the options that each
+ * supports.
  */
 enum Store {
 

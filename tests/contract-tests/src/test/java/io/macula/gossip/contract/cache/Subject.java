@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A cache under test. Its text is the name of the cache and of its manager.
+ * A cache under test. {@code toString()} gives the name of the cache and of its manager.
  */
 record Subject(Store store, Option option, boolean direct) {
 
@@ -15,7 +15,8 @@ record Subject(Store store, Option option, boolean direct) {
 	}
 
 	/**
-	 * The manager of cache2k has a final method.
+	 * Return whether the starter wraps the cache manager. It cannot wrap cache2k's own
+	 * manager, which has a final method.
 	 */
 	boolean isWrapped() {
 		return this.direct && (this.store != Store.CACHE2K || this.option == Option.TRANSACTION_AWARE);
