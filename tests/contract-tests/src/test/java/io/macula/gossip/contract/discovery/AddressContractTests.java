@@ -45,7 +45,7 @@ import org.springframework.web.context.WebApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What an instance publishes can be called.
+ * Tests that an instance can be called at the address that it publishes for discovery.
  */
 class AddressContractTests {
 
@@ -77,7 +77,7 @@ class AddressContractTests {
 
 	@ParameterizedTest
 	@MethodSource("forms")
-	void jarShouldBeCallable(Form form) {
+	void jarShouldBeReachableAtItsPublishedAddress(Form form) {
 		try (ConfigurableApplicationContext context = cluster.start(Shop.class,
 				form.properties("server.servlet.context-path=" + form.path()))) {
 			assertCallable();
@@ -86,7 +86,7 @@ class AddressContractTests {
 
 	@ParameterizedTest
 	@MethodSource("forms")
-	void webChildContextShouldBeCallable(Form form) {
+	void webChildContextShouldBeReachableAtItsPublishedAddress(Form form) {
 		try (ConfigurableApplicationContext parent = cluster.start(Parent.class);
 				ConfigurableApplicationContext child = child(parent, form)) {
 			assertCallable();
@@ -95,7 +95,7 @@ class AddressContractTests {
 
 	@ParameterizedTest
 	@MethodSource("forms")
-	void warShouldBeCallable(Form form) throws Exception {
+	void warShouldBeReachableAtItsPublishedAddress(Form form) throws Exception {
 		int port = Loopback.freePort();
 		try (AutoCloseable container = deploy(form, port, "macula.gossip.discovery.port=" + port, (context) -> {
 		})) {
@@ -111,7 +111,7 @@ class AddressContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "false, false", "false, true", "true, true" })
-	void whenARefreshChangesTheServersSettingsShouldPublishWhatItStartedWith(boolean inChild, boolean managementPort) {
+	void whenARefreshChangesServerSettingsShouldKeepPublishingTheOriginalAddress(boolean inChild, boolean managementPort) {
 		Form form = new Form("/shop", managementPort);
 		try (ConfigurableApplicationContext owner = inChild ? cluster.start(Parent.class)
 				: cluster.start(Shop.class, form.properties("server.servlet.context-path=/shop"));
@@ -122,7 +122,7 @@ class AddressContractTests {
 	}
 
 	@Test
-	void whenAWarIsRefreshedShouldPublishWhatItStartedWith() throws Exception {
+	void whenAWarIsRefreshedShouldKeepPublishingTheOriginalAddress() throws Exception {
 		int port = Loopback.freePort();
 		AtomicReference<ConfigurableApplicationContext> war = new AtomicReference<>();
 		try (AutoCloseable container = deploy(new Form("/shop", false), port, "macula.gossip.discovery.port=" + port,
@@ -133,7 +133,7 @@ class AddressContractTests {
 	}
 
 	@Test
-	void whenARefreshedContextRestartsOnARandomPortShouldBeCallable() {
+	void whenARefreshedContextRestartsOnARandomPortShouldPublishTheNewPort() {
 		try (ConfigurableApplicationContext context = cluster.start(Shop.class, WEB)) {
 			refresh(context, context);
 			context.stop();
@@ -161,7 +161,7 @@ class AddressContractTests {
 	}
 
 	@Test
-	void whenAWarDoesNotKnowItsPortShouldPublishNone() throws Exception {
+	void whenAWarDoesNotKnowItsPortShouldPublishNoPort() throws Exception {
 		AtomicReference<ApplicationContext> war = new AtomicReference<>();
 		try (AutoCloseable container = deploy(new Form("/shop", true), Loopback.freePort(), "server.port=8080",
 				war::set)) {
@@ -179,7 +179,7 @@ class AddressContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenOneOfTwoWebChildContextsClosesShouldStayReadyAndLead(boolean published) {
+	void whenOneOfTwoWebChildContextsClosesShouldStayReadyAndKeepLeadership(boolean published) {
 		try (ConfigurableApplicationContext parent = cluster.startCandidate(Parent.class, (beans) -> {
 		})) {
 			ConfigurableApplicationContext first = child(parent, new Form("/shop", false));
@@ -199,7 +199,7 @@ class AddressContractTests {
 	}
 
 	@Test
-	void whenAllServersOrAnotherContextRefuseTrafficShouldNotBeReady() {
+	void whenAllWebContextsOrANonWebContextRefuseTrafficShouldNotBeReady() {
 		try (ConfigurableApplicationContext parent = cluster.start(Parent.class);
 				GenericApplicationContext worker = new GenericApplicationContext(parent)) {
 			worker.refresh();
@@ -255,7 +255,7 @@ class AddressContractTests {
 	}
 
 	/**
-	 * Start the application in a Tomcat that Spring Boot does not know.
+	 * Deploy the application as a WAR in a Tomcat that Spring Boot does not manage.
 	 */
 	private static AutoCloseable deploy(Form form, int port, String property,
 			Consumer<GenericApplicationContext> started) throws LifecycleException {

@@ -36,8 +36,9 @@ import org.springframework.web.reactive.function.client.WebClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * LoadBalancer treats the cluster's instances as it treats the same servers in
- * properties. Each configuration has one service of each kind.
+ * Tests that Spring Cloud LoadBalancer treats instances discovered in the cluster like
+ * the same servers listed in properties. Each configuration runs against two services:
+ * {@code joined-*} from the cluster and {@code listed-*} from properties.
  */
 class LoadBalancerContractTests {
 
@@ -96,7 +97,7 @@ class LoadBalancerContractTests {
 
 	@ParameterizedTest
 	@MethodSource("setups")
-	void callsShouldReachTheSameServers(Setup setup) {
+	void discoveredInstancesShouldBeBalancedLikeStaticallyListedOnes(Setup setup) {
 		callers.forEach((reactive, caller) -> {
 			for (String service : List.of("listed-" + setup, "joined-" + setup)) {
 				// Health checks admit the instances one by one
@@ -104,7 +105,7 @@ class LoadBalancerContractTests {
 					.atMost(Duration.ofSeconds(20))
 					.ignoreExceptions()
 					.untilAsserted(
-							() -> assertThat(call(caller, service, setup)).as("%s, reactive: %s", service, reactive)
+							() -> assertThat(call(caller, service, setup)).as("servers that responded for %s (reactive: %s)", service, reactive)
 								.matches(setup.responses()));
 			}
 			assertThat(caller.getBean(DiscoveryClient.class).getInstances("joined-" + setup)).hasSize(3)
