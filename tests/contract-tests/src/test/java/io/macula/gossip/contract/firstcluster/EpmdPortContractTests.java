@@ -30,8 +30,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * If another program has EPMD's port, a lone node is healthy unless a setting needs EPMD.
- * The log and the endpoint name the cause and the fix.
+ * Tests a node whose EPMD port is taken by another program. A lone node stays healthy
+ * unless a setting needs EPMD. The log and the endpoint name the cause and the fix.
  */
 @Tag("slow")
 @Tag("gate")
@@ -95,7 +95,7 @@ class EpmdPortContractTests {
 	}
 
 	@Test
-	void nodeThatServesEpmdShouldSaySoAlsoAfterATakeover(CapturedOutput output) {
+	void nodeShouldLogThatItServesEpmdAtStartUpAndAfterATakeover(CapturedOutput output) {
 		ConfigurableApplicationContext first = start("secret=hush");
 		assertThat(awaitLine(output, SERVING)).contains("INFO", "port " + this.cluster.epmdPort(),
 				"macula.gossip.distribution.embedded-epmd=false");
@@ -148,7 +148,7 @@ class EpmdPortContractTests {
 	}
 
 	private static String awaitLine(CapturedOutput output, String text) {
-		return Awaitility.await("a line with '" + text + "'")
+		return Awaitility.await("a log line containing '" + text + "'")
 			.until(() -> lines(output, text).findFirst(), (line) -> line.isPresent())
 			.orElseThrow();
 	}

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Two nodes on two hosts link, or within a minute the first one logs a fix that works. A
- * correct set-up logs no such line.
+ * Tests common set-up mistakes with two nodes on two hosts. Either the nodes link, or the
+ * first node logs a working fix within a minute. A correct set-up logs no such line.
  */
 @Tag("slow")
 @Tag("once")
@@ -49,7 +49,7 @@ class FirstClusterContractTests {
 
 	private static final int MAX_LINE_LENGTH = 700;
 
-	/** The rows mostly wait, so they run together. */
+	/** The scenarios spend most of their time waiting, so they run in parallel. */
 	private final ExecutorService rows = Executors.newFixedThreadPool(12);
 
 	@TempDir
@@ -68,7 +68,7 @@ class FirstClusterContractTests {
 	}
 
 	@TestFactory
-	List<DynamicTest> whenANodeStaysUnlinkedOneLineShouldNameTheFix() {
+	List<DynamicTest> whenANodeStaysUnlinkedShouldLogTheFixOnce() {
 		return List.of(
 				unlinked("a name that only its host resolves", (hosts) -> hosts.startBoth("node-name=app@box{n}"),
 						"WARN", "'box2' does not resolve: add it to DNS.* default without macula.gossip.node-name",
@@ -145,7 +145,7 @@ class FirstClusterContractTests {
 	}
 
 	@TestFactory
-	List<DynamicTest> whenACauseHasItsOwnWarningOnlyThatShouldNameTheFix() {
+	List<DynamicTest> whenACauseHasASpecificWarningShouldNotAlsoLogTheGenericOne() {
 		return List.of(
 				ownWarning("a name at localhost on one node, without a secret",
 						(hosts) -> hosts.start(1, "secret=").start(2, "secret=", "node-name=app@localhost"),
@@ -153,7 +153,7 @@ class FirstClusterContractTests {
 				ownWarning("two cookies", (hosts) -> hosts.startBoth("distribution.cookie=cookie{n}"),
 						"set the same macula.gossip.distribution.cookie",
 						(hosts) -> hosts.restartBoth("distribution.cookie=cookie1")),
-				ownWarning("two cookies that are dialled unproven",
+				ownWarning("two cookies, when nodes are dialled without a challenge",
 						(hosts) -> hosts.startBoth("distribution.cookie=cookie{n}", "distribution.connect-to=announced",
 								"distribution.encryption=off"),
 						"the cookies differ.*macula.gossip.distribution.cookie",
@@ -169,7 +169,7 @@ class FirstClusterContractTests {
 									"its own macula.gossip.secret");
 							hosts.second().start("environment=stage1");
 						}),
-				ownWarning("encryption that is required here and off there",
+				ownWarning("encryption required on this node and off on the other",
 						(hosts) -> hosts.start(1, "distribution.encryption=required")
 							.start(2, "distribution.encryption=off"),
 						"it does not encrypt links.*'preferred'",
@@ -209,7 +209,7 @@ class FirstClusterContractTests {
 
 	@TestFactory
 	@RequiresBeam
-	List<DynamicTest> whenAnErlangNodeDialsShouldLinkOrNameTheCookie() {
+	List<DynamicTest> whenAnErlangNodeDialsShouldLinkOrReportTheCookieMismatch() {
 		return List.of(
 				ownWarning("an Erlang node with its own cookie", (hosts) -> hosts.start(1).startErlang(),
 						"another cookie.*macula.gossip.distribution.cookie",
@@ -228,8 +228,8 @@ class FirstClusterContractTests {
 	}
 
 	/**
-	 * The nodes announce themselves before their links work, as beside a proxy that is
-	 * still starting.
+	 * Let the nodes announce themselves before TCP works, as happens behind a proxy that
+	 * is still starting.
 	 */
 	private static void startSlowly(Hosts hosts) throws Exception {
 		hosts.network("no-tcp").startBoth();
@@ -243,7 +243,7 @@ class FirstClusterContractTests {
 			Host host = hosts.first();
 			String line = awaitLine(host, level + " .*" + UNLINKED, reason);
 			assertThat(line.substring(line.indexOf("Cluster '"))).hasSizeLessThan(MAX_LINE_LENGTH);
-			assertThat(line).as("the node's name and address")
+			assertThat(line).as("the log line does not repeat the node's name or address")
 				.doesNotContainPattern("(\\S+@\\S+) keeps announcing.*\\1")
 				.doesNotContainPattern("@(10\\.77\\.0\\.2) keeps announcing.*\\1\\b");
 			assertThat(host.ask("warnings").contains(UNLINKED)).isEqualTo(level.equals("WARN"));
@@ -276,7 +276,8 @@ class FirstClusterContractTests {
 	}
 
 	/**
-	 * Wait for a line with a reason that the endpoint shows too.
+	 * Wait for a log line with the given reason, and check that the endpoint shows that
+	 * reason too.
 	 */
 	private static String awaitLine(Host host, String start, String reason) throws InterruptedException {
 		Pattern pattern = Pattern.compile(start + ".*(" + reason + ")");
@@ -303,7 +304,7 @@ class FirstClusterContractTests {
 			}
 			return null;
 		});
-		return DynamicTest.dynamicTest(name, () -> assertThat(result).as(name).succeedsWithin(Duration.ofMinutes(5)));
+		return DynamicTest.dynamicTest(name, () -> assertThat(result).as("scenario '%s' passes", name).succeedsWithin(Duration.ofMinutes(5)));
 	}
 
 	private interface Step {

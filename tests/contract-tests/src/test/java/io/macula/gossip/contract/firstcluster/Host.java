@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 import io.macula.gossip.testing.ApplicationProcess;
 
 /**
- * A {@link HostApplication} and its settings, which begin with a secret.
+ * A {@link HostApplication} process and its current settings. Initially, only a secret is
+ * set.
  */
 final class Host extends ApplicationProcess {
 
@@ -20,7 +21,7 @@ final class Host extends ApplicationProcess {
 
 	/**
 	 * Start or restart the application.
-	 * @param changes properties without the prefix; an empty value removes one
+	 * @param changes settings without their prefix; an empty value removes one
 	 */
 	void start(String... changes) throws InterruptedException {
 		for (String change : changes) {

@@ -17,8 +17,8 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * The application on one host. It has few auto-configurations and restarts within its
- * JVM, because the contract runs dozens of them.
+ * The application that runs on one virtual host. The tests start dozens of these, so it
+ * imports few auto-configurations and restarts within its JVM.
  */
 @ImportAutoConfiguration({ SslAutoConfiguration.class, GossipAutoConfiguration.class,
 		GossipEndpointAutoConfiguration.class })

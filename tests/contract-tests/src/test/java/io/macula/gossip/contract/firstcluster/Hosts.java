@@ -19,12 +19,12 @@ import org.springframework.util.StringUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The LAN of one row. Its hosts are 10.77.0.1 and 10.77.0.2, and each resolves only its
- * own name, box1 or box2.
+ * The virtual LAN of one test scenario. Its hosts are 10.77.0.1 and 10.77.0.2. Each
+ * resolves only its own name, box1 or box2.
  */
 final class Hosts implements AutoCloseable {
 
-	/** More JVMs that start together would starve the running nodes. */
+	/** Limits concurrent JVM starts, which would starve the running nodes of CPU. */
 	private static final Semaphore starts = new Semaphore(2);
 
 	private final Lan lan = new Lan(2);
@@ -58,8 +58,8 @@ final class Hosts implements AutoCloseable {
 	}
 
 	/**
-	 * Add a rule for the packets that arrive at a host. The command {@code heal} removes
-	 * it.
+	 * Add an nftables rule for a host's incoming packets. The {@code heal} command
+	 * removes it.
 	 */
 	Hosts filter(int host, String rule) {
 		return network("exec", host, "nft",

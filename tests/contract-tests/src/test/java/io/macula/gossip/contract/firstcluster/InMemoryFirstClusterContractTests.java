@@ -39,8 +39,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The rows of {@link FirstClusterContractTests} that need no real network. In memory,
- * every announcement comes from 127.0.0.1.
+ * Tests the scenarios of {@link FirstClusterContractTests} that need no real network. On
+ * the in-memory network, every announcement comes from 127.0.0.1.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class InMemoryFirstClusterContractTests {
@@ -65,7 +65,7 @@ class InMemoryFirstClusterContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "secret=hush, WARN", "trust-open-cluster=false, WARN", "distribution.cookie=chocolate, INFO" })
-	void whenANodeStaysUnlinkedShouldLogTheEndpointsReasonOnceAndStayUp(String setting, String level,
+	void whenANodeStaysUnlinkedShouldLogTheReasonOnceAndStayHealthy(String setting, String level,
 			CapturedOutput output) {
 		this.contextRunner.withPropertyValues("macula.gossip." + setting).run((context) -> {
 			startOther(context, announcingAs("other@192.0.2.1"));
@@ -85,7 +85,7 @@ class InMemoryFirstClusterContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "secret=hush", "trust-open-cluster=false" })
-	void whenFiftyNodesHaveOneCauseShouldLogAFewLines(String setting, CapturedOutput output) {
+	void whenFiftyNodesStayUnlinkedForTheSameReasonShouldLogOnlyAFewLines(String setting, CapturedOutput output) {
 		this.contextRunner.withPropertyValues("macula.gossip." + setting).run((context) -> {
 			for (int i = 1; i <= 50; i++) {
 				startOther(context, announcingAs("other@192.0.2." + i));
@@ -97,7 +97,7 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	@Test
-	void whenOpenNodesHaveTwoProtocolsEachShouldSaySoOnce(CapturedOutput output) {
+	void whenNodesWithoutAKeyUseDifferentProtocolsEachShouldLogTheMismatchOnce(CapturedOutput output) {
 		this.contextRunner.run((context) -> {
 			startOther(context, (builder) -> builder.protocol(Protocol.LIBCLUSTER).addr("230.1.1.251"));
 			this.network.advance(Duration.ofMinutes(1));
@@ -107,7 +107,7 @@ class InMemoryFirstClusterContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "'10.0.0.1:45892,10.0.0.2:45892', 1", "10.0.0.1:31000, 1", "'10.0.0.1,10.0.0.2', 0" })
-	void whenASecondClusterInheritsPeersShouldWarnOfThoseWithPorts(String peers, int warnings, CapturedOutput output) {
+	void whenASecondClusterInheritsPeersWithExplicitPortsShouldWarn(String peers, int warnings, CapturedOutput output) {
 		this.contextRunner.withUserConfiguration(SecondCluster.class)
 			.withPropertyValues("macula.gossip.secret=hush", "macula.gossip.peers=" + peers)
 			.run((context) -> {
@@ -135,7 +135,7 @@ class InMemoryFirstClusterContractTests {
 			PEERS,         peers,         ${MACULA_GOSSIP_PEERS},      0
 			PEERS,         port,          45900,                       0
 			""")
-	void whenAnEmptyVariableHidesAValueShouldNameItOnce(String variable, String property, String value, int lines,
+	void whenAnEmptyEnvironmentVariableHidesAValueShouldLogTheVariableOnce(String variable, String property, String value, int lines,
 			CapturedOutput output) {
 		withEmptyVariable(variable, property, value).run((context) -> {
 			assertThat(context).hasNotFailed();
@@ -146,7 +146,7 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	@Test
-	void whenAnArgumentOverridesTheEmptyVariableShouldNotNameIt(CapturedOutput output) {
+	void whenAnArgumentOverridesAnEmptyVariableShouldNotLogTheVariable(CapturedOutput output) {
 		withEmptyVariable("PORT", "port", "45900").withPropertyValues("macula.gossip.port=45901").run((context) -> {
 			assertThat(endpoint(context).group()).endsWith("45901");
 			assertThat(output).doesNotContain("is empty");
@@ -154,7 +154,7 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	@Test
-	void whenVariablesAreSetOutsideTheEnvironmentShouldSuggestEachProperty(CapturedOutput output) throws IOException {
+	void whenEnvironmentVariableNamesAreUsedAsPropertiesShouldSuggestTheCorrectNames(CapturedOutput output) throws IOException {
 		List<String> properties = SettingNames.all();
 		String[] variables = properties.stream()
 			.map((name) -> variable(name) + (name.endsWith("metadata") ? "_ZONE=x" : "=x"))
@@ -187,7 +187,7 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	@Test
-	void whenOnlyAnotherMetadataEntryHasAVariablesValueShouldWarn(CapturedOutput output) {
+	void whenAMetadataVariableInAFileMatchesOnlyAnotherEntrysValueShouldWarn(CapturedOutput output) {
 		withVariable("METADATA_RACK", "a", Map.of("MACULA_GOSSIP_METADATA_ZONE", "a"))
 			.run((context) -> assertThat(lines(output, "is ignored")).hasSize(1));
 	}
@@ -227,7 +227,7 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	/**
-	 * In heartbeat mode, the node does not link from its side.
+	 * Configure a node that only announces itself. In heartbeat mode, it opens no links.
 	 */
 	private static UnaryOperator<GossipClusterBuilder> announcingAs(String name) {
 		return (builder) -> builder.cluster("other").nodeName(name).connectionMode(ConnectionMode.HEARTBEAT);
