@@ -16,7 +16,7 @@ enum Alone {
 	PLAIN_SPRING("macula.gossip.enabled=false",
 			"spring.autoconfigure.exclude=io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration"),
 
-	/** A release that lacks the property must stay on this machine. */
+	/** Also sets the interface, so that a release without this mode stays on loopback. */
 	STANDALONE("macula.gossip.standalone=true", "macula.gossip.interfaces=127.0.0.1");
 
 	private final String[] properties;

@@ -25,7 +25,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
 /**
- * An application with each way to declare a job. Each is due once in a test.
+ * An application that declares a job in each supported way. Each job is due once per
+ * test.
  */
 @EnableAutoConfiguration
 @EnableScheduling

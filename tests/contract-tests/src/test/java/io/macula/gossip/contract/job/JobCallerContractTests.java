@@ -53,8 +53,8 @@ import org.springframework.web.service.annotation.PostExchange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whoever calls a {@link LeaderOnly} method, a call that runs on no instance is never
- * silent.
+ * Tests the different callers of a {@link LeaderOnly} method. A call that runs on no
+ * instance must be logged.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JobCallerContractTests {
@@ -90,7 +90,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenTheMulticasterIsAsynchronousShouldHoldACallThatTakesTheEvent(CapturedOutput output) {
+	void whenTheMulticasterIsAsynchronousShouldDeferOnlyListenersWithAnEventParameter(CapturedOutput output) {
 		ApplicationContext first = start(Application.class);
 		ApplicationContext second = start(AsynchronousMulticaster.class);
 		NodeName name = Cluster.service(first).getNodeName();
@@ -105,7 +105,7 @@ class JobCallerContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void whenTheLeaderRestartsUnderItsNameShouldSaySoInsteadOfCalling(boolean survivorLeads, CapturedOutput output) {
+	void whenTheLeaderRestartsWithTheSameNameShouldSkipTheNodeDownListenerAndLogWhy(boolean survivorLeads, CapturedOutput output) {
 		ApplicationContext first = start(Application.class);
 		ApplicationContext second = start(Departures.class);
 		NodeName name = Cluster.service(first).getNodeName();
@@ -135,7 +135,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenTheCallerMayPickOneInstanceShouldWarnAtStartUpAndAtTheEndpoint(CapturedOutput output) {
+	void whenARequestOrMessageHandlerIsLeaderOnlyShouldWarnInLogAndEndpoint(CapturedOutput output) {
 		ApplicationContext context = this.cluster.startCandidate(Application.class,
 				(beans) -> beans.registerBean("routed", Routed.class),
 				"management.endpoints.web.exposure.include=gossip");
@@ -146,7 +146,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenAJobIsCalledDuringItsCatchUpRunShouldRunOrSaySo(CapturedOutput output) throws Exception {
+	void whenAJobIsCalledDuringItsCatchUpRunShouldRunOrWarn(CapturedOutput output) throws Exception {
 		ApplicationContext leader = start(Slow.class);
 		Slow job = leader.getBean(Slow.class);
 		try {
@@ -173,7 +173,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenAListenerWasHeldItsOwnCallsShouldRunInlineAndOthersShouldNotWait() {
+	void deferredListenerShouldRunNestedCallsInlineAndNotBlockOtherListeners() {
 		ApplicationContext first = start(Application.class);
 		ApplicationContext second = this.cluster.startCandidate(Held.class, (beans) -> beans.registerBean(Work.class));
 		AvailabilityChangeEvent.publish(second, ReadinessState.REFUSING_TRAFFIC);
@@ -184,7 +184,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenOnlyAFollowerGetsACallShouldSaySoOnce(CapturedOutput output) {
+	void whenOnlyAFollowerGetsACallShouldLogTheSkipOnce(CapturedOutput output) {
 		start(Local.class);
 		ApplicationContext follower = start(Local.class);
 		follower.publishEvent("first");

@@ -52,8 +52,8 @@ import org.springframework.util.StringUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A job that is running when its instance stops finishes, whatever runs it, and can use
- * the other beans until then.
+ * Tests that a running job finishes when its instance stops, whichever scheduler or
+ * executor runs it. The job can use the other beans until it has finished.
  */
 @Tag("slow")
 @Tag("gate")
@@ -75,7 +75,7 @@ class JobCompletionContractTests {
 
 	@AfterEach
 	void close() {
-		this.steps.mayGoOn.complete(true);
+		this.steps.mayContinue.complete(true);
 		this.cluster.close();
 	}
 
@@ -118,7 +118,7 @@ class JobCompletionContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { CronJob.class, JobOnEveryInstance.class })
-	void whenSpringAwaitsAJobOnlyAtDestructionItShouldStillReachItsExecutor(Class<?> application) {
+	void whenSpringAwaitsAJobOnlyAtBeanDestructionTheJobShouldStillUseItsExecutor(Class<?> application) {
 		stopDuringTheJob(start(application, Scheduler.ONE_THREAD,
 				Stream.concat(AWAIT_BOTH.stream(), Stream.of("spring.lifecycle.timeout-per-shutdown-phase=100ms"))
 					.toList()));
@@ -138,15 +138,15 @@ class JobCompletionContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { CronJob.class, MonoJob.class, OnAnExecutorService.class })
-	void whenAJobClosesTheContextShouldNotWaitForIt(Class<?> application, CapturedOutput output) {
+	void whenAJobClosesTheContextShouldNotWaitForThatJob(Class<?> application, CapturedOutput output) {
 		ConfigurableApplicationContext context = start(application, Scheduler.VIRTUAL_THREADS, List.of());
 		CompletableFuture<Boolean> closed = new CompletableFuture<>();
 		this.steps.instead = () -> {
 			context.close();
 			closed.complete(true);
 		};
-		this.steps.mayGoOn.complete(true);
-		// A job that is awaited would take the whole 20 s
+		this.steps.mayContinue.complete(true);
+		// Waiting for the job would make close() take the full 20 s
 		assertThat(closed).succeedsWithin(Duration.ofSeconds(15));
 		assertThat(Warnings.in(output)).isEmpty();
 	}
@@ -164,23 +164,24 @@ class JobCompletionContractTests {
 	}
 
 	/**
-	 * Let the job go on once a stop that does not wait for it would have ended.
+	 * Close the context during the job. The job resumes after 3 s, when a shutdown that
+	 * did not wait for it would have ended.
 	 */
 	private void stopDuringTheJob(ConfigurableApplicationContext context) {
 		Awaitility.await().untilTrue(this.steps.begun);
-		CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS).execute(() -> this.steps.mayGoOn.complete(true));
+		CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS).execute(() -> this.steps.mayContinue.complete(true));
 		context.close();
 		this.steps.done.add("closed");
 	}
 
 	/**
-	 * What the one long run of a job does.
+	 * Controls the single long run of a job, and records its steps.
 	 */
 	static class Steps {
 
 		final AtomicBoolean begun = new AtomicBoolean();
 
-		final CompletableFuture<Boolean> mayGoOn = new CompletableFuture<>();
+		final CompletableFuture<Boolean> mayContinue = new CompletableFuture<>();
 
 		final List<String> done = new CopyOnWriteArrayList<>();
 
@@ -249,7 +250,7 @@ class JobCompletionContractTests {
 				return;
 			}
 			try {
-				this.steps.mayGoOn.get();
+				this.steps.mayContinue.get();
 				if (this.steps.instead != null) {
 					this.steps.instead.run();
 					return;

@@ -26,8 +26,8 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A healthy cluster or a standalone instance runs a job as one instance of plain Spring
- * would: as often, and on the same scheduler.
+ * Tests that a healthy cluster or a standalone instance runs each job like a single plain
+ * Spring instance: equally often, and on the same scheduler.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JobContractTests {
@@ -43,7 +43,7 @@ class JobContractTests {
 
 	@ParameterizedTest
 	@EnumSource(Scheduler.class)
-	void clusterShouldRunWhatPlainSpringRuns(Scheduler scheduler, CapturedOutput output) {
+	void clusterShouldRunTheSameJobsAsPlainSpring(Scheduler scheduler, CapturedOutput output) {
 		withEnoughLeadTime((seconds) -> compareWithPlainSpring(scheduler, seconds, output));
 	}
 
@@ -69,7 +69,7 @@ class JobContractTests {
 
 	@ParameterizedTest
 	@EnumSource(Scheduler.class)
-	void standaloneInstanceShouldRunWhatPlainSpringRuns(Scheduler scheduler, CapturedOutput output) {
+	void standaloneInstanceShouldRunTheSameJobsAsPlainSpring(Scheduler scheduler, CapturedOutput output) {
 		withEnoughLeadTime((seconds) -> {
 			try (ConfigurableApplicationContext plain = Alone.PLAIN_SPRING.start(JobApplication.class, scheduler);
 					ConfigurableApplicationContext standalone = Alone.STANDALONE.start(JobApplication.class,

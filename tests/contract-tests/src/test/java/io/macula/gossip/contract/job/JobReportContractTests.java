@@ -33,8 +33,8 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Where a cluster cannot run a job as plain Spring would, the log says so once. The
- * meters count only real runs.
+ * Tests the log messages and meters for jobs. If a cluster cannot run a job as plain
+ * Spring would, it logs that once. The meters do not count skipped calls as runs.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JobReportContractTests {
@@ -47,7 +47,7 @@ class JobReportContractTests {
 	}
 
 	@Test
-	void whenABeanBypassesItsProxyShouldNameTheMethod(CapturedOutput output) {
+	void whenABeanBypassesItsProxyShouldWarnWithTheMethodName(CapturedOutput output) {
 		start(SelfCalls.class);
 		assertThat(Warnings.in(output)).allMatch((line) -> line.contains("another bean"))
 			.map((line) -> line.replaceFirst(".*SelfCalls\\.(\\w+) .*", "$1"))
@@ -56,7 +56,7 @@ class JobReportContractTests {
 	}
 
 	@Test
-	void whenACallIsLostInTheElectionShouldWarnOnce(CapturedOutput output) {
+	void whenACallIsSkippedBeforeALeaderIsElectedShouldWarnOnce(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Registered.class, "macula.gossip.leader.enabled=true",
 				"macula.gossip.leader.minimum-nodes=2");
 		Awaitility.await().until(() -> !Warnings.in(output).isEmpty());
@@ -67,7 +67,7 @@ class JobReportContractTests {
 	}
 
 	@Test
-	void whenAFrequentJobLosesACallAtStartUpShouldNotWarn(CapturedOutput output) {
+	void whenAFrequentJobIsSkippedAtStartUpShouldNotWarn(CapturedOutput output) {
 		start(Frequent.class);
 		ApplicationContext follower = start(Frequent.class);
 		FunctionCounter skipped = follower.getBean(MeterRegistry.class)
@@ -81,7 +81,7 @@ class JobReportContractTests {
 	}
 
 	@Test
-	void whenRunsOverlapOnTheLeaderShouldAllowItAndSaySoOnce(CapturedOutput output) {
+	void whenRunsOverlapOnTheLeaderShouldAllowItAndLogItOnce(CapturedOutput output) {
 		ApplicationContext context = this.cluster.startCandidate(Application.class, Scheduler.VIRTUAL_THREADS::register,
 				Scheduler.VIRTUAL_THREADS.property);
 		AtomicInteger running = new AtomicInteger();
@@ -100,7 +100,7 @@ class JobReportContractTests {
 	}
 
 	@Test
-	void meterShouldCountOnlyRealRunsByTheirOutcome() {
+	void meterShouldCountRunsByOutcomeAndIgnoreSkippedCalls() {
 		ApplicationContext leader = start(Application.class);
 		ApplicationContext follower = start(Application.class);
 		for (ApplicationContext context : List.of(leader, follower)) {

@@ -47,8 +47,8 @@ import org.springframework.util.StringUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A stop waits for a job only once, for Spring's timeout, and the successor does not
- * start that job meanwhile.
+ * Tests shutdown during a long job. Shutdown waits for the job only once, for at most
+ * Spring's timeout. The next leader does not start that job in the meantime.
  */
 @Tag("slow")
 @Tag("gate")
@@ -58,7 +58,8 @@ class JobShutdownContractTests {
 	private static final String TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase=2s";
 
 	/**
-	 * Far below the 20 s of a wait that ignores Spring's timeout.
+	 * Maximum time to close a context. A wait that ignored Spring's timeout would take 20
+	 * s.
 	 */
 	private static final Duration LIMIT = Duration.ofSeconds(12);
 
@@ -108,7 +109,7 @@ class JobShutdownContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "mono", "async" })
-	void workThatAStartUpTaskHasPassedOnShouldNotBeAwaited(String way) {
+	void shutdownShouldNotWaitForAsynchronousWorkOfAStartUpTask(String way) {
 		ConfigurableApplicationContext leader = this.cluster.startCandidate(DelegatingStartUpTask.class, (beans) -> {
 			this.stopping.register(beans);
 			beans.registerBean("taskExecutor", SimpleAsyncTaskExecutor.class);
@@ -172,7 +173,7 @@ class JobShutdownContractTests {
 	}
 
 	@Test
-	void standaloneInstanceShouldNotWaitForAListenerAndThenForAJob() {
+	void whenAListenerAndAJobBothBlockStandaloneShutdownShouldWaitOnlyOnce() {
 		ConfigurableApplicationContext context = Alone.STANDALONE.start(SlowListener.class, this.stopping::register,
 				TIMEOUT);
 		Awaitility.await().until(() -> this.stopping.running.get() > 0);

@@ -30,8 +30,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * With the settings in {@code shutdown.md}, a job that outlasts the starter's own wait
- * finishes before its instance stops.
+ * Tests the settings in {@code shutdown.md} for long jobs. With them, a job that outlasts
+ * the starter's own wait finishes before its instance stops.
  */
 @Tag("slow")
 @Tag("gate")
@@ -42,7 +42,9 @@ class LongJobRecipeContractTests {
 	/** Longer than the 21 s that the starter waits. */
 	private static final Duration REMAINING_WORK = Duration.ofSeconds(25);
 
-	/** The versions that the manual excludes for virtual threads. */
+	/**
+	 * Spring Boot before 3.5.5 interrupts jobs on virtual threads despite the settings.
+	 */
 	private static final boolean INTERRUPTS_VIRTUAL_THREADS = SpringBootVersion.getVersion().matches("3\\.5\\.[0-4]");
 
 	private final List<Row> rows = new ArrayList<>();
@@ -53,10 +55,10 @@ class LongJobRecipeContractTests {
 	}
 
 	/**
-	 * The rows stop together, so that they share the waiting.
+	 * All applications stop in parallel, so the test waits only once.
 	 */
 	@TestFactory
-	Stream<DynamicTest> longJobShouldFinish() throws IOException {
+	Stream<DynamicTest> withTheDocumentedSettingsALongJobShouldFinishBeforeShutdown() throws IOException {
 		List<String> recipe = readRecipe();
 		for (Class<?> job : List.of(CronJob.class, FixedRateJob.class, FixedDelayJob.class)) {
 			start(job, Scheduler.ONE_THREAD, recipe);
@@ -108,7 +110,7 @@ class LongJobRecipeContractTests {
 		}
 
 		void check() {
-			assertThat(this.work.outcome).as(this.name)
+			assertThat(this.work.outcome).as("outcome of %s", this.name)
 				.succeedsWithin(Duration.ofMinutes(1))
 				.isEqualTo(this.covered ? "finished" : "interrupted");
 		}

@@ -40,8 +40,9 @@ import org.springframework.scheduling.annotation.EnableAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Of two instances, the follower makes a membership listener's call if the leader has
- * ended, and skips it if only the link was reset. No other caller waits to find that out.
+ * Tests a follower that loses its link to the leader. A leader-only call from a
+ * membership listener runs if the leader has crashed, and is skipped if only the link was
+ * reset. Reactive and event-loop callers do not wait to find out which.
  */
 @Tag("slow")
 @Requires(Lan.Possible.class)
@@ -59,7 +60,7 @@ class LostLeaderContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "annotation", "interface" })
-	void whenTheLeadersPortStopsAnsweringTheSuccessorShouldMakeTheListenersCall(String listener) throws Exception {
+	void whenTheLeaderCrashesBehindAFirewallTheSuccessorShouldRunTheListenersLeaderOnlyCall(String listener) throws Exception {
 		ApplicationProcess leader = start(1, listener);
 		ApplicationProcess follower = start(2, listener);
 		awaitPortOfLeader(follower);
@@ -72,7 +73,7 @@ class LostLeaderContractTests {
 		this.lan.run("firewall", 1, 45892, 22);
 		leader.kill();
 		follower.awaitLine("> returned"::equals);
-		// The other callers would have run too, had they waited
+		// The reactive and event-loop calls did not wait, so they were skipped
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.untilAsserted(() -> assertThat(follower.printed("released")).as(follower::log)
@@ -90,7 +91,7 @@ class LostLeaderContractTests {
 	}
 
 	private static void awaitPortOfLeader(ApplicationProcess follower) {
-		Awaitility.await("the port of the leader").until(() -> follower.ask("knows-port").equals("true"));
+		Awaitility.await("the follower knows the leader's link port").until(() -> follower.ask("knows-port").equals("true"));
 	}
 
 	@ImportAutoConfiguration({ GossipAutoConfiguration.class, GossipLeaderAutoConfiguration.class })

@@ -25,8 +25,8 @@ import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An instance with {@code leader.candidate=false} follows the leader at little cost, and
- * reports when there is none.
+ * Tests an instance with {@code leader.candidate=false}. It tracks the leader with few
+ * messages, and reports when there is no leader.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class NonCandidateContractTests {
@@ -42,7 +42,7 @@ class NonCandidateContractTests {
 	}
 
 	@Test
-	void whenACallIsSkippedShouldNameTheLeader(CapturedOutput output) {
+	void whenACallIsSkippedShouldLogTheLeadersName(CapturedOutput output) {
 		ApplicationContext worker = startWorker();
 		ApplicationContext web = startWeb("logging.level." + Leadership.class.getName() + "=debug");
 		awaitLeader(web, worker);
@@ -51,23 +51,23 @@ class NonCandidateContractTests {
 	}
 
 	@Test
-	void whileItKnowsTheLeaderShouldAskNoOtherAndStillFindTheSuccessor() {
+	void whenTheLeaderIsKnownShouldNotPollOtherNodesButStillFindTheSuccessor() {
 		ApplicationContext first = startWorker();
 		ApplicationContext second = startWorker();
 		ApplicationContext web = startWeb("spring.application.name=orders");
 		awaitLeader(web, first);
-		AtomicInteger asked = new AtomicInteger();
+		AtomicInteger polls = new AtomicInteger();
 		GossipMessenger bystander = Cluster.service(this.cluster.start(Bystander.class)).getMessenger();
 		bystander.register("macula_gossip_leader", (message) -> {
 			if (message.node().equals(Cluster.service(web).getNodeName())) {
-				asked.incrementAndGet();
+				polls.incrementAndGet();
 			}
 			return false;
 		});
 		Awaitility.await()
 			.during(Duration.ofSeconds(3))
 			.atMost(Duration.ofSeconds(20))
-			.until(() -> asked.getAndSet(0) == 0);
+			.until(() -> polls.getAndSet(0) == 0);
 		bystander.unregister("macula_gossip_leader");
 		first.getBean(Leadership.class).yield();
 		awaitLeader(web, second);
@@ -76,7 +76,7 @@ class NonCandidateContractTests {
 	@Test
 	@Tag("slow")
 	@Timeout(240)
-	void whenThereIsNoLeaderForAMinuteShouldSaySoOnce(CapturedOutput output) {
+	void whenThereIsNoLeaderForAMinuteShouldLogItOnce(CapturedOutput output) {
 		ApplicationContext alone = startWeb("spring.application.name=laptop");
 		ApplicationContext worker = startWorker();
 		ApplicationContext web = startWeb("spring.application.name=orders");

@@ -50,7 +50,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A stop that waits for a job names it, and warns if the job outlasts the wait.
+ * Tests the log of a shutdown that waits for a job. The log names the job, and warns if
+ * the job outlasts the wait.
  */
 @Tag("slow")
 @Tag("gate")
@@ -78,7 +79,7 @@ class SlowStopContractTests {
 
 	@ParameterizedTest
 	@MethodSource("workers")
-	void whenAWorkerOutlastsTheWaitShouldNameItAndThenWarn(Class<?> application, boolean standalone,
+	void whenAWorkerOutlastsTheShutdownWaitShouldLogItsNameAndThenWarn(Class<?> application, boolean standalone,
 			CapturedOutput output) {
 		start(application, standalone, TIMEOUT).close();
 		assertThat(output).containsOnlyOnce(WAITING).containsPattern("INFO.*" + WAITING + ".*\\.run\\(");
@@ -90,7 +91,7 @@ class SlowStopContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { OnTheScheduler.class, OnAnExecutorThatWaits.class })
-	void whenSpringAwaitsAJobForLongerShouldNameItWithoutAWarning(Class<?> application, CapturedOutput output) {
+	void whenSpringWaitsLongerForAJobShouldLogTheWaitWithoutAWarning(Class<?> application, CapturedOutput output) {
 		ConfigurableApplicationContext context = start(application, false, TIMEOUT,
 				"spring.task.scheduling.shutdown.await-termination=true",
 				"spring.task.scheduling.shutdown.await-termination-period=30s");
@@ -101,7 +102,7 @@ class SlowStopContractTests {
 	}
 
 	@Test
-	void whenTheContextIsOnlyStoppedShouldNameTheJobToo(CapturedOutput output) {
+	void whenTheContextIsStoppedButNotClosedShouldStillLogTheWait(CapturedOutput output) {
 		CompletableFuture<Void> stopped = CompletableFuture.runAsync(start(OnItsOwnExecutor.class, false)::stop);
 		Awaitility.await().until(() -> stopped.isDone() || output.getAll().contains(WAITING));
 		this.work.queue.add("end");
@@ -112,7 +113,7 @@ class SlowStopContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenAWorkerPollsWhileItLeadsShouldNotDelayTheStop(boolean standalone, CapturedOutput output) {
+	void workerThatChecksLeadershipInItsLoopShouldNotDelayShutdown(boolean standalone, CapturedOutput output) {
 		start(Polling.class, standalone).close();
 		assertThat(output).doesNotContain(WAITING);
 		assertThat(Warnings.in(output)).isEmpty();
@@ -120,7 +121,7 @@ class SlowStopContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "ONE_THREAD, false", "ONE_THREAD, true", "VIRTUAL_THREADS, false", "VIRTUAL_THREADS, true" })
-	void workerFromTheManualShouldNeitherBlockOtherJobsNorDelayTheStop(Scheduler scheduler, boolean standalone,
+	void workerFromTheManualShouldNeitherBlockOtherJobsNorDelayShutdown(Scheduler scheduler, boolean standalone,
 			CapturedOutput output) throws IOException {
 		assertThat(Files.readString(Project.ROOT.resolve("docs/shutdown.md")))
 			.contains("for (int i = 0; i < 100 && this.leadership.isLeader(); i++) {", "this.queue.poll();");
@@ -133,14 +134,14 @@ class SlowStopContractTests {
 				: this.cluster.startCandidate(BatchWorker.class, beans, scheduler.property)) {
 			Awaitility.await().untilTrue(this.work.begun);
 			int before = this.work.otherRuns.get();
-			Awaitility.await("further runs of the other job").until(() -> this.work.otherRuns.get() > before + 2);
+			Awaitility.await("the other job keeps running beside the worker").until(() -> this.work.otherRuns.get() > before + 2);
 		}
 		assertThat(output).doesNotContain(WAITING);
 		assertThat(Warnings.in(output)).isEmpty();
 	}
 
 	@Test
-	void whenAJobReturnsJustAfterTheWaitShouldNotClaimThatItIsIncomplete(CapturedOutput output) {
+	void whenAJobReturnsJustAfterTheShutdownWaitShouldNotReportItAsIncomplete(CapturedOutput output) {
 		start(ReturnsWhenTheWaitEnds.class, false, TIMEOUT).close();
 		assertThat(Warnings.in(output)).singleElement().asString().contains("was still running when the wait ended");
 	}
@@ -224,7 +225,7 @@ class SlowStopContractTests {
 	@EnableAsync
 	static class OnAnExecutorThatWaits extends Application {
 
-		/** As with virtual threads and {@code await-termination}. */
+		/** Waits for its tasks, as with virtual threads and {@code await-termination}. */
 		@Bean
 		static SimpleAsyncTaskExecutor taskExecutor() {
 			SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
@@ -274,7 +275,7 @@ class SlowStopContractTests {
 	}
 
 	/**
-	 * The loop of the manual's worker, on a queue that never becomes empty.
+	 * The worker loop from {@code shutdown.md}, simulating a queue that is never empty.
 	 */
 	static class BatchWorker extends Application {
 

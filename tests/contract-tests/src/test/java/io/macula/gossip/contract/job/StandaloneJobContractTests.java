@@ -33,15 +33,15 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * From its first bean to its last, a standalone instance makes the calls that plain
- * Spring would make.
+ * Tests that a standalone instance runs leader-only methods as plain Spring would, from
+ * the creation of the first bean to the destruction of the last.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StandaloneJobContractTests {
 
 	@ParameterizedTest
 	@EnumSource(Alone.class)
-	void commandLineApplicationShouldMakeEachCallOnItsOwnThread(Alone mode, CapturedOutput output) {
+	void commandLineApplicationShouldRunEachLeaderOnlyCallOnTheCallingThread(Alone mode, CapturedOutput output) {
 		List<String> calls;
 		try (ConfigurableApplicationContext context = mode.start(Application.class, Scheduler.ONE_THREAD)) {
 			calls = context.getBean(Tasks.class).calls();
@@ -80,7 +80,7 @@ class StandaloneJobContractTests {
 	}
 
 	@Test
-	void whenTheInstanceIsNoCandidateShouldRunNoJob() {
+	void whenTheInstanceIsNotACandidateShouldRunNoJob() {
 		try (ConfigurableApplicationContext context = Alone.STANDALONE.start(Application.class, Scheduler.ONE_THREAD,
 				"macula.gossip.leader.candidate=false")) {
 			assertThat(context.getBean(Tasks.class).calls()).isEmpty();
