@@ -30,8 +30,9 @@ import org.springframework.util.PatternMatchUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * With each setting, a lone node is healthy, and two nodes link and have one leader. That
- * also holds if only one has it, unless the manual says that all must agree.
+ * Tests each setting in {@code settings.txt}. A lone node must be healthy, and two nodes
+ * must link and elect one leader. This must also hold if only one node has the setting,
+ * unless the manual says that all nodes must agree on it.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class SettingsContractTests {
@@ -47,7 +48,7 @@ class SettingsContractTests {
 	}
 
 	@Test
-	void everyPropertyShouldHaveARowOrAnExemption() throws IOException {
+	void everyPropertyShouldBeListedInTheSettingsTable() throws IOException {
 		String[] covered = Row.all().stream().map((row) -> "macula.gossip." + row.property()).toArray(String[]::new);
 		assertThat(SettingNames.all()).hasSizeGreaterThan(40)
 			.allMatch((name) -> PatternMatchUtils.simpleMatch(covered, name));
@@ -65,7 +66,8 @@ class SettingsContractTests {
 	}
 
 	/**
-	 * The lone nodes of all rows run together, so that they share the waiting.
+	 * The first nodes of all rows start together, so the test waits for warnings only
+	 * once.
 	 */
 	@TestFactory
 	@Tag("slow")
@@ -85,7 +87,8 @@ class SettingsContractTests {
 	}
 
 	/**
-	 * The manual states the warnings for an open cluster, and for too few candidates.
+	 * Assert that only the two documented warnings appear: for an open cluster, and for
+	 * too few candidates.
 	 */
 	private static void assertNoWarning(CapturedOutput output) {
 		Awaitility.await()
@@ -96,24 +99,24 @@ class SettingsContractTests {
 
 	private void check(Row row) {
 		try (RowCluster cluster = this.clusters.get(row)) {
-			assertThat(cluster.health().get(0)).as("%s alone", row)
+			assertThat(cluster.health().get(0)).as("health of a lone node with %s", row)
 				.startsWith(row.has("health.minimum-nodes=1") ? "DOWN" : "UP");
 			cluster.startWithSetting();
-			awaitLinked(cluster, row + " on both", row.mayLead() ? 1 : 0);
+			awaitLinked(cluster, row + ": nodes link when both have the setting", row.mayLead() ? 1 : 0);
 			if (row.kind().equals("any")) {
 				cluster.stopOldest();
 				cluster.start();
-				awaitLinked(cluster, row + " on the older", 1);
+				awaitLinked(cluster, row + ": nodes link when only the older one has the setting", 1);
 				cluster.stopOldest();
 				cluster.startWithSetting();
-				awaitLinked(cluster, row + " on the newer", 1);
+				awaitLinked(cluster, row + ": nodes link when only the newer one has the setting", 1);
 			}
 		}
 	}
 
 	private static void awaitLinked(RowCluster cluster, String description, int leaders) {
 		Awaitility.await(description).untilAsserted(() -> {
-			assertThat(cluster.links()).as("%s", cluster).containsExactly(1, 1);
+			assertThat(cluster.links()).as("links per node; known nodes: %s", cluster).containsExactly(1, 1);
 			assertThat(cluster.health()).allMatch((health) -> health.startsWith("UP"));
 			assertThat(cluster.leaderships()).filteredOn(Leadership::isLeader).hasSize(leaders);
 			assertThat(cluster.leaderships().stream().map(Leadership::getLeader).distinct()).hasSizeLessThan(2);

@@ -42,9 +42,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * The settings contract for an application's tests. A value that refers to an unset
- * variable gives a warning and counts as unset, unless it is a key or the test starts its
- * node on the real network.
+ * Tests properties that refer to an unset variable in an application's own tests. Such a
+ * property logs a warning and keeps its default. Secrets, cookies, cache names and
+ * metadata keep the literal text instead. A test that starts its node on the real network
+ * fails.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class UnsetVariableContractTests {
@@ -61,7 +62,7 @@ class UnsetVariableContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Plain.class, InMemory.class, OnLoopback.class, InMemoryWithAutoStartup.class })
-	void everyPropertyShouldWarnAndKeepItsDefault(Class<?> test, CapturedOutput output) throws Exception {
+	void propertyWithAnUnsetVariableShouldWarnAndKeepItsDefault(Class<?> test, CapturedOutput output) throws Exception {
 		List<String> names = SettingNames.all()
 			.stream()
 			// In the application's own files, auto-startup is overridden anyway
@@ -81,7 +82,7 @@ class UnsetVariableContractTests {
 	}
 
 	@Test
-	void listShouldLoseOnlyTheUnsetEntry() throws Exception {
+	void listShouldDropOnlyTheEntryWithAnUnsetVariable() throws Exception {
 		load(Plain.class, Stream.of("macula.gossip.peers[0]=" + UNSET, "macula.gossip.peers[1]=127.0.0.1"),
 				(context) -> assertThat(context.getBean(GossipProperties.class).getPeers())
 					.containsExactly("127.0.0.1"));
@@ -89,7 +90,7 @@ class UnsetVariableContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Plain.class, InMemory.class, OnLoopback.class })
-	void keysCacheNamesAndMetadataShouldStayAsLiteralText(Class<?> test) throws Exception {
+	void unsetVariableInKeysCacheNamesAndMetadataShouldStayAsLiteralText(Class<?> test) throws Exception {
 		load(test, Stream.concat(KEYS.stream(), Stream.of(CACHE_NAMES, "macula.gossip.metadata.zone"))
 			.map((name) -> name + "=" + UNSET), (context) -> {
 				assertThat(context.getBean(GossipProperties.class))
@@ -102,15 +103,15 @@ class UnsetVariableContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "peers", "port", "leader.enabled" })
-	void whenTheTestUsesTheRealNetworkShouldFail(String name) {
+	void whenATestUsesTheRealNetworkAnUnsetVariableShouldFailAtStartUp(String name) {
 		assertThatException()
 			.isThrownBy(() -> load(OnTheRealNetwork.class, Stream.of("macula.gossip." + name + "=" + UNSET),
-					(context) -> assertThat(context).as("a context with an unresolved %s", name).isNull()))
+					(context) -> assertThat(context).as("the context must not start with an unresolved %s", name).isNull()))
 			.withStackTraceContaining("PRODUCTION_VALUE");
 	}
 
 	@Test
-	void whenTheTestStartsItsNodeWithoutANetworkSettingShouldFail() throws Exception {
+	void whenATestStartsItsNodeManuallyAnUnsetVariableShouldFailTheStart() throws Exception {
 		load(Plain.class,
 				Stream.of("macula.gossip.environment=" + UNSET, "macula.gossip.interfaces=127.0.0.1",
 						"macula.gossip.ttl=0"),
@@ -119,14 +120,14 @@ class UnsetVariableContractTests {
 	}
 
 	@Test
-	void whenAVariableIsSetLateShouldUseItOrFail() throws Exception {
+	void whenAPlaceholderConfigurerSuppliesTheVariableShouldUseItOrFailAtStartUp() throws Exception {
 		load(WithALateVariable.class,
 				Stream.of("macula.gossip.discovery.health-group=${GROUP}",
 						"management.endpoint.health.group.serving.include=ping"),
 				(context) -> assertThat(context.getBean("gossipHealthGroupMonitor")).isInstanceOf(Lifecycle.class));
 		assertThatException()
 			.isThrownBy(() -> load(WithALateVariable.class, Stream.of("macula.gossip.leader.enabled=${LEADER}"),
-					(context) -> assertThat(context).as("a context that ignores leader.enabled").isNull()))
+					(context) -> assertThat(context).as("the context must not start while ignoring leader.enabled").isNull()))
 			.withStackTraceContaining("leader.enabled");
 	}
 
