@@ -39,7 +39,8 @@ import org.springframework.http.ProblemDetail;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A value arrives equal, the manual states the change, or the sender warns. The expected
+ * Contract tests for values sent between instances. A value must arrive equal, arrive
+ * with a change that the manual documents, or cause a warning on the sender. The expected
  * results are in {@code values.csv}.
  */
 @ExtendWith(OutputCaptureExtension.class)
@@ -94,7 +95,7 @@ abstract class AbstractValueContract {
 
 	@ParameterizedTest(name = "{0}")
 	@CsvFileSource(resources = "/values.csv")
-	void valueShouldHaveTheResultInTheTable(String name, String result, String jackson2, String bareJackson2,
+	void sendingAValueShouldGiveTheResultListedInTheTable(String name, String result, String jackson2, String bareJackson2,
 			String jackson30, CapturedOutput output) throws InterruptedException {
 		String expected = (JACKSON_2 && jackson2 != null) ? jackson2 : result;
 		expected = (JACKSON_2 && this.mapper != null && bareJackson2 != null) ? bareJackson2 : expected;
@@ -103,18 +104,18 @@ abstract class AbstractValueContract {
 		List<String> results = new ArrayList<>();
 		for (Route route : Route.values()) {
 			String actual = send(SAMPLES.get(name), route, output);
-			// A caller may read a response as another type, so only a silent loss is
-			// warned about
+			// The caller may read a response as another type, so the sender warns about a
+			// response only if data would be lost silently
 			boolean noWarningNeeded = route == Route.RESPONSE
 					&& Set.of("lost", "equal", "only the receiver warns").contains(actual);
 			results.add((noWarningNeeded && expected.equals("warns")) ? expected : actual);
 		}
-		assertThat(results).withFailMessage("%s: expected %s, but was %s", name, expected, results)
+		assertThat(results).withFailMessage("%s: expected the result '%s' as event, message and response, but got %s", name, expected, results)
 			.containsOnly(expected);
 	}
 
 	@Test
-	void tableShouldListTheCorpus() throws IOException {
+	void resultTableShouldListEverySample() throws IOException {
 		assertThat(new ClassPathResource("values.csv").getContentAsString(StandardCharsets.UTF_8)
 			.lines()
 			.filter((line) -> !line.startsWith("#"))
@@ -122,20 +123,20 @@ abstract class AbstractValueContract {
 	}
 
 	@Test
-	void manualShouldStateEachChange() {
+	void manualShouldDocumentEachValueThatChangesInTransit() {
 		assertThat(Project.ROOT.resolve("docs/messages.md")).content(StandardCharsets.UTF_8)
 			.contains(SAMPLES.values().stream().map(Sample::manual).filter(Objects::nonNull).toList());
 	}
 
 	@ParameterizedTest
 	@EnumSource(Route.class)
-	void whenAnUpgradeChangesTheComponentsShouldReadTheRest(Route route) throws InterruptedException {
+	void whenRecordComponentsAreAddedOrRemovedShouldReadTheCommonOnes(Route route) throws InterruptedException {
 		assertThat(send(route, new Before("a", "b"), After.class)).isEqualTo(new After("a", 0));
 	}
 
 	@ParameterizedTest
 	@EnumSource(names = { "MESSAGE", "RESPONSE" })
-	void whenAMapHasOtherKeysShouldReadTheRest(Route route) throws InterruptedException {
+	void whenAMapIsReadAsARecordShouldIgnoreUnknownKeys(Route route) throws InterruptedException {
 		assertThat(send(route, Map.of("text", "a", "removed", "b"), After.class)).isEqualTo(new After("a", 0));
 	}
 

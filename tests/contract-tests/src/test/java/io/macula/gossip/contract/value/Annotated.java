@@ -25,7 +25,7 @@ import io.macula.gossip.event.ClusterEvent;
 import lombok.Getter;
 
 /**
- * Jackson's common annotations.
+ * Sample values that use Jackson's common annotations.
  */
 public final class Annotated {
 

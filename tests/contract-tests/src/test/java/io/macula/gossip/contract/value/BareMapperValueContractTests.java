@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The value contract with an application's own mapper bean, which has no settings.
+ * Runs {@link AbstractValueContract} with an unconfigured mapper bean of the
+ * application's own.
  */
 class BareMapperValueContractTests extends AbstractValueContract {
 

@@ -17,7 +17,7 @@ import lombok.experimental.SuperBuilder;
 import lombok.extern.jackson.Jacksonized;
 
 /**
- * Beans, and Lombok's usual shapes.
+ * Sample values that are JavaBeans or use common Lombok annotations.
  */
 public final class Beans {
 

@@ -26,7 +26,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 
 /**
- * Classes with final fields that no constructor parameter sets.
+ * Sample values with final fields that no constructor parameter sets.
  */
 public final class FinalFields {
 

@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import io.macula.gossip.event.ClusterEvent;
 
 /**
- * The JDK's value types.
+ * Sample values that contain the JDK's value types.
  */
 public final class JdkValues {
 

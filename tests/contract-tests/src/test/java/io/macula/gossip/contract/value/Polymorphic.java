@@ -11,7 +11,7 @@ import lombok.Getter;
 import lombok.NoArgsConstructor;
 
 /**
- * Sealed and polymorphic types.
+ * Sample values of sealed and polymorphic types.
  */
 public final class Polymorphic {
 

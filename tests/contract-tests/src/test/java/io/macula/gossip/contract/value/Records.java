@@ -20,7 +20,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 
 /**
- * Records, with collections and generics.
+ * Sample records, including ones with collections and generics.
  */
 public final class Records {
 

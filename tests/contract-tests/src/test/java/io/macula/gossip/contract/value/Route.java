@@ -88,7 +88,7 @@ enum Route {
 	}
 
 	/**
-	 * Follows each event, so that a lost one needs no timeout.
+	 * A marker sent after each event, so that a lost event is detected without a timeout.
 	 */
 	@ClusterEvent("end")
 	record End(int number) {

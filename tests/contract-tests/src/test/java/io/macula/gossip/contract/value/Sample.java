@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import org.springframework.util.ClassUtils;
 
 /**
- * A value of one class in the corpus.
+ * A sample value of one class, for {@link AbstractValueContract}.
  *
- * @param changed what arrives instead, if the manual states a change
- * @param manual the words in which it does so
+ * @param changed the value that arrives instead, if the manual documents a change
+ * @param manual the phrase in the manual that documents the change
  */
 record Sample(Object value, Object changed, String manual) {
 

@@ -13,7 +13,7 @@ import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The value contract with Spring Boot's mapper.
+ * Runs {@link AbstractValueContract} with Spring Boot's mapper.
  */
 class ValueContractTests extends AbstractValueContract {
 
@@ -32,7 +32,7 @@ class ValueContractTests extends AbstractValueContract {
 	}
 
 	@Test
-	void warningShouldSayWhenItAppliesAndNameTheFix(CapturedOutput output) throws InterruptedException {
+	void serializationWarningShouldNameTheAffectedPropertyAndTheFix(CapturedOutput output) throws InterruptedException {
 		try (Cluster cluster = Cluster.inMemory()) {
 			ApplicationContext context = cluster.start(Route.Application.class);
 			int start = output.length();
