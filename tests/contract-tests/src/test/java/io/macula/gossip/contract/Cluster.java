@@ -23,7 +23,7 @@ import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Applications in this JVM that form a cluster of their own.
+ * Starts applications in this JVM that form an isolated cluster.
  */
 public final class Cluster implements AutoCloseable {
 
@@ -75,7 +75,7 @@ public final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Let an application join this cluster when it starts.
+	 * Configure an application to join this cluster when it starts.
 	 */
 	public SpringApplicationBuilder configure(SpringApplicationBuilder builder,
 			Consumer<GenericApplicationContext> beans) {
@@ -106,15 +106,16 @@ public final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Make the in-memory network a bean. It then waits for the application's listeners
-	 * and evictions, and no election takes place.
+	 * Register the in-memory network as a bean. The network then waits for the
+	 * application's listeners and evictions, and no election takes place.
 	 */
 	public void control(GenericApplicationContext context) {
 		context.registerBean("network", GossipTestNetwork.class, () -> (GossipTestNetwork) this.network);
 	}
 
 	/**
-	 * Wait until the applications under {@link #control} have handled all that was sent.
+	 * Wait until the applications set up with {@link #control} have handled every message
+	 * sent so far.
 	 */
 	public void settle() {
 		((GossipTestNetwork) this.network).advance(Duration.ZERO);
@@ -139,7 +140,8 @@ public final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * The type of the indicator differs between Spring Boot 3.5 and 4.
+	 * Return the health as text. This uses reflection, because the indicator's type
+	 * differs between Spring Boot 3.5 and 4.
 	 */
 	public static String health(ApplicationContext context) {
 		return ReflectionTestUtils.invokeMethod(context.getBean("gossipHealthContributor"), "health").toString();

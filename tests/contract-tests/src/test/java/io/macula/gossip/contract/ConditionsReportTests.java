@@ -11,7 +11,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Spring Boot's conditions report says which property has turned a feature off.
+ * Tests that Spring Boot's conditions report names the property that disabled a feature.
  */
 class ConditionsReportTests {
 

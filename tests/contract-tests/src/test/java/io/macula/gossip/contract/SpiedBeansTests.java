@@ -49,7 +49,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.only;
 
 /**
- * Each bean of the public API works behind a spy.
+ * Tests that each bean of the public API still works when it is wrapped in a Mockito spy.
  */
 @SpringBootTest(classes = SpiedBeansTests.Application.class,
 		properties = { "macula.gossip.cache.names=prices", "macula.gossip.cache.direct-evictions=true",
@@ -66,7 +66,7 @@ class SpiedBeansTests {
 	class WithAnElection {
 
 		@Test
-		void leaderShouldKeepTheLeadUntilItYields(@Autowired Leadership leadership,
+		void leaderShouldKeepLeadershipUntilItYields(@Autowired Leadership leadership,
 				@Autowired Application application) {
 			Awaitility.await().during(Duration.ofSeconds(1)).until(leadership::isLeader);
 			Awaitility.await().untilAsserted(() -> assertThat(application.seen()).containsExactly("granted"));
@@ -97,7 +97,7 @@ class SpiedBeansTests {
 		}
 
 		@Test
-		void publisherShouldSeeOnlyTheApplicationsCalls(@Autowired ClusterEventPublisher events) {
+		void publisherSpyShouldRecordOnlyTheApplicationsCalls(@Autowired ClusterEventPublisher events) {
 			clearInvocations(events);
 			this.network.join("other").publish(new Note("remote"));
 			events.publish(new Note("local"));
@@ -113,7 +113,7 @@ class SpiedBeansTests {
 		}
 
 		@Test
-		void cachesShouldSeeOnlyTheApplicationsCalls(@Autowired ClusterCaches caches) {
+		void clusterCachesSpyShouldRecordOnlyTheApplicationsCalls(@Autowired ClusterCaches caches) {
 			UUID price = this.application.price("a");
 			caches.evict("prices", "a");
 			assertThat(this.application.price("a")).isNotEqualTo(price);
@@ -121,7 +121,7 @@ class SpiedBeansTests {
 		}
 
 		@Test
-		void cacheManagerShouldBeVerifiedAndStubbed(@Autowired CacheManager manager) {
+		void cacheManagerSpyShouldSupportVerificationAndStubbing(@Autowired CacheManager manager) {
 			clearInvocations(manager);
 			manager.getCache("prices").put("b", 1);
 			then(manager).should().getCache("prices");

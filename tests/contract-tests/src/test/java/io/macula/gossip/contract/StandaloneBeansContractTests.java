@@ -26,8 +26,8 @@ import org.springframework.context.annotation.Import;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A test's configuration file can hide the main one. With only the mode set, an
- * application can still inject the bean of each feature.
+ * Tests that standalone mode provides the bean of each feature without further
+ * properties. This matters because a test's configuration file can hide the main one.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StandaloneBeansContractTests {

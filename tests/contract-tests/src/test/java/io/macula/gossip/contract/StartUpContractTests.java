@@ -27,8 +27,8 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a bean sends while it is created reaches the running instances, however long the
- * node takes to start.
+ * Tests that events and evictions sent during bean creation reach the running instances,
+ * however long the node takes to start.
  */
 class StartUpContractTests {
 
@@ -58,8 +58,8 @@ class StartUpContractTests {
 	}
 
 	/**
-	 * A node first reads its clock inside {@code start()}, where a cold JVM loads
-	 * classes.
+	 * Delay the node's start by blocking its first read of the clock. That read happens
+	 * inside {@code start()}, where a cold JVM is slowed by class loading.
 	 */
 	private static GossipClusterBuilderCustomizer slowStart(Duration delay, Cache remote) {
 		AtomicBoolean first = new AtomicBoolean(true);

@@ -39,7 +39,8 @@ import org.springframework.security.core.context.SecurityContextImpl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The starter's threads inherit nothing from the thread that caused them to start.
+ * Tests that the starter's threads inherit neither the security context nor the context
+ * class loader of the thread that starts them.
  */
 class ThreadContractTests {
 
@@ -59,13 +60,13 @@ class ThreadContractTests {
 	}
 
 	@Test
-	void platformThreadsShouldInheritNothing() {
+	void platformThreadsShouldNotInheritSecurityContextOrClassLoader() {
 		assertInheritsNothing(false);
 	}
 
 	@Test
 	@Requires(VirtualThreads.class)
-	void virtualThreadsShouldInheritNothing() {
+	void virtualThreadsShouldNotInheritSecurityContextOrClassLoader() {
 		assertInheritsNothing(true);
 	}
 
@@ -80,7 +81,7 @@ class ThreadContractTests {
 			ApplicationContext second = cluster.start(Observers.class, properties);
 			become("ann", loader("plug-in"));
 			observeCallback("RPC", () -> {
-				// Only a call during the start waits for its node
+				// An RPC waits for an absent node only during start-up, so restart
 				Cluster.service(first).stop();
 				Cluster.service(first).start();
 				return first.getBean(ErlangRpc.class)
@@ -104,7 +105,7 @@ class ThreadContractTests {
 						"remote at once", "handler", "granted", "job", "RPC", "publish", "call"));
 			assertThat(seen.remove("local at once")).containsExactly("ann, plug-in");
 			assertThat(seen)
-				.allSatisfy((code, contexts) -> assertThat(contexts).as(code).containsExactly("nobody, application"));
+				.allSatisfy((code, contexts) -> assertThat(contexts).as("user and class loader seen by '%s'", code).containsExactly("nobody, application"));
 			assertThat(Thread.getAllStackTraces().keySet())
 				.filteredOn(
 						(thread) -> !before.contains(thread) && thread.getName().matches("(gossip|macula)-(?!test).*"))
@@ -114,8 +115,9 @@ class ThreadContractTests {
 	}
 
 	/**
-	 * A future that is complete already runs its callback on the caller's thread, so the
-	 * call is repeated until one is not.
+	 * Record the user and class loader of a future's callback. A completed future runs
+	 * its callback on the caller's thread, so the call is repeated until the callback
+	 * runs on another thread.
 	 */
 	private static void observeCallback(String name, Supplier<CompletableFuture<?>> call) {
 		Thread caller = Thread.currentThread();
