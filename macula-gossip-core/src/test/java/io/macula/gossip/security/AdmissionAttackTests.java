@@ -51,9 +51,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Tests for an attacker without the key who makes nodes dial him and relays their
+ * Tests for an attacker without the key who makes nodes dial it and then relays their
  * handshakes. With {@code connect-to=announced} the attack succeeds, which shows that the
- * scripts work.
+ * attack scripts work.
  */
 @Tag("timed")
 @Tag("once")
@@ -139,23 +139,23 @@ class AdmissionAttackTests {
 
 	@Test
 	void whenPeerRespondsWithTheOldCookieShouldDialWithThatCookieOnly() throws Exception {
-		rotating().start();
+		victimRotatingItsCookie().start();
 		try (ServerSocket server = this.script.listenAs("evil"); DatagramChannel evil = Loopback.openSender()) {
 			ChallengeFormat old = new ChallengeFormat(List.of(ChallengeFormat.key("", "old")));
-			Thread answering = new Thread(() -> answer(evil, old, server.getLocalPort()), "evil");
-			answering.start();
+			Thread responder = new Thread(() -> announceAndRespond(evil, old, server.getLocalPort()), "evil");
+			responder.start();
 			Socket dialler = server.accept();
 			assertThat(WireScript.proves(dialler, EVIL.value(), 77, "old")).isTrue();
 			dialler.close();
-			assertThatNobodyElseIsProven(server, "new");
+			assertRetriesDoNotUseCookie(server, "new");
 			evil.close();
-			answering.join();
+			responder.join();
 		}
 	}
 
 	@Test
 	void whenPeerLinkedWithTheOldCookieShouldRedialWithThatCookieOnly() throws Exception {
-		GossipClusterService victim = rotating();
+		GossipClusterService victim = victimRotatingItsCookie();
 		victim.start();
 		await().until(() -> victim.getAnnouncementCount(AnnouncementResult.SENT) > 0);
 		try (ServerSocket server = this.script.listenAs("evil")) {
@@ -165,13 +165,14 @@ class AdmissionAttackTests {
 			Socket dialler = server.accept();
 			assertThat(WireScript.proves(dialler, EVIL.value(), 77, "old")).isTrue();
 			dialler.close();
-			assertThatNobodyElseIsProven(server, "new");
+			assertRetriesDoNotUseCookie(server, "new");
 		}
 	}
 
 	/**
-	 * A JVM node that cannot answer in the moment is taken for no BEAM node, which proves
-	 * nothing beforehand: else who takes its name later would be proven the cookie.
+	 * BEAM nodes are redialled without a challenge, but a JVM node that does not respond
+	 * must not be treated as one. Otherwise, an attacker who takes over its name would
+	 * receive a handshake made with the cookie.
 	 */
 	@Test
 	void whenLinkToAJvmNodeBreaksShouldNotRedialWithoutAChallengeResponse() throws Exception {
@@ -179,16 +180,16 @@ class AdmissionAttackTests {
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			Socket link = this.script.linkAsJvm(this.script.portOf("victim"), EVIL.value(),
 					"a-long-cookie-that-nobody-can-guess");
-			introduce(link);
+			sendMetadata(link);
 			await().until(() -> victim.getConnected().contains(EVIL));
-			long before = unproven(victim);
+			long before = unauthenticatedRefusals(victim);
 			link.close();
-			await().until(() -> unproven(victim) > before);
+			await().until(() -> unauthenticatedRefusals(victim) > before);
 			assertThatNobodyConnects(server);
 		}
 	}
 
-	private static void introduce(Socket link) throws IOException {
+	private static void sendMetadata(Socket link) throws IOException {
 		AtomTerm evil = AtomTerm.of(EVIL.value());
 		byte[] frame = new TermEncoder((byte) 112)
 			.write(TupleTerm.of(IntegerTerm.of(6), new PidTerm(evil, 1, 0, 77), AtomTerm.of(""),
@@ -199,7 +200,7 @@ class AdmissionAttackTests {
 			.write(ByteBuffer.allocate(Integer.BYTES + frame.length).putInt(frame.length).put(frame).array());
 	}
 
-	private GossipClusterService rotating() {
+	private GossipClusterService victimRotatingItsCookie() {
 		return node("victim@127.0.0.1", (builder) -> builder.listener(this.recorder).links((links) -> {
 			links.setCookie("new");
 			links.setAcceptedCookies(List.of("old"));
@@ -207,9 +208,9 @@ class AdmissionAttackTests {
 	}
 
 	/**
-	 * The next attempts come after a pause, and prove no more than the first.
+	 * Assert that the next two dials do not use the given cookie either.
 	 */
-	private static void assertThatNobodyElseIsProven(ServerSocket server, String cookie) throws IOException {
+	private static void assertRetriesDoNotUseCookie(ServerSocket server, String cookie) throws IOException {
 		for (int i = 0; i < 2; i++) {
 			try (Socket again = server.accept()) {
 				assertThat(WireScript.proves(again, EVIL.value(), 77, cookie)).isFalse();
@@ -218,9 +219,10 @@ class AdmissionAttackTests {
 	}
 
 	/**
-	 * Announce a node, and answer whoever asks it with the key.
+	 * Keep announcing the attacker's node, and respond to each challenge with the
+	 * format's key.
 	 */
-	private void answer(DatagramChannel evil, ChallengeFormat format, int port) {
+	private void announceAndRespond(DatagramChannel evil, ChallengeFormat format, int port) {
 		try (Selector selector = Selector.open()) {
 			evil.configureBlocking(false).register(selector, SelectionKey.OP_READ);
 			while (true) {
@@ -229,8 +231,8 @@ class AdmissionAttackTests {
 				SocketAddress source = evil.receive(buffer);
 				for (; source != null; source = evil.receive(buffer.clear())) {
 					Decoded decoded = format.newDecoder().decode(buffer.array(), buffer.position());
-					if (decoded instanceof Decoded.Challenge ask) {
-						evil.send(ByteBuffer.wrap(format.response(ask, port, 77, false)), source);
+					if (decoded instanceof Decoded.Challenge challenge) {
+						evil.send(ByteBuffer.wrap(format.response(challenge, port, 77, false)), source);
 					}
 				}
 				// Announce again after a challenge, or after an interval
@@ -239,7 +241,7 @@ class AdmissionAttackTests {
 			}
 		}
 		catch (IOException ex) {
-			// It is closed
+			// The test has closed the channel
 		}
 	}
 
@@ -251,9 +253,9 @@ class AdmissionAttackTests {
 		String name = "member-" + connectTo;
 		GossipClusterService member = node(name + "@127.0.0.1", (builder) -> builder.secret("hush"));
 		byte[] recorded;
-		try (DatagramChannel ear = listen()) {
+		try (DatagramChannel groupListener = listen()) {
 			member.start();
-			recorded = record(ear, "MACULA_GOSSIP:" + name);
+			recorded = record(groupListener, "MACULA_GOSSIP:" + name);
 		}
 		NodeName node = NodeName.of(name + "@127.0.0.1");
 		// The link's handshake also shows that the node supports challenges
@@ -266,9 +268,9 @@ class AdmissionAttackTests {
 				server.accept().close();
 			}
 			else {
-				long before = unproven(victim);
+				long before = unauthenticatedRefusals(victim);
 				announce(recorded);
-				await().until(() -> unproven(victim) > before);
+				await().until(() -> unauthenticatedRefusals(victim) > before);
 				assertThatNobodyConnects(server);
 			}
 		}
@@ -277,17 +279,17 @@ class AdmissionAttackTests {
 
 	private DatagramChannel listen() throws IOException {
 		InetAddress loopback = InetAddress.getLoopbackAddress();
-		DatagramChannel ear = DatagramChannel.open(StandardProtocolFamily.INET);
-		ear.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-		ear.bind(new InetSocketAddress("230.1.1.251", this.cluster.port()));
-		ear.join(InetAddress.getByName("230.1.1.251"), NetworkInterface.getByInetAddress(loopback));
-		return ear;
+		DatagramChannel groupListener = DatagramChannel.open(StandardProtocolFamily.INET);
+		groupListener.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+		groupListener.bind(new InetSocketAddress("230.1.1.251", this.cluster.port()));
+		groupListener.join(InetAddress.getByName("230.1.1.251"), NetworkInterface.getByInetAddress(loopback));
+		return groupListener;
 	}
 
-	private static byte[] record(DatagramChannel ear, String start) throws IOException {
+	private static byte[] record(DatagramChannel groupListener, String start) throws IOException {
 		while (true) {
 			ByteBuffer buffer = ByteBuffer.allocate(2000);
-			ear.receive(buffer);
+			groupListener.receive(buffer);
 			byte[] datagram = Arrays.copyOf(buffer.array(), buffer.position());
 			if (new String(datagram, StandardCharsets.US_ASCII).startsWith(start)) {
 				return datagram;
@@ -338,7 +340,7 @@ class AdmissionAttackTests {
 		return Awaitility.await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(20));
 	}
 
-	private static long unproven(GossipClusterService service) {
+	private static long unauthenticatedRefusals(GossipClusterService service) {
 		return service.getLinkStatistics().refused().getOrDefault(ConnectRefusal.UNPROVEN, 0L);
 	}
 

@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for which links are encrypted with a key alone.
+ * Tests for when links are encrypted in a cluster that has a key but no certificates.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class EncryptionTests {
@@ -54,7 +54,7 @@ class EncryptionTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectTo.class)
-	void whenNodesDialByAnyRuleShouldEncrypt(ConnectTo rule) {
+	void linksShouldBeEncryptedWithEveryConnectToSetting(ConnectTo rule) {
 		UnaryOperator<GossipClusterBuilder> settings = (builder) -> builder.secret("hush")
 			.links((links) -> links.setConnectTo(rule));
 		assertLinked(node("a", settings), node("b", settings), true);
@@ -68,15 +68,15 @@ class EncryptionTests {
 
 	@Test
 	void whenAFirstKeyIsAddedShouldEncryptBetweenTheNodesThatHaveIt() {
-		UnaryOperator<GossipClusterBuilder> meanwhile = (builder) -> builder.secret("hush")
+		UnaryOperator<GossipClusterBuilder> transitional = (builder) -> builder.secret("hush")
 			.links((links) -> links.setAcceptedCookies(List.of("macula")));
-		GossipClusterService first = node("a", meanwhile);
-		assertLinked(first, node("b", meanwhile), true);
+		GossipClusterService first = node("a", transitional);
+		assertLinked(first, node("b", transitional), true);
 		assertLinked(first, node("c", UnaryOperator.identity()), false);
 	}
 
 	@Test
-	void whenRequiredShouldRefuseANodeThatDoesNotEncryptAndExplainIt(CapturedOutput output) {
+	void whenEncryptionIsRequiredShouldRefuseANodeThatDoesNotEncryptAndExplainIt(CapturedOutput output) {
 		GossipClusterService strict = node("a", Encryption.REQUIRED);
 		GossipClusterService clear = node("b", Encryption.OFF);
 		strict.start();
@@ -90,7 +90,7 @@ class EncryptionTests {
 	}
 
 	@Test
-	void whenRequiredWithoutAKeyShouldFail() {
+	void whenEncryptionIsRequiredWithoutAKeyShouldFail() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(
 					() -> node("a", (builder) -> builder.links((links) -> links.setEncryption(Encryption.REQUIRED))))
@@ -98,7 +98,7 @@ class EncryptionTests {
 	}
 
 	@Test
-	void whenTheRuntimeLacksTheAlgorithmsShouldWarnAndLinkInClear(CapturedOutput output) {
+	void whenTheRuntimeLacksTheAlgorithmsShouldWarnAndLinkUnencrypted(CapturedOutput output) {
 		Provider curves = Security.getProvider("SunEC");
 		int position = List.of(Security.getProviders()).indexOf(curves) + 1;
 		Security.removeProvider(curves.getName());

@@ -56,7 +56,7 @@ class EnvironmentTests {
 	}
 
 	@Test
-	void whenASeedHasNoEnvironmentShouldLinkWithBothAndKeepThemApart(CapturedOutput output) {
+	void whenASeedHasNoEnvironmentShouldLinkWithBothEnvironmentsAndKeepThemApart(CapturedOutput output) {
 		GossipClusterService seed = start("seed", (builder) -> builder);
 		GossipClusterService first = seeded("a", "production");
 		GossipClusterService second = seeded("b", "production");
@@ -70,7 +70,7 @@ class EnvironmentTests {
 	}
 
 	@Test
-	void whenTheNameIsInvalidOrThereAreNoLinksShouldFail() {
+	void whenEnvironmentIsInvalidOrSetInHeartbeatModeShouldFail() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> start("a", (builder) -> builder.environment("two words")))
 			.withMessageContaining("environment");

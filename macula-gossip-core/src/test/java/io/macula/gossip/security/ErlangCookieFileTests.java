@@ -65,7 +65,7 @@ class ErlangCookieFileTests {
 	@Test
 	void whenPeerRefusesTheOpenClusterCookieShouldTryNoOther() throws Exception {
 		try (ServerSocket server = this.script.listenAs("evil")) {
-			assertThatOnlyTheOpenClustersCookieIsProven(server);
+			assertDialsUseOnlyTheOpenClusterCookie(server);
 		}
 	}
 
@@ -73,12 +73,12 @@ class ErlangCookieFileTests {
 	void whenPeerLinkedWithTheFileCookieShouldNotRedialWithIt() throws Exception {
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			this.script.link(this.script.portOf("victim"), EVIL, "from-file").close();
-			assertThatOnlyTheOpenClustersCookieIsProven(server);
+			assertDialsUseOnlyTheOpenClusterCookie(server);
 		}
-		assertThat(this.victim.seen(EVIL)).as("he had been let in").contains("up " + EVIL);
+		assertThat(this.victim.seen(EVIL)).as("events for the peer that linked with the cookie from the file").contains("up " + EVIL);
 	}
 
-	private void assertThatOnlyTheOpenClustersCookieIsProven(ServerSocket server) throws IOException {
+	private void assertDialsUseOnlyTheOpenClusterCookie(ServerSocket server) throws IOException {
 		for (int i = 0; i < ATTEMPTS; i++) {
 			try (Socket dialler = accept(server)) {
 				assertThat(WireScript.proves(dialler, EVIL, 77, "macula")).isTrue();
@@ -87,7 +87,8 @@ class ErlangCookieFileTests {
 	}
 
 	/**
-	 * Be connected to by the victim, which is told of us for as long as it rests.
+	 * Accept the victim's next connection. Announcements are repeated until the victim's
+	 * back-off ends and it dials.
 	 */
 	private Socket accept(ServerSocket server) throws IOException {
 		server.setSoTimeout(100);
@@ -97,7 +98,7 @@ class ErlangCookieFileTests {
 				return server.accept();
 			}
 			catch (SocketTimeoutException ex) {
-				// The next announcement may find it ready
+				// The victim may still be backing off, so announce again
 			}
 		}
 	}

@@ -48,29 +48,29 @@ class KeyRollOutTests {
 		UnaryOperator<GossipClusterBuilder> before = (builder) -> builder.links(cookie);
 		UnaryOperator<GossipClusterBuilder> first = (builder) -> builder.links(cookie).acceptedSecrets(List.of("hush"));
 		UnaryOperator<GossipClusterBuilder> second = (builder) -> builder.links(cookie).secret("hush");
-		assertThatTheyAreOneCluster(before, first);
-		assertThatTheyAreOneCluster(first, second);
+		assertFormOneCluster(before, first);
+		assertFormOneCluster(first, second);
 		assertThat(output).doesNotContain(WARNING);
 	}
 
 	@Test
 	void whenSecretIsAddedToAnOpenClusterShouldStayOneCluster(CapturedOutput output) {
 		UnaryOperator<GossipClusterBuilder> after = (builder) -> builder.secret("hush");
-		UnaryOperator<GossipClusterBuilder> meanwhile = (builder) -> after.apply(builder)
+		UnaryOperator<GossipClusterBuilder> transitional = (builder) -> after.apply(builder)
 			.links((links) -> links.setAcceptedCookies(List.of(CookieChoice.OPEN_CLUSTER)));
-		assertThatTheyAreOneCluster((builder) -> builder, meanwhile);
+		assertFormOneCluster((builder) -> builder, transitional);
 		assertThat(output).contains(WARNING);
-		assertThatTheyAreOneCluster(meanwhile, after);
+		assertFormOneCluster(transitional, after);
 	}
 
 	@Test
 	void whenCookieIsAddedToAnOpenClusterShouldStayOneCluster(CapturedOutput output) {
 		UnaryOperator<GossipClusterBuilder> after = (builder) -> builder.links((links) -> links.setCookie("cookie"));
-		UnaryOperator<GossipClusterBuilder> meanwhile = (builder) -> after.apply(builder)
+		UnaryOperator<GossipClusterBuilder> transitional = (builder) -> after.apply(builder)
 			.links((links) -> links.setAcceptedCookies(List.of(CookieChoice.OPEN_CLUSTER)));
-		assertThatTheyAreOneCluster((builder) -> builder, meanwhile);
+		assertFormOneCluster((builder) -> builder, transitional);
 		assertThat(output).contains(WARNING);
-		assertThatTheyAreOneCluster(meanwhile, after);
+		assertFormOneCluster(transitional, after);
 	}
 
 	@Test
@@ -80,7 +80,7 @@ class KeyRollOutTests {
 		assertThat(output).contains(WARNING);
 	}
 
-	private void assertThatTheyAreOneCluster(UnaryOperator<GossipClusterBuilder> some,
+	private void assertFormOneCluster(UnaryOperator<GossipClusterBuilder> some,
 			UnaryOperator<GossipClusterBuilder> others) {
 		this.nodes.addAll(List.of(node("a", some), node("b", others), node("c", some), node("d", others)));
 		this.nodes.forEach(GossipClusterService::start);
@@ -88,7 +88,7 @@ class KeyRollOutTests {
 			.atMost(Duration.ofSeconds(20))
 			.pollInterval(Duration.ofMillis(20))
 			.untilAsserted(() -> assertThat(this.nodes)
-				.allSatisfy((node) -> assertThat(node.getConnected()).as("of %s", node.getNodeName()).hasSize(3)));
+				.allSatisfy((node) -> assertThat(node.getConnected()).as("nodes connected to %s", node.getNodeName()).hasSize(3)));
 		this.nodes.forEach(GossipClusterService::stop);
 		this.nodes.clear();
 	}

@@ -54,9 +54,9 @@ class KeyRotationTests {
 
 	private final LongAdder handled = new LongAdder();
 
-	private final Map<String, Life> lives = new ConcurrentHashMap<>();
+	private final Map<String, NodeRun> currentRuns = new ConcurrentHashMap<>();
 
-	private final List<Life> allLives = new ArrayList<>();
+	private final List<NodeRun> allRuns = new ArrayList<>();
 
 	@AfterEach
 	void close() {
@@ -68,7 +68,7 @@ class KeyRotationTests {
 	@EnumSource(ConnectionMode.class)
 	void whenKeysAreRotatedShouldReportOnlyRestartedNodesDownAndReadmitAnAbsentNode(ConnectionMode mode) {
 		NAMES.forEach((name) -> start(name, mode, OLD));
-		awaitWhole();
+		awaitFullMesh();
 		this.load.initialize();
 		this.load.scheduleWithFixedDelay(this::sendAll, LOAD_PERIOD);
 
@@ -77,9 +77,10 @@ class KeyRotationTests {
 		stop(absent);
 		present.forEach((name) -> restart(name, mode, OLD_AND_NEW));
 		present.forEach((name) -> restart(name, mode, NEW_AND_OLD));
-		// It has what it was due when it went
+		// The absent node returns with the keys of the first rotation step, one step
+		// behind the others
 		start(absent, mode, OLD_AND_NEW);
-		awaitWhole();
+		awaitFullMesh();
 		restart(absent, mode, NEW_AND_OLD);
 		NAMES.forEach((name) -> restart(name, mode, NEW));
 
@@ -87,23 +88,23 @@ class KeyRotationTests {
 			assertThat(this.handled.sum()).as("messages handled").isGreaterThan(1000);
 		}
 		String reason = (mode == ConnectionMode.DISTRIBUTION) ? " LINK_CLOSED" : " LEFT";
-		for (Life life : this.allLives) {
+		for (NodeRun run : this.allRuns) {
 			Map<String, Integer> downs = new TreeMap<>();
-			for (String event : life.recorder.events) {
+			for (String event : run.recorder.events) {
 				if (event.startsWith("NodeDown") && !event.endsWith("STOPPED")) {
 					downs.merge(event, 1, Integer::sum);
 				}
 			}
 			Map<String, Integer> restarts = new TreeMap<>();
-			life.stopsOfOthers.forEach((name, times) -> restarts.put("NodeDownEvent " + name + reason, times));
-			assertThat(downs).as("what one life of %s saw", life.name).isEqualTo(restarts);
+			run.stopsOfOthers.forEach((name, times) -> restarts.put("NodeDownEvent " + name + reason, times));
+			assertThat(downs).as("down events that %s reported during one run", run.name).isEqualTo(restarts);
 		}
 	}
 
 	private void restart(String name, ConnectionMode mode, Keys keys) {
 		stop(name);
 		start(name, mode, keys);
-		awaitWhole();
+		awaitFullMesh();
 	}
 
 	private void start(String name, ConnectionMode mode, Keys keys) {
@@ -111,10 +112,10 @@ class KeyRotationTests {
 		GossipClusterService service = this.cluster.node(name,
 				(builder) -> builder.connectionMode(mode)
 					.listener(recorder)
-					.secret("secret-" + keys.first)
+					.secret("secret-" + keys.primary)
 					.acceptedSecrets(keys.accepted.stream().map((key) -> "secret-" + key).toList())
 					.links((links) -> {
-						links.setCookie("cookie-" + keys.first);
+						links.setCookie("cookie-" + keys.primary);
 						links.setAcceptedCookies(keys.accepted.stream().map((key) -> "cookie-" + key).toList());
 					}));
 		service.getMessenger().register("load", (message) -> {
@@ -122,14 +123,14 @@ class KeyRotationTests {
 			return null;
 		});
 		service.start();
-		Life life = new Life(name, service, recorder, new HashMap<>());
-		this.lives.put(name, life);
-		this.allLives.add(life);
+		NodeRun run = new NodeRun(name, service, recorder, new HashMap<>());
+		this.currentRuns.put(name, run);
+		this.allRuns.add(run);
 	}
 
 	private void stop(String name) {
-		this.lives.remove(name).service.stop();
-		this.lives.values().forEach((other) -> {
+		this.currentRuns.remove(name).service.stop();
+		this.currentRuns.values().forEach((other) -> {
 			other.stopsOfOthers.merge(name, 1, Integer::sum);
 			Awaitility.await()
 				.atMost(Duration.ofSeconds(1))
@@ -137,32 +138,33 @@ class KeyRotationTests {
 		});
 	}
 
-	private void awaitWhole() {
+	private void awaitFullMesh() {
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.pollInterval(Duration.ofMillis(10))
-			.until(() -> this.lives.values()
+			.until(() -> this.currentRuns.values()
 				.stream()
-				.allMatch((life) -> life.service.getConnected().size() == this.lives.size() - 1));
+				.allMatch((run) -> run.service.getConnected().size() == this.currentRuns.size() - 1));
 	}
 
 	private void sendAll() {
-		for (Life life : this.lives.values()) {
-			life.service.getConnected().forEach((other) -> life.service.getMessenger().send(other, "load", MESSAGE));
+		for (NodeRun run : this.currentRuns.values()) {
+			run.service.getConnected().forEach((other) -> run.service.getMessenger().send(other, "load", MESSAGE));
 		}
 	}
 
 	/**
-	 * What a node signs with and proves first, and what it takes beside.
+	 * A node's primary key, and the other keys that it accepts.
 	 */
-	private record Keys(String first, List<String> accepted) {
+	private record Keys(String primary, List<String> accepted) {
 
 	}
 
 	/**
-	 * A node from its start to its stop, and how often others stopped meanwhile.
+	 * One run of a node from start to stop, with the number of times that each other node
+	 * stopped during it.
 	 */
-	private record Life(String name, GossipClusterService service, TestCluster.Recorder recorder,
+	private record NodeRun(String name, GossipClusterService service, TestCluster.Recorder recorder,
 			Map<String, Integer> stopsOfOthers) {
 
 	}

@@ -69,7 +69,7 @@ class LinkAuthenticationTests {
 	}
 
 	@Test
-	void aNodeWithAnotherCookieIsNeverUpAndTheErrorSaysSo() {
+	void whenPeerHasAnotherCookieShouldReportACookieErrorAndNoUpEvent() {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1",
 				(builder) -> builder.links((links) -> links.setCookie("another")));
 		this.a.start();
@@ -80,7 +80,7 @@ class LinkAuthenticationTests {
 	}
 
 	@Test
-	void aCookieIsChangedNodeByNode() {
+	void whenPeerHasANewCookieAndAcceptsTheOldOneShouldLink() {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1", (builder) -> builder.links((links) -> {
 			links.setCookie("new");
 			links.setAcceptedCookies(List.of("cookie"));
@@ -117,7 +117,7 @@ class LinkAuthenticationTests {
 	}
 
 	@Test
-	void whenNameHasAnotherHostThanTheAnnouncementsSourceShouldNotDial() throws Exception {
+	void whenAnnouncedHostDiffersFromTheSourceAddressShouldNotDial() throws Exception {
 		this.a.start();
 		NodeName elsewhere = NodeName.of("x@203.0.113.9");
 		await().until(() -> {

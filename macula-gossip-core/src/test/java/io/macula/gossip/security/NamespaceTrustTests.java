@@ -28,24 +28,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 class NamespaceTrustTests {
 
 	/**
-	 * Take the name {@code intruder} in the EPMD of host 1, and print the first two bytes
-	 * of the answer.
+	 * A script that registers the name {@code intruder} with the EPMD of host 1, and
+	 * prints the first two bytes of the response.
 	 */
 	private static final String REGISTER = "exec 3<>/dev/tcp/10.77.0.1/4369; "
 			+ "printf '\\x00\\x15\\x78\\x12\\x67\\x4d\\x00\\x00\\x06\\x00\\x05\\x00\\x08intruder\\x00\\x00' >&3; "
 			+ "timeout 10 od -An -tx1 -N2 <&3";
 
 	/**
-	 * Ask the EPMD at an address for its names, and print the second half of its port and
-	 * the names, or nothing.
+	 * A script that requests the registered names from an EPMD. It prints the last two
+	 * bytes of the EPMD's port and then the names, or nothing if the connection is
+	 * refused.
 	 */
 	private static final String NAMES = "exec 3<>/dev/tcp/%s/%s; printf '\\x00\\x01n' >&3; timeout 10 cat <&3 2>/dev/null | tail -c +3";
 
 	/**
-	 * Begin a handshake as a node {@code billing-17} of a host, and print the status that
-	 * is answered, or nothing.
+	 * A script that starts a handshake as the node {@code billing-17} of a given host. It
+	 * prints the status in the response, or nothing if the connection is refused.
 	 */
-	private static final String BEGIN = "exec 3<>/dev/tcp/%s/%s; "
+	private static final String BEGIN_HANDSHAKE = "exec 3<>/dev/tcp/%s/%s; "
 			+ "printf '\\x00\\x23N\\x00\\x00\\x00\\x0d\\x07\\xdf\\x7f\\xbd\\x00\\x00\\x00\\x42\\x00\\x14billing-17@%s' >&3; "
 			+ "timeout 10 head -c 5 <&3 2>/dev/null | tail -c +3";
 
@@ -94,7 +95,7 @@ class NamespaceTrustTests {
 	@Test
 	void epmdShouldRegisterOnlyLocalPrograms() {
 		awaitErrors("open");
-		assertThat(lan.run("exec", 2, "bash", "-c", REGISTER)).as("closed without an answer").isBlank();
+		assertThat(lan.run("exec", 2, "bash", "-c", REGISTER)).as("EPMD's response to a registration from another host").isBlank();
 		assertThat(lan.run("exec", 1, "bash", "-c", REGISTER)).isEqualToIgnoringWhitespace("76 00");
 	}
 
@@ -103,19 +104,19 @@ class NamespaceTrustTests {
 		awaitErrors("open");
 		lan.run("plug", 1, 2);
 		lan.run("plug", 2, 2);
-		Awaitility.await("the interface is followed")
+		Awaitility.await("EPMD responds on the newly added interface")
 			.atMost(Duration.ofSeconds(10))
 			.untilAsserted(() -> assertThat(names(2, "10.78.0.1", 4370)).contains("name two-lans at port "));
-		assertThat(begin("10.78.0", port("two-lans", 4370))).isEqualTo("sok");
+		assertThat(beginHandshake("10.78.0", port("two-lans", 4370))).isEqualTo("sok");
 		assertThat(names(2, "10.78.0.1", 4371)).contains("name all at port ");
-		assertThat(begin("10.78.0", port("all", 4371))).isEqualTo("sok");
+		assertThat(beginHandshake("10.78.0", port("all", 4371))).isEqualTo("sok");
 
 		assertThat(names(2, "10.77.0.1", 4369)).contains("name victim at port ");
-		assertThat(names(2, "10.78.0.1", 4369)).as("closed without an answer").isEmpty();
-		assertThat(begin("10.77.0", port("victim", 4369))).isEqualTo("sok");
-		assertThat(begin("10.78.0", port("victim", 4369))).as("closed without an answer").isEmpty();
-		assertThat(names(1, "10.78.0.1", 4369)).as("from this host").contains("name victim at port ");
-		Awaitility.await("it is told")
+		assertThat(names(2, "10.78.0.1", 4369)).as("EPMD's response on an unselected interface").isEmpty();
+		assertThat(beginHandshake("10.77.0", port("victim", 4369))).isEqualTo("sok");
+		assertThat(beginHandshake("10.78.0", port("victim", 4369))).as("handshake response on an unselected interface").isEmpty();
+		assertThat(names(1, "10.78.0.1", 4369)).as("EPMD's response to a local client on an unselected interface").contains("name victim at port ");
+		Awaitility.await("the refused connection is logged")
 			.until(() -> victim.log(),
 					(log) -> log.stream()
 						.anyMatch((line) -> line
@@ -130,21 +131,21 @@ class NamespaceTrustTests {
 		return names(2, "10.77.0.1", epmdPort).replaceAll("(?s).*name " + name + " at port (\\d+).*", "$1");
 	}
 
-	private static String begin(String network, String port) {
-		return lan.run("exec", 2, "bash", "-c", BEGIN.formatted(network + ".1", port, network + ".2"));
+	private static String beginHandshake(String network, String port) {
+		return lan.run("exec", 2, "bash", "-c", BEGIN_HANDSHAKE.formatted(network + ".1", port, network + ".2"));
 	}
 
 	/**
-	 * Wait until the good node is up, and each of some errors was the last one of its
-	 * node for some time.
+	 * Wait until the legitimate node is up, and each expected error has appeared in the
+	 * victim's status at least once.
 	 */
-	private static void awaitErrors(String cluster, String... beginnings) {
+	private static void awaitErrors(String cluster, String... prefixes) {
 		Set<String> seen = new TreeSet<>();
 		Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(50)).untilAsserted(() -> {
 			seen.addAll(victim.status(cluster));
 			assertThat(victim.up(cluster)).isNotEmpty();
-			for (String beginning : beginnings) {
-				assertThat(seen).anyMatch((line) -> line.startsWith("member " + beginning));
+			for (String prefix : prefixes) {
+				assertThat(seen).anyMatch((line) -> line.startsWith("member " + prefix));
 			}
 		});
 	}

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Which nodes are trusted, on two hosts.
+ * Tests for which nodes are trusted in a cluster that spans two hosts.
  */
 @Tag("slow")
 @Tag("once")
@@ -24,17 +24,17 @@ class TrustTests {
 	@Test
 	void whenClusterIsOpenShouldTrustOnlyThisMachineUnlessConfigured() {
 		try (HostLan lan = new HostLan(2)) {
-			JvmPeer careful = lan.start(1, "cookie=");
+			JvmPeer local = lan.start(1, "cookie=");
 			JvmPeer neighbour = lan.start(1, "cookie=");
 			JvmPeer remote = lan.start(2, "cookie=", "trust-open=true");
-			awaitUp(2, careful, remote);
-			assertThat(trusted(remote)).containsExactlyInAnyOrder(careful.name(), neighbour.name(), remote.name());
-			assertThat(trusted(careful)).containsExactlyInAnyOrder(careful.name(), neighbour.name());
+			awaitUp(2, local, remote);
+			assertThat(trusted(remote)).containsExactlyInAnyOrder(local.name(), neighbour.name(), remote.name());
+			assertThat(trusted(local)).containsExactlyInAnyOrder(local.name(), neighbour.name());
 
 			neighbour.close();
-			awaitUp(1, careful);
-			assertThat(trusted(careful)).containsExactly(careful.name());
-			assertThat(careful.log()).filteredOn((line) -> line.contains("ignoring " + remote.name()))
+			awaitUp(1, local);
+			assertThat(trusted(local)).containsExactly(local.name());
+			assertThat(local.log()).filteredOn((line) -> line.contains("ignoring " + remote.name()))
 				.singleElement()
 				.asString()
 				.contains("macula.gossip.secret", "macula.gossip.trust-open-cluster");
