@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A JVM node and live Erlang and Elixir nodes are one cluster.
+ * Tests that a JVM node forms one cluster with live Erlang and Elixir nodes.
  */
 @RequiresBeam
 @Timeout(120)
@@ -67,7 +67,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void anElixirNodeIsAMemberAsWell() throws Exception {
+	void whenPeerIsAnElixirNodeShouldLinkAndAnswerItsPing() throws Exception {
 		GossipClusterService jvm = jvm("libcluster", "hush", "cookie");
 		start(jvm);
 		try (BeamPeer elixir = BeamPeer.elixir(directory, BEAM, settings("libcluster", "hush"))) {
@@ -78,7 +78,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void aJvmNodeThatComesLaterIsLinkedToBeamNodes() throws Exception {
+	void whenJvmNodeStartsAfterABeamNodeShouldLinkWithIt() throws Exception {
 		GossipClusterService first = this.cluster.node("first@127.0.0.1", (builder) -> links(builder, "cookie"));
 		start(first);
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM, settings("macula", ""))) {
@@ -115,7 +115,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void aDisconnectedNodeIsDownAndThenLinkedAgain() throws Exception {
+	void whenBeamNodeDisconnectsShouldReportItDownAndThenUpAgain() throws Exception {
 		GossipClusterService jvm = jvm("macula", "", "cookie");
 		start(jvm);
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM, settings("macula", ""))) {
@@ -133,11 +133,11 @@ class BeamClusterTests {
 			throws Exception {
 		GossipClusterService jvm = jvm(format, secret, "cookie", (links) -> links.setHidden(hidden));
 		start(jvm);
-		try (BeamPeer beam = linkedOnce(jvm, format, secret)) {
+		try (BeamPeer beam = startLinkedPeerThatNeverRedials(jvm, format, secret)) {
 			long cut = System.nanoTime();
 			beam.writeLine("erlang:disconnect_node('" + JVM + "').");
 			await().until(() -> this.recorder.events.size() == 4);
-			assertThat(Duration.ofNanos(System.nanoTime() - cut)).as("an interval and a half of 1500 ms, and slack")
+			assertThat(Duration.ofNanos(System.nanoTime() - cut)).as("time to reconnect (1.5 intervals of 1500 ms, plus a margin)")
 				.isLessThan(Duration.ofSeconds(4));
 			assertThat(this.recorder.events).endsWith("NodeDownEvent " + BEAM + " LINK_CLOSED", "NodeUpEvent " + BEAM);
 		}
@@ -148,7 +148,7 @@ class BeamClusterTests {
 		GossipClusterService jvm = jvm("macula", "hush", "cookie",
 				(links) -> links.setConnectTo(ConnectTo.PROVEN_EACH_TIME));
 		start(jvm);
-		try (BeamPeer beam = linkedOnce(jvm, "macula", "hush")) {
+		try (BeamPeer beam = startLinkedPeerThatNeverRedials(jvm, "macula", "hush")) {
 			beam.writeLine("erlang:disconnect_node('" + JVM + "').");
 			await().until(() -> jvm.getNode(NodeName.of(BEAM))
 				.map(GossipNode::lastError)
@@ -161,9 +161,10 @@ class BeamClusterTests {
 	}
 
 	/**
-	 * A BEAM node that has linked to a JVM node, and will not do so again by itself.
+	 * Start a BEAM node, wait until it has linked to the JVM node, and then stop it from
+	 * dialling again.
 	 */
-	private BeamPeer linkedOnce(GossipClusterService jvm, String format, String secret) {
+	private BeamPeer startLinkedPeerThatNeverRedials(GossipClusterService jvm, String format, String secret) {
 		BeamPeer beam = BeamPeer.erlang(directory, BEAM, settings(format, secret));
 		await().until(() -> jvm.getConnected().contains(NodeName.of(BEAM)) && beam.lines().contains("up " + JVM));
 		beam.writeLine("put(content, true).");
@@ -178,19 +179,19 @@ class BeamClusterTests {
 		start(jvm);
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM, settings("macula", ""))) {
 			await().until(() -> jvm.getConnected().contains(NodeName.of(BEAM)));
-			String before = lastHeard(jvm);
-			await().until(() -> !before.equals(lastHeard(jvm)));
+			String before = lastAnnouncementTime(jvm);
+			await().until(() -> !before.equals(lastAnnouncementTime(jvm)));
 			beam.signal("STOP");
 			assertNoNodeGoesDownFor(Duration.ofSeconds(3));
 			beam.signal("CONT");
 			assertNoNodeGoesDownFor(Duration.ofSeconds(2));
 			assertThat(this.recorder.events).containsExactly("NodeDiscoveredEvent " + BEAM, "NodeUpEvent " + BEAM);
-			String heard = lastHeard(jvm);
-			await().until(() -> !heard.equals(lastHeard(jvm)));
+			String beforeSecondPause = lastAnnouncementTime(jvm);
+			await().until(() -> !beforeSecondPause.equals(lastAnnouncementTime(jvm)));
 			beam.signal("STOP");
 			long stopped = System.nanoTime();
 			await().until(() -> this.recorder.events.size() == 3);
-			assertThat(Duration.ofNanos(System.nanoTime() - stopped)).as("five seconds, and what a busy machine adds")
+			assertThat(Duration.ofNanos(System.nanoTime() - stopped)).as("time to detect the paused node (five seconds, plus a margin)")
 				.isLessThan(Duration.ofSeconds(7));
 			assertThat(this.recorder.events).endsWith("NodeDownEvent " + BEAM + " UNRESPONSIVE");
 		}
@@ -205,38 +206,39 @@ class BeamClusterTests {
 				JvmPeer other = JvmPeer.onLoopback("other@127.0.0.1", this.cluster.port(), this.cluster.epmdPort())) {
 			List<NodeName> both = List.of(NodeName.of(BEAM), NodeName.of("other@127.0.0.1"));
 			await().until(() -> jvm.getConnected().containsAll(both));
-			AtomicBoolean loaded = new AtomicBoolean(true);
+			AtomicBoolean sending = new AtomicBoolean(true);
 			List<CompletableFuture<Boolean>> senders = both.stream()
-				.map((node) -> CompletableFuture.supplyAsync(() -> load(jvm, node, loaded),
+				.map((node) -> CompletableFuture.supplyAsync(() -> sendLoad(jvm, node, sending),
 						(sender) -> new Thread(sender, "sender").start()))
 				.toList();
-			String before = lastHeard(jvm);
-			await().until(() -> !before.equals(lastHeard(jvm)));
+			String before = lastAnnouncementTime(jvm);
+			await().until(() -> !before.equals(lastAnnouncementTime(jvm)));
 			beam.signal("STOP");
 			ChildProcess.signal("STOP", other.pid());
 			assertNoNodeGoesDownFor(Duration.ofSeconds(3));
-			assertThat(both).as("their senders are told")
+			assertThat(both).as("paused nodes, to which a large send must be refused")
 				.noneMatch((node) -> jvm.getMessenger().send(node, "nobody", new byte[8_000_000]));
 			beam.signal("CONT");
 			ChildProcess.signal("CONT", other.pid());
 			assertNoNodeGoesDownFor(Duration.ofSeconds(3));
-			loaded.set(false);
-			assertThat(senders).as("whether any was refused").allMatch(CompletableFuture::join);
+			sending.set(false);
+			assertThat(senders).as("each sender had a message refused during the pause").allMatch(CompletableFuture::join);
 			assertThat(this.recorder.events).noneMatch((event) -> event.contains("Down"));
 			assertThat(other.seen(JVM)).containsExactly("up " + JVM);
 		}
 	}
 
 	/**
-	 * Send as much as goes, and return whether some did not go.
+	 * Send messages as fast as possible while the flag is set.
+	 * @return whether any message was refused
 	 */
-	private static boolean load(GossipClusterService from, NodeName to, AtomicBoolean loaded) {
+	private static boolean sendLoad(GossipClusterService from, NodeName to, AtomicBoolean sending) {
 		byte[] message = new byte[200];
 		boolean refused = false;
 		try {
-			while (loaded.get()) {
-				// A sender that asked again and again would take the processor from the
-				// nodes
+			while (sending.get()) {
+				// Block on a full queue, because a retry loop would starve the nodes of
+				// CPU
 				refused |= !from.getMessenger().send(to, "nobody", message, Duration.ofMillis(100));
 			}
 		}
@@ -247,7 +249,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void metadataAndMessagesGoBothWays() throws Exception {
+	void whenLinkedToABeamNodeShouldExchangeMetadataAndMessagesInBothDirections() throws Exception {
 		GossipClusterService jvm = jvm("macula", "", "cookie");
 		jvm.updateMetadata(Map.of("zone", "a"));
 		jvm.getMessenger().register("echo", GossipMessage::body);
@@ -281,7 +283,7 @@ class BeamClusterTests {
 		}
 	}
 
-	private static String lastHeard(GossipClusterService jvm) {
+	private static String lastAnnouncementTime(GossipClusterService jvm) {
 		return jvm.getNode(NodeName.of(BEAM)).map((node) -> node.lastHeardAt().toString()).orElse("");
 	}
 

@@ -53,7 +53,7 @@ class BeamDeploymentTests {
 	}
 
 	@Test
-	void whenTheBeamNodeHasAShortNameTheExplanationShouldLeadToALink() throws Exception {
+	void whenBeamNodeHasAShortNameShouldSuggestAdvertisedHostAndLinkOnceItIsSet() throws Exception {
 		List<String> epmd = new ArrayList<>(this.lan.command(2));
 		epmd.add("epmd");
 		try (ChildProcess daemon = new ChildProcess(new ProcessBuilder(epmd))) {
@@ -74,7 +74,7 @@ class BeamDeploymentTests {
 	}
 
 	@Test
-	void whenTheBeamNodeHasNoEpmdTheExplanationShouldLeadToALink() throws Exception {
+	void whenBeamNodeHasNoEpmdShouldSuggestAFixedPortAndLinkOnceItIsSet() throws Exception {
 		try (BeamPeer beam = BeamPeer.onHost(this.directory, this.lan, 2, "-name", "app@10.77.0.2", "-erl_epmd_port",
 				"6789")) {
 			JvmPeer randomPort = this.lan.start(1, "secret=hush");
@@ -85,7 +85,8 @@ class BeamDeploymentTests {
 			JvmPeer samePort = this.lan.start(1, "name=jvm@10.77.0.1", "secret=hush", "link-port=6789");
 			samePort.awaitUp("app@10.77.0.2");
 
-			// macula does not reconnect to a hidden node, so the JVM node must redial
+			// Macula's Erlang implementation does not reconnect to a hidden node, so the
+			// JVM node must redial
 			beam.writeLine("put(content, true), erlang:disconnect_node('jvm@10.77.0.1').");
 			Awaitility.await()
 				.atMost(Duration.ofSeconds(30))

@@ -35,9 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a JVM node and a BEAM node that announces itself like the original
- * implementations detect each other's joins and departures: in both formats, with and
- * without a secret, hidden and visible.
+ * Tests that a JVM node and a BEAM node detect each other's joins and departures. The
+ * BEAM node behaves like Macula or libcluster. The tests cover both formats, with and
+ * without a secret, and with a hidden and a visible JVM node.
  */
 @RequiresBeam
 @Timeout(120)
@@ -50,8 +50,10 @@ class BeamInteropTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
-	/** An interval and a half, and what a busy machine adds. */
-	private static final Duration UP_AGAIN = INTERVAL.multipliedBy(3).dividedBy(2).plusSeconds(2);
+	/**
+	 * Maximum time to reconnect: 1.5 intervals, plus a margin for a busy machine.
+	 */
+	private static final Duration RECONNECT_TIME = INTERVAL.multipliedBy(3).dividedBy(2).plusSeconds(2);
 
 	@TempDir
 	private static Path directory;
@@ -74,9 +76,10 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * All but those where the original is not told that a link has ended.
+	 * Return the configurations in which the BEAM node redials after a lost link. Macula
+	 * does not, if the JVM node is hidden.
 	 */
-	static Stream<Arguments> clustersThatNoticeTheEnd() {
+	static Stream<Arguments> clustersWhereBeamNodeRedials() {
 		return clusters().filter((cluster) -> cluster.get()[0] != Protocol.MACULA || cluster.get()[2].equals(false));
 	}
 
@@ -89,26 +92,27 @@ class BeamInteropTests {
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings)) {
 			awaitUp(jvm, beam, 1, within(30));
 			beam.writeLine("erlang:disconnect_node('" + JVM + "').");
-			awaitUp(jvm, beam, 2, again());
+			awaitUp(jvm, beam, 2, withinReconnectTime());
 			this.links.cut(BEAM);
-			awaitUp(jvm, beam, 3, again());
+			awaitUp(jvm, beam, 3, withinReconnectTime());
 			beam.kill();
 			awaitDown(3, within(1));
 		}
 		try (BeamPeer killed = BeamPeer.erlang(directory, BEAM.toString(), settings)) {
 			killed.awaitLine("ready"::equals);
-			awaitUp(jvm, killed, 1, again());
+			awaitUp(jvm, killed, 1, withinReconnectTime());
 			killed.writeLine("init:stop().");
 			awaitDown(4, within(10));
 		}
 		try (BeamPeer stopped = BeamPeer.erlang(directory, BEAM.toString(), settings)) {
 			stopped.awaitLine("ready"::equals);
-			awaitUp(jvm, stopped, 1, again());
+			awaitUp(jvm, stopped, 1, withinReconnectTime());
 		}
 	}
 
 	/**
-	 * Each has an EPMD of its own, which tells it where the way to the other begins.
+	 * Each node has its own EPMD, which directs it to a relay in front of the other node.
+	 * The test resets the connections at the relays.
 	 */
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, hidden {1}")
@@ -120,18 +124,18 @@ class BeamInteropTests {
 		jvm.start();
 		other.start();
 		within(30).until(() -> jvm.getStatus().problems().isEmpty() && other.getStatus().problems().isEmpty());
-		try (WireScript jvms = new WireScript(epmdOfJvm);
-				WireScript beams = new WireScript(this.cluster.epmdPort());
-				Relay toJvm = Relay.open(jvms.portOf(JVM.localPart()))) {
-			beams.register(JVM.localPart(), toJvm.port());
+		try (WireScript jvmEpmd = new WireScript(epmdOfJvm);
+				WireScript beamEpmd = new WireScript(this.cluster.epmdPort());
+				Relay toJvm = Relay.open(jvmEpmd.portOf(JVM.localPart()))) {
+			beamEpmd.register(JVM.localPart(), toJvm.port());
 			try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings(protocol, "hush"))) {
 				beam.awaitLine("ready"::equals);
-				try (Relay toBeam = Relay.open(beams.portOf(BEAM.localPart()))) {
-					jvms.register(BEAM.localPart(), toBeam.port());
-					awaitUp(jvm, beam, 1, again());
+				try (Relay toBeam = Relay.open(beamEpmd.portOf(BEAM.localPart()))) {
+					jvmEpmd.register(BEAM.localPart(), toBeam.port());
+					awaitUp(jvm, beam, 1, withinReconnectTime());
 					for (int times = 2; times < 4; times++) {
 						Relay.reset(toJvm, toBeam);
-						awaitUp(jvm, beam, times, again());
+						awaitUp(jvm, beam, times, withinReconnectTime());
 					}
 				}
 			}
@@ -140,12 +144,13 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * It can be connected to from when it has its name, which may be a while before.
+	 * A BEAM node accepts links as soon as it has a name, which can be well before its
+	 * first announcement.
 	 */
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, hidden {1}")
 	@CsvSource({ "MACULA, true", "MACULA, false", "LIBCLUSTER, true", "LIBCLUSTER, false" })
-	void aNodeThatIsLinkedAgainBeforeItAnnouncesItselfIsUpForBothSides(Protocol protocol, boolean hidden)
+	void whenRestartedBeamNodeIsLinkedBeforeItAnnouncesShouldBeUpOnBothSides(Protocol protocol, boolean hidden)
 			throws Exception {
 		GossipClusterService jvm = jvm(protocol, "hush", hidden, this.cluster.epmdPort());
 		jvm.start();
@@ -154,19 +159,19 @@ class BeamInteropTests {
 			awaitUp(jvm, beam, 1, within(30));
 		}
 		awaitSeen(within(1), "up", "down LINK_CLOSED");
-		try (BeamPeer again = BeamPeer.erlangThatWaits(directory, BEAM.toString(), settings)) {
+		try (BeamPeer restarted = BeamPeer.erlangThatWaits(directory, BEAM.toString(), settings)) {
 			awaitSeen(within(30), "up", "down LINK_CLOSED", "up");
-			again.writeLine("start");
-			again.awaitLine("ready"::equals);
-			awaitUp(jvm, again, 1, again());
+			restarted.writeLine("start");
+			restarted.awaitLine("ready"::equals);
+			awaitUp(jvm, restarted, 1, withinReconnectTime());
 			awaitSeen(within(1), "up", "down LINK_CLOSED", "up");
 		}
 	}
 
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, secret \"{1}\", hidden {2}")
-	@MethodSource("clustersThatNoticeTheEnd")
-	void aJvmNodeThatIsKilledStoppedAndStartedAgainIsUpAgain(Protocol protocol, String secret, boolean hidden)
+	@MethodSource("clustersWhereBeamNodeRedials")
+	void whenJvmNodeRestartsAfterAKillOrAStopShouldBeUpAgain(Protocol protocol, String secret, boolean hidden)
 			throws Exception {
 		GossipClusterService other = other(protocol);
 		other.start();
@@ -181,15 +186,15 @@ class BeamInteropTests {
 				stopped.stop();
 				awaitSeen(beam, within(1), "up", "down", "up", "down");
 			}
-			try (JvmPeer again = process(protocol, secret, hidden)) {
-				awaitUp(again, beam, "up", "down", "up", "down", "up");
+			try (JvmPeer restarted = process(protocol, secret, hidden)) {
+				awaitUp(restarted, beam, "up", "down", "up", "down", "up");
 			}
 		}
 	}
 
 	@ParameterizedTest(name = "{0}")
 	@ValueSource(strings = { "", "hush" })
-	void whenHiddenNodeRestartsAndTheOriginalDoesNotRedialShouldExplainIt(String secret) throws Exception {
+	void whenHiddenNodeRestartsAndMaculaDoesNotRedialShouldSuggestMakingItVisible(String secret) throws Exception {
 		GossipClusterService other = other(Protocol.MACULA);
 		other.start();
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings(Protocol.MACULA, secret))) {
@@ -198,21 +203,21 @@ class BeamInteropTests {
 				awaitUp(killed, beam, "up");
 			}
 			awaitSeen(beam, within(1), "up", "down");
-			try (JvmPeer again = process(Protocol.MACULA, secret, true)) {
+			try (JvmPeer restarted = process(Protocol.MACULA, secret, true)) {
 				within(10).until(
-						() -> again.status().stream().anyMatch((line) -> line.contains("distribution.hidden=false")));
-				assertThat(again.seen(BEAM.toString())).isEmpty();
+						() -> restarted.status().stream().anyMatch((line) -> line.contains("distribution.hidden=false")));
+				assertThat(restarted.seen(BEAM.toString())).isEmpty();
 			}
 		}
 	}
 
 	/**
-	 * The original reads a datagram in these steps and has no guard around them: what
-	 * fails here ends it.
+	 * Macula's Erlang implementation checks a signature with these calls and catches no
+	 * exception. A datagram that made one of them fail would crash its gossip process.
 	 */
 	@Test
-	void whenAnnouncementCarriesAPortShouldNotCrashTheOriginalsSignatureCheck() throws Exception {
-		// Serves the EPMD
+	void whenAnnouncementCarriesAPortShouldNotCrashMaculasSignatureCheck() throws Exception {
+		// Start a node that provides the embedded EPMD
 		other(Protocol.MACULA).start();
 		byte[] datagram = new MaculaFormat(List.of(), 1).announcement(JVM, 45_892);
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings(Protocol.MACULA, "hush"))) {
@@ -232,12 +237,13 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * Await that a process of ours is up, from when it says that it is ready.
+	 * Wait until the JVM process and the BEAM node see each other as up. The time limit
+	 * starts when the process reports that it is ready.
 	 */
-	private static void awaitUp(JvmPeer jvm, BeamPeer beam, String... what) {
+	private static void awaitUp(JvmPeer jvm, BeamPeer beam, String... changes) {
 		within(30).until(jvm::isReady);
-		again().untilAsserted(() -> {
-			assertThat(beam.seen(JVM.toString())).isEqualTo(lines(what));
+		withinReconnectTime().untilAsserted(() -> {
+			assertThat(beam.seen(JVM.toString())).isEqualTo(lines(changes));
 			assertThat(jvm.seen(BEAM.toString())).containsExactly("up " + BEAM);
 		});
 	}
@@ -247,25 +253,26 @@ class BeamInteropTests {
 		awaitSeen(limit, Collections.nCopies(times, each).stream().flatMap(List::stream).toArray(String[]::new));
 	}
 
-	private void awaitSeen(ConditionFactory limit, String... what) {
-		List<String> events = Stream.of(what)
-			.map((told) -> told.startsWith("up") ? "NodeUpEvent " + BEAM
-					: told.replace("down", "NodeDownEvent " + BEAM))
+	private void awaitSeen(ConditionFactory limit, String... changes) {
+		List<String> events = Stream.of(changes)
+			.map((change) -> change.startsWith("up") ? "NodeUpEvent " + BEAM
+					: change.replace("down", "NodeDownEvent " + BEAM))
 			.toList();
 		limit.untilAsserted(() -> assertThat(this.recorder.events).filteredOn((event) -> !event.contains("Discovered"))
 			.isEqualTo(events));
 	}
 
-	private static void awaitSeen(BeamPeer beam, ConditionFactory limit, String... what) {
-		limit.untilAsserted(() -> assertThat(beam.seen(JVM.toString())).isEqualTo(lines(what)));
+	private static void awaitSeen(BeamPeer beam, ConditionFactory limit, String... changes) {
+		limit.untilAsserted(() -> assertThat(beam.seen(JVM.toString())).isEqualTo(lines(changes)));
 	}
 
-	private static List<String> lines(String... what) {
-		return Stream.of(what).map((told) -> told + " " + JVM).toList();
+	private static List<String> lines(String... changes) {
+		return Stream.of(changes).map((change) -> change + " " + JVM).toList();
 	}
 
 	/**
-	 * A node of another cluster that stays: it has the EPMD of this host.
+	 * Create a node of another cluster, which keeps the embedded EPMD running while the
+	 * tested nodes restart.
 	 */
 	private GossipClusterService other(Protocol protocol) {
 		return this.cluster.node("other@127.0.0.1",
@@ -303,8 +310,8 @@ class BeamInteropTests {
 				this.cluster.port(), secret, "cookie", this.cluster.epmdPort());
 	}
 
-	private static ConditionFactory again() {
-		return within(UP_AGAIN);
+	private static ConditionFactory withinReconnectTime() {
+		return within(RECONNECT_TIME);
 	}
 
 	private static ConditionFactory within(int seconds) {

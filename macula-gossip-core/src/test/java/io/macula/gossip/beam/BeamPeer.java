@@ -63,7 +63,8 @@ final class BeamPeer extends ChildProcess {
 	}
 
 	/**
-	 * Return what was seen of one node: {@code up name} and {@code down name}, in order.
+	 * Return the {@code up name} and {@code down name} lines that this peer printed for a
+	 * node, in order.
 	 */
 	List<String> seen(String node) {
 		return lines().stream().filter((line) -> line.equals("up " + node) || line.equals("down " + node)).toList();

@@ -19,8 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Twelve processes, all started together, and restarts one after the other, the one that
- * serves EPMD among them: no event is lost or doubled.
+ * Tests rolling restarts in a cluster of ten JVM processes and two BEAM nodes. The
+ * restarts include the process that runs the embedded EPMD. No event may be lost or
+ * duplicated.
  */
 @RequiresBeam
 @Tag("once")
@@ -52,7 +53,7 @@ class MeshTests {
 	}
 
 	@Test
-	void aFullMeshFormsAndSurvivesRollingRestarts() throws Exception {
+	void whenNodesRestartOneByOneShouldRestoreTheFullMeshAndReportEachEventOnce() throws Exception {
 		start(0);
 		await(() -> this.jvms.get(0).isReady());
 		for (int i = 1; i < JVM_NODES; i++) {
@@ -78,16 +79,16 @@ class MeshTests {
 			await(this::isFullMesh);
 		}
 
-		for (JvmPeer never : this.jvms.subList(RESTARTS, JVM_NODES)) {
+		for (JvmPeer neverRestarted : this.jvms.subList(RESTARTS, JVM_NODES)) {
 			for (int i = 0; i < JVM_NODES; i++) {
 				String name = name(i);
-				if (!name.equals(never.name())) {
-					assertThat(never.seen(name)).as("%s saw", never.name())
+				if (!name.equals(neverRestarted.name())) {
+					assertThat(neverRestarted.seen(name)).as("events that %s reported", neverRestarted.name())
 						.isEqualTo((i < RESTARTS) ? List.of("up " + name, "down LINK_CLOSED " + name, "up " + name)
 								: List.of("up " + name));
 				}
 			}
-			BEAMS.forEach((beam) -> assertThat(never.seen(beam)).containsExactly("up " + beam));
+			BEAMS.forEach((beam) -> assertThat(neverRestarted.seen(beam)).containsExactly("up " + beam));
 		}
 		for (BeamPeer beam : this.beams) {
 			for (int i = 0; i < JVM_NODES; i++) {
