@@ -36,7 +36,7 @@ class FirewallTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenOnlyOneNodeListsTheOtherBothShouldSeeEachOther(ConnectionMode mode) throws Exception {
+	void whenOnlyOneNodeListsTheOtherAsAPeerBothShouldConnect(ConnectionMode mode) throws Exception {
 		this.lan.run("no-multicast", "all");
 		this.lan.run("firewall", 1, "45892", "9100");
 		this.lan.run("firewall", 2, "45892", "9100");
@@ -51,7 +51,7 @@ class FirewallTests {
 	}
 
 	@Test
-	void whenThePathDropsLargePacketsBothNodesShouldNameTheMtu() {
+	void whenThePathDropsLargePacketsBothNodesShouldReportAnMtuProblem() {
 		this.lan.run("drop-large", 1400);
 		JvmPeer a = this.lan.start(1, "name=a@10.77.0.1", "secret=hush", "tick-time=10000");
 		JvmPeer b = this.lan.start(2, "name=b@10.77.0.2", "secret=hush", "tick-time=10000", "metadata-bytes=1800");
@@ -62,7 +62,7 @@ class FirewallTests {
 					.anyMatch((line) -> line.contains("has stalled") && line.contains("MTU")));
 		}
 
-		// The error outlasts the link
+		// The MTU error is still reported after the link has closed and reopened
 		Awaitility.await().atMost(Duration.ofSeconds(40)).until(() -> b.seen("a@10.77.0.1").size() >= 3);
 		assertThat(a.status()).anyMatch((line) -> line.startsWith("member b@") && line.contains("MTU"));
 

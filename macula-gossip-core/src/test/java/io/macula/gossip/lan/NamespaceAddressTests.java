@@ -31,15 +31,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 class NamespaceAddressTests {
 
 	/**
-	 * Nothing here is judged by the clock: what takes long at the default interval takes
-	 * a fifth of it.
+	 * One fifth of the default interval, which shortens the tests. They do not measure
+	 * detection times.
 	 */
 	private static final String INTERVAL = "interval=300";
 
-	private static final Duration LONGER_THAN_ANY_LIMIT = Duration.ofMillis(1500);
+	private static final Duration LONGER_THAN_DETECTION_TIME = Duration.ofMillis(1500);
 
 	@Test
-	void nodesFindEachOtherByIpv6InGroupsOfEachScope() {
+	void whenGroupIsIpv6ShouldFormAClusterInEachScope() {
 		List<Settings> clusters = List.of(Settings.of("site", "addr=ff15::6d61:6375", "port=15901"),
 				Settings.of("link", "addr=ff02::6d61:6375", "port=15902"),
 				Settings.of("scoped", "addr=ff02::6d61:6375%eth0", "port=15903"),
@@ -49,18 +49,18 @@ class NamespaceAddressTests {
 			awaitUpByIpv6(hosts, clusters);
 			for (JvmPeer host : hosts) {
 				await().until(() -> host.count("heartbeat", AnnouncementResult.OWN) >= 3);
-				assertThat(host.count("heartbeat", AnnouncementResult.OWN)).as("each comes back once")
+				assertThat(host.count("heartbeat", AnnouncementResult.OWN)).as("own announcements received (each may loop back only once)")
 					.isLessThanOrEqualTo(host.count("heartbeat", AnnouncementResult.SENT));
 			}
 		}
 	}
 
 	/**
-	 * The system looks for duplicates of each address first, and those of the link may be
-	 * ready before the others.
+	 * The operating system runs duplicate address detection before an IPv6 address can be
+	 * used. Link-local addresses may become usable before the others.
 	 */
 	@Test
-	void nodesThatStartWhileTheirIpv6AddressesAreTentativeEndUpWithThem() {
+	void whenIpv6AddressesAreTentativeAtStartShouldUseThemOnceTheyAreReady() {
 		List<Settings> clusters = List.of(Settings.of("site", "addr=ff15::6d61:6375", "port=15901"),
 				Settings.of("heartbeat", "addr=ff02::6d61:6375", "port=15902", "mode=HEARTBEAT"));
 		try (HostLan lan = new HostLan(3, "--ipv6", "--dad")) {
@@ -77,7 +77,7 @@ class NamespaceAddressTests {
 	}
 
 	@Test
-	void nodesWithNothingButLinkLocalAddressesFindEachOther() {
+	void whenHostsHaveOnlyLinkLocalAddressesShouldFormACluster() {
 		List<Settings> clusters = List.of(
 				Settings.of("heartbeat", "addr=ff02::6d61:6375", "port=15902", "mode=HEARTBEAT"),
 				Settings.of("links", "addr=ff02::6d61:6375", "port=15901"));
@@ -88,7 +88,7 @@ class NamespaceAddressTests {
 	}
 
 	@Test
-	void whereThereIsNoMulticastPeersAndBroadcastFormClusters() {
+	void whenMulticastIsUnavailableShouldFormClustersThroughPeersOrBroadcast() {
 		String peers = "peers=10.77.0.1,10.77.0.2,10.77.0.3,10.77.0.4";
 		String fewer = "peers=10.77.0.1,10.77.0.2,10.77.0.3";
 		Settings broadcast = Settings.of("broadcast", "addr=255.255.255.255", "port=15901");
@@ -106,7 +106,8 @@ class NamespaceAddressTests {
 					join(List.of(broadcast, links, heartbeat, mixedLinks.with(fewer), mixedHeartbeat.with(fewer)))));
 			List.of(broadcast, links, heartbeat).forEach((settings) -> awaitUpOnce(settings, hosts));
 
-			// The others know only the one that was told of them, until multicast works
+			// Until multicast works, hosts 1 to 3 see only host 4, which lists them as
+			// peers
 			for (Settings settings : List.of(mixedLinks, mixedHeartbeat)) {
 				ClusterView mixed = new ClusterView(settings.cluster(), hosts);
 				await().until(() -> mixed.up(hosts.get(3)).size() == 3
@@ -121,8 +122,8 @@ class NamespaceAddressTests {
 	}
 
 	/**
-	 * As after packets of its link were lost again and again, and with them three of its
-	 * announcements.
+	 * Simulates repeated packet loss that stalls a link and also drops three
+	 * announcements in a row.
 	 */
 	@Test
 	void whenNodeAnswersOnlyUnicastShouldNotReportItDown() {
@@ -136,7 +137,7 @@ class NamespaceAddressTests {
 			hosts.forEach(JvmPeer::forget);
 			lan.run("no-tcp");
 			lan.run("no-multicast", "all");
-			ClusterView.assertNothingSeenFor(LONGER_THAN_ANY_LIMIT, linked);
+			ClusterView.assertNothingSeenFor(LONGER_THAN_DETECTION_TIME, linked);
 		}
 	}
 
@@ -151,7 +152,7 @@ class NamespaceAddressTests {
 			await().untilAsserted(() -> assertThat(hosts.get(0).status("links")).contains("health UP")
 				.anyMatch(
 						(line) -> line.startsWith("problem This node's own announcements on 'eth0' do not loop back")));
-			ClusterView.assertNothingSeenFor(LONGER_THAN_ANY_LIMIT, cluster);
+			ClusterView.assertNothingSeenFor(LONGER_THAN_DETECTION_TIME, cluster);
 			assertThat(hosts.get(1).status("links")).contains("health UP")
 				.noneMatch((line) -> line.startsWith("problem"));
 			lan.run("heal");
@@ -162,7 +163,7 @@ class NamespaceAddressTests {
 	}
 
 	@Test
-	void aHostOnTwoLansIsUpOnBothAndTheLossOfOneLeavesTheOther() {
+	void whenHostOnTwoLansLosesOneShouldStayConnectedOnTheOther() {
 		Settings wide = Settings.of("wide", "port=15901", "secret=secret", "interfaces=10.77.0.0/24,10.78.0.0/24");
 		try (HostLan lan = new HostLan(3)) {
 			lan.run("plug", 1, 2);
@@ -184,7 +185,8 @@ class NamespaceAddressTests {
 			lan.run("unplug", 1, 2);
 			String far = cluster.names(hosts).get(2);
 			cluster.assertSeen(lost, HostCluster.UNRESPONSIVE_WITHIN, List.of(both), List.of(far), "down UNRESPONSIVE");
-			// Once the cable is back, a probe would find the link closed instead
+			// Check before the interface returns, because a later probe would report
+			// LINK_CLOSED instead
 			cluster.assertSeen(lost, HostCluster.UNRESPONSIVE_WITHIN, hosts.subList(2, 3), cluster.names(List.of(both)),
 					"down UNRESPONSIVE");
 			assertThat(both.status("wide")).anyMatch((line) -> line.startsWith("problem No active interface"));
@@ -198,8 +200,8 @@ class NamespaceAddressTests {
 	}
 
 	/**
-	 * On Linux a socket is given what comes for an IPv6 group on any interface where some
-	 * socket joined it.
+	 * On Linux, a socket receives an IPv6 group's datagrams from every interface on which
+	 * any socket has joined that group.
 	 */
 	@Test
 	void whenThereAreTwoIpv6LansShouldDiscoverOnlyNodesOnAttachedOnesAndEachOnce() {
@@ -213,17 +215,17 @@ class NamespaceAddressTests {
 			lan.run("unplug", 3, 1);
 			JvmPeer middle = lan.start(1, join(List.of(near, both)));
 			JvmPeer neighbour = lan.start(2, join(List.of(near)));
-			JvmPeer stranger = lan.start(3, join(List.of(far)));
+			JvmPeer farHost = lan.start(3, join(List.of(far)));
 			await().untilAsserted(() -> {
 				assertThat(middle.up("near")).containsExactlyInAnyOrder(middle.name("both"), neighbour.name("near"));
 				assertThat(middle.up("both")).containsExactlyInAnyOrder(middle.name("near"), neighbour.name("near"),
-						stranger.name("far"));
+						farHost.name("far"));
 				assertThat(neighbour.up("near")).hasSize(2);
-				assertThat(stranger.up("far")).containsExactly(middle.name("both"));
+				assertThat(farHost.up("far")).containsExactly(middle.name("both"));
 			});
 			await().until(() -> middle.count("both", AnnouncementResult.OWN) >= 8);
-			assertThat(middle.seen("near", stranger.name("far"))).isEmpty();
-			assertThat(middle.count("both", AnnouncementResult.OWN)).as("each comes back once")
+			assertThat(middle.seen("near", farHost.name("far"))).isEmpty();
+			assertThat(middle.count("both", AnnouncementResult.OWN)).as("own announcements received (each may loop back only once)")
 				.isLessThanOrEqualTo(middle.count("both", AnnouncementResult.SENT));
 		}
 	}
@@ -263,8 +265,8 @@ class NamespaceAddressTests {
 	private record Settings(String cluster, List<String> settings) {
 
 		/**
-		 * An application name of its own for each cluster: the nodes of one process that
-		 * link need different names.
+		 * Create settings that use the cluster name as the application name, because
+		 * linked nodes in one process need different names.
 		 */
 		private static Settings of(String cluster, String... settings) {
 			return new Settings(cluster, List.of("cluster=" + cluster, "app=" + cluster, INTERVAL)).with(settings);

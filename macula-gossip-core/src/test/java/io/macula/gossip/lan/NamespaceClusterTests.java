@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A LAN that fails, and five hosts on it, each with a node that links and one that goes
- * by heartbeats, at the default interval.
+ * Tests for partitions and packet loss on a LAN of five hosts. Each host runs one node
+ * with links and one in heartbeat mode, at the default interval.
  */
 @Tag("timed")
 @Tag("once")
@@ -27,19 +27,19 @@ class NamespaceClusterTests extends NamespaceFixture {
 	}
 
 	@Test
-	void aPartitionTakesEachSideDownForTheOtherUntilItHeals() {
-		forgetGaps();
+	void whenPartitionedShouldReportTheOtherSideDownUntilThePartitionHeals() {
+		awaitNormalDetectionTimes();
 		List<JvmPeer> left = this.hosts.subList(0, 2);
 		List<JvmPeer> right = this.hosts.subList(2, 5);
 		long cut = HostCluster.now();
 		this.lan.run("partition", "1 2", "3 4 5");
-		acrossSeen(cut, HostCluster.UNRESPONSIVE_WITHIN, this.links, left, right, "down UNRESPONSIVE");
-		acrossSeen(cut, HostCluster.SILENT_WITHIN, this.heartbeat, left, right, "down SILENT");
+		assertSeenAcrossPartition(cut, HostCluster.UNRESPONSIVE_WITHIN, this.links, left, right, "down UNRESPONSIVE");
+		assertSeenAcrossPartition(cut, HostCluster.SILENT_WITHIN, this.heartbeat, left, right, "down SILENT");
 
 		long healed = HostCluster.now();
 		this.lan.run("heal");
-		acrossSeen(healed, HostCluster.UP_WITHIN, this.links, left, right, "down UNRESPONSIVE", "up");
-		acrossSeen(healed, HostCluster.UP_WITHIN, this.heartbeat, left, right, "down SILENT", "up");
+		assertSeenAcrossPartition(healed, HostCluster.UP_WITHIN, this.links, left, right, "down UNRESPONSIVE", "up");
+		assertSeenAcrossPartition(healed, HostCluster.UP_WITHIN, this.heartbeat, left, right, "down SILENT", "up");
 		for (ClusterView cluster : List.of(this.links, this.heartbeat)) {
 			cluster.assertNothingSeen(left, cluster.names(left));
 			cluster.assertNothingSeen(right, cluster.names(right));
@@ -56,28 +56,29 @@ class NamespaceClusterTests extends NamespaceFixture {
 
 	@Test
 	void whenLossIsOneWayShouldReportBothDownWithLinksAndOnlyTheSilentOneWithHeartbeats() {
-		forgetGaps();
-		List<JvmPeer> unheard = this.hosts.subList(0, 1);
-		List<JvmPeer> deaf = this.hosts.subList(1, 2);
+		awaitNormalDetectionTimes();
+		List<JvmPeer> blockedSender = this.hosts.subList(0, 1);
+		List<JvmPeer> blockedReceiver = this.hosts.subList(1, 2);
 		List<JvmPeer> others = this.hosts.subList(2, 5);
 		long cut = HostCluster.now();
 		this.lan.run("drop-from", 1, 2);
-		this.links.assertSeen(cut, HostCluster.UNRESPONSIVE_WITHIN, deaf, this.links.names(unheard),
+		this.links.assertSeen(cut, HostCluster.UNRESPONSIVE_WITHIN, blockedReceiver, this.links.names(blockedSender),
 				"down UNRESPONSIVE");
-		this.links.assertSeen(cut, HostCluster.UNRESPONSIVE_WITHIN, unheard, this.links.names(deaf),
+		this.links.assertSeen(cut, HostCluster.UNRESPONSIVE_WITHIN, blockedSender, this.links.names(blockedReceiver),
 				"down LINK_CLOSED");
-		this.heartbeat.assertSeen(cut, HostCluster.SILENT_WITHIN, deaf, this.heartbeat.names(unheard), "down SILENT");
-		// It hears the other, tries to link again, and must not flap
+		this.heartbeat.assertSeen(cut, HostCluster.SILENT_WITHIN, blockedReceiver, this.heartbeat.names(blockedSender), "down SILENT");
+		// Host 1 still receives announcements from host 2 and redials it, which must
+		// cause no further events
 		this.links.assertNothingMoreSeenFor(Duration.ofSeconds(4));
 
 		long healed = HostCluster.now();
 		this.lan.run("heal");
-		this.links.assertSeen(healed, HostCluster.UP_WITHIN, deaf, this.links.names(unheard), "down UNRESPONSIVE",
+		this.links.assertSeen(healed, HostCluster.UP_WITHIN, blockedReceiver, this.links.names(blockedSender), "down UNRESPONSIVE",
 				"up");
-		this.links.assertSeen(healed, HostCluster.UP_WITHIN, unheard, this.links.names(deaf), "down LINK_CLOSED", "up");
-		this.heartbeat.assertSeen(healed, HostCluster.UP_WITHIN, deaf, this.heartbeat.names(unheard), "down SILENT",
+		this.links.assertSeen(healed, HostCluster.UP_WITHIN, blockedSender, this.links.names(blockedReceiver), "down LINK_CLOSED", "up");
+		this.heartbeat.assertSeen(healed, HostCluster.UP_WITHIN, blockedReceiver, this.heartbeat.names(blockedSender), "down SILENT",
 				"up");
-		this.heartbeat.assertNothingSeen(unheard, this.heartbeat.names(deaf));
+		this.heartbeat.assertNothingSeen(blockedSender, this.heartbeat.names(blockedReceiver));
 		for (ClusterView cluster : List.of(this.links, this.heartbeat)) {
 			cluster.assertNothingSeen(others, cluster.names(this.hosts));
 			cluster.assertNothingSeen(this.hosts, cluster.names(others));
@@ -90,13 +91,13 @@ class NamespaceClusterTests extends NamespaceFixture {
 		ClusterView.assertNothingSeenFor(Duration.ofSeconds(30), this.links);
 		long healed = HostCluster.now();
 		this.lan.run("heal");
-		// By heartbeats three announcements lost in a row take a node down.
+		// In heartbeat mode, three lost announcements in a row cause a down event
 		Awaitility.await().until(() -> HostCluster.now() > healed + HostCluster.UP_WITHIN.toMillis());
-		assertThat(this.heartbeat.isWhole()).isTrue();
+		assertThat(this.heartbeat.isFullMesh()).isTrue();
 		for (ClusterView.Observation seen : this.heartbeat.observations(this.hosts, this.heartbeat.names(this.hosts))) {
-			for (int i = 0; i < seen.told().size(); i++) {
-				assertThat(seen.told().get(i).what()).as("%s", seen).isEqualTo((i % 2 == 0) ? "down SILENT" : "up");
-				assertThat(seen.told().get(i).at()).as("%s", seen)
+			for (int i = 0; i < seen.events().size(); i++) {
+				assertThat(seen.events().get(i).what()).as("events alternate between down and up in %s", seen).isEqualTo((i % 2 == 0) ? "down SILENT" : "up");
+				assertThat(seen.events().get(i).at()).as("time of each event in %s", seen)
 					.isLessThan(healed + HostCluster.UP_WITHIN.toMillis());
 			}
 		}
@@ -104,13 +105,14 @@ class NamespaceClusterTests extends NamespaceFixture {
 	}
 
 	/**
-	 * What was late or lost in another test gives the nodes of this one more time.
+	 * Wait until the failure detection times are back to normal. Announcements that were
+	 * late or lost in an earlier test extend them.
 	 */
-	private void forgetGaps() {
+	private void awaitNormalDetectionTimes() {
 		ClusterView.assertNothingSeenFor(HostCluster.GAPS_FORGOTTEN_WITHIN, this.links, this.heartbeat);
 	}
 
-	private static void acrossSeen(long since, Duration within, ClusterView cluster, List<JvmPeer> left,
+	private static void assertSeenAcrossPartition(long since, Duration within, ClusterView cluster, List<JvmPeer> left,
 			List<JvmPeer> right, String... expected) {
 		cluster.assertSeen(since, within, left, cluster.names(right), expected);
 		cluster.assertSeen(since, within, right, cluster.names(left), expected);

@@ -73,8 +73,8 @@ abstract class NamespaceFixture {
 	}
 
 	@BeforeEach
-	void makeWhole() {
-		if (sharedLan == null || !sharedCluster.isWhole()) {
+	void ensureFullMesh() {
+		if (sharedLan == null || !sharedCluster.isFullMesh()) {
 			closeAll();
 			startAll();
 		}

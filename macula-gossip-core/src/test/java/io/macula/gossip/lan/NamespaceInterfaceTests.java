@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Hosts whose addresses and interfaces change, each with a node that links and one that
- * goes by heartbeats, at the default interval.
+ * Tests for hosts whose addresses and interfaces change. Each host runs one node with
+ * links and one in heartbeat mode, at the default interval.
  */
 @Tag("timed")
 @Tag("once")
@@ -23,8 +23,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class NamespaceInterfaceTests extends NamespaceFixture {
 
 	/**
-	 * An attempt that failed waits for one interval, the next for two, and then for the
-	 * next announcement.
+	 * Maximum time to link after failed attempts. A node backs off for one interval after
+	 * the first failure and for two after the second, and then waits for the next
+	 * announcement.
 	 */
 	private static final Duration LINKED_AFTER_FAILURES_WITHIN = HostCluster.UP_WITHIN
 		.plus(Duration.ofMillis(1500).multipliedBy(2));
@@ -38,22 +39,22 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 		JvmPeer moving = this.hosts.get(2);
 		List<JvmPeer> others = List.of(this.hosts.get(0), this.hosts.get(1), this.hosts.get(3));
 		List<String> before = this.links.names(List.of(moving));
-		List<String> beating = this.heartbeat.names(List.of(moving));
+		List<String> heartbeatNames = this.heartbeat.names(List.of(moving));
 		long moved = HostCluster.now();
 		this.lan.run("address", 3, "10.77.0.105");
 		List<String> after = moved(before);
 
 		this.links.assertSeen(moved, HostCluster.UP_WITHIN, others, after, "up");
-		this.heartbeat.assertSeen(moved, HostCluster.UP_WITHIN, others, moved(beating), "up");
-		// It tells its name here once it has told it to the others
+		this.heartbeat.assertSeen(moved, HostCluster.UP_WITHIN, others, moved(heartbeatNames), "up");
+		// The process may report its new name to the test only after it has announced it
 		Awaitility.await().untilAsserted(() -> {
 			assertThat(this.links.names(List.of(moving))).isEqualTo(after);
-			assertThat(this.heartbeat.names(List.of(moving))).isEqualTo(moved(beating));
+			assertThat(this.heartbeat.names(List.of(moving))).isEqualTo(moved(heartbeatNames));
 		});
-		// Its address has gone, and with it the way to close the link
+		// The node has lost its old address, so it cannot close its links cleanly
 		this.links.assertSeen(moved, HostCluster.UNRESPONSIVE_WITHIN, others, before, "down UNRESPONSIVE");
-		// Nor can a farewell come from where its announcements came
-		this.heartbeat.assertSeen(moved, HostCluster.SILENT_WITHIN, others, beating, "down SILENT");
+		// The node cannot send a leave message from its old address either
+		this.heartbeat.assertSeen(moved, HostCluster.SILENT_WITHIN, others, heartbeatNames, "down SILENT");
 		this.links.assertSeen(moved, HostCluster.UP_WITHIN, List.of(moving), this.links.names(others), "down STOPPED",
 				"up");
 		this.heartbeat.assertSeen(moved, HostCluster.UP_WITHIN, List.of(moving), this.heartbeat.names(others),
@@ -81,12 +82,13 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 
 	@Test
 	void whenInterfaceIsBrieflyDownOrRecreatedShouldCauseNoDownEvent() {
-		// First, because it is slow on a busy machine and would prolong the outage
+		// Recreate the interface first: this is slow on a busy machine and would prolong
+		// the other host's outage
 		this.lan.run("replug", 4);
 		this.lan.run("link-down", 3);
 		ClusterView.assertNothingSeenFor(Duration.ofSeconds(2), this.links, this.heartbeat);
 		this.lan.run("link-up", 3);
-		// Longer than silence lasts until it is judged
+		// Wait longer than the failure detection time
 		ClusterView.assertNothingSeenFor(HostCluster.UNRESPONSIVE_WITHIN, this.links, this.heartbeat);
 	}
 
@@ -127,7 +129,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void nodesThatStartWithoutANetworkJoinWhenItAppears() throws Exception {
+	void whenStartedWithoutANetworkShouldJoinOnceItAppears() throws Exception {
 		this.lan.run("unplug", 5);
 		this.lan.run("unplug", 6);
 		this.lan.run("link-down", 6, "lo");
@@ -140,7 +142,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 			assertThat(onNothing.status("links")).contains("health DOWN")
 				.anyMatch((line) -> line.startsWith("problem There is no network"));
 
-			long there = HostCluster.now();
+			long restored = HostCluster.now();
 			this.lan.run("plug", 5);
 			this.lan.run("plug", 6);
 			this.lan.run("link-up", 6, "lo");
@@ -150,8 +152,8 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 				.atMost(HostCluster.UP_WITHIN)
 				.until(() -> grown.names(late).get(0).endsWith("@10.77.0.5")
 						&& grown.names(late).get(1).endsWith("@10.77.0.6"));
-			grown.assertSeen(there, HostCluster.UP_WITHIN, this.hosts, grown.names(late), "up");
-			grown.assertSeen(there, HostCluster.UP_WITHIN, late, grown.names(grown.peers()), "up");
+			grown.assertSeen(restored, HostCluster.UP_WITHIN, this.hosts, grown.names(late), "up");
+			grown.assertSeen(restored, HostCluster.UP_WITHIN, late, grown.names(grown.peers()), "up");
 			assertThat(this.hosts.get(0).allSeen("links")).hasSize(2);
 			Awaitility.await()
 				.atMost(HostCluster.UP_WITHIN)
@@ -166,33 +168,34 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 		this.lan.run("exec", 5, "ip", "route", "flush", "dev", "eth0");
 		try (JvmPeer late = HostCluster.startOnHost(this.lan, 5)) {
 			ClusterView linked = new ClusterView("links", List.of(this.hosts.get(0), this.hosts.get(1), late));
-			ClusterView beating = new ClusterView("heartbeat", linked.peers());
-			Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !beating.names(List.of(late)).contains(""));
-			beating.assertSeen(HostCluster.now(), HostCluster.UP_WITHIN, this.hosts, beating.names(List.of(late)),
+			ClusterView heartbeatView = new ClusterView("heartbeat", linked.peers());
+			Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !heartbeatView.names(List.of(late)).contains(""));
+			heartbeatView.assertSeen(HostCluster.now(), HostCluster.UP_WITHIN, this.hosts, heartbeatView.names(List.of(late)),
 					"up");
 			Awaitility.await()
 				.atMost(HostCluster.UP_WITHIN)
 				.untilAsserted(() -> assertThat(late.status("links"))
 					.anyMatch((line) -> line.matches("member .* DISCOVERED .* connection failed: .* unreachable.*")));
 
-			long there = HostCluster.now();
+			long restored = HostCluster.now();
 			this.lan.run("exec", 5, "ip", "route", "replace", "10.77.0.0/24", "dev", "eth0");
-			linked.assertSeen(there, LINKED_AFTER_FAILURES_WITHIN, this.hosts, linked.names(List.of(late)), "up");
-			linked.assertSeen(there, LINKED_AFTER_FAILURES_WITHIN, List.of(late), this.links.names(this.hosts), "up");
+			linked.assertSeen(restored, LINKED_AFTER_FAILURES_WITHIN, this.hosts, linked.names(List.of(late)), "up");
+			linked.assertSeen(restored, LINKED_AFTER_FAILURES_WITHIN, List.of(late), this.links.names(this.hosts), "up");
 			stop(late);
 		}
 	}
 
 	/**
-	 * Stop a process, which leaves nothing that later tests would see.
+	 * Stop a process and wait until the shared hosts report it as down, so that its
+	 * events do not reach a later test.
 	 */
 	private void stop(JvmPeer peer) throws Exception {
 		List<String> name = this.links.names(List.of(peer));
-		List<String> beating = this.heartbeat.names(List.of(peer));
+		List<String> heartbeatNames = this.heartbeat.names(List.of(peer));
 		long stopped = HostCluster.now();
 		peer.stop();
 		this.links.assertSeen(stopped, HostCluster.UP_WITHIN, this.hosts, name, "up", "down LINK_CLOSED");
-		this.heartbeat.assertSeen(stopped, HostCluster.UP_WITHIN, this.hosts, beating, "up", "down LEFT");
+		this.heartbeat.assertSeen(stopped, HostCluster.UP_WITHIN, this.hosts, heartbeatNames, "up", "down LEFT");
 	}
 
 }

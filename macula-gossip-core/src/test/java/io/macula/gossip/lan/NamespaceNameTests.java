@@ -31,24 +31,25 @@ class NamespaceNameTests extends NamespaceFixture {
 	void whenNameIsInUseOnAnotherHostShouldRefuseTheSecondNodeAndWarnBoth() throws Exception {
 		JvmPeer owner = this.hosts.get(0);
 		JvmPeer witness = this.hosts.get(1);
-		try (JvmPeer twin = this.lan.start(3, "cluster=links", "name=" + owner.name("links"), "--", "cluster=heartbeat",
+		try (JvmPeer duplicate = this.lan.start(3, "cluster=links", "name=" + owner.name("links"), "--", "cluster=heartbeat",
 				"name=" + owner.name("heartbeat"), "port=15893", "mode=HEARTBEAT")) {
-			Awaitility.await().atMost(Duration.ofSeconds(20)).until(twin::isReady);
-			// Longer than silence lasts until it is judged
+			Awaitility.await().atMost(Duration.ofSeconds(20)).until(duplicate::isReady);
+			// Wait longer than the failure detection time
 			ClusterView.assertNothingSeenFor(HostCluster.UNRESPONSIVE_WITHIN, this.links, this.heartbeat);
 			assertThat(owner.count("links", AnnouncementResult.CONFLICT)).isPositive();
 			assertThat(owner.count("heartbeat", AnnouncementResult.CONFLICT)).isPositive();
-			assertThat(twin.count("links", AnnouncementResult.CONFLICT)).isPositive();
-			assertThat(twin.count("heartbeat", AnnouncementResult.CONFLICT)).isPositive();
-			assertThat(twin.up("links")).isEmpty();
-			// Anybody can send datagrams: they change nobody's health
+			assertThat(duplicate.count("links", AnnouncementResult.CONFLICT)).isPositive();
+			assertThat(duplicate.count("heartbeat", AnnouncementResult.CONFLICT)).isPositive();
+			assertThat(duplicate.up("links")).isEmpty();
+			// Anyone can send a conflicting announcement, so it must not affect health
 			assertThat(owner.status("links")).contains("health UP");
 			assertThat(owner.status("heartbeat")).contains("health UP");
 			assertThat(witness.status("links")).contains("health UP");
-			assertThat(twin.status("links"))
+			assertThat(duplicate.status("links"))
 				.anyMatch((line) -> line.matches("member .* DISCOVERED .*not_allowed.*another live node.*"));
-			twin.stop();
-			// Its farewell does not come from where the name is
+			duplicate.stop();
+			// The duplicate's leave message is ignored, because it does not come from the
+			// owner's address
 			ClusterView.assertNothingSeenFor(Duration.ofSeconds(2), this.links, this.heartbeat);
 		}
 		assertThat(List.of(owner, witness)).allMatch(JvmPeer::isAlive);

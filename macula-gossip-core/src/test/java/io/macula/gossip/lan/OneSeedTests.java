@@ -33,7 +33,7 @@ class OneSeedTests {
 	}
 
 	@Test
-	void whenTheSeedHasGoneTheMeshShouldHealAndForgetIt() throws Exception {
+	void whenTheSeedHasStoppedShouldRecoverFromAPartitionAndForgetStoppedPeers() throws Exception {
 		this.lan.run("no-multicast", "all");
 		for (int host = 1; host <= 3; host++) {
 			this.lan.run("firewall", host, "45892", "9100");
@@ -47,7 +47,8 @@ class OneSeedTests {
 		b.awaitUp("n3@10.77.0.3");
 
 		this.lan.run("partition", "2", "3");
-		// Until the node is dropped from the table, and so is no longer redialled
+		// Wait until each node has dropped the other from its table and stopped
+		// redialling
 		awaitAbsent(b, "member ");
 		awaitAbsent(c, "member ");
 		this.lan.run("heal");
@@ -80,7 +81,8 @@ class OneSeedTests {
 		this.lan.run("exec", 1, "nft",
 				"add table ip count; add chain ip count out { type filter hook output priority 0; }; add counter ip count unicast; "
 						+ "add rule ip count out ip daddr 10.77.0.0/24 counter name unicast");
-		// Three intervals without a packet; a link ticks only every ten
+		// Expect three intervals without a unicast packet. A link sends a keep-alive tick
+		// only every ten intervals.
 		Awaitility.await()
 			.during(Duration.ofMillis(4500))
 			.atMost(Duration.ofSeconds(60))

@@ -32,7 +32,7 @@ class TranslatedAddressTests {
 	void whenEveryPortIsPublishedUnderAnotherNumberNodesShouldLink() {
 		this.lan.run("container", 1, 4, "udp:31000:45892", "tcp:31001:9100");
 		this.lan.run("container", 2, 5, "udp:32000:45892", "tcp:32001:9100");
-		// The same list on both, so each node is its own peer too
+		// Both nodes use the same peer list, so each node also lists itself
 		String peers = "peers=10.77.0.1:31000,10.77.0.2:32000";
 		JvmPeer a = container(4, 1, 31000, peers);
 		JvmPeer b = container(5, 2, 32000, peers);
