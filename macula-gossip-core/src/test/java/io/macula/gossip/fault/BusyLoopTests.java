@@ -32,8 +32,8 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 
 /**
- * Tests that a node still announces itself while its ticks are delayed. The test acts as
- * the clock and the scheduler. The interval is 1500 ms.
+ * Tests for {@link GossipLoop}. A node must still announce itself while its ticks are
+ * delayed. The test acts as the clock and the scheduler. The interval is 1500 ms.
  */
 class BusyLoopTests {
 
@@ -69,19 +69,19 @@ class BusyLoopTests {
 	}
 
 	@Test
-	void whenEffectsAreSlowShouldAnnounceBetweenThem() {
+	void whenNodeUpCallbacksAreSlowShouldAnnounceBetweenThem() {
 		start();
 		willAnswer((invocation) -> this.millis += 1000).given(this.owner).up(any());
-		hear(6);
+		receiveAnnouncements(6);
 		assertThat(this.announcedAt).containsExactly(0, 2000, 4000, 6000);
 	}
 
 	@Test
 	void whenAnnouncementIsOverdueShouldSendItFromTheReceiverAndNotAgainOnTheLateTick() {
 		start();
-		listenAt(1650);
-		listenAt(1651);
-		listenAt(1652);
+		pollReceiverAt(1650);
+		pollReceiverAt(1651);
+		pollReceiverAt(1652);
 		tick();
 		this.millis = 3151;
 		tick();
@@ -89,15 +89,15 @@ class BusyLoopTests {
 	}
 
 	@Test
-	void nothingIsAnnouncedBeforeTheStart() {
-		listenAt(5000);
+	void whenNotStartedShouldNotAnnounce() {
+		pollReceiverAt(5000);
 		assertThat(this.announcedAt).isEmpty();
 	}
 
 	@Test
-	void whenStoppingShouldNotAnnounceBetweenEffects() {
+	void whenStoppingShouldNotAnnounceBetweenNodeDownCallbacks() {
 		start();
-		hear(2);
+		receiveAnnouncements(2);
 		this.millis = 5000;
 		this.loop.close();
 		verify(this.owner, times(2)).down(any(), any());
@@ -122,12 +122,12 @@ class BusyLoopTests {
 		this.ticks.get(this.ticks.size() - 1).run();
 	}
 
-	private void listenAt(int millis) {
+	private void pollReceiverAt(int millis) {
 		this.millis = millis;
 		this.loop.input(Membership::receiverPolled);
 	}
 
-	private void hear(int nodes) {
+	private void receiveAnnouncements(int nodes) {
 		this.loop.input((membership, now) -> {
 			for (int i = 1; i <= nodes; i++) {
 				membership.announcementReceived(NodeName.of("n@10.0.0." + i),

@@ -33,7 +33,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ClockJumpTests {
 
 	/**
-	 * More than the limits of silence are.
+	 * Number of intervals to wait after each jump. This exceeds the failure detection
+	 * time.
 	 */
 	private static final int INTERVALS = 8;
 
@@ -70,9 +71,9 @@ class ClockJumpTests {
 			this.clock.offset = jump;
 			long ticks = ticks();
 			long sent = node.getAnnouncementCount(AnnouncementResult.SENT);
-			long heard = node.getAnnouncementCount(AnnouncementResult.ACCEPTED);
+			long received = node.getAnnouncementCount(AnnouncementResult.ACCEPTED);
 			await().until(() -> node.getAnnouncementCount(AnnouncementResult.SENT) >= sent + INTERVALS
-					&& node.getAnnouncementCount(AnnouncementResult.ACCEPTED) >= heard + INTERVALS);
+					&& node.getAnnouncementCount(AnnouncementResult.ACCEPTED) >= received + INTERVALS);
 			await().until(() -> ticks() >= ticks + INTERVALS);
 			GossipNode found = node.getNode(other.getNodeName()).orElseThrow();
 			assertThat(found.lastHeardAt()).isCloseTo(this.clock.instant(), within(5));
@@ -83,7 +84,8 @@ class ClockJumpTests {
 		assertThat(this.seenByOther.events).containsExactly("NodeDiscoveredEvent a@127.0.0.1",
 				"NodeUpEvent a@127.0.0.1");
 		other.stop();
-		// A farewell tells when it was said, and a day later it counts for nothing
+		// The leave message's timestamp is a day off this node's clock, so the node
+		// ignores it
 		String reason = (mode == ConnectionMode.HEARTBEAT) ? "SILENT" : "LINK_CLOSED";
 		await().until(() -> this.seen.events.contains("NodeDownEvent b@127.0.0.1 " + reason));
 	}

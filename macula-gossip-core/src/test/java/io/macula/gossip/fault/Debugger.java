@@ -40,7 +40,7 @@ final class Debugger implements AutoCloseable {
 
 	/**
 	 * Attach to a process.
-	 * @param port where its JVM waits for debuggers
+	 * @param port the debug port of its JVM
 	 */
 	Debugger(int port) throws Exception {
 		AttachingConnector connector = Bootstrap.virtualMachineManager()
@@ -58,7 +58,7 @@ final class Debugger implements AutoCloseable {
 	}
 
 	/**
-	 * Return the options of a JVM that waits for debuggers on this machine.
+	 * Return the JVM option that opens a debug port on the loopback interface.
 	 */
 	static String options(int port) {
 		return "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:" + port;
@@ -111,11 +111,11 @@ final class Debugger implements AutoCloseable {
 	}
 
 	private BreakpointRequest breakAt(String type, String method) {
-		Method there = type(type).methodsByName(method)
+		Method target = type(type).methodsByName(method)
 			.stream()
 			.min(Comparator.comparing((candidate) -> candidate.argumentTypeNames().size()))
 			.orElseThrow();
-		BreakpointRequest request = this.machine.eventRequestManager().createBreakpointRequest(there.location());
+		BreakpointRequest request = this.machine.eventRequestManager().createBreakpointRequest(target.location());
 		request.setSuspendPolicy(EventRequest.SUSPEND_EVENT_THREAD);
 		request.enable();
 		return request;
@@ -146,7 +146,7 @@ final class Debugger implements AutoCloseable {
 		return this.machine.classesByName(name)
 			.stream()
 			.findFirst()
-			.orElseThrow(() -> new AssertionError("Not loaded: " + name));
+			.orElseThrow(() -> new AssertionError("Class is not loaded in the debugged process: " + name));
 	}
 
 	@Override

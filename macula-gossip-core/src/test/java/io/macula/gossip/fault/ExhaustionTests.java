@@ -54,36 +54,37 @@ class ExhaustionTests {
 		this.hosts.awaitUpOnce();
 		this.hosts.forget();
 
-		int linksOfDescriptors = linkPort("descriptors");
+		int exhaustedLinkPort = linkPort("descriptors");
 		long logged = descriptors.log().size();
 		descriptors.command("descriptors 3000");
 		heap.command("heap 3000");
 		JvmPeer newcomer = this.hosts.startOnLoopback("newcomer");
-		// Somebody has to connect for it to be seen that nobody can
+		// The node notices the lack of descriptors only when it accepts a connection
 		await().until(() -> {
-			connect(linksOfDescriptors);
+			connect(exhaustedLinkPort);
 			return !descriptors.told("returned").isEmpty();
 		});
-		assertThat(descriptors.status("links")).as("%s", descriptors)
+		assertThat(descriptors.status("links")).as("status of %s", descriptors)
 			.contains("health DOWN")
 			.anyMatch((line) -> line.startsWith("problem Thread 'gossip-accept-")
 					&& line.endsWith(": Too many open files."));
 		await().until(() -> newcomer.isReady() && newcomer.up("links").contains(observer.name("links")));
 		await().until(() -> !heap.told("returned").isEmpty());
-		long returned = descriptors.told("returned").get(0).at();
+		long releasedAt = descriptors.told("returned").get(0).at();
 		List<JvmPeer> others = List.of(observer, descriptors, heap);
 		for (ClusterView cluster : List.of(this.hosts.links(), this.hosts.heartbeat())) {
-			cluster.assertSeen(returned, RECOVERED_WITHIN, others, cluster.names(List.of(newcomer)), "up");
-			cluster.assertSeen(returned, RECOVERED_WITHIN, List.of(newcomer), cluster.names(others), "up");
+			cluster.assertSeen(releasedAt, RECOVERED_WITHIN, others, cluster.names(List.of(newcomer)), "up");
+			cluster.assertSeen(releasedAt, RECOVERED_WITHIN, List.of(newcomer), cluster.names(others), "up");
 			cluster.assertNothingSeen(others, cluster.names(others));
 		}
-		assertThat(descriptors.log().size() - logged).as("lines logged in three seconds: %s", descriptors)
+		assertThat(descriptors.log().size() - logged).as("lines logged during three seconds without file descriptors: %s", descriptors)
 			.isLessThanOrEqualTo(6);
 		assertHealthy();
 	}
 
 	/**
-	 * Nodes of several clusters, so that one of them is struck amid each step.
+	 * Each process runs nodes of eight clusters, so that the heap is likely to run out
+	 * during every step of linking.
 	 */
 	@Test
 	@Tag("once")
@@ -100,17 +101,17 @@ class ExhaustionTests {
 			ports.forEach(this::awaitLinked);
 		}
 		catch (ConditionTimeoutException ex) {
-			assumeThat(starved.log()).as("the JVM never tries again to initialize a class")
+			assumeThat(starved.log()).as("no class failed to initialize, which the JVM would never retry")
 				.noneMatch((line) -> line.contains("NoClassDefFoundError"));
 			throw ex;
 		}
-		long lastUp = starved.told("up").stream().mapToLong(JvmPeer.Told::at).max().orElseThrow();
-		System.out.printf("Linked %d ms after there was memory again%n", lastUp - starved.told("returned").get(0).at());
+		long lastUp = starved.told("up").stream().mapToLong(JvmPeer.Report::at).max().orElseThrow();
+		System.out.printf("Linked %d ms after the heap was released%n", lastUp - starved.told("returned").get(0).at());
 	}
 
 	private void awaitLinked(int port) {
 		for (JvmPeer peer : this.hosts.peers()) {
-			await().untilAsserted(() -> assertThat(peer.status("of-" + port)).as("%s", peer)
+			await().untilAsserted(() -> assertThat(peer.status("of-" + port)).as("status of %s", peer)
 				.contains("health UP")
 				.filteredOn((line) -> line.matches("member .* CONNECTED"))
 				.hasSize(2));
@@ -130,8 +131,8 @@ class ExhaustionTests {
 	private void assertHealthy() {
 		for (JvmPeer peer : this.hosts.peers()) {
 			await().untilAsserted(() -> {
-				assertThat(peer.status("links")).as("%s", peer).contains("health UP");
-				assertThat(peer.status("heartbeat")).as("%s", peer).contains("health UP");
+				assertThat(peer.status("links")).as("status of %s", peer).contains("health UP");
+				assertThat(peer.status("heartbeat")).as("status of %s", peer).contains("health UP");
 			});
 		}
 	}

@@ -39,7 +39,7 @@ class FaultySchedulerTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(500);
 
-	private static final Duration LONG = Duration.ofSeconds(20);
+	private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
 	private final TestCluster cluster = new TestCluster();
 
@@ -49,7 +49,7 @@ class FaultySchedulerTests {
 
 	private final AtomicInteger scheduledByTicks = new AtomicInteger();
 
-	private volatile BiFunction<Runnable, Instant, ScheduledFuture<?>> fault = this::bring;
+	private volatile BiFunction<Runnable, Instant, ScheduledFuture<?>> fault = this::scheduleNormally;
 
 	FaultySchedulerTests() {
 		this.scheduler.initialize();
@@ -62,7 +62,7 @@ class FaultySchedulerTests {
 	}
 
 	@Test
-	void whenTheSchedulerThrowsShouldStillAnswerAndStopAndLaterRecover() {
+	void whenTheSchedulerThrowsShouldStayResponsiveAndRecover() {
 		this.fault = (task, time) -> {
 			throw new IllegalStateException("not today");
 		};
@@ -70,53 +70,53 @@ class FaultySchedulerTests {
 		GossipClusterService other = other();
 		node.start();
 		other.start();
-		Awaitility.await().atMost(LONG).until(() -> node.getConnected().equals(Set.of(other.getNodeName())));
-		awaitHeardAgainAndAgain(other, node);
-		assertAnswers(node);
-		this.fault = this::bring;
+		Awaitility.await().atMost(TIMEOUT).until(() -> node.getConnected().equals(Set.of(other.getNodeName())));
+		awaitRepeatedAnnouncements(other, node);
+		assertResponsive(node);
+		this.fault = this::scheduleNormally;
 		awaitTicks();
 		this.fault = (task, time) -> {
 			throw new NoClassDefFoundError("not today either");
 		};
-		assertAnswers(node);
+		assertResponsive(node);
 		assertStops(node);
 	}
 
 	@Test
-	void whenTheSchedulerLosesTasksShouldReplaceThem() {
-		this.fault = (task, time) -> (this.scheduled.incrementAndGet() % 3 == 0) ? bring(() -> {
-		}, time) : bring(task, time);
+	void whenTheSchedulerLosesTasksShouldRescheduleThem() {
+		this.fault = (task, time) -> (this.scheduled.incrementAndGet() % 3 == 0) ? scheduleNormally(() -> {
+		}, time) : scheduleNormally(task, time);
 		GossipClusterService node = node();
 		GossipClusterService other = other();
 		node.start();
 		other.start();
 		awaitTicks();
-		awaitHeardAgainAndAgain(other, node);
-		assertAnswers(node);
+		awaitRepeatedAnnouncements(other, node);
+		assertResponsive(node);
 		assertStops(node);
 	}
 
 	@Test
-	void whenTheSchedulerLosesATaskAndNothingIsReceivedShouldStillReplaceIt() {
-		this.fault = (task, time) -> (this.scheduled.incrementAndGet() == 1) ? bring(() -> {
-		}, time) : bring(task, time);
+	void whenTheSchedulerLosesATaskAndNoPeerAnnouncesShouldStillRescheduleIt() {
+		this.fault = (task, time) -> (this.scheduled.incrementAndGet() == 1) ? scheduleNormally(() -> {
+		}, time) : scheduleNormally(task, time);
 		GossipClusterService node = node();
 		node.start();
 		awaitTicks();
-		Awaitility.await().atMost(LONG).until(() -> node.getStatus().interfaces().get(0).ownHeardAt() != null);
+		Awaitility.await().atMost(TIMEOUT).until(() -> node.getStatus().interfaces().get(0).ownHeardAt() != null);
 		assertStops(node);
 	}
 
 	@Test
 	void whenTheSchedulerIsASecondLateShouldKeepRunning() {
-		this.fault = (task, time) -> bring(task, time.plusSeconds(1));
+		this.fault = (task, time) -> scheduleNormally(task, time.plusSeconds(1));
 		GossipClusterService node = node();
 		GossipClusterService other = other();
 		node.start();
 		other.start();
 		awaitTicks();
-		awaitHeardAgainAndAgain(other, node);
-		assertAnswers(node);
+		awaitRepeatedAnnouncements(other, node);
+		assertResponsive(node);
 		assertStops(node);
 	}
 
@@ -132,7 +132,7 @@ class FaultySchedulerTests {
 		node.start();
 		other.start();
 		Awaitility.await()
-			.atMost(LONG)
+			.atMost(TIMEOUT)
 			.until(() -> node.getConnected().size() == 1 && other.getConnected().size() == 1);
 		ClusterHealth health = new ClusterHealth(node, 0);
 		assertThat(health.check().status()).isEqualTo("UP");
@@ -142,20 +142,20 @@ class FaultySchedulerTests {
 			Stopwatch blocked = Stopwatch.start();
 			this.scheduler.execute(() -> awaitUninterruptibly(done));
 			Awaitility.await()
-				.atMost(LONG)
+				.atMost(TIMEOUT)
 				.untilAsserted(() -> assertThat(node.getStatus().problems())
 					.anyMatch((problem) -> problem.startsWith("The gossip loop has not run for")));
 			blocked.tell("Health is DOWN for a blocked scheduler");
 			assertThat(health.check().status()).isEqualTo("DOWN");
-			awaitHeardAgainAndAgain(other, node);
+			awaitRepeatedAnnouncements(other, node);
 		}
 		finally {
 			done.countDown();
 		}
 		Stopwatch free = Stopwatch.start();
-		Awaitility.await().atMost(LONG).untilAsserted(() -> assertThat(health.check().status()).isEqualTo("UP"));
+		Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(health.check().status()).isEqualTo("UP"));
 		free.tell("Health is UP again with the scheduler free");
-		awaitHeardAgainAndAgain(other, node);
+		awaitRepeatedAnnouncements(other, node);
 		assertThat(seen.events).containsExactly("NodeDiscoveredEvent b@127.0.0.1", "NodeUpEvent b@127.0.0.1");
 		assertThat(seenByOther.events).containsExactly("NodeDiscoveredEvent a@127.0.0.1", "NodeUpEvent a@127.0.0.1");
 	}
@@ -181,19 +181,21 @@ class FaultySchedulerTests {
 		return this.cluster.node("b@127.0.0.1", (builder) -> builder.interval(INTERVAL));
 	}
 
-	private ScheduledFuture<?> bring(Runnable task, Instant time) {
+	private ScheduledFuture<?> scheduleNormally(Runnable task, Instant time) {
 		return this.scheduler.schedule(task, time);
 	}
 
 	/**
-	 * A node is heard without ticks as well. One that counts asks for the next.
+	 * Wait for three more ticks, counting each tick when it schedules the next one.
+	 * Announcements would not show that ticks run, because a node also sends them without
+	 * ticks.
 	 */
 	private void awaitTicks() {
 		int before = this.scheduledByTicks.get();
-		Awaitility.await().atMost(LONG).until(() -> this.scheduledByTicks.get() >= before + 3);
+		Awaitility.await().atMost(TIMEOUT).until(() -> this.scheduledByTicks.get() >= before + 3);
 	}
 
-	private static void assertAnswers(GossipClusterService node) {
+	private static void assertResponsive(GossipClusterService node) {
 		assertThat(node.getNodes()).isNotNull();
 		assertThat(node.getStatus().running()).isTrue();
 		node.broadcastNow();
@@ -204,19 +206,19 @@ class FaultySchedulerTests {
 		assertThat(node.getNodes()).isEmpty();
 	}
 
-	private static void awaitHeardAgainAndAgain(GossipClusterService at, GossipClusterService node) {
+	private static void awaitRepeatedAnnouncements(GossipClusterService receiver, GossipClusterService node) {
 		for (int i = 0; i < 3; i++) {
-			Instant before = at.getNode(node.getNodeName()).map(GossipNode::lastHeardAt).orElse(Instant.EPOCH);
+			Instant before = receiver.getNode(node.getNodeName()).map(GossipNode::lastHeardAt).orElse(Instant.EPOCH);
 			Awaitility.await()
-				.atMost(LONG)
-				.until(() -> at.getNode(node.getNodeName())
+				.atMost(TIMEOUT)
+				.until(() -> receiver.getNode(node.getNodeName())
 					.filter((found) -> found.lastHeardAt().isAfter(before))
 					.isPresent());
 		}
 	}
 
 	/**
-	 * Does with each task what the test wants.
+	 * A scheduler that passes each task to the test's current {@code fault} function.
 	 */
 	private final class FaultyScheduler implements TaskScheduler {
 
@@ -232,27 +234,27 @@ class FaultySchedulerTests {
 
 		@Override
 		public ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
-			throw new AssertionError("not used");
+			throw new AssertionError("The node is not expected to call this scheduler method");
 		}
 
 		@Override
 		public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Instant startTime, Duration period) {
-			throw new AssertionError("not used");
+			throw new AssertionError("The node is not expected to call this scheduler method");
 		}
 
 		@Override
 		public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Duration period) {
-			throw new AssertionError("not used");
+			throw new AssertionError("The node is not expected to call this scheduler method");
 		}
 
 		@Override
 		public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Instant startTime, Duration delay) {
-			throw new AssertionError("not used");
+			throw new AssertionError("The node is not expected to call this scheduler method");
 		}
 
 		@Override
 		public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Duration delay) {
-			throw new AssertionError("not used");
+			throw new AssertionError("The node is not expected to call this scheduler method");
 		}
 
 	}

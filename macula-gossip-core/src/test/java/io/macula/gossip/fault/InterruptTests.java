@@ -48,7 +48,7 @@ class InterruptTests {
 	void whenThreadsAreInterruptedShouldKeepSocketsAndThreadsWorking() {
 		this.interrupted.initialize();
 		GossipClusterService node = this.cluster.node("a@127.0.0.1", this.interrupted,
-				(builder) -> TestCluster.linked(builder).listener(new Interrupting()).listener(this.recorder));
+				(builder) -> TestCluster.linked(builder).listener(new InterruptingListener()).listener(this.recorder));
 		node.getMessenger().register("echo", (message) -> {
 			synchronized (this.handled) {
 				this.handled.add(String.valueOf(message.body()));
@@ -58,16 +58,16 @@ class InterruptTests {
 		});
 		GossipClusterService other = this.cluster.node("b@127.0.0.1", TestCluster::linked);
 		other.start();
-		interruptedly(node::start);
+		runInterrupted(node::start);
 		await().until(() -> node.getConnected().equals(Set.of(other.getNodeName()))
 				&& other.getConnected().equals(Set.of(node.getNodeName())));
 
 		long sent = node.getAnnouncementCount(AnnouncementResult.SENT);
-		interruptedly(node::broadcastNow);
+		runInterrupted(node::broadcastNow);
 		assertThat(node.getAnnouncementCount(AnnouncementResult.SENT)).isGreaterThan(sent);
-		interruptedly(() -> node.updateMetadata(Map.of("zone", "a")));
-		interruptedly(() -> other.getMessenger().send(node.getNodeName(), "echo", 1));
-		interruptedly(() -> other.getMessenger().send(node.getNodeName(), "echo", 2));
+		runInterrupted(() -> node.updateMetadata(Map.of("zone", "a")));
+		runInterrupted(() -> other.getMessenger().send(node.getNodeName(), "echo", 1));
+		runInterrupted(() -> other.getMessenger().send(node.getNodeName(), "echo", 2));
 		await().until(() -> {
 			synchronized (this.handled) {
 				return this.handled.equals(List.of("1", "2"));
@@ -77,14 +77,14 @@ class InterruptTests {
 		assertThat(node.getAnnouncementCount(AnnouncementResult.FAILED)).isZero();
 		assertThat(node.getStatus().problems()).isEmpty();
 
-		interruptedly(other::stop);
+		runInterrupted(other::stop);
 		await().until(() -> this.recorder.events.contains("NodeDownEvent b@127.0.0.1 LINK_CLOSED"));
-		interruptedly(other::start);
+		runInterrupted(other::start);
 		await().until(() -> node.getConnected().equals(Set.of(other.getNodeName()))
 				&& other.getConnected().equals(Set.of(node.getNodeName())));
-		interruptedly(node::stop);
+		runInterrupted(node::stop);
 		await().until(() -> other.getConnected().isEmpty());
-		// It does not wait for the last event if it is interrupted
+		// On an interrupted thread, stop() does not wait for the last event's delivery
 		await().untilAsserted(
 				() -> assertThat(this.recorder.events.stream().filter((event) -> !event.startsWith("NodeMetadata")))
 					.containsExactly("NodeDiscoveredEvent b@127.0.0.1", "NodeUpEvent b@127.0.0.1",
@@ -93,15 +93,16 @@ class InterruptTests {
 	}
 
 	/**
-	 * Do something on a thread that is interrupted, and is so afterwards.
+	 * Run an action with the interrupt flag set, and assert that the flag is still set
+	 * afterwards.
 	 */
-	private static void interruptedly(Runnable action) {
+	private static void runInterrupted(Runnable action) {
 		Thread.currentThread().interrupt();
 		try {
 			action.run();
 		}
 		finally {
-			assertThat(Thread.interrupted()).as("still interrupted").isTrue();
+			assertThat(Thread.interrupted()).as("the caller's interrupt flag is preserved").isTrue();
 		}
 	}
 
@@ -109,7 +110,7 @@ class InterruptTests {
 		return Awaitility.await().atMost(Duration.ofSeconds(10)).pollInterval(Duration.ofMillis(10));
 	}
 
-	private static final class Interrupting implements GossipListener {
+	private static final class InterruptingListener implements GossipListener {
 
 		@Override
 		public void onEvent(GossipEvent event) {
@@ -119,7 +120,7 @@ class InterruptTests {
 	}
 
 	/**
-	 * Runs everything on threads that are interrupted.
+	 * A scheduler that sets the interrupt flag before it runs each task.
 	 */
 	private static final class InterruptedScheduler extends ThreadPoolTaskScheduler {
 

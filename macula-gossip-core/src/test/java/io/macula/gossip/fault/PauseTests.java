@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Requires(Unix.class)
 class PauseTests {
 
-	private static final int LOAD_AT_ONCE = 10;
+	private static final int MESSAGES_PER_BATCH = 10;
 
 	private final List<Lan> lans = new ArrayList<>();
 
@@ -39,10 +39,10 @@ class PauseTests {
 	}
 
 	@Test
-	void whenPausedShouldStayUpForThreeSecondsAndGoDownAndUpOnceForTen() {
+	void whenProcessIsPausedShouldTolerateThreeSecondsAndReportDownThenUpForTenSeconds() {
 		this.lans.add(new Lan(0));
-		this.lans.add(new Lan(LOAD_AT_ONCE));
-		this.lans.forEach(Lan::awaitWhole);
+		this.lans.add(new Lan(MESSAGES_PER_BATCH));
+		this.lans.forEach(Lan::awaitFullMesh);
 
 		long begun = HostCluster.now();
 		this.lans.forEach((lan) -> {
@@ -61,7 +61,7 @@ class PauseTests {
 		for (Lan lan : this.lans) {
 			lan.assertLongPauseSeen(begun, resumed);
 		}
-		// Longer than the silence of the second pause would take to be judged
+		// Wait beyond the time at which the second short pause could cause a down event
 		await(begun, 13_500);
 		for (Lan lan : this.lans) {
 			lan.assertShortPausesUnseen();
@@ -76,7 +76,8 @@ class PauseTests {
 	}
 
 	/**
-	 * Three processes, two of which are stopped.
+	 * A cluster of three processes: an observer, one that is paused briefly and one that
+	 * is paused for ten seconds.
 	 */
 	private static final class Lan implements AutoCloseable {
 
@@ -104,7 +105,7 @@ class PauseTests {
 			return this.hosts.startOnLoopback(name, List.of(), "load=" + load);
 		}
 
-		void awaitWhole() {
+		void awaitFullMesh() {
 			this.hosts.awaitUpOnce();
 			this.hosts.forget();
 		}
@@ -125,7 +126,8 @@ class PauseTests {
 					"down SILENT", "up");
 			assertDownInTime(this.links, begun, HostCluster.UNRESPONSIVE_WITHIN);
 			assertDownInTime(this.heartbeat, begun, HostCluster.SILENT_WITHIN);
-			// Its link was ended, and it judges nobody whom it could not hear itself
+			// The resumed node finds its link closed. It does not report peers as down
+			// for the silence during its own pause.
 			this.links.assertSeen(resumed, HostCluster.UP_WITHIN, subjects, this.links.names(observers),
 					"down LINK_CLOSED", "up");
 			this.heartbeat.assertNothingSeen(subjects, this.heartbeat.names(observers));
@@ -133,7 +135,7 @@ class PauseTests {
 
 		private void assertDownInTime(ClusterView cluster, long begun, Duration within) {
 			cluster.observations(List.of(this.observer), cluster.names(List.of(this.longPaused)))
-				.forEach((seen) -> assertThat(Duration.ofMillis(seen.told().get(0).at() - begun))
+				.forEach((seen) -> assertThat(Duration.ofMillis(seen.events().get(0).at() - begun))
 					.isLessThanOrEqualTo(within));
 		}
 

@@ -33,12 +33,12 @@ class PausedReceiverTests {
 	private static final NodeName RECEIVER = NodeName.of("receiver@127.0.0.1");
 
 	/**
-	 * Half a second less than it takes to be asked whether one is alive.
+	 * Length of the pause. It ends before the sender would send a liveness probe.
 	 */
 	private static final Duration PAUSE = Duration.ofMillis(1500);
 
 	/**
-	 * How many messages wait for a handler.
+	 * Maximum number of messages that can be queued for a handler.
 	 */
 	private static final int MAILBOX = 1000;
 
@@ -72,7 +72,7 @@ class PausedReceiverTests {
 	@Test
 	void whenMessagesFitTheMailboxShouldDeliverAll() {
 		int sent = send(MAILBOX / 4);
-		long begun = stop();
+		long begun = pauseReceiver();
 		sent += send(MAILBOX / 4);
 		awaitPause(begun);
 		sent += send(MAILBOX / 4);
@@ -84,20 +84,20 @@ class PausedReceiverTests {
 	}
 
 	/**
-	 * What the mailbox has no room for is dropped there, and counted.
+	 * The receiver drops the messages that do not fit in its mailbox, and counts them.
 	 */
 	@Test
 	void whenMessagesExceedTheBuffersShouldDeliverOrCountEachAcceptedOne() throws Exception {
-		long begun = stop();
+		long begun = pauseReceiver();
 		int sent = 0;
 		boolean refused = false;
 		while (!isOver(begun)) {
-			boolean taken = this.sender.getMessenger()
+			boolean accepted = this.sender.getMessenger()
 				.send(RECEIVER, PeerProgram.LOAD, MESSAGE, Duration.ofMillis(100));
-			sent += taken ? 1 : 0;
-			refused |= !taken;
+			sent += accepted ? 1 : 0;
+			refused |= !accepted;
 		}
-		assertThat(refused).as("there was more than they hold").isTrue();
+		assertThat(refused).as("a send was refused because the buffers were full").isTrue();
 		this.receiver.signal("CONT");
 		assertArrived(sent);
 	}
@@ -110,7 +110,7 @@ class PausedReceiverTests {
 		return sent;
 	}
 
-	private long stop() {
+	private long pauseReceiver() {
 		this.receiver.signal("STOP");
 		return System.nanoTime();
 	}

@@ -48,30 +48,30 @@ class ReceiveOutageTests {
 		other.start();
 		awaitUp(node, other);
 		Runnable release = this.network.hold();
-		Instant heardBefore = node.getNodes().get(0).lastHeardAt();
+		Instant lastAnnouncementTime = node.getNodes().get(0).lastHeardAt();
 		Awaitility.await()
 			.during(TestCluster.INTERVAL.multipliedBy(15))
 			.atMost(Duration.ofSeconds(10))
 			.until(() -> node.getConnected().contains(other.getNodeName()));
 		release.run();
-		Awaitility.await().until(() -> node.getNodes().get(0).lastHeardAt().isAfter(heardBefore.plusSeconds(1)));
+		Awaitility.await().until(() -> node.getNodes().get(0).lastHeardAt().isAfter(lastAnnouncementTime.plusSeconds(1)));
 		assertThat(this.recorder.events).noneMatch((event) -> event.contains("Down"));
 		other.stop();
 		Awaitility.await().until(() -> this.recorder.events.contains("NodeDownEvent b@127.0.0.1 LEFT"));
 	}
 
 	/**
-	 * What was sent to the group and what was sent to this node alone wait at two
-	 * sockets, which are read one after the other: an announcement comes after the
-	 * farewell that followed it.
+	 * Multicast and unicast datagrams queue at two sockets, which the node reads one
+	 * after the other. An announcement can therefore be read after a leave message that
+	 * was sent later.
 	 */
 	@Test
-	void whenNodeReceivedOnTwoPathsLeavesShouldReportItDownOnceAndNotUpAgain() throws Exception {
+	void whenPeerThatAnnouncesByMulticastAndUnicastLeavesShouldReportItDownOnceAndNotUpAgain() throws Exception {
 		GossipClusterService node = node(Duration.ofSeconds(1));
 		GossipClusterService other = this.cluster.node("b@127.0.0.1",
 				(builder) -> builder.peers(List.of("127.0.0.1:" + this.cluster.port())));
 		Set<Arrival> arrivals = ConcurrentHashMap.newKeySet();
-		this.network.receiveBy((channel, buffer, patience, handler) -> channel.receive(buffer, patience,
+		this.network.receiveBy((channel, buffer, timeout, handler) -> channel.receive(buffer, timeout,
 				(datagram, source, arrival, origin) -> {
 					if (!origin.own()) {
 						arrivals.add(arrival);
@@ -79,7 +79,8 @@ class ReceiveOutageTests {
 					handler.received(datagram, source, arrival, origin);
 				}));
 		other.start();
-		// Of those on one host the last one has what is sent to the host alone
+		// When nodes share a host and a port, the last one to start receives the unicast
+		// datagrams
 		node.start();
 		awaitUp(node, other);
 		Awaitility.await().until(() -> arrivals.containsAll(Set.of(Arrival.GROUP, Arrival.UNICAST)));
@@ -98,7 +99,7 @@ class ReceiveOutageTests {
 		ClusterHealth health = new ClusterHealth(node, 0);
 		AtomicInteger failures = new AtomicInteger();
 		node.start();
-		this.network.receiveBy((channel, buffer, patience, handler) -> {
+		this.network.receiveBy((channel, buffer, timeout, handler) -> {
 			failures.incrementAndGet();
 			throw new IOException("it broke");
 		});
@@ -106,10 +107,10 @@ class ReceiveOutageTests {
 		assertThat(health.check().status()).isEqualTo("DOWN");
 		assertThat(node.getStatus().problems())
 			.contains("Announcements cannot be received: java.io.IOException: it broke.");
-		Stopwatch hearing = Stopwatch.start();
+		Stopwatch recovery = Stopwatch.start();
 		this.network.receiveBy(AnnouncementChannel::receive);
 		Awaitility.await().until(() -> health.check().status().equals("UP"));
-		hearing.tell("Health is UP for a node that hears again");
+		recovery.tell("Health is UP for a node that receives again");
 	}
 
 	private GossipClusterService node(Duration interval) {

@@ -60,7 +60,7 @@ class RelinkTests {
 	private static final NodeName B = NodeName.of("b@127.0.0.1");
 
 	/**
-	 * Short, so that two seconds have room for an attempt that fails by chance.
+	 * A short interval, so that two seconds leave time to retry a failed attempt.
 	 */
 	private static final Duration INTERVAL = Duration.ofMillis(500);
 
@@ -80,7 +80,7 @@ class RelinkTests {
 
 	private final List<Closeable> open = new CopyOnWriteArrayList<>();
 
-	private final CountDownLatch over = new CountDownLatch(1);
+	private final CountDownLatch testFinished = new CountDownLatch(1);
 
 	private final int epmdOfA = Loopback.freePort();
 
@@ -99,12 +99,12 @@ class RelinkTests {
 	private Relay toB;
 
 	/**
-	 * The nodes hear no port, as of nodes of an earlier version: so EPMD leads them to
-	 * the relays.
+	 * Link the nodes through relays. The port is stripped from each announcement, so the
+	 * nodes query their EPMDs, which return the ports of the relays.
 	 */
 	@BeforeEach
 	void link() throws Exception {
-		this.network.receiveBy((channel, buffer, patience, handler) -> channel.receive(buffer, patience,
+		this.network.receiveBy((channel, buffer, timeout, handler) -> channel.receive(buffer, timeout,
 				(datagram, source, arrival, origin) -> {
 					int length = new String(datagram.array(), 0, datagram.position(), StandardCharsets.ISO_8859_1)
 						.indexOf('|');
@@ -137,7 +137,7 @@ class RelinkTests {
 
 	@AfterEach
 	void close() throws Exception {
-		this.over.countDown();
+		this.testFinished.countDown();
 		this.cluster.close();
 		this.scriptOfA.close();
 		this.scriptOfB.close();
@@ -147,7 +147,8 @@ class RelinkTests {
 	}
 
 	/**
-	 * Fifty of its names are announced in a second.
+	 * The tarpit accepts connections and never responds. It announces fifty names per
+	 * second.
 	 */
 	@Test
 	void whenAnotherHostIsATarpitShouldRelink() throws Exception {
@@ -155,24 +156,24 @@ class RelinkTests {
 		CountDownLatch caughtB = tarpit(this.scriptOfB);
 		DatagramChannel sender = sender("127.0.0.2");
 		daemon(() -> {
-			for (int i = 0; !this.over.await(20, TimeUnit.MILLISECONDS); i++) {
+			for (int i = 0; !this.testFinished.await(20, TimeUnit.MILLISECONDS); i++) {
 				announce(sender, "tar" + i % TARPIT_NAMES + "@127.0.0.2");
 			}
 			return null;
 		});
-		assertThat(caughtA.await(20, TimeUnit.SECONDS)).as("the one connects to it").isTrue();
-		assertThat(caughtB.await(20, TimeUnit.SECONDS)).as("so does the other").isTrue();
-		assertThatTheyAreLinkedAgain();
+		assertThat(caughtA.await(20, TimeUnit.SECONDS)).as("node a connects to the tarpit").isTrue();
+		assertThat(caughtB.await(20, TimeUnit.SECONDS)).as("node b connects to the tarpit").isTrue();
+		assertRelinksAfterResets();
 	}
 
 	/**
-	 * Each is a host of its own, which announces itself once in an interval.
+	 * Each unreachable node has its own address and announces itself once per interval.
 	 */
 	@Test
 	void whenOtherAnnouncedHostsAreUnreachableShouldRelink() throws Exception {
-		int silent = silentPort();
-		register("far", UNREACHABLE_NODES, silent, this.scriptOfA);
-		register("far", UNREACHABLE_NODES, silent, this.scriptOfB);
+		int port = unresponsivePort();
+		register("far", UNREACHABLE_NODES, port, this.scriptOfA);
+		register("far", UNREACHABLE_NODES, port, this.scriptOfB);
 		List<DatagramChannel> senders = new ArrayList<>();
 		for (int i = 0; i < UNREACHABLE_NODES; i++) {
 			senders.add(sender("127.0.1." + (1 + i)));
@@ -183,28 +184,28 @@ class RelinkTests {
 					announce(senders.get(i), "far" + i + "@127.0.1." + (1 + i));
 				}
 			}
-			while (!this.over.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
+			while (!this.testFinished.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
 			return null;
 		});
 		within(20).untilAsserted(() -> assertThat(List.of(this.eventsOfA, this.eventsOfB))
 			.allSatisfy((recorder) -> assertThat(recorder.events).filteredOn((event) -> event.contains("far"))
 				.hasSize(UNREACHABLE_NODES)));
-		assertThatTheyAreLinkedAgain();
+		assertRelinksAfterResets();
 	}
 
 	@Test
 	void whenNoAnnouncementArrivesShouldRelink() throws Exception {
-		Set<AnnouncementChannel> deaf = ConcurrentHashMap.newKeySet();
-		this.network.receiveBy((channel, buffer, patience, handler) -> {
-			deaf.add(channel);
-			return channel.receive(buffer, patience, (datagram, source, arrival, origin) -> {
+		Set<AnnouncementChannel> droppingChannels = ConcurrentHashMap.newKeySet();
+		this.network.receiveBy((channel, buffer, timeout, handler) -> {
+			droppingChannels.add(channel);
+			return channel.receive(buffer, timeout, (datagram, source, arrival, origin) -> {
 			});
 		});
-		within(20).until(() -> deaf.size() == 2);
-		assertThatTheyAreLinkedAgain();
+		within(20).until(() -> droppingChannels.size() == 2);
+		assertRelinksAfterResets();
 	}
 
-	private void assertThatTheyAreLinkedAgain() throws Exception {
+	private void assertRelinksAfterResets() throws Exception {
 		for (int i = 0; i < RESETS; i++) {
 			Stopwatch reset = Stopwatch.start();
 			Relay.reset(this.toA, this.toB);
@@ -223,8 +224,9 @@ class RelinkTests {
 	}
 
 	/**
-	 * Have names lead to a port that accepts connections and says nothing.
-	 * @return what is over when as many were accepted as lead to one host at once
+	 * Register names for a port that accepts connections and never responds.
+	 * @return a latch that opens after eight connections, the limit of concurrent dials
+	 * to one host
 	 */
 	private CountDownLatch tarpit(WireScript script) throws IOException {
 		ServerSocket tarpit = new ServerSocket(0, TARPIT_NAMES, InetAddress.getByName("127.0.0.2"));
@@ -247,10 +249,10 @@ class RelinkTests {
 	}
 
 	/**
-	 * Return a port of this host whose queue of connections is full, so that the system
-	 * answers no further one.
+	 * Return a local port whose accept queue is full, so that further connection attempts
+	 * time out.
 	 */
-	private int silentPort() throws IOException {
+	private int unresponsivePort() throws IOException {
 		ServerSocket full = new ServerSocket(0, 1);
 		this.open.add(full);
 		InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), full.getLocalPort());

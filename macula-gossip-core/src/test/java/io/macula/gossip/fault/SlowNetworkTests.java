@@ -30,8 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for two nodes that receive no announcements from each other and saturate a 16
- * Mbit/s link for eight intervals. That is 24 MB in twelve seconds at the default
- * interval, and two thirds of both here.
+ * Mbit/s link for eight intervals. With the one-second interval used here, each node
+ * sends 16 MB in eight seconds.
  */
 @Tag("timed")
 @Tag("once")
@@ -44,38 +44,38 @@ class SlowNetworkTests {
 
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-	private static final int BYTES_A_SECOND = 2_000_000;
+	private static final int BYTES_PER_SECOND = 2_000_000;
 
 	private static final int MESSAGE = 1_000_000;
 
 	private static final int MESSAGES = 16;
 
-	private final TestCluster.Recorder atA = new TestCluster.Recorder();
+	private final TestCluster.Recorder eventsOfA = new TestCluster.Recorder();
 
-	private final TestCluster.Recorder atB = new TestCluster.Recorder();
+	private final TestCluster.Recorder eventsOfB = new TestCluster.Recorder();
 
 	private final AtomicLong received = new AtomicLong();
 
 	@Test
 	void whenSlowLinkIsSaturatedAndNoAnnouncementArrivesShouldReportNoNodeDown() throws Exception {
-		try (TestCluster here = new TestCluster();
-				TestCluster there = new TestCluster();
-				WireScript known = new WireScript(here.epmdPort());
-				WireScript real = new WireScript(there.epmdPort());
+		try (TestCluster clusterOfA = new TestCluster();
+				TestCluster clusterOfB = new TestCluster();
+				WireScript epmdOfA = new WireScript(clusterOfA.epmdPort());
+				WireScript epmdOfB = new WireScript(clusterOfB.epmdPort());
 				ServerSocket wire = new ServerSocket()) {
-			GossipClusterService a = node(here, A, this.atA);
-			GossipClusterService b = node(there, B, this.atB);
+			GossipClusterService a = node(clusterOfA, A, this.eventsOfA);
+			GossipClusterService b = node(clusterOfB, B, this.eventsOfB);
 			a.start();
 			b.start();
 			wire.setReceiveBufferSize(64 * 1024);
 			wire.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-			await(20).until(() -> known.isRegistered(A.localPart()) && real.isRegistered(B.localPart()));
-			int port = real.portOf(B.localPart());
+			await(20).until(() -> epmdOfA.isRegistered(A.localPart()) && epmdOfB.isRegistered(B.localPart()));
+			int port = epmdOfB.portOf(B.localPart());
 			Thread relay = new Thread(() -> relay(wire, port), "wire");
 			relay.start();
-			known.register(B.localPart(), wire.getLocalPort());
+			epmdOfA.register(B.localPart(), wire.getLocalPort());
 			try (DatagramChannel sender = Loopback.openSender()) {
-				Loopback.send(sender, here.port(), ("MACULA_GOSSIP:" + B).getBytes(StandardCharsets.UTF_8));
+				Loopback.send(sender, clusterOfA.port(), ("MACULA_GOSSIP:" + B).getBytes(StandardCharsets.UTF_8));
 			}
 			await(20).until(() -> a.getConnected().contains(B) && b.getConnected().contains(A));
 			long began = System.nanoTime();
@@ -83,11 +83,11 @@ class SlowNetworkTests {
 				assertThat(a.getMessenger().send(B, "sink", new byte[MESSAGE])).isTrue();
 				assertThat(b.getMessenger().send(A, "sink", new byte[MESSAGE])).isTrue();
 			}
-			await(60).until(() -> this.received.get() == 2L * MESSAGES * MESSAGE || this.atA.events.size() > 2
-					|| this.atB.events.size() > 2);
-			assertThat(this.atA.events).containsExactly("NodeDiscoveredEvent " + B, "NodeUpEvent " + B);
-			assertThat(this.atB.events).containsExactly("NodeDiscoveredEvent " + A, "NodeUpEvent " + A);
-			assertThat(Duration.ofNanos(System.nanoTime() - began)).as("long enough to be down for silence twice")
+			await(60).until(() -> this.received.get() == 2L * MESSAGES * MESSAGE || this.eventsOfA.events.size() > 2
+					|| this.eventsOfB.events.size() > 2);
+			assertThat(this.eventsOfA.events).containsExactly("NodeDiscoveredEvent " + B, "NodeUpEvent " + B);
+			assertThat(this.eventsOfB.events).containsExactly("NodeDiscoveredEvent " + A, "NodeUpEvent " + A);
+			assertThat(Duration.ofNanos(System.nanoTime() - began)).as("transfer time, which must exceed twice the failure detection time")
 				.isGreaterThan(INTERVAL.multipliedBy(7));
 			a.stop();
 			b.stop();
@@ -109,39 +109,39 @@ class SlowNetworkTests {
 	}
 
 	/**
-	 * Carry one connection, so many bytes a second each way.
+	 * Relay one connection, limited to {@link #BYTES_PER_SECOND} in each direction.
 	 */
 	private static void relay(ServerSocket wire, int port) {
 		try (Socket near = wire.accept(); Socket far = new Socket()) {
 			far.setReceiveBufferSize(64 * 1024);
 			far.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-			Thread back = new Thread(() -> carry(far, near), "wire back");
+			Thread back = new Thread(() -> copyThrottled(far, near), "wire back");
 			back.start();
-			carry(near, far);
+			copyThrottled(near, far);
 			back.join();
 		}
 		catch (IOException | InterruptedException ex) {
-			// It is closed
+			// The test has closed the socket
 		}
 	}
 
-	private static void carry(Socket from, Socket to) {
+	private static void copyThrottled(Socket from, Socket to) {
 		try {
 			InputStream input = from.getInputStream();
 			OutputStream output = to.getOutputStream();
 			byte[] bytes = new byte[16 * 1024];
-			long free = System.nanoTime();
+			long nextWriteAt = System.nanoTime();
 			for (int read = input.read(bytes); read >= 0; read = input.read(bytes)) {
-				free = Math.max(free, System.nanoTime()) + read * 1_000_000_000L / BYTES_A_SECOND;
-				while (System.nanoTime() < free) {
-					LockSupport.parkNanos(free - System.nanoTime());
+				nextWriteAt = Math.max(nextWriteAt, System.nanoTime()) + read * 1_000_000_000L / BYTES_PER_SECOND;
+				while (System.nanoTime() < nextWriteAt) {
+					LockSupport.parkNanos(nextWriteAt - System.nanoTime());
 				}
 				output.write(bytes, 0, read);
 			}
 			to.shutdownOutput();
 		}
 		catch (IOException ex) {
-			// It has ended
+			// The connection has closed
 		}
 	}
 

@@ -33,40 +33,43 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Timeout(120)
 class ThreadErrorTests {
 
-	private static final String PATIENT = "patient@127.0.0.1";
+	private static final String DEBUGGED = "patient@127.0.0.1";
 
 	/**
-	 * Its host has to be looked up. As the lesser name, it yields when both nodes dial.
+	 * The name of the second node. Its host needs a DNS lookup. The name sorts first, so
+	 * this node yields when both nodes dial.
 	 */
 	private static final String OTHER = "other@localhost";
 
 	/**
-	 * Where each thread is at work, and what its name begins with. No two of one thread
-	 * follow each other: health tells of the last one.
+	 * The methods in which an error is thrown, with the prefix of each thread's name.
+	 * Consecutive entries use different threads, because health shows only the latest
+	 * error of a thread.
 	 */
-	private static final List<Place> PLACES = List.of(
-			new Place("service.runtime.AnnouncementReceiver", "received", "gossip-default-receive"),
-			new Place("service.loop.GossipLoop", "tick", "ThreadPoolTaskScheduler"),
-			new Place("service.runtime.NetworkMonitor", "poll", "gossip-default-network"),
-			new Place("service.dispatch.EventDispatcher", "deliver", "gossip-default-events"),
-			Place.told("service.linking.HostCheck", "lookUp", "gossip-resolve"),
-			new Place("service.linking.HostCheck", "lookUp", "gossip-compare", Cause.ANNOUNCEMENT, false),
-			new Place("service.linking.PendingChallenges", "overdue", "gossip-default-ask", Cause.OUTGOING_LINK),
-			new Place("service.linking.PendingChallenges", "attempt", "gossip-default-receive", Cause.SILENT_NODE),
-			new Place("service.linking.MetadataExchange", "readMetadata", "gossip-default-metadata"),
-			new Place("service.runtime.LinkInputs", "linkUp", "gossip-links-"),
-			Place.told("distribution.node.Dialer", "run", "gossip-dial-"),
-			new Place("service.runtime.LinkInputs", "linkDown", "gossip-links-"),
-			Place.told("distribution.link.LinkTable", "reportUp", "gossip-dial-"),
-			// Once the patient has restarted, either node may serve EPMD
-			new Place("distribution.epmd.EpmdServerLoop", "serveReady", "macula-epmd-"),
-			new Place("distribution.node.PendingHandshakes", "tryAcquire", "gossip-accept-", Cause.INCOMING_LINK),
-			new Place("distribution.node.Admission", "admit", "gossip-handshake-", Cause.INCOMING_LINK),
-			new Place("distribution.frame.IncomingFrames", "next", "gossip-link-"),
-			new Place("distribution.process.Calls", "end", "gossip-timer-", Cause.CALL),
-			new Place("distribution.frame.OutgoingFrames", "poll", "gossip-writer-"),
-			new Place("distribution.ResponseReader", "complete", "gossip-answers-", Cause.CALL),
-			new Place("distribution.epmd.EpmdRegistrar", "register", "gossip-epmd-", Cause.OWN_START));
+	private static final List<InjectionPoint> INJECTION_POINTS = List.of(
+			new InjectionPoint("service.runtime.AnnouncementReceiver", "received", "gossip-default-receive"),
+			new InjectionPoint("service.loop.GossipLoop", "tick", "ThreadPoolTaskScheduler"),
+			new InjectionPoint("service.runtime.NetworkMonitor", "poll", "gossip-default-network"),
+			new InjectionPoint("service.dispatch.EventDispatcher", "deliver", "gossip-default-events"),
+			InjectionPoint.unlogged("service.linking.HostCheck", "lookUp", "gossip-resolve"),
+			new InjectionPoint("service.linking.HostCheck", "lookUp", "gossip-compare", Cause.ANNOUNCEMENT, false),
+			new InjectionPoint("service.linking.PendingChallenges", "overdue", "gossip-default-ask", Cause.OUTGOING_LINK),
+			new InjectionPoint("service.linking.PendingChallenges", "attempt", "gossip-default-receive", Cause.SILENT_NODE),
+			new InjectionPoint("service.linking.MetadataExchange", "readMetadata", "gossip-default-metadata"),
+			new InjectionPoint("service.runtime.LinkInputs", "linkUp", "gossip-links-"),
+			InjectionPoint.unlogged("distribution.node.Dialer", "run", "gossip-dial-"),
+			new InjectionPoint("service.runtime.LinkInputs", "linkDown", "gossip-links-"),
+			InjectionPoint.unlogged("distribution.link.LinkTable", "reportUp", "gossip-dial-"),
+			// This entry precedes the first restart of the debugged node, after which
+			// either node may run the embedded EPMD
+			new InjectionPoint("distribution.epmd.EpmdServerLoop", "serveReady", "macula-epmd-"),
+			new InjectionPoint("distribution.node.PendingHandshakes", "tryAcquire", "gossip-accept-", Cause.INCOMING_LINK),
+			new InjectionPoint("distribution.node.Admission", "admit", "gossip-handshake-", Cause.INCOMING_LINK),
+			new InjectionPoint("distribution.frame.IncomingFrames", "next", "gossip-link-"),
+			new InjectionPoint("distribution.process.Calls", "end", "gossip-timer-", Cause.CALL),
+			new InjectionPoint("distribution.frame.OutgoingFrames", "poll", "gossip-writer-"),
+			new InjectionPoint("distribution.ResponseReader", "complete", "gossip-answers-", Cause.CALL),
+			new InjectionPoint("distribution.epmd.EpmdRegistrar", "register", "gossip-epmd-", Cause.OWN_START));
 
 	private final int port = Loopback.freePort();
 
@@ -74,14 +77,14 @@ class ThreadErrorTests {
 
 	private final int debugPort = Loopback.freePort();
 
-	private final JvmPeer patient = start(List.of("env", "JAVA_TOOL_OPTIONS=" + Debugger.options(this.debugPort)),
-			PATIENT);
+	private final JvmPeer debugged = start(List.of("env", "JAVA_TOOL_OPTIONS=" + Debugger.options(this.debugPort)),
+			DEBUGGED);
 
 	private @Nullable JvmPeer other;
 
 	@AfterEach
 	void close() {
-		this.patient.close();
+		this.debugged.close();
 		if (this.other != null) {
 			this.other.close();
 		}
@@ -89,52 +92,55 @@ class ThreadErrorTests {
 
 	@Test
 	void whenAnyThreadThrowsAnErrorShouldReportItAndRecover() throws Exception {
-		// Whoever is first serves EPMD
-		await().until(this.patient::isReady);
+		// The first node to start runs the embedded EPMD
+		await().until(this.debugged::isReady);
 		JvmPeer other = start(List.of(), OTHER);
 		this.other = other;
 		await().until(other::isReady);
-		awaitLinked(other, "at first");
+		awaitLinked(other, "before any error");
 		try (Debugger debugger = new Debugger(this.debugPort)) {
-			for (Place place : PLACES) {
-				long told = told();
-				holdOppositeDirection(debugger, place.cause);
-				debugger.throwAt("io.macula.gossip." + place.type, place.method, place.thread,
-						() -> bring(place.cause));
+			for (InjectionPoint point : INJECTION_POINTS) {
+				long errorsBefore = loggedErrors();
+				holdOppositeDirection(debugger, point.cause);
+				debugger.throwAt("io.macula.gossip." + point.type, point.method, point.thread,
+						() -> trigger(point.cause));
 				Stopwatch thrown = Stopwatch.start();
-				awaitDown(place);
-				if (place.logged) {
-					await().untilAsserted(() -> assertThat(told()).as("%s", place).isGreaterThan(told));
+				awaitDown(point);
+				if (point.logged) {
+					await().untilAsserted(() -> assertThat(loggedErrors()).as("errors logged after injecting one at %s", point).isGreaterThan(errorsBefore));
 				}
-				// What the next error needs shows that this one cost nothing that lasts
-				awaitLinked(other, place.toString());
-				thrown.tell("Linked, with an error in " + place.type + ",");
+				// The nodes must be linked again, which shows that the error did no
+				// lasting damage
+				awaitLinked(other, point.toString());
+				thrown.tell("Linked, with an error in " + point.type + ",");
 			}
-			assertSound(other);
+			assertRecovered(other);
 			Stream<String> unknown = debugger.threads()
 				.stream()
 				.filter((name) -> name.matches("(gossip|macula)-.*"))
 				// An error in a handler fails only its message, as MailboxTests shows
 				.filter((name) -> !name.startsWith("gossip-default-handler"))
-				.filter((name) -> PLACES.stream().noneMatch((place) -> name.startsWith(place.thread)));
-			assertThat(unknown).as("threads of which nothing is known here").isEmpty();
+				.filter((name) -> INJECTION_POINTS.stream().noneMatch((point) -> name.startsWith(point.thread)));
+			assertThat(unknown).as("gossip threads that have no error injection point in this test").isEmpty();
 		}
 	}
 
 	/**
-	 * After all of it, who goes and comes is told just so.
+	 * Assert that the debugged node still reports a peer's restart correctly and becomes
+	 * healthy.
 	 */
-	private void assertSound(JvmPeer other) {
-		this.patient.forget();
+	private void assertRecovered(JvmPeer other) {
+		this.debugged.forget();
 		other.command("restart");
 		await().untilAsserted(
-				() -> assertThat(this.patient.seen(OTHER)).containsExactly("down LINK_CLOSED " + OTHER, "up " + OTHER));
-		awaitLinked(other, "at last");
-		await().untilAsserted(() -> assertThat(this.patient.status()).contains("health UP"));
+				() -> assertThat(this.debugged.seen(OTHER)).containsExactly("down LINK_CLOSED " + OTHER, "up " + OTHER));
+		awaitLinked(other, "after all errors");
+		await().untilAsserted(() -> assertThat(this.debugged.status()).contains("health UP"));
 	}
 
 	/**
-	 * Both nodes dial after a restart, and only one of the connections becomes the link.
+	 * Suspend connection set-up in the other direction. Both nodes dial after a restart,
+	 * and only one of the connections becomes the link.
 	 */
 	private static void holdOppositeDirection(Debugger debugger, Cause cause) {
 		if (cause == Cause.OUTGOING_LINK) {
@@ -145,48 +151,49 @@ class ThreadErrorTests {
 		}
 	}
 
-	private void bring(Cause cause) {
+	private void trigger(Cause cause) {
 		switch (cause) {
-			// Has links end and be made, names heard and registered, and events delivered
+			// A restart closes and opens links, announces and registers names, and
+			// delivers events
 			case START_OF_OTHER, OUTGOING_LINK -> Objects.requireNonNull(this.other).command("restart");
-			case OWN_START, INCOMING_LINK -> this.patient.command("restart");
-			case CALL -> this.patient.command("call");
-			// Its host is an address, and not the one that it is heard at
+			case OWN_START, INCOMING_LINK -> this.debugged.command("restart");
+			case CALL -> this.debugged.command("call");
+			// The host in this name differs from the announcement's source address
 			case ANNOUNCEMENT -> announce("stranger@127.0.0.9");
 			case SILENT_NODE -> announce("silent@localhost");
 		}
 	}
 
 	private void announce(String name) {
-		try (DatagramChannel stranger = Loopback.openSender()) {
-			Loopback.send(stranger, this.port, new MaculaFormat(List.of(), 1).announcement(NodeName.of(name)));
+		try (DatagramChannel sender = Loopback.openSender()) {
+			Loopback.send(sender, this.port, new MaculaFormat(List.of(), 1).announcement(NodeName.of(name)));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
 	}
 
-	private void awaitDown(Place place) {
-		await().untilAsserted(() -> assertThat(this.patient.status()).as("%s", place)
+	private void awaitDown(InjectionPoint point) {
+		await().untilAsserted(() -> assertThat(this.debugged.status()).as("status after injecting an error at %s", point)
 			.contains("health DOWN")
-			.anyMatch((line) -> line.startsWith("problem Thread '" + place.thread)
+			.anyMatch((line) -> line.startsWith("problem Thread '" + point.thread)
 					&& line.endsWith(PeerProgram.FAULT + ".")));
 	}
 
 	private void awaitLinked(JvmPeer other, String when) {
 		await().untilAsserted(() -> {
-			List<String> seen = this.patient.status();
+			List<String> seen = this.debugged.status();
 			List<String> seenByOther = other.status();
-			assertThat(seen).as("%s, while the other one sees %s: %s", when, seenByOther, this.patient.log())
+			assertThat(seen).as("status of the debugged node (%s); the peer's status is %s; log: %s", when, seenByOther, this.debugged.log())
 				.contains("member " + OTHER + " CONNECTED")
 				.noneMatch((line) -> line.startsWith("problem ") && !line.startsWith("problem Thread '"));
-			assertThat(seenByOther).as("%s: %s", when, other.log())
-				.contains("health UP", "member " + PATIENT + " CONNECTED");
+			assertThat(seenByOther).as("status of the peer (%s); log: %s", when, other.log())
+				.contains("health UP", "member " + DEBUGGED + " CONNECTED");
 		});
 	}
 
-	private long told() {
-		return this.patient.log().stream().filter((line) -> line.contains(PeerProgram.FAULT.getMessage())).count();
+	private long loggedErrors() {
+		return this.debugged.log().stream().filter((line) -> line.contains(PeerProgram.FAULT.getMessage())).count();
 	}
 
 	private JvmPeer start(List<String> prefix, String name) {
@@ -199,7 +206,7 @@ class ThreadErrorTests {
 	}
 
 	/**
-	 * What brings a thread where it is at work.
+	 * The action that makes a thread reach its injection point.
 	 */
 	private enum Cause {
 
@@ -208,28 +215,27 @@ class ThreadErrorTests {
 	}
 
 	/**
-	 * Where a thread is at work.
+	 * A method in which the debugger makes a thread throw an error.
 	 *
-	 * @param type the class
-	 * @param method its method
-	 * @param thread what the name of the thread begins with
-	 * @param cause what brings it there
-	 * @param logged whether the error is logged; else it is what the node tells of
-	 * another that it cannot link to, which may be over at once: HostCheckTests and
-	 * JavaLinkTests assert that
+	 * @param type the class name, relative to {@code io.macula.gossip}
+	 * @param method the method name
+	 * @param thread the prefix of the thread name
+	 * @param cause the action that makes the thread reach the method
+	 * @param logged whether the error is logged. Otherwise it appears, perhaps only
+	 * briefly, as the peer's connection error, which other tests assert.
 	 */
-	private record Place(String type, String method, String thread, Cause cause, boolean logged) {
+	private record InjectionPoint(String type, String method, String thread, Cause cause, boolean logged) {
 
-		Place(String type, String method, String thread) {
+		InjectionPoint(String type, String method, String thread) {
 			this(type, method, thread, Cause.START_OF_OTHER);
 		}
 
-		Place(String type, String method, String thread, Cause cause) {
+		InjectionPoint(String type, String method, String thread, Cause cause) {
 			this(type, method, thread, cause, true);
 		}
 
-		static Place told(String type, String method, String thread) {
-			return new Place(type, method, thread, Cause.OUTGOING_LINK, false);
+		static InjectionPoint unlogged(String type, String method, String thread) {
+			return new InjectionPoint(type, method, thread, Cause.OUTGOING_LINK, false);
 		}
 
 	}
