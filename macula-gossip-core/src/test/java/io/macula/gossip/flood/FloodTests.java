@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests five linked nodes of a keyed cluster under a flood from one core. No node goes
- * down, a new node can join, and heap, threads, descriptors and log lines stay bounded. A
- * flood that needs the keys has them.
+ * down, a new node can join, and heap, threads, descriptors and log lines stay bounded.
+ * The flood process knows the keys, for the kinds of flood that need them.
  */
 @Tag("alone")
 @Tag("once")
@@ -39,7 +39,7 @@ class FloodTests {
 	@AfterAll
 	static void close() {
 		try {
-			scenario.gaveAllBack();
+			scenario.assertResourcesReleased();
 		}
 		finally {
 			scenario.close();
@@ -49,7 +49,7 @@ class FloodTests {
 	@ParameterizedTest
 	@EnumSource(names = "TARPIT", mode = EnumSource.Mode.EXCLUDE)
 	void whenFloodedShouldKeepMembershipAndBoundResourceUse(Flood.Kind kind) throws Exception {
-		scenario.survives(kind);
+		scenario.assertSurvives(kind);
 	}
 
 }

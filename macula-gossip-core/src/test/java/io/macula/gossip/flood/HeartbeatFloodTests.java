@@ -27,31 +27,32 @@ class HeartbeatFloodTests {
 
 	@Test
 	void whenFloodedShouldKeepMembership() throws Exception {
-		survive((builder) -> builder.secret(FloodTests.SECRET), Flood.Kind.JUNK, Flood.Kind.FORGED_NAMES,
+		assertSurvivesFloods((builder) -> builder.secret(FloodTests.SECRET), Flood.Kind.JUNK, Flood.Kind.FORGED_NAMES,
 				Flood.Kind.FAREWELLS);
 	}
 
 	/**
-	 * They fill the table, and each counts as up until it is silent.
+	 * The announced names fill the member table. Each name counts as up until its
+	 * announcements stop.
 	 */
 	@Test
 	@EnabledIfSystemProperty(named = "gossip.flood.seconds", matches = "..+")
 	void whenMemberAnnouncesThousandsOfNamesShouldAdmitANewNodeOnceTheyExpire() throws Exception {
-		survive((builder) -> builder.secret(FloodTests.SECRET), Flood.Kind.NAMES);
+		assertSurvivesFloods((builder) -> builder.secret(FloodTests.SECRET), Flood.Kind.NAMES);
 	}
 
 	@Test
 	void whenOpenClusterIsFloodedWithNamesShouldKeepMembership() throws Exception {
-		survive(UnaryOperator.identity(), Flood.Kind.FORGED_NAMES);
+		assertSurvivesFloods(UnaryOperator.identity(), Flood.Kind.FORGED_NAMES);
 	}
 
-	private static void survive(UnaryOperator<GossipClusterBuilder> settings, Flood.Kind first, Flood.Kind... more)
+	private static void assertSurvivesFloods(UnaryOperator<GossipClusterBuilder> settings, Flood.Kind first, Flood.Kind... more)
 			throws Exception {
 		try (FloodScenario scenario = new FloodScenario(ConnectionMode.HEARTBEAT, settings)) {
 			for (Flood.Kind kind : EnumSet.of(first, more)) {
-				scenario.survives(kind);
+				scenario.assertSurvives(kind);
 			}
-			scenario.gaveAllBack();
+			scenario.assertResourcesReleased();
 		}
 	}
 

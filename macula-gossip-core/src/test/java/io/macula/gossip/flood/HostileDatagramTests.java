@@ -27,6 +27,10 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests that random, mutated and forged datagrams do not disrupt a cluster or flood its
+ * log.
+ */
 @Tag("alone")
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
@@ -35,43 +39,43 @@ class HostileDatagramTests {
 
 	private static final int DATAGRAMS = 100_000;
 
-	private static final int FAREWELLS = 10_000;
+	private static final int LEAVE_MESSAGES = 10_000;
 
 	private static final int MAX_NODES = 50;
 
 	@Test
-	void aHundredThousandRandomAndMutatedDatagramsChangeNothing(CapturedOutput output) throws Exception {
+	void whenFloodedWithRandomAndMutatedDatagramsShouldKeepMembersAndLimitLogging(CapturedOutput output) throws Exception {
 		try (TestCluster cluster = new TestCluster(); DatagramChannel attacker = Loopback.openSender()) {
 			GossipClusterService open = cluster.node("open@127.0.0.1", (builder) -> builder.maxNodes(MAX_NODES));
-			GossipClusterService closed = cluster.node("closed@127.0.0.1",
+			GossipClusterService keyed = cluster.node("closed@127.0.0.1",
 					(builder) -> builder.maxNodes(MAX_NODES).secret("my-secret"));
-			GossipClusterService friend = cluster.node("friend@127.0.0.1", (builder) -> builder.secret("my-secret"));
-			List.of(open, closed, friend).forEach(GossipClusterService::start);
-			Awaitility.await().until(() -> !open.getConnected().isEmpty() && !closed.getConnected().isEmpty());
+			GossipClusterService peer = cluster.node("friend@127.0.0.1", (builder) -> builder.secret("my-secret"));
+			List.of(open, keyed, peer).forEach(GossipClusterService::start);
+			Awaitility.await().until(() -> !open.getConnected().isEmpty() && !keyed.getConnected().isEmpty());
 			long started = System.nanoTime();
 
-			attack(attacker, cluster.port(), new Random(Seed.of(getClass())), closed);
+			attack(attacker, cluster.port(), new Random(Seed.of(getClass())), keyed);
 
-			assertThat(received(closed)).as("datagrams that reached the node").isGreaterThan(DATAGRAMS / 2);
-			assertThat(closed.getDiscovered()).containsExactly(NodeName.of("friend@127.0.0.1"));
-			assertThat(closed.getConnected()).containsExactly(NodeName.of("friend@127.0.0.1"));
+			assertThat(received(keyed)).as("datagrams that reached the node").isGreaterThan(DATAGRAMS / 2);
+			assertThat(keyed.getDiscovered()).containsExactly(NodeName.of("friend@127.0.0.1"));
+			assertThat(keyed.getConnected()).containsExactly(NodeName.of("friend@127.0.0.1"));
 			assertThat(open.getNodes()).hasSizeLessThanOrEqualTo(MAX_NODES);
 			assertThat(open.getAnnouncementCount(AnnouncementResult.FULL)).isPositive();
 			assertThat(open.getStatus().problems())
 				.anyMatch((problem) -> problem.startsWith("The table of " + MAX_NODES + " nodes is full"));
-			assertThat(closed.getStatus().problems()).isEmpty();
-			assertThat(friend.getConnected()).contains(NodeName.of("closed@127.0.0.1"));
+			assertThat(keyed.getStatus().problems()).isEmpty();
+			assertThat(peer.getConnected()).contains(NodeName.of("closed@127.0.0.1"));
 
-			assertThat(output).as("the thread that receives waits for no log")
+			assertThat(output).as("warnings are logged by the scheduler thread, never by the receiver thread")
 				.containsPattern("\\[test-gossip-\\d+] WARN")
 				.doesNotContain("-receive]");
 			long seconds = Duration.ofNanos(System.nanoTime() - started).toSeconds();
 			assertThat(output.toString().lines().filter((line) -> line.contains("GossipClusterService")))
-				.as("lines in %d s by three nodes", seconds)
+				.as("lines that three nodes logged in %d s", seconds)
 				.hasSizeBetween(4, (int) (3 * 2 * (seconds + 2)));
 			for (String kind : List.of("Refused a datagram", "Cluster 'default'")) {
 				assertThat(output.toString().lines().filter((line) -> line.contains(kind)))
-					.as("lines with %s in %d s by three nodes", kind, seconds)
+					.as("lines containing '%s' that three nodes logged in %d s", kind, seconds)
 					.hasSizeLessThanOrEqualTo((int) (3 * (seconds + 2)));
 			}
 		}
@@ -83,16 +87,16 @@ class HostileDatagramTests {
 		MaculaFormat format = new MaculaFormat(List.of(), 1);
 		try (TestCluster cluster = new TestCluster(); DatagramChannel attacker = Loopback.openSender("127.0.0.2")) {
 			GossipClusterService target = cluster.node("target@127.0.0.1", (builder) -> builder.listener(events));
-			GossipClusterService friend = cluster.node("friend@127.0.0.1");
+			GossipClusterService peer = cluster.node("friend@127.0.0.1");
 			target.start();
-			friend.start();
-			Awaitility.await().until(() -> target.getConnected().contains(friend.getNodeName()));
-			for (int i = 0; i < FAREWELLS; i++) {
-				Loopback.send(attacker, cluster.port(), format.leave(friend.getNodeName(), System.currentTimeMillis()));
-				keepPace(i, target);
+			peer.start();
+			Awaitility.await().until(() -> target.getConnected().contains(peer.getNodeName()));
+			for (int i = 0; i < LEAVE_MESSAGES; i++) {
+				Loopback.send(attacker, cluster.port(), format.leave(peer.getNodeName(), System.currentTimeMillis()));
+				throttle(i, target);
 			}
-			assertThat(received(target)).as("datagrams that reached the node").isGreaterThan(FAREWELLS / 3);
-			// Returns when all events are delivered
+			assertThat(received(target)).as("datagrams that reached the node").isGreaterThan(LEAVE_MESSAGES / 3);
+			// stop() returns only after all events have been delivered
 			target.stop();
 			assertThat(events.events).contains("NodeUpEvent friend@127.0.0.1")
 				.doesNotContain("NodeDownEvent friend@127.0.0.1 LEFT");
@@ -120,11 +124,11 @@ class HostileDatagramTests {
 				}
 			}
 			Loopback.send(attacker, port, datagram);
-			keepPace(i, target);
+			throttle(i, target);
 		}
 	}
 
-	private static void keepPace(int sent, GossipClusterService target) {
+	private static void throttle(int sent, GossipClusterService target) {
 		if (sent % 500 == 0) {
 			Awaitility.await()
 				.pollInterval(Duration.ofMillis(1))

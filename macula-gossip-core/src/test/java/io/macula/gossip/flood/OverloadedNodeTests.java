@@ -54,11 +54,11 @@ class OverloadedNodeTests {
 
 	private void flood() {
 		byte[] junk = new byte[1000];
-		this.network.receiveBy((channel, buffer, patience, handler) -> {
+		this.network.receiveBy((channel, buffer, timeout, handler) -> {
 			for (int i = 0; i < JUNK_EACH_ROUND; i++) {
 				channel.sendToGroup(junk);
 			}
-			return channel.receive(buffer, patience, new Lossy(handler));
+			return channel.receive(buffer, timeout, new Lossy(handler));
 		});
 	}
 
@@ -67,7 +67,8 @@ class OverloadedNodeTests {
 	}
 
 	/**
-	 * Loses all that others send, where the system would lose some by chance.
+	 * Drops every datagram from other nodes. A real overload would drop only some, at
+	 * random.
 	 */
 	private record Lossy(Handler handler) implements Handler {
 

@@ -46,7 +46,8 @@ class SmallHeapTests {
 	private static final int MEGABYTE = 1024 * 1024;
 
 	/**
-	 * As many entries as metadata may have, and about as much as a value may.
+	 * The maximum number of metadata entries. {@link #LENGTH} is close to the maximum
+	 * length of a value.
 	 */
 	private static final int KEYS = 64;
 
@@ -80,11 +81,11 @@ class SmallHeapTests {
 	}
 
 	@AfterEach
-	void isAsItWas() throws Exception {
+	void assertStillHealthy() throws Exception {
 		this.script.close();
 		assertThat(victim.status()).contains("health UP");
 		assertThat(victim.log()).noneMatch((line) -> line.contains("OutOfMemoryError"));
-		assertThat(victim.seen(WITNESS)).as("one up, and no down").hasSize(1);
+		assertThat(victim.seen(WITNESS)).as("the flooded node reported its peer as up once and never as down").hasSize(1);
 		assertThat(witness.seen(VICTIM)).hasSize(1);
 	}
 

@@ -44,9 +44,9 @@ class TarpitTests {
 
 	private static final NodeName B = NodeName.of("b@127.0.0.1");
 
-	private final List<Socket> caught = Collections.synchronizedList(new ArrayList<>());
+	private final List<Socket> acceptedSockets = Collections.synchronizedList(new ArrayList<>());
 
-	private final CountDownLatch over = new CountDownLatch(1);
+	private final CountDownLatch testFinished = new CountDownLatch(1);
 
 	@Test
 	void whenHostIsATarpitShouldStillLinkAndRelinkOtherNodes() throws Exception {
@@ -59,12 +59,12 @@ class TarpitTests {
 			for (int i = 0; i < NAMES; i++) {
 				script.register("tar" + i, tarpit.getLocalPort());
 			}
-			Thread catching = new Thread(() -> accept(tarpit), "tarpit");
+			Thread accepting = new Thread(() -> accept(tarpit), "tarpit");
 			Thread flooding = new Thread(() -> flood(cluster.port()), "flood");
-			catching.start();
+			accepting.start();
 			flooding.start();
 			try {
-				Awaitility.await().until(() -> this.caught.size() >= 8);
+				Awaitility.await().until(() -> this.acceptedSockets.size() >= 8);
 				GossipClusterService b = node(cluster, B);
 				b.start();
 				awaitLink(a, b);
@@ -75,21 +75,22 @@ class TarpitTests {
 				assertThat(a.getConnected()).containsExactly(B);
 			}
 			finally {
-				this.over.countDown();
+				this.testFinished.countDown();
 				flooding.join();
 			}
 			tarpit.close();
-			catching.join();
+			accepting.join();
 		}
 		finally {
-			for (Socket socket : this.caught) {
+			for (Socket socket : this.acceptedSockets) {
 				socket.close();
 			}
 		}
 	}
 
 	/**
-	 * Ten seconds are far less than the minute that each attempt at the tarpit lasts.
+	 * Wait up to ten seconds for a link. A dial to the tarpit lasts a minute, so a link
+	 * that queued behind one would miss this limit.
 	 */
 	private static void awaitLink(GossipClusterService a, GossipClusterService b) {
 		Awaitility.await()
@@ -107,11 +108,11 @@ class TarpitTests {
 	private void accept(ServerSocket tarpit) {
 		try {
 			while (true) {
-				this.caught.add(tarpit.accept());
+				this.acceptedSockets.add(tarpit.accept());
 			}
 		}
 		catch (IOException ex) {
-			// It is closed
+			// The test has closed the socket
 		}
 	}
 
@@ -123,7 +124,7 @@ class TarpitTests {
 							("MACULA_GOSSIP:tar" + i + "@127.0.0.2").getBytes(StandardCharsets.UTF_8));
 				}
 			}
-			while (!this.over.await(200, TimeUnit.MILLISECONDS));
+			while (!this.testFinished.await(200, TimeUnit.MILLISECONDS));
 		}
 		catch (IOException | InterruptedException ex) {
 			throw new IllegalStateException(ex);
