@@ -23,7 +23,7 @@ final class SoakHost implements AutoCloseable {
 	 * Stalls up to this many milliseconds are ignored, because a resumed process records
 	 * the end of its pause slightly late.
 	 */
-	private static final int WORTH_A_WORD = 100;
+	private static final int MAX_IGNORED_STALL_MILLIS = 100;
 
 	private final HostLan lan;
 
@@ -38,7 +38,7 @@ final class SoakHost implements AutoCloseable {
 	/**
 	 * Durations of the process's stalls in milliseconds, keyed by their end time.
 	 */
-	private final Map<Long, Long> heldUp = new TreeMap<>();
+	private final Map<Long, Long> stalls = new TreeMap<>();
 
 	private @Nullable ChildProcess process;
 
@@ -112,7 +112,7 @@ final class SoakHost implements AutoCloseable {
 		this.process.signal(name);
 	}
 
-	void askForUse() {
+	void requestResourceUse() {
 		synchronized (this) {
 			this.use = null;
 		}
@@ -124,7 +124,8 @@ final class SoakHost implements AutoCloseable {
 	}
 
 	/**
-	 * Return when the last of its nodes had started, or 0 if one is still to start.
+	 * Return the time at which the host's last node started, or 0 if a node has not
+	 * started yet.
 	 */
 	synchronized long readyAt() {
 		return (this.ready == this.names.size()) ? this.readyAt : 0;
@@ -149,17 +150,17 @@ final class SoakHost implements AutoCloseable {
 	 * @param since the start of the period
 	 * @return the time in milliseconds
 	 */
-	synchronized long heldUpSince(long since) {
-		return this.heldUp.entrySet()
+	synchronized long stalledMillisSince(long since) {
+		return this.stalls.entrySet()
 			.stream()
 			.mapToLong((each) -> Math.min(each.getValue(), each.getKey() - since))
-			.filter((millis) -> millis > WORTH_A_WORD)
+			.filter((millis) -> millis > MAX_IGNORED_STALL_MILLIS)
 			.sum();
 	}
 
 	synchronized void forget() {
 		this.seen.clear();
-		this.heldUp.clear();
+		this.stalls.clear();
 	}
 
 	private synchronized void read(int started, String line) {
@@ -174,14 +175,14 @@ final class SoakHost implements AutoCloseable {
 				this.readyAt = at;
 			}
 			case "up" -> {
-				told(words[2], at, words[4], "up");
+				recordEvent(words[2], at, words[4], "up");
 				this.up.computeIfAbsent(words[2], (name) -> new TreeSet<>()).add(words[4]);
 			}
 			case "down" -> {
-				told(words[2], at, words[4], "down " + String.join(" ", List.of(words).subList(5, words.length)));
+				recordEvent(words[2], at, words[4], "down " + String.join(" ", List.of(words).subList(5, words.length)));
 				this.up.computeIfAbsent(words[2], (name) -> new TreeSet<>()).remove(words[4]);
 			}
-			case "held-up" -> this.heldUp.put(at, Long.parseLong(words[4]));
+			case "held-up" -> this.stalls.put(at, Long.parseLong(words[4]));
 			case "use" -> {
 				this.use = new Use(Arrays.stream(words).skip(4).mapToLong(Long::parseLong).toArray());
 			}
@@ -191,7 +192,7 @@ final class SoakHost implements AutoCloseable {
 		}
 	}
 
-	private void told(String observer, long at, String subject, String what) {
+	private void recordEvent(String observer, long at, String subject, String what) {
 		this.seen.add(new Seen(at, observer, subject, what));
 	}
 

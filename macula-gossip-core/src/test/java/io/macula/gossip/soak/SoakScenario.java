@@ -34,9 +34,9 @@ final class SoakScenario implements AutoCloseable {
 	 */
 	private static final Duration LOSS_SLACK = Duration.ofSeconds(4);
 
-	private static final Duration HEARD_AGAIN = Duration.ofMillis(750);
+	private static final Duration GRACE_AFTER_STALL = Duration.ofMillis(750);
 
-	private static final Duration PATIENCE = Duration.ofSeconds(30);
+	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	/**
 	 * Starting every JVM and making a TLS handshake for each pair of nodes keeps two
@@ -50,7 +50,7 @@ final class SoakScenario implements AutoCloseable {
 
 	private final List<SoakHost> hosts = new ArrayList<>();
 
-	private final Set<Integer> away = new TreeSet<>();
+	private final Set<Integer> absent = new TreeSet<>();
 
 	/**
 	 * Pairs of hosts with traffic blocked in at least one direction. Each pair is stored
@@ -63,11 +63,11 @@ final class SoakScenario implements AutoCloseable {
 
 	private boolean lossy;
 
-	private int toldInLoss;
+	private int eventsUnderLoss;
 
-	private int lateInLoss;
+	private int lateUnderLoss;
 
-	private int lateSinceHeldUp;
+	private int lateDueToStalls;
 
 	private int downs;
 
@@ -80,7 +80,7 @@ final class SoakScenario implements AutoCloseable {
 				this.hosts.add(new SoakHost(this.lan, number, nodesEach));
 			}
 			this.hosts.forEach(SoakHost::start);
-			awaitTruth("the start", START_TIMEOUT);
+			awaitExpectedMembership("the start", START_TIMEOUT);
 			forget();
 		}
 		catch (RuntimeException | Error ex) {
@@ -103,24 +103,24 @@ final class SoakScenario implements AutoCloseable {
 	/**
 	 * Return the number of events that exceeded their time limit under packet loss.
 	 */
-	int lateInLoss() {
-		return this.lateInLoss;
+	int lateUnderLoss() {
+		return this.lateUnderLoss;
 	}
 
 	/**
 	 * Return the number of late events allowed under packet loss: four for both ends of
 	 * two links, plus one per thousand events.
 	 */
-	int mostLateInLoss() {
-		return 4 + this.toldInLoss / 1000;
+	int maxLateUnderLoss() {
+		return 4 + this.eventsUnderLoss / 1000;
 	}
 
 	/**
 	 * Return the number of events that were late because the observer's or the subject's
 	 * process was stalled.
 	 */
-	int lateSinceHeldUp() {
-		return this.lateSinceHeldUp;
+	int lateDueToStalls() {
+		return this.lateDueToStalls;
 	}
 
 	int downs() {
@@ -135,7 +135,7 @@ final class SoakScenario implements AutoCloseable {
 		return this.lossy;
 	}
 
-	void lose(boolean wanted) {
+	void setPacketLoss(boolean wanted) {
 		if (wanted != this.lossy) {
 			this.lossy = wanted;
 			if (wanted) {
@@ -147,12 +147,12 @@ final class SoakScenario implements AutoCloseable {
 		}
 	}
 
-	void away(SoakHost host) {
-		this.away.add(host.number());
+	void markAbsent(SoakHost host) {
+		this.absent.add(host.number());
 	}
 
-	void here(SoakHost host) {
-		this.away.remove(host.number());
+	void markPresent(SoakHost host) {
+		this.absent.remove(host.number());
 	}
 
 	void partition(List<Integer> left, List<Integer> right) {
@@ -191,23 +191,23 @@ final class SoakScenario implements AutoCloseable {
 	 * @param within the time limit for each node to report it
 	 */
 	void settle(String change, long since, Duration within) {
-		awaitTruth(change, PATIENCE);
+		awaitExpectedMembership(change, TIMEOUT);
 		long limit = since + within.plus(SLACK).plus(this.lossy ? LOSS_SLACK : Duration.ZERO).toMillis();
 		List<SoakHost.Seen> all = this.hosts.stream().flatMap((host) -> host.seen().stream()).toList();
 		List<SoakHost.Seen> late = all.stream()
 			.filter((seen) -> seen.at() > limit && seen.at() > limit + this.load.busyMillis(since, seen.at()))
 			.toList();
 		List<SoakHost.Seen> unexcused = late.stream()
-			.filter((seen) -> seen.at() > limit + heldUp(seen.observer(), since) + heldUp(seen.subject(), since))
+			.filter((seen) -> seen.at() > limit + stallAllowance(seen.observer(), since) + stallAllowance(seen.subject(), since))
 			.toList();
 		long last = all.stream().mapToLong((seen) -> seen.at() - since).max().orElse(0);
 		this.times.computeIfAbsent(change, (key) -> new ArrayList<>()).add(last);
 		if (this.lossy) {
-			this.lateInLoss += late.size();
+			this.lateUnderLoss += late.size();
 		}
 		else {
-			this.lateSinceHeldUp += late.size();
-			assertThat(unexcused).as("%s: told after %d ms, later than %d", change, last, limit - since).isEmpty();
+			this.lateDueToStalls += late.size();
+			assertThat(unexcused).as("%s: late events (the last came after %d ms, and the limit is %d ms)", change, last, limit - since).isEmpty();
 		}
 	}
 
@@ -215,9 +215,9 @@ final class SoakScenario implements AutoCloseable {
 	 * Return the extra time allowed for a stalled process: the length of its stalls, plus
 	 * the grace period that it gives its peers after resuming.
 	 */
-	private long heldUp(String node, long since) {
-		long millis = this.hosts.get(number(node) - 1).heldUpSince(since);
-		return (millis > 0) ? millis + HEARD_AGAIN.toMillis() : 0;
+	private long stallAllowance(String node, long since) {
+		long millis = this.hosts.get(number(node) - 1).stalledMillisSince(since);
+		return (millis > 0) ? millis + GRACE_AFTER_STALL.toMillis() : 0;
 	}
 
 	/**
@@ -229,13 +229,13 @@ final class SoakScenario implements AutoCloseable {
 	 */
 	List<SoakHost.Seen> count(BiPredicate<Integer, Integer> mayGoDown) {
 		List<SoakHost.Seen> wrong = new ArrayList<>();
-		Set<String> told = new HashSet<>();
+		Set<String> reported = new HashSet<>();
 		for (SoakHost host : this.hosts) {
-			this.toldInLoss += this.lossy ? host.seen().size() : 0;
+			this.eventsUnderLoss += this.lossy ? host.seen().size() : 0;
 			for (SoakHost.Seen seen : host.seen()) {
 				if (seen.isDown()) {
 					this.downs++;
-					boolean first = told.add(seen.observer() + " of " + seen.subject());
+					boolean first = reported.add(seen.observer() + " of " + seen.subject());
 					if (!first || !mayGoDown.test(host.number(), number(seen.subject()))) {
 						wrong.add(seen);
 					}
@@ -252,35 +252,35 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	static void await(String what, Callable<Boolean> condition) {
-		await(what, PATIENCE, condition);
+		await(what, TIMEOUT, condition);
 	}
 
 	private static void await(String what, Duration timeout, Callable<Boolean> condition) {
 		Awaitility.await(what).atMost(timeout).pollInterval(Duration.ofMillis(20)).until(condition);
 	}
 
-	private void awaitTruth(String change, Duration timeout) {
+	private void awaitExpectedMembership(String change, Duration timeout) {
 		try {
-			await("all nodes know of " + change, timeout, () -> this.hosts.stream().allMatch(this::knowsTheTruth));
+			await("all nodes have the expected membership after: " + change, timeout, () -> this.hosts.stream().allMatch(this::hasExpectedMembership));
 		}
 		catch (ConditionTimeoutException ex) {
-			throw new AssertionError("%s: not known by all after %s: %s".formatted(change, timeout,
-					this.hosts.stream().filter((host) -> !knowsTheTruth(host)).toList()), ex);
+			throw new AssertionError("%s: hosts whose membership is still wrong after %s: %s".formatted(change, timeout,
+					this.hosts.stream().filter((host) -> !hasExpectedMembership(host)).toList()), ex);
 		}
 	}
 
-	private boolean knowsTheTruth(SoakHost host) {
-		if (this.away.contains(host.number())) {
+	private boolean hasExpectedMembership(SoakHost host) {
+		if (this.absent.contains(host.number())) {
 			return true;
 		}
-		Set<String> truth = new TreeSet<>();
+		Set<String> reachable = new TreeSet<>();
 		for (SoakHost other : this.hosts) {
-			if (!this.away.contains(other.number()) && !isSeparated(host.number(), other.number())) {
-				truth.addAll(other.names());
+			if (!this.absent.contains(other.number()) && !isSeparated(host.number(), other.number())) {
+				reachable.addAll(other.names());
 			}
 		}
 		return host.names().stream().allMatch((name) -> {
-			Set<String> expected = new TreeSet<>(truth);
+			Set<String> expected = new TreeSet<>(reachable);
 			expected.remove(name);
 			return host.up(name).equals(expected);
 		});

@@ -24,8 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests thirty linked nodes on ten hosts under random faults. After each fault, every
  * node has the correct membership within the stated bound, no live node is down, and
  * resource use does not grow. Each host runs three nodes in one process, because thirty
- * processes would saturate two cores. The switch between the hosts drops packets of
- * datagrams and links alike.
+ * processes would saturate two cores. Packet loss affects both UDP datagrams and TCP
+ * links.
  */
 @Tag("alone")
 @Tag("once")
@@ -60,7 +60,7 @@ class SoakTests {
 	 * Longest pause that must not cause a down event, in milliseconds. A short pause can
 	 * exceed it if the test is late in resuming the process.
 	 */
-	private static final int MOST_SHORT_PAUSE = 3200;
+	private static final int MAX_SHORT_PAUSE = 3200;
 
 	/**
 	 * How long to watch for down events after a pause begins, in milliseconds. This
@@ -70,16 +70,16 @@ class SoakTests {
 
 	private static final int QUIET_AFTER = 20_000;
 
-	private static final int MOST_THREADS_MORE = 8;
+	private static final int MAX_EXTRA_THREADS = 8;
 
-	private static final long MOST_HEAP_MORE = 8 << 20;
+	private static final long MAX_HEAP_GROWTH = 8 << 20;
 
-	private static final long MOST_HEAP_DRIFT = 2 << 20;
+	private static final long MAX_HEAP_DRIFT = 2 << 20;
 
 	/**
 	 * Minimum number of heap samples needed to detect a trend.
 	 */
-	private static final int MANY_LOOKS = 10;
+	private static final int MIN_HEAP_SAMPLES = 10;
 
 	private final Random random = new Random(Seed.of(getClass()));
 
@@ -114,33 +114,33 @@ class SoakTests {
 			Change change = changes.remove(0);
 			System.out.printf("%d s: %s%s%n", HostCluster.now() / 1000 - began, change,
 					this.scenario.isLossy() ? " while one packet in ten is lost" : "");
-			make(change);
+			inject(change);
 			steps++;
 		}
-		this.scenario.lose(false);
-		SoakHost.Use after = useOnceItIsQuiet(before);
+		this.scenario.setPacketLoss(false);
+		SoakHost.Use after = resourceUseWhenIdle(before);
 		expect("the end", (observer, subject) -> false);
 		System.out.printf(
-				"%d changes in %s: %d NodeDowns, %d of them false; %d late where packets were lost, of %d that may be; %d late as a process was held up; before: %s, after: %s%n",
-				steps, LENGTH, this.scenario.downs(), this.scenario.falseDowns(), this.scenario.lateInLoss(),
-				this.scenario.mostLateInLoss(), this.scenario.lateSinceHeldUp(), before, after);
+				"%d changes in %s: %d NodeDowns, %d of them false; %d late under packet loss, of %d allowed; %d late due to a stalled process; before: %s, after: %s%n",
+				steps, LENGTH, this.scenario.downs(), this.scenario.falseDowns(), this.scenario.lateUnderLoss(),
+				this.scenario.maxLateUnderLoss(), this.scenario.lateDueToStalls(), before, after);
 		this.scenario.times().forEach(SoakTests::print);
-		if (heaps.size() >= MANY_LOOKS) {
+		if (heaps.size() >= MIN_HEAP_SAMPLES) {
 			long earlier = median(heaps.subList(0, heaps.size() / 2));
 			long later = median(heaps.subList((heaps.size() + 1) / 2, heaps.size()));
-			System.out.printf("%.1f MB of heap in the first half, %.1f in the second, as medians of %d looks%n",
+			System.out.printf("%.1f MB of heap in the first half, %.1f in the second, as medians of %d samples%n",
 					earlier / 1048576.0, later / 1048576.0, heaps.size());
-			assertThat(later - earlier).as("bytes of heap in the second half beyond the first")
-				.isLessThan(MOST_HEAP_DRIFT);
+			assertThat(later - earlier).as("growth of the median heap between the halves of the run, in bytes")
+				.isLessThan(MAX_HEAP_DRIFT);
 		}
 		assertThat(this.scenario.falseDowns()).isZero();
-		assertThat(this.scenario.lateInLoss()).isLessThanOrEqualTo(this.scenario.mostLateInLoss());
-		assertThat(after.heap() - before.heap()).as("bytes of heap").isLessThan(MOST_HEAP_MORE);
-		assertThat(after.threads()).as("threads").isLessThanOrEqualTo(before.threads() + MOST_THREADS_MORE);
-		assertThat(after.descriptors()).as("descriptors").isLessThanOrEqualTo(before.descriptors() + 8);
+		assertThat(this.scenario.lateUnderLoss()).isLessThanOrEqualTo(this.scenario.maxLateUnderLoss());
+		assertThat(after.heap() - before.heap()).as("heap growth during the run, in bytes").isLessThan(MAX_HEAP_GROWTH);
+		assertThat(after.threads()).as("threads after the run").isLessThanOrEqualTo(before.threads() + MAX_EXTRA_THREADS);
+		assertThat(after.descriptors()).as("file descriptors after the run").isLessThanOrEqualTo(before.descriptors() + 8);
 	}
 
-	private void make(Change change) throws Exception {
+	private void inject(Change change) throws Exception {
 		switch (change) {
 			case KILL -> kill(false);
 			case KILL_AND_START_AT_ONCE -> kill(true);
@@ -150,10 +150,10 @@ class SoakTests {
 			case LONG_PAUSE -> pause(between(8000, 12_000), true);
 			case PARTITION -> partition();
 			case ONE_WAY_LOSS -> oneWayLoss();
-			case BEGIN_TO_LOSE_OR_LOSE_NO_MORE -> {
+			case SWITCH_PACKET_LOSS -> {
 				boolean first = !this.lostPackets;
 				this.lostPackets = true;
-				this.scenario.lose(this.random.nextInt(3) == 0 || first);
+				this.scenario.setPacketLoss(this.random.nextInt(3) == 0 || first);
 				if (first) {
 					// Ensure that even the shortest run has a fault under packet loss
 					kill(true);
@@ -163,10 +163,10 @@ class SoakTests {
 	}
 
 	private void kill(boolean startAtOnce) throws Exception {
-		SoakHost victim = someone();
+		SoakHost victim = randomHost();
 		long killed = HostCluster.now();
 		victim.kill();
-		this.scenario.away(victim);
+		this.scenario.markAbsent(victim);
 		if (!startAtOnce) {
 			this.scenario.settle("a process was killed", killed, KILLED);
 		}
@@ -175,10 +175,10 @@ class SoakTests {
 	}
 
 	private void leave() throws Exception {
-		SoakHost victim = someone();
+		SoakHost victim = randomHost();
 		long left = HostCluster.now();
 		victim.stop();
-		this.scenario.away(victim);
+		this.scenario.markAbsent(victim);
 		this.scenario.settle("a process ended", left, KILLED);
 		start(victim, "a process started");
 		expect("leave", about(victim));
@@ -187,45 +187,45 @@ class SoakTests {
 	private void start(SoakHost host, String change) {
 		host.start();
 		SoakScenario.await("the process has started", () -> host.readyAt() != 0);
-		this.scenario.here(host);
+		this.scenario.markPresent(host);
 		this.scenario.settle(change, host.readyAt(), STARTED);
 	}
 
 	private void restart() {
-		SoakHost victim = someone();
+		SoakHost victim = randomHost();
 		long began = HostCluster.now();
 		victim.restart();
-		SoakScenario.await("its nodes stop", () -> victim.seen().stream().anyMatch(SoakHost.Seen::isDown));
+		SoakScenario.await("the restarted process's nodes stop", () -> victim.seen().stream().anyMatch(SoakHost.Seen::isDown));
 		this.scenario.settle("the nodes of a process stopped and started", began, STARTED.multipliedBy(NODES_EACH));
 		expect("restart", about(victim));
 	}
 
 	private void pause(int millis, boolean takesDown) {
-		SoakHost victim = someone();
+		SoakHost victim = randomHost();
 		long began = HostCluster.now();
 		victim.signal("STOP");
 		try {
 			if (takesDown) {
-				this.scenario.away(victim);
-				this.scenario.settle("a process stands still", began, UNRESPONSIVE);
-				this.scenario.here(victim);
+				this.scenario.markAbsent(victim);
+				this.scenario.settle("a process was paused", began, UNRESPONSIVE);
+				this.scenario.markPresent(victim);
 			}
-			pass(began, millis);
+			awaitElapsed(began, millis);
 		}
 		finally {
 			victim.signal("CONT");
 		}
 		long resumed = HostCluster.now();
 		if (takesDown) {
-			this.scenario.settle("a process goes on after 8 to 12 s", resumed, RESUMED);
+			this.scenario.settle("a process resumed after 8 to 12 s", resumed, RESUMED);
 			expect("long pause", about(victim));
 		}
 		else {
-			pass(resumed, WATCH - millis);
+			awaitElapsed(resumed, WATCH - millis);
 			long paused = resumed - began;
-			boolean late = paused > MOST_SHORT_PAUSE;
+			boolean late = paused > MAX_SHORT_PAUSE;
 			if (late) {
-				System.out.printf("The process was to stand still for %d ms, and did for %d%n", millis, paused);
+				System.out.printf("A pause planned for %d ms lasted %d ms%n", millis, paused);
 			}
 			expect("short pause of %d ms".formatted(paused), late ? about(victim) : (observer, subject) -> false);
 		}
@@ -238,7 +238,7 @@ class SoakTests {
 		List<Integer> left = numbers.subList(0, border);
 		List<Integer> right = numbers.subList(border, HOSTS);
 		this.scenario.partition(left, right);
-		healAfterAll("a partition", (one, other) -> left.contains(one) != left.contains(other));
+		settleAndHeal("a partition", (one, other) -> left.contains(one) != left.contains(other));
 	}
 
 	/**
@@ -247,17 +247,17 @@ class SoakTests {
 	 * would notice the closed link only after the tick time.
 	 */
 	private void oneWayLoss() {
-		this.scenario.lose(false);
-		int from = someone().number();
+		this.scenario.setPacketLoss(false);
+		int from = randomHost().number();
 		int to = 1 + (from + between(0, HOSTS - 1)) % HOSTS;
 		this.scenario.dropFrom(from, to);
-		healAfterAll("one-way loss", (one, other) -> (one == from && other == to) || (one == to && other == from));
+		settleAndHeal("one-way loss", (one, other) -> (one == from && other == to) || (one == to && other == from));
 	}
 
-	private void healAfterAll(String fault, BiPredicate<Integer, Integer> affected) {
+	private void settleAndHeal(String fault, BiPredicate<Integer, Integer> affected) {
 		long began = HostCluster.now();
 		this.scenario.settle(fault, began, UNRESPONSIVE);
-		pass(began, between(5000, 8000));
+		awaitElapsed(began, between(5000, 8000));
 		long healed = HostCluster.now();
 		this.scenario.heal();
 		this.scenario.settle(fault + " healed", healed, HEALED);
@@ -278,15 +278,15 @@ class SoakTests {
 	/**
 	 * Pick any host but the first, which runs throughout to measure resource use.
 	 */
-	private SoakHost someone() {
+	private SoakHost randomHost() {
 		return this.scenario.hosts().get(between(1, HOSTS));
 	}
 
-	private int between(int least, int less) {
-		return least + this.random.nextInt(less - least);
+	private int between(int min, int bound) {
+		return min + this.random.nextInt(bound - min);
 	}
 
-	private static void pass(long since, int millis) {
+	private static void awaitElapsed(long since, int millis) {
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(30))
 			.pollInterval(Duration.ofMillis(20))
@@ -295,19 +295,19 @@ class SoakTests {
 
 	private SoakHost.Use use() {
 		SoakHost first = this.scenario.hosts().get(0);
-		first.askForUse();
-		SoakScenario.await("what it uses", () -> first.use() != null);
+		first.requestResourceUse();
+		SoakScenario.await("the first host reports its resource use", () -> first.use() != null);
 		return first.use();
 	}
 
 	/**
 	 * Measure resource use after idle threads have exited, which takes a few seconds.
 	 */
-	private SoakHost.Use useOnceItIsQuiet(SoakHost.Use before) {
+	private SoakHost.Use resourceUseWhenIdle(SoakHost.Use before) {
 		long until = HostCluster.now() + QUIET_AFTER;
 		SoakHost.Use now = use();
-		while (now.threads() > before.threads() + MOST_THREADS_MORE && HostCluster.now() < until) {
-			pass(HostCluster.now(), 200);
+		while (now.threads() > before.threads() + MAX_EXTRA_THREADS && HostCluster.now() < until) {
+			awaitElapsed(HostCluster.now(), 200);
 			now = use();
 		}
 		return now;
@@ -315,7 +315,7 @@ class SoakTests {
 
 	private static void print(String change, List<Long> millis) {
 		List<Long> sorted = millis.stream().sorted().toList();
-		System.out.printf("%s: %d times, known by all after %d ms at the median, %d at most%n", change, sorted.size(),
+		System.out.printf("%s: %d times, converged after %d ms at the median, %d at most%n", change, sorted.size(),
 				median(sorted), sorted.get(sorted.size() - 1));
 	}
 
@@ -329,7 +329,7 @@ class SoakTests {
 	private enum Change {
 
 		KILL, KILL_AND_START_AT_ONCE, LEAVE_AND_COME_BACK, RESTART_WITHIN_THE_PROCESS, SHORT_PAUSE, LONG_PAUSE,
-		PARTITION, ONE_WAY_LOSS, BEGIN_TO_LOSE_OR_LOSE_NO_MORE
+		PARTITION, ONE_WAY_LOSS, SWITCH_PACKET_LOSS
 
 	}
 
