@@ -8,6 +8,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link AnnouncementSchedule}.
+ */
 class AnnouncementScheduleTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
@@ -15,12 +18,12 @@ class AnnouncementScheduleTests {
 	private final AnnouncementSchedule schedule = new AnnouncementSchedule(INTERVAL, new SplittableRandom(42), 0);
 
 	@Test
-	void theFirstAnnouncementIsDueAtOnce() {
+	void firstAnnouncementShouldBeDueImmediately() {
 		assertThat(this.schedule.nextAt()).isZero();
 	}
 
 	@Test
-	void theNextAnnouncementIsDueAnIntervalLater() {
+	void nextAnnouncementShouldBeDueOneIntervalLater() {
 		this.schedule.announced(millis(7));
 		assertThat(this.schedule.nextAt()).isEqualTo(millis(1507));
 	}
@@ -38,7 +41,7 @@ class AnnouncementScheduleTests {
 		this.schedule.replyToDialledNewcomer(1, millis(700));
 		assertThat(this.schedule.nextAt()).isBetween(millis(1075), millis(1085));
 		this.schedule.replyToNewcomer(1, millis(710));
-		assertThat(this.schedule.nextAt()).as("another one is not").isBetween(millis(710), millis(720));
+		assertThat(this.schedule.nextAt()).as("a new node that is not being dialled gets a reply within 10 ms").isBetween(millis(710), millis(720));
 	}
 
 	@Test
@@ -58,7 +61,7 @@ class AnnouncementScheduleTests {
 	}
 
 	@Test
-	void aHundredNewcomersInASecondAreAnsweredAtMostTwentyTimes() {
+	void whenHundredNodesJoinInOneSecondShouldReplyAtMostTwentyTimes() {
 		this.schedule.announced(0);
 		int announcements = 0;
 		for (int i = 0; i < 1000; i++) {
@@ -74,7 +77,7 @@ class AnnouncementScheduleTests {
 	}
 
 	@Test
-	void whenClusterGrowsShouldSpreadRepliesFurther() {
+	void whenClusterIsLargerShouldSpreadRepliesOverLongerTime() {
 		LongSummaryStatistics few = new LongSummaryStatistics();
 		LongSummaryStatistics many = new LongSummaryStatistics();
 		for (int seed = 0; seed < 200; seed++) {

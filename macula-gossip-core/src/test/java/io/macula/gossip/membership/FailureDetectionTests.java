@@ -9,10 +9,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for {@link FailureDetection}.
+ */
 class FailureDetectionTests {
 
 	@Test
-	void atTheDefaultIntervalAPauseOfThreeSecondsIsSurvivedAndFiveSecondsAreNot() {
+	void defaultTimeoutsShouldTolerateThreeSecondPauseAndDetectFailureWithinFiveSeconds() {
 		FailureDetection limits = FailureDetection.forInterval(Duration.ofMillis(1500));
 		assertThat(limits.downAfter()).isGreaterThan(Duration.ofMillis(1500 + 3000)).isLessThan(Duration.ofSeconds(5));
 		assertThat(limits.suspectAfter().plus(limits.probeTimeout())).isGreaterThan(Duration.ofMillis(1500 + 3000))
@@ -21,7 +24,7 @@ class FailureDetectionTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 2, 3", "-1, 2, 3", "2, 2, 3", "1, 3, 3", "1, 3, 2" })
-	void limitsOutOfOrderAreRefused(int suspect, int down, int forget) {
+	void whenTimeoutsAreNotPositiveAndIncreasingShouldRejectThem(int suspect, int down, int forget) {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> new FailureDetection(Duration.ofSeconds(suspect), Duration.ofSeconds(down),
 					Duration.ofSeconds(forget), Duration.ofSeconds(1)))

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Nodes whose intervals differ.
+ * Tests for how {@link Membership} adapts its heartbeat timeouts to a node with a longer
+ * announcement interval.
  */
 @Timeout(5)
 class HeartbeatIntervalTests {
@@ -41,8 +42,8 @@ class HeartbeatIntervalTests {
 	void whenNodeHasLongerIntervalShouldLearnAndReportItOnce() {
 		for (long now = 0; now <= 120_000; now += 500) {
 			if (now % 6000 == 0) {
-				heard(A, now);
-				heard(A, now);
+				receiveAnnouncement(A, now);
+				receiveAnnouncement(A, now);
 			}
 			tick(now);
 		}
@@ -59,7 +60,7 @@ class HeartbeatIntervalTests {
 	void whenNodeHasLongerIntervalShouldSuspectItLater() {
 		for (long now = 0; now <= 60_000; now += 500) {
 			if (now % 6000 == 0) {
-				heard(A, now);
+				receiveAnnouncement(A, now);
 			}
 			tick(now);
 		}
@@ -70,26 +71,26 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void shouldLearnShortestOfSixConsecutiveLongGaps() {
+	void whenSixGapsInARowAreLongShouldUseShortestAsNodeInterval() {
 		long now = 0;
-		heard(A, now);
+		receiveAnnouncement(A, now);
 		for (int seconds : new int[] { 6, 5, 7, 6, 7 }) {
 			now += 1000 * seconds;
-			heard(A, now);
+			receiveAnnouncement(A, now);
 			assertThat(this.membership.view().announcesEvery(A)).isNull();
 		}
-		heard(A, now + 6000);
+		receiveAnnouncement(A, now + 6000);
 		assertThat(this.membership.view().announcesEvery(A)).isEqualTo(Duration.ofSeconds(5));
 		assertThat(this.effects).endsWith("slower a@host");
 	}
 
 	@Test
 	void whenNodeAdoptsOurIntervalShouldForgetLearnedInterval() {
-		long now = hearEvery(6000, 0, 8);
+		long now = announceEvery(6000, 0, 8);
 		assertThat(this.membership.view().announcesEvery(A)).isEqualTo(Duration.ofSeconds(6));
-		now = hearEvery(1500, now, 2);
+		now = announceEvery(1500, now, 2);
 		assertThat(this.membership.view().announcesEvery(A)).isNull();
-		hearEvery(6000, now, 8);
+		announceEvery(6000, now, 8);
 		assertThat(this.effects.stream().filter("slower a@host"::equals)).hasSize(2);
 	}
 
@@ -101,23 +102,23 @@ class HeartbeatIntervalTests {
 
 	@Test
 	void whenTimeoutsAlreadyCoverIntervalShouldNotReportSlowerNode() {
-		List<String> told = new ArrayList<>();
-		Membership patient = new Membership(
+		List<String> tolerantEffects = new ArrayList<>();
+		Membership tolerant = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL,
 						FailureDetection.forInterval(Duration.ofSeconds(6)), 2),
-				new Random(1), (effect) -> told.add(MembershipTests.describe(effect)), 0);
+				new Random(1), (effect) -> tolerantEffects.add(MembershipTests.describe(effect)), 0);
 		for (int i = 0; i < 20; i++) {
-			patient.announcementReceived(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(6000L * i));
+			tolerant.announcementReceived(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(6000L * i));
 		}
-		assertThat(patient.view().announcesEvery(A)).isNull();
-		assertThat(told).containsExactly("discovered a@host", "up a@host");
+		assertThat(tolerant.view().announcesEvery(A)).isNull();
+		assertThat(tolerantEffects).containsExactly("discovered a@host", "up a@host");
 	}
 
 	@Test
 	void whenOneAnnouncementIsLostShouldNotLearnLongerInterval() {
 		for (long now = 0; now <= 15_000; now += 1500) {
 			if (now != 6000) {
-				heard(A, now);
+				receiveAnnouncement(A, now);
 			}
 			tick(now);
 		}
@@ -129,15 +130,15 @@ class HeartbeatIntervalTests {
 	@Test
 	void whenIntervalIsVeryLongShouldStillDetectSilence() {
 		for (int i = 0; i < 10; i++) {
-			heard(A, 60_000 * i);
+			receiveAnnouncement(A, 60_000 * i);
 			tickEvery500(60_000 * i, 60_000 * i + 59_500);
 		}
 		assertThat(this.effects.stream().filter("down a@host SILENT"::equals)).hasSize(10);
 	}
 
-	private long hearEvery(long millis, long from, int times) {
+	private long announceEvery(long millis, long from, int times) {
 		for (int i = 0; i < times; i++) {
-			heard(A, from + i * millis);
+			receiveAnnouncement(A, from + i * millis);
 		}
 		return from + times * millis;
 	}
@@ -159,7 +160,7 @@ class HeartbeatIntervalTests {
 		return now - 100 - last;
 	}
 
-	private void heard(NodeName node, long millis) {
+	private void receiveAnnouncement(NodeName node, long millis) {
 		this.membership.announcementReceived(node, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
 	}
 

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What ends with a link, or with room for one.
+ * Tests for {@link Membership} in distribution mode. Covers probing of linked nodes,
+ * resetting the back-off, and freeing entries in a full table.
  */
 @Timeout(5)
 class LinkLivenessTests {
@@ -41,33 +42,33 @@ class LinkLivenessTests {
 			new Random(1), (effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 
 	@Test
-	void aLinkEndsTheBackOff() {
+	void whenLinkIsEstablishedShouldResetBackOff() {
 		long now = failFiveTimes();
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(now));
 		this.membership.linkDown(A, "it closed", nanos(now));
-		assertThat(dialledWhileHeard(now + 10, now + 20)).as("at once, since it is heard").containsExactly(now + 10);
+		assertThat(dialTimesWhileAnnouncing(now + 10, now + 20)).as("the first announcement after the link closed triggers a dial").containsExactly(now + 10);
 		this.membership.connectFailed(A, "refused", nanos(now + 10));
-		assertThat(dialledWhileHeard(now + 20, now + 2000)).as("the back-off begins anew")
+		assertThat(dialTimesWhileAnnouncing(now + 20, now + 2000)).as("the back-off restarts from its shortest delay")
 			.singleElement()
 			.satisfies((at) -> assertThat(at - now).isBetween(750L, 1600L));
 	}
 
 	@Test
 	void whenPeerLinksFirstShouldEndDial() {
-		heard(A, 0);
+		receiveAnnouncement(A, 0);
 		assertThat(this.effects).endsWith("connect a@host");
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
 		this.membership.linkDown(A, "it closed", nanos(20));
-		assertThat(dialledWhileHeard(30, 50)).containsExactly(30L);
+		assertThat(dialTimesWhileAnnouncing(30, 50)).containsExactly(30L);
 	}
 
 	@Test
 	void whenSuspectedNodeAnnouncesShouldClearSuspicionAndResetTimer() {
 		this.membership.linkUp(A, ADDRESS, false, false, 0);
-		heard(A, 0);
+		receiveAnnouncement(A, 0);
 		tickThrough(0, 3200);
 		assertThat(state(A)).isEqualTo(NodeState.SUSPECTED);
-		heard(A, 4900);
+		receiveAnnouncement(A, 4900);
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
 		tickThrough(4900, 4900 + 3100);
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
@@ -80,12 +81,12 @@ class LinkLivenessTests {
 	@Test
 	void whenNodeRespondsOnlyByDatagramShouldStayUp() {
 		this.membership.linkUp(A, ADDRESS, false, false, 0);
-		heard(A, 0);
+		receiveAnnouncement(A, 0);
 		for (long now = 0; now < 60_000; now += 100) {
 			tickThrough(now, now + 99);
 			if (this.effects.remove("ask a@host")) {
 				assertThat(state(A)).isEqualTo(NodeState.SUSPECTED);
-				heard(A, now + 99);
+				receiveAnnouncement(A, now + 99);
 			}
 		}
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
@@ -95,46 +96,46 @@ class LinkLivenessTests {
 	@Test
 	void whenAnnouncementIsMissingShouldProbeBeforeSuspecting() {
 		this.membership.linkUp(A, ADDRESS, false, false, 0);
-		heard(A, 0);
+		receiveAnnouncement(A, 0);
 		tickThrough(0, 1700);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
 		assertThat(this.membership.nextDeadline()).isEqualTo(nanos(1800));
 		tickThrough(1800, 3100);
-		assertThat(this.effects).as("probed once").containsExactly("discovered a@host", "up a@host", "probe a@host");
+		assertThat(this.effects).as("a silent node is probed once over its link").containsExactly("discovered a@host", "up a@host", "probe a@host");
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
 		assertThat(this.membership.nextDeadline()).isEqualTo(nanos(3150));
 		this.membership.tick(nanos(3150));
-		assertThat(this.effects).as("then by datagram, eight times an interval").endsWith("ask a@host");
+		assertThat(this.effects).as("a suspected node is probed by UDP").endsWith("ask a@host");
 		assertThat(this.membership.nextDeadline()).isEqualTo(nanos(3150) + INTERVAL.toNanos() / 8);
 	}
 
 	/**
-	 * TCP sends what was lost again after ever longer times: a probe of long ago would
-	 * wait for too long.
+	 * TCP retransmits with exponential back-off. If the probe were sent much earlier and
+	 * lost, its retransmission would come too late.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10000, 8650", "3150, 1800", "2000, 1800", "1000, 1000" })
-	void shouldProbeShortlyBeforeConfiguredSuspicion(long suspectAfter, long probed) {
+	void shouldProbeShortlyBeforeSuspectAfterElapses(long suspectAfter, long probed) {
 		FailureDetection limits = new FailureDetection(Duration.ofMillis(suspectAfter), Duration.ofMinutes(1),
 				Duration.ofMinutes(2), Duration.ofSeconds(2));
-		Membership patient = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL, limits, 2),
+		Membership configured = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL, limits, 2),
 				new Random(1), (effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
-		patient.linkUp(A, ADDRESS, true, false, 0);
-		patient.metadataReceived(A, PublishedMetadata.NONE, 0);
-		patient.tick(nanos(probed - 1));
+		configured.linkUp(A, ADDRESS, true, false, 0);
+		configured.metadataReceived(A, PublishedMetadata.NONE, 0);
+		configured.tick(nanos(probed - 1));
 		assertThat(this.effects).doesNotContain("probe a@host");
-		patient.tick(nanos(probed));
-		assertThat(withoutQuestions()).endsWith("probe a@host");
+		configured.tick(nanos(probed));
+		assertThat(effectsWithoutUdpProbes()).endsWith("probe a@host");
 	}
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void whenNodeNeverAnnouncedShouldSuspectItOnlyIfItIsAJavaNode(boolean introducesItself) {
-		this.membership.linkUp(A, ADDRESS, introducesItself, false, 0);
+	void whenNodeNeverAnnouncedShouldSuspectItOnlyIfItIsAJavaNode(boolean sendsMetadata) {
+		this.membership.linkUp(A, ADDRESS, sendsMetadata, false, 0);
 		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		tickThrough(0, 600_000);
-		if (introducesItself) {
-			assertThat(withoutQuestions()).startsWith("discovered a@host", "up a@host", "probe a@host",
+		if (sendsMetadata) {
+			assertThat(effectsWithoutUdpProbes()).startsWith("discovered a@host", "up a@host", "probe a@host",
 					"down a@host UNRESPONSIVE", "close a@host");
 		}
 		else {
@@ -145,57 +146,57 @@ class LinkLivenessTests {
 
 	@Test
 	void whenNodeAnnouncedFromItsLinkAddressShouldProbeItWhenSilent() {
-		heard(A, 0);
+		receiveAnnouncement(A, 0);
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
 		tickThrough(10, 4000);
-		assertThat(withoutQuestions()).endsWith("probe a@host");
+		assertThat(effectsWithoutUdpProbes()).endsWith("probe a@host");
 	}
 
 	@Test
 	void whenAnnouncementComesFromAnotherAddressShouldNotCauseSuspicion() throws Exception {
-		InetSocketAddress elsewhere = new InetSocketAddress(InetAddress.getByName("10.0.0.66"), 45892);
-		this.membership.announcementReceived(A, elsewhere, 0, 0);
+		InetSocketAddress otherSource = new InetSocketAddress(InetAddress.getByName("10.0.0.66"), 45892);
+		this.membership.announcementReceived(A, otherSource, 0, 0);
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
-		this.membership.announcementReceived(A, elsewhere, 0, nanos(20));
+		this.membership.announcementReceived(A, otherSource, 0, nanos(20));
 		tickThrough(20, 60_000);
 		assertThat(this.effects).containsExactly("discovered a@host", "connect a@host", "up a@host");
-		heard(A, 60_100);
+		receiveAnnouncement(A, 60_100);
 		tickThrough(60_100, 61_800);
-		assertThat(this.effects).as("just after it announced itself").hasSize(3);
+		assertThat(this.effects).as("a node is not probed until its next announcement is late").hasSize(3);
 		tickThrough(61_800, 62_000);
 		assertThat(this.effects).endsWith("probe a@host");
 	}
 
 	@Test
 	void whenNodeRelinksFromSameAddressShouldKeepMonitoringIt() {
-		heard(A, 0);
+		receiveAnnouncement(A, 0);
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
 		this.membership.linkDown(A, "it closed", nanos(20));
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(30));
 		tickThrough(30, 4000);
-		assertThat(withoutQuestions()).endsWith("probe a@host");
+		assertThat(effectsWithoutUdpProbes()).endsWith("probe a@host");
 	}
 
 	@Test
 	void whenTableIsFullOfUnreachableNodesShouldAdmitNewNode() {
-		heard(A, 0);
-		heard(B, 1);
-		assertThat(heard(C, 2)).as("both are being connected to").isEqualTo(AnnouncementOutcome.CROWDED);
+		receiveAnnouncement(A, 0);
+		receiveAnnouncement(B, 1);
+		assertThat(receiveAnnouncement(C, 2)).as("nodes that are being dialled are not evicted").isEqualTo(AnnouncementOutcome.CROWDED);
 		this.membership.connectFailed(A, "refused", nanos(3));
-		assertThat(heard(C, 4)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(receiveAnnouncement(C, 4)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.membership.view().member(A)).isNull();
-		assertThat(heard(A, 5)).isEqualTo(AnnouncementOutcome.CROWDED);
+		assertThat(receiveAnnouncement(A, 5)).isEqualTo(AnnouncementOutcome.CROWDED);
 		this.membership.connectRefused(B, "it came from elsewhere", nanos(6));
-		assertThat(heard(A, 7)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(receiveAnnouncement(A, 7)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
 
 	@Test
-	void whenLinkedNodesAreForgottenShouldFreeFullTable() {
+	void whenLostNodeIsForgottenShouldAdmitNewNodeToFullTable() {
 		this.membership.linkUp(A, ADDRESS, false, false, 0);
 		this.membership.linkUp(B, ADDRESS, false, false, 0);
-		assertThat(heard(C, 1)).isEqualTo(AnnouncementOutcome.FULL);
+		assertThat(receiveAnnouncement(C, 1)).isEqualTo(AnnouncementOutcome.FULL);
 		this.membership.linkDown(A, "it closed", nanos(2));
-		assertThat(heard(C, 3)).as("who was lost stays, for a name that was merely heard")
+		assertThat(receiveAnnouncement(C, 3)).as("a newly announced node does not evict one whose link was lost")
 			.isEqualTo(AnnouncementOutcome.FULL);
 		for (long now = 3; now < 62_000; now += 100) {
 			if (tick(now).contains("connect a@host")) {
@@ -203,7 +204,7 @@ class LinkLivenessTests {
 			}
 			this.membership.probeAnswered(B, nanos(now));
 		}
-		assertThat(heard(C, 62_000)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(receiveAnnouncement(C, 62_000)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
 
 	private long failFiveTimes() {
@@ -211,7 +212,7 @@ class LinkLivenessTests {
 		for (int i = 0; i < 5; i++) {
 			List<Long> dialled = new ArrayList<>();
 			for (; dialled.isEmpty(); now += 10) {
-				if (hearAndGet(now).contains("connect a@host")) {
+				if (effectsOfAnnouncement(now).contains("connect a@host")) {
 					dialled.add(now);
 				}
 			}
@@ -220,19 +221,19 @@ class LinkLivenessTests {
 		return now;
 	}
 
-	private List<Long> dialledWhileHeard(long from, long to) {
+	private List<Long> dialTimesWhileAnnouncing(long from, long to) {
 		List<Long> dialled = new ArrayList<>();
 		for (long now = from; now < to; now += 10) {
-			if (hearAndGet(now).contains("connect a@host")) {
+			if (effectsOfAnnouncement(now).contains("connect a@host")) {
 				dialled.add(now);
 			}
 		}
 		return dialled;
 	}
 
-	private List<String> hearAndGet(long millis) {
+	private List<String> effectsOfAnnouncement(long millis) {
 		int before = this.effects.size();
-		heard(A, millis);
+		receiveAnnouncement(A, millis);
 		return List.copyOf(this.effects.subList(before, this.effects.size()));
 	}
 
@@ -243,10 +244,9 @@ class LinkLivenessTests {
 	}
 
 	/**
-	 * Return what came of all, but the datagrams that ask a suspected node again and
-	 * again.
+	 * Return all effects except the repeated UDP probes of a suspected node.
 	 */
-	private List<String> withoutQuestions() {
+	private List<String> effectsWithoutUdpProbes() {
 		return this.effects.stream().filter((effect) -> !effect.startsWith("ask")).toList();
 	}
 
@@ -256,7 +256,7 @@ class LinkLivenessTests {
 		}
 	}
 
-	private AnnouncementOutcome heard(NodeName node, long millis) {
+	private AnnouncementOutcome receiveAnnouncement(NodeName node, long millis) {
 		return this.membership.announcementReceived(node, new InetSocketAddress(ADDRESS, 45892), 0, nanos(millis));
 	}
 

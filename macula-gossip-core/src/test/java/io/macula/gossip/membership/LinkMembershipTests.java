@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link Membership} in distribution mode.
+ */
 @Timeout(5)
 class LinkMembershipTests {
 
@@ -40,13 +43,13 @@ class LinkMembershipTests {
 
 	@Test
 	void whenNodeAnnouncesShouldDialOnceAndBeUpWhenLinked() {
-		assertThat(heard(0)).isEqualTo(AnnouncementOutcome.NEWCOMER);
-		assertThat(heard(10)).isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(receiveAnnouncement(0)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(receiveAnnouncement(10)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "connect a@host");
 		assertThat(state()).isEqualTo(NodeState.DISCOVERED);
 		linkUp(20);
 		assertThat(this.effects).endsWith("up a@host").hasSize(3);
-		heard(1500);
+		receiveAnnouncement(1500);
 		assertThat(this.effects).hasSize(3);
 	}
 
@@ -72,16 +75,16 @@ class LinkMembershipTests {
 		this.membership.linkDown(A, "it closed", nanos(100));
 		assertThat(this.effects).endsWith("down a@host LINK_CLOSED");
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("it closed");
-		heard(200);
+		receiveAnnouncement(200);
 		assertThat(this.effects).endsWith("connect a@host");
 	}
 
 	@Test
-	void whenConnectingFailsShouldWaitForLongerEachTime() {
+	void whenDialsKeepFailingShouldIncreaseBackOff() {
 		List<Long> attempts = new ArrayList<>();
 		for (long now = 0; now < 120_000; now += 100) {
 			int before = this.effects.size();
-			heard(now);
+			receiveAnnouncement(now);
 			if (this.effects.subList(before, this.effects.size()).contains("connect a@host")) {
 				attempts.add(now);
 				this.membership.connectFailed(A, "refused", nanos(now));
@@ -96,7 +99,7 @@ class LinkMembershipTests {
 	@Test
 	void whenALinkedNodeIsSilentShouldBeProbedAndStayUpWhileItAnswers() {
 		linkUp(0);
-		heard(0);
+		receiveAnnouncement(0);
 		for (long now = 0; now <= 60_000; now += 100) {
 			int before = this.effects.size();
 			this.membership.tick(nanos(now));
@@ -112,7 +115,7 @@ class LinkMembershipTests {
 	@Test
 	void whenAProbeIsNotAnsweredShouldBeDownWithinFiveSecondsAndItsLinkClosed() {
 		linkUp(0);
-		heard(1500);
+		receiveAnnouncement(1500);
 		long downAt = 0;
 		for (long now = 1500; downAt == 0; now += 100) {
 			this.membership.tick(nanos(now));
@@ -129,12 +132,12 @@ class LinkMembershipTests {
 	@Test
 	void whenALinkedNodePausesForThreeSecondsShouldStayUp() {
 		linkUp(0);
-		heard(1500);
+		receiveAnnouncement(1500);
 		for (long now = 1500; now < 4500 + 1500; now += 50) {
 			this.membership.tick(nanos(now));
 		}
 		this.membership.probeAnswered(A, nanos(6000));
-		heard(6000);
+		receiveAnnouncement(6000);
 		this.membership.tick(nanos(7000));
 		assertThat(this.effects).filteredOn((effect) -> !effect.equals("ask a@host"))
 			.containsExactly("discovered a@host", "up a@host", "probe a@host");
@@ -143,7 +146,7 @@ class LinkMembershipTests {
 	@Test
 	void whenLocalNodeWasPausedShouldNotCountPauseAsSilence() {
 		linkUp(0);
-		heard(0);
+		receiveAnnouncement(0);
 		this.membership.tick(nanos(1000));
 		this.membership.tick(nanos(2000));
 		this.membership.tick(nanos(3150));
@@ -167,7 +170,7 @@ class LinkMembershipTests {
 
 	@Test
 	void whenNodeAnnouncedBeforeLinkingShouldNotBeEvicted() {
-		heard(0);
+		receiveAnnouncement(0);
 		linkUp(1);
 		this.membership.linkUp(NodeName.of("b@host"), ADDRESS, false, false, nanos(2));
 		this.membership.linkUp(NodeName.of("c@host"), ADDRESS, false, false, nanos(3));
@@ -197,19 +200,19 @@ class LinkMembershipTests {
 		this.membership.announcementReceived(A, new InetSocketAddress(InetAddress.getByName("10.0.0.66"), PORT), 0, 0);
 		this.membership.connectRefused(A, "it came from elsewhere", 0);
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("it came from elsewhere");
-		heard(1);
+		receiveAnnouncement(1);
 		assertThat(this.effects).containsExactly("discovered a@host", "connect a@host", "connect a@host");
 	}
 
 	@Test
 	void whenDialIsRefusedShouldNotRetrySameAddressForAnInterval() {
-		heard(0);
+		receiveAnnouncement(0);
 		this.membership.connectRefused(A, "it came from elsewhere", 0);
 		for (int millis = 1; millis < 1500; millis++) {
-			heard(millis);
+			receiveAnnouncement(millis);
 		}
 		assertThat(this.effects).containsExactly("discovered a@host", "connect a@host");
-		heard(1500);
+		receiveAnnouncement(1500);
 		assertThat(this.effects).endsWith("connect a@host").hasSize(3);
 	}
 
@@ -222,9 +225,9 @@ class LinkMembershipTests {
 
 	@Test
 	void leaveShouldRemoveUnlinkedNodeButNotCancelDial() {
-		heard(0);
+		receiveAnnouncement(0);
 		this.membership.leaveReceived(A, ADDRESS, 1, 1, nanos(1));
-		assertThat(state()).as("it is being connected to").isEqualTo(NodeState.DISCOVERED);
+		assertThat(state()).as("a leave message does not remove a node that is being dialled").isEqualTo(NodeState.DISCOVERED);
 		linkUp(2);
 		this.membership.linkDown(A, "it closed", nanos(3));
 		this.membership.leaveReceived(A, ADDRESS, 2, 2, nanos(4));
@@ -233,8 +236,8 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void aNodeThatIsSilentAndHasNoLinkIsForgotten() {
-		heard(0);
+	void whenUnlinkedNodeIsSilentShouldForgetIt() {
+		receiveAnnouncement(0);
 		this.membership.connectFailed(A, "refused", nanos(1));
 		for (long now = 0; now <= 30_000; now += 500) {
 			this.membership.tick(nanos(now));
@@ -255,10 +258,10 @@ class LinkMembershipTests {
 				this.membership.connectFailed(A, "no route to host", nanos(now + 10));
 			}
 		}
-		assertThat(attempts.get(0)).as("the first attempt").isBetween(850L, 1700L);
-		assertThat(attempts).as("until forget-after has passed, with back-off").hasSizeBetween(4, 7);
+		assertThat(attempts.get(0)).as("time of the first redial, in ms").isBetween(850L, 1700L);
+		assertThat(attempts).as("redials continue with back-off until forget-after has passed").hasSizeBetween(4, 7);
 		assertThat(attempts.get(attempts.size() - 1)).isLessThanOrEqualTo(30_100L);
-		assertThat(this.membership.view().member(A)).as("then it is forgotten").isNull();
+		assertThat(this.membership.view().member(A)).as("the node is forgotten after the redials end").isNull();
 	}
 
 	@Test
@@ -290,10 +293,10 @@ class LinkMembershipTests {
 		linkUp(0);
 		this.membership.linkDown(A, "it closed", nanos(100));
 		for (int i = 0; i < 10; i++) {
-			NodeName stranger = NodeName.of("stranger" + i + "@host");
-			this.membership.announcementReceived(stranger, new InetSocketAddress(OTHER_ADDRESS, PORT), 0,
+			NodeName unauthenticated = NodeName.of("stranger" + i + "@host");
+			this.membership.announcementReceived(unauthenticated, new InetSocketAddress(OTHER_ADDRESS, PORT), 0,
 					nanos(200 + i));
-			this.membership.connectFailed(stranger, "refused", nanos(200 + i));
+			this.membership.connectFailed(unauthenticated, "refused", nanos(200 + i));
 		}
 		assertThat(this.membership.view().member(A)).isNotNull();
 		this.membership.tick(nanos(1700));
@@ -313,10 +316,10 @@ class LinkMembershipTests {
 	@Test
 	void whenAnnouncementComesFromAnotherAddressShouldNotCountAsLiveness() throws Exception {
 		linkUp(0);
-		heard(0);
-		InetAddress elsewhere = InetAddress.getByName("10.0.0.66");
+		receiveAnnouncement(0);
+		InetAddress otherAddress = InetAddress.getByName("10.0.0.66");
 		for (long now = 0; now <= 3200; now += 100) {
-			this.membership.announcementReceived(A, new InetSocketAddress(elsewhere, PORT), 0, nanos(now));
+			this.membership.announcementReceived(A, new InetSocketAddress(otherAddress, PORT), 0, nanos(now));
 			this.membership.tick(nanos(now));
 		}
 		assertThat(this.effects).endsWith("probe a@host", "ask a@host");
@@ -333,7 +336,7 @@ class LinkMembershipTests {
 		}
 	}
 
-	private AnnouncementOutcome heard(long millis) {
+	private AnnouncementOutcome receiveAnnouncement(long millis) {
 		return this.membership.announcementReceived(A, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
 	}
 

@@ -27,7 +27,8 @@ import net.jqwik.api.Tuple;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What is bound to happen, whatever happened before.
+ * Tests for {@link Membership}. Checks that it recovers and makes progress after any
+ * random sequence of inputs.
  */
 @Tag("once")
 class LivenessPropertyTests {
@@ -41,31 +42,32 @@ class LivenessPropertyTests {
 	private static final InetAddress ADDRESS = InetAddress.getLoopbackAddress();
 
 	/**
-	 * The longest back-off, and the second until something is due.
+	 * The longest back-off, plus a margin of one second.
 	 */
 	private static final long BACK_OFF_MILLIS = 16 * INTERVAL.toMillis() + 1000;
 
 	private static final long FORGOTTEN_MILLIS = 2 * LIMITS.forgetAfter().toMillis() + BACK_OFF_MILLIS;
 
 	/**
-	 * In heartbeat mode one that announces itself seldom has up to eight intervals more.
+	 * The maximum failure detection time of each mode. In heartbeat mode, the timeout is
+	 * up to eight times longer for a node that announces itself rarely.
 	 */
 	private static final Map<ConnectionMode, Long> DOWN_MILLIS = Map.of(ConnectionMode.DISTRIBUTION,
 			LIMITS.suspectAfter().plus(LIMITS.probeTimeout()).toMillis() + 1000, ConnectionMode.HEARTBEAT,
 			8 * LIMITS.downAfter().toMillis() + 1000);
 
 	/**
-	 * How long nobody is judged, if this node stood still before.
+	 * How long failure detection is suspended after the local node was paused.
 	 */
 	private static final long GRACE_MILLIS = 2 * INTERVAL.toMillis();
 
 	private static final int NODES = 8;
 
 	@Property(tries = 300)
-	void whenAnnouncedNodeFallsSilentShouldBeDownWithinBound(@ForAll("histories") List<Step> history,
+	void whenAnnouncedNodeFallsSilentShouldBeDownWithinDetectionTime(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(mode, history);
-		run.goOn(DOWN_MILLIS.get(mode) + GRACE_MILLIS, (node) -> false);
+		run.runFor(DOWN_MILLIS.get(mode) + GRACE_MILLIS, (node) -> false);
 		assertThat(run.membership.view().members())
 			.allMatch((member) -> member.connectedAt() == null || !run.announces(member.name()));
 	}
@@ -73,69 +75,69 @@ class LivenessPropertyTests {
 	@Property(tries = 300)
 	void whenNodeNeverAnnouncesShouldStayUpWhileLinked(@ForAll("histories") List<Step> history) {
 		Run run = new Run(ConnectionMode.DISTRIBUTION, history);
-		List<NodeName> quiet = run.quiet();
+		List<NodeName> linkedWithoutAnnouncing = run.linkedWithoutAnnouncing();
 		run.probed.clear();
-		run.goOn(3 * LIMITS.forgetAfter().toMillis(), (node) -> false);
-		assertThat(run.probed).noneMatch(quiet::contains);
-		assertThat(run.names((member) -> member.state() == NodeState.CONNECTED)).containsAll(quiet);
-		run.endQuietLinks();
-		assertThat(run.freeNodes()).containsAll(quiet);
+		run.runFor(3 * LIMITS.forgetAfter().toMillis(), (node) -> false);
+		assertThat(run.probed).noneMatch(linkedWithoutAnnouncing::contains);
+		assertThat(run.names((member) -> member.state() == NodeState.CONNECTED)).containsAll(linkedWithoutAnnouncing);
+		run.closeLinksOfNonAnnouncingNodes();
+		assertThat(run.unlinkedNodes()).containsAll(linkedWithoutAnnouncing);
 	}
 
 	@Property(tries = 300)
 	void whenUnlinkedNodeAnnouncesShouldRedialDespiteEarlierFailures(@ForAll("histories") List<Step> history) {
 		Run run = new Run(ConnectionMode.DISTRIBUTION, history);
-		run.failAllAttempts();
-		for (NodeName node : run.freeNodes()) {
+		run.failAllDials();
+		for (NodeName node : run.unlinkedNodes()) {
 			run.dials.clear();
 			for (long millis = 0; millis <= BACK_OFF_MILLIS; millis += 500) {
 				run.after(500);
-				run.heard(node);
+				run.receiveAnnouncement(node);
 				run.tick();
 			}
 			assertThat(run.dials).containsKey(node);
-			run.failAllAttempts();
+			run.failAllDials();
 		}
 	}
 
 	@Property(tries = 300)
-	void backOffEndsWithALink(@ForAll("histories") List<Step> history) {
+	void whenDialsSucceedAgainShouldLinkEveryNodeWithinLongestBackOff(@ForAll("histories") List<Step> history) {
 		Run run = new Run(ConnectionMode.DISTRIBUTION, history);
-		run.failAllAttempts();
-		List<NodeName> free = run.freeNodes();
+		run.failAllDials();
+		List<NodeName> unlinked = run.unlinkedNodes();
 		for (long millis = 0; millis <= BACK_OFF_MILLIS; millis += 500) {
 			run.after(500);
-			free.forEach(run::heard);
+			unlinked.forEach(run::receiveAnnouncement);
 			run.tick();
-			run.linkAllAttempts();
+			run.completeAllDials();
 		}
-		assertThat(free).allMatch((node) -> run.membership.view().member(node).connectedAt() != null);
+		assertThat(unlinked).allMatch((node) -> run.membership.view().member(node).connectedAt() != null);
 	}
 
 	@Property(tries = 300)
-	void aFullTableAdmitsAgain(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void whenNodesInFullTableAreForgottenShouldAdmitNewNodes(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
 		Run run = new Run(mode, history);
-		run.endQuietLinks();
+		run.closeLinksOfNonAnnouncingNodes();
 		for (int i = 0; i < 2 * MAX_NODES; i++) {
-			run.heard(NodeName.of("crowd" + i + "@host"));
+			run.receiveAnnouncement(NodeName.of("crowd" + i + "@host"));
 		}
-		run.goOn(FORGOTTEN_MILLIS, (node) -> false);
+		run.runFor(FORGOTTEN_MILLIS, (node) -> false);
 		for (int i = 0; i < MAX_NODES; i++) {
-			assertThat(run.heard(NodeName.of("newcomer" + i + "@host"))).isEqualTo(AnnouncementOutcome.NEWCOMER);
+			assertThat(run.receiveAnnouncement(NodeName.of("newcomer" + i + "@host"))).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		}
-		assertThat(run.heard(NodeName.of("onetoomany@host")))
+		assertThat(run.receiveAnnouncement(NodeName.of("onetoomany@host")))
 			.isEqualTo((mode == ConnectionMode.DISTRIBUTION) ? AnnouncementOutcome.CROWDED : AnnouncementOutcome.FULL);
 	}
 
 	@Property(tries = 300)
-	void aSuspicionIsClearedByAnAnnouncement(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void whenSuspectedNodeAnnouncesShouldClearSuspicion(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
 		Run run = new Run(mode, history);
 		for (int i = 0; i < 40 && run.suspected().isEmpty(); i++) {
 			run.after(500);
 			run.tick();
 		}
 		List<NodeName> suspected = run.suspected();
-		suspected.forEach(run::heard);
+		suspected.forEach(run::receiveAnnouncement);
 		assertThat(run.suspected()).isEmpty();
 		run.after(500);
 		run.tick();
@@ -146,9 +148,9 @@ class LivenessPropertyTests {
 	void whenNodeAnnouncesOrAnswersProbesShouldNeverBeDown(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(mode, history);
-		run.membership.view().members().forEach((member) -> run.heard(member.name()));
+		run.membership.view().members().forEach((member) -> run.receiveAnnouncement(member.name()));
 		run.downs = 0;
-		run.goOn(60_000, (node) -> true);
+		run.runFor(60_000, (node) -> true);
 		assertThat(run.downs).isZero();
 	}
 
@@ -158,7 +160,7 @@ class LivenessPropertyTests {
 
 	@Provide
 	Arbitrary<List<Step>> histories() {
-		Arbitrary<Kind> kinds = Arbitraries.frequency(Tuple.of(6, Kind.HEARD), Tuple.of(4, Kind.TIME),
+		Arbitrary<Kind> kinds = Arbitraries.frequency(Tuple.of(6, Kind.ANNOUNCEMENT), Tuple.of(4, Kind.TICK),
 				Tuple.of(2, Kind.LINK_UP), Tuple.of(1, Kind.LINK_DOWN), Tuple.of(3, Kind.CONNECT_FAILED),
 				Tuple.of(1, Kind.CONNECT_REFUSED), Tuple.of(1, Kind.METADATA));
 		Arbitrary<NodeName> nodes = Arbitraries.integers().between(1, NODES).map(LivenessPropertyTests::node);
@@ -169,35 +171,36 @@ class LivenessPropertyTests {
 
 	enum Kind {
 
-		HEARD, TIME, LINK_UP, LINK_DOWN, CONNECT_FAILED, CONNECT_REFUSED, METADATA
+		ANNOUNCEMENT, TICK, LINK_UP, LINK_DOWN, CONNECT_FAILED, CONNECT_REFUSED, METADATA
 
 	}
 
 	/**
-	 * One input.
+	 * One input to the state machine.
 	 *
-	 * @param kind what happens
-	 * @param node to which node
-	 * @param delayMillis how long after the input before
+	 * @param kind the type of input
+	 * @param node the node that it concerns
+	 * @param delayMillis the time since the previous input
 	 */
 	record Step(Kind kind, NodeName node, long delayMillis) {
 
 	}
 
 	/**
-	 * A history that was played through, and goes on.
+	 * Applies a sequence of inputs to a new {@link Membership}, and then lets the test
+	 * add more.
 	 */
 	private static final class Run {
 
 		/**
-		 * The attempts that are under way, and where they go.
+		 * The nodes with a dial in progress.
 		 */
 		private final Map<NodeName, Boolean> dials = new HashMap<>();
 
 		/**
-		 * Who was heard since it is in the table.
+		 * The nodes that have announced themselves since they were added to the table.
 		 */
-		private final Set<NodeName> heard = new HashSet<>();
+		private final Set<NodeName> announced = new HashSet<>();
 
 		private final Set<NodeName> probed = new HashSet<>();
 
@@ -220,8 +223,8 @@ class LivenessPropertyTests {
 			after(step.delayMillis());
 			NodeName node = step.node();
 			switch (step.kind()) {
-				case HEARD -> heard(node);
-				case TIME -> tick();
+				case ANNOUNCEMENT -> receiveAnnouncement(node);
+				case TICK -> tick();
 				case LINK_UP -> linkUp(node);
 				case LINK_DOWN -> this.membership.linkDown(node, "it closed", now());
 				case CONNECT_FAILED -> end(node, true);
@@ -229,7 +232,7 @@ class LivenessPropertyTests {
 				case METADATA ->
 					this.membership.metadataReceived(node, new PublishedMetadata("app", Map.of("key", "value")), now());
 			}
-			this.heard.removeIf((known) -> this.membership.view().member(known) == null);
+			this.announced.removeIf((known) -> this.membership.view().member(known) == null);
 		}
 
 		private void apply(Effect effect) {
@@ -247,7 +250,7 @@ class LivenessPropertyTests {
 		private void linkUp(NodeName node) {
 			if (this.links) {
 				this.dials.remove(node);
-				this.membership.linkUp(node, ADDRESS, introducesItself(node), false, now());
+				this.membership.linkUp(node, ADDRESS, sendsMetadata(node), false, now());
 				this.membership.metadataReceived(node, PublishedMetadata.NONE, now());
 			}
 		}
@@ -265,42 +268,43 @@ class LivenessPropertyTests {
 		}
 
 		/**
-		 * One that failed may lead to another at once, if its node came back meanwhile.
+		 * Fail dials until none is left. A failed dial is retried immediately if its node
+		 * returned during the dial.
 		 */
-		void failAllAttempts() {
+		void failAllDials() {
 			for (int round = 0; !this.dials.isEmpty(); round++) {
-				assertThat(round).as("rounds of attempts that fail, each of which led to another at once")
+				assertThat(round).as("consecutive rounds in which a failed dial was retried immediately")
 					.isLessThan(2 * NODES);
 				List.copyOf(this.dials.keySet()).forEach((node) -> end(node, true));
 			}
 		}
 
-		void linkAllAttempts() {
+		void completeAllDials() {
 			List.copyOf(this.dials.keySet()).forEach(this::linkUp);
 		}
 
-		AnnouncementOutcome heard(NodeName node) {
-			AnnouncementOutcome hearing = this.membership.announcementReceived(node,
+		AnnouncementOutcome receiveAnnouncement(NodeName node) {
+			AnnouncementOutcome outcome = this.membership.announcementReceived(node,
 					new InetSocketAddress(ADDRESS, 45892), 0, now());
-			if (hearing == AnnouncementOutcome.NEWCOMER || hearing == AnnouncementOutcome.KNOWN) {
-				this.heard.add(node);
+			if (outcome == AnnouncementOutcome.NEWCOMER || outcome == AnnouncementOutcome.KNOWN) {
+				this.announced.add(node);
 			}
-			return hearing;
+			return outcome;
 		}
 
-		List<NodeName> quiet() {
+		List<NodeName> linkedWithoutAnnouncing() {
 			return names((member) -> member.connectedAt() != null && !announces(member.name()));
 		}
 
-		void endQuietLinks() {
-			quiet().forEach((node) -> this.membership.linkDown(node, "it ticks no more", now()));
+		void closeLinksOfNonAnnouncingNodes() {
+			linkedWithoutAnnouncing().forEach((node) -> this.membership.linkDown(node, "it ticks no more", now()));
 		}
 
 		boolean announces(NodeName node) {
-			return this.heard.contains(node) || introducesItself(node);
+			return this.announced.contains(node) || sendsMetadata(node);
 		}
 
-		private static boolean introducesItself(NodeName node) {
+		private static boolean sendsMetadata(NodeName node) {
 			return node.localPart().equals("n1");
 		}
 
@@ -313,21 +317,21 @@ class LivenessPropertyTests {
 			this.membership.tick(now());
 		}
 
-		void goOn(long duration, Predicate<NodeName> lives) {
+		void runFor(long duration, Predicate<NodeName> keepsAnnouncing) {
 			long end = this.millis + duration;
 			for (; this.millis < end; this.millis += 250) {
 				tick();
-				failAllAttempts();
+				failAllDials();
 				for (Member member : this.membership.view().members()) {
-					if (lives.test(member.name()) && this.millis % 1500 < 250 && member.connectedAt() != null) {
-						heard(member.name());
+					if (keepsAnnouncing.test(member.name()) && this.millis % 1500 < 250 && member.connectedAt() != null) {
+						receiveAnnouncement(member.name());
 					}
 				}
 			}
 			tick();
 		}
 
-		List<NodeName> freeNodes() {
+		List<NodeName> unlinkedNodes() {
 			return names((member) -> member.connectedAt() == null);
 		}
 

@@ -21,91 +21,91 @@ class LocalHealthBoundaryTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenStalledForTwoIntervalsShouldNotCountAsPause(boolean needsListening) {
-		LocalHealth attention = new LocalHealth(INTERVAL, needsListening, START);
+	void whenStalledForTwoIntervalsShouldNotCountAsPause(boolean announcementsOnly) {
+		LocalHealth health = new LocalHealth(INTERVAL, announcementsOnly, START);
 		long now = START + 2 * INTERVAL;
-		attention.receiverPolled(now);
-		attention.ticked(now, now);
-		assertThat(attention.detectFrom()).isEqualTo(START);
+		health.receiverPolled(now);
+		health.ticked(now, now);
+		assertThat(health.detectFrom()).isEqualTo(START);
 	}
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenPausedLongerShouldGrantTwoIntervalsWhicheverThreadWakesFirst(boolean needsListening) {
+	void whenPausedForOverTwoIntervalsShouldDelayDetectionWhicheverThreadWakesFirst(boolean announcementsOnly) {
 		long now = START + 2 * INTERVAL + 1;
-		LocalHealth ticked = new LocalHealth(INTERVAL, needsListening, START);
-		ticked.ticked(now, now);
-		ticked.receiverPolled(now);
-		assertThat(ticked.detectFrom()).isEqualTo(now + 2 * INTERVAL);
-		LocalHealth listening = new LocalHealth(INTERVAL, needsListening, START);
-		listening.receiverPolled(now);
-		listening.ticked(now, now);
-		assertThat(listening.detectFrom()).isEqualTo(now + 2 * INTERVAL);
+		LocalHealth tickFirst = new LocalHealth(INTERVAL, announcementsOnly, START);
+		tickFirst.ticked(now, now);
+		tickFirst.receiverPolled(now);
+		assertThat(tickFirst.detectFrom()).isEqualTo(now + 2 * INTERVAL);
+		LocalHealth receiverFirst = new LocalHealth(INTERVAL, announcementsOnly, START);
+		receiverFirst.receiverPolled(now);
+		receiverFirst.ticked(now, now);
+		assertThat(receiverFirst.detectFrom()).isEqualTo(now + 2 * INTERVAL);
 	}
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenTickIsOverAFifthOfAnIntervalLateShouldDelayDetection(boolean needsListening) {
-		LocalHealth attention = new LocalHealth(INTERVAL, needsListening, START);
-		attention.ticked(START + LATE, START);
-		assertThat(attention.detectFrom()).isEqualTo(START);
-		attention.ticked(START + 2 * LATE + 1, START + LATE);
-		assertThat(attention.detectFrom()).isEqualTo(START + 2 * LATE + 1 + INTERVAL / 2);
+	void whenTickIsOverAFifthOfAnIntervalLateShouldDelayDetection(boolean announcementsOnly) {
+		LocalHealth health = new LocalHealth(INTERVAL, announcementsOnly, START);
+		health.ticked(START + LATE, START);
+		assertThat(health.detectFrom()).isEqualTo(START);
+		health.ticked(START + 2 * LATE + 1, START + LATE);
+		assertThat(health.detectFrom()).isEqualTo(START + 2 * LATE + 1 + INTERVAL / 2);
 	}
 
 	@Test
 	void whenConsecutiveTicksAreLateShouldDelayDetectionOnlyOnce() {
-		LocalHealth attention = new LocalHealth(INTERVAL, false, START);
+		LocalHealth health = new LocalHealth(INTERVAL, false, START);
 		long first = START + LATE + 1;
-		attention.ticked(first, START);
+		health.ticked(first, START);
 		long second = first + LATE + 1;
-		attention.ticked(second, first);
-		assertThat(attention.detectFrom()).isEqualTo(first + INTERVAL / 2);
-		long judging = first + INTERVAL / 2;
-		attention.ticked(judging, second);
-		assertThat(attention.detectFrom()).isEqualTo(judging);
-		long next = judging + LATE + 1;
-		attention.ticked(next, judging);
-		assertThat(attention.detectFrom()).as("others could be judged since").isEqualTo(next + INTERVAL / 2);
-		attention.ticked(next + 1, next);
-		attention.ticked(next + LATE + 2, next + 1);
-		assertThat(attention.detectFrom()).as("one was in time since").isEqualTo(next + LATE + 2 + INTERVAL / 2);
+		health.ticked(second, first);
+		assertThat(health.detectFrom()).isEqualTo(first + INTERVAL / 2);
+		long resumedAt = first + INTERVAL / 2;
+		health.ticked(resumedAt, second);
+		assertThat(health.detectFrom()).isEqualTo(resumedAt);
+		long next = resumedAt + LATE + 1;
+		health.ticked(next, resumedAt);
+		assertThat(health.detectFrom()).as("a late tick delays detection again after detection has resumed").isEqualTo(next + INTERVAL / 2);
+		health.ticked(next + 1, next);
+		health.ticked(next + LATE + 2, next + 1);
+		assertThat(health.detectFrom()).as("a late tick delays detection again after a tick that was on time").isEqualTo(next + LATE + 2 + INTERVAL / 2);
 	}
 
 	@Test
 	void whenReceiverStallsForTwoIntervalsShouldDelayDetectionDespiteTicks() {
-		LocalHealth attention = new LocalHealth(INTERVAL, true, START);
-		tickInTime(attention, 2 * INTERVAL);
-		assertThat(attention.detectFrom()).isEqualTo(START);
-		long deaf = START + 2 * INTERVAL + 1;
-		attention.ticked(deaf, deaf);
-		assertThat(attention.detectFrom()).isEqualTo(deaf + INTERVAL / 2);
-		attention.receiverPolled(deaf + INTERVAL);
-		assertThat(attention.detectFrom()).as("time to read what waits").isEqualTo(deaf + INTERVAL + INTERVAL / 2);
-		attention.receiverPolled(deaf + INTERVAL + 1);
-		attention.ticked(deaf + INTERVAL + 1, deaf + INTERVAL + 1);
-		assertThat(attention.detectFrom()).as("it hears").isEqualTo(deaf + INTERVAL + INTERVAL / 2);
+		LocalHealth health = new LocalHealth(INTERVAL, true, START);
+		tickOnTime(health, 2 * INTERVAL);
+		assertThat(health.detectFrom()).isEqualTo(START);
+		long stalledAt = START + 2 * INTERVAL + 1;
+		health.ticked(stalledAt, stalledAt);
+		assertThat(health.detectFrom()).isEqualTo(stalledAt + INTERVAL / 2);
+		health.receiverPolled(stalledAt + INTERVAL);
+		assertThat(health.detectFrom()).as("detection waits half an interval for queued datagrams to be read").isEqualTo(stalledAt + INTERVAL + INTERVAL / 2);
+		health.receiverPolled(stalledAt + INTERVAL + 1);
+		health.ticked(stalledAt + INTERVAL + 1, stalledAt + INTERVAL + 1);
+		assertThat(health.detectFrom()).as("detection is not delayed further once the receiver runs again").isEqualTo(stalledAt + INTERVAL + INTERVAL / 2);
 	}
 
 	@Test
-	void whenLinksAreProbedShouldIgnoreStalledReceiver() {
-		LocalHealth attention = new LocalHealth(INTERVAL, false, START);
-		tickInTime(attention, 10 * INTERVAL);
-		assertThat(attention.detectFrom()).isEqualTo(START);
+	void whenInDistributionModeShouldIgnoreStalledReceiver() {
+		LocalHealth health = new LocalHealth(INTERVAL, false, START);
+		tickOnTime(health, 10 * INTERVAL);
+		assertThat(health.detectFrom()).isEqualTo(START);
 	}
 
 	@Test
-	void whenInterfaceJoinsShouldGrantTwoIntervalsAndNeverShortenGrace() {
-		LocalHealth attention = new LocalHealth(INTERVAL, true, START);
-		attention.interfaceJoined(START + 5);
-		assertThat(attention.detectFrom()).isEqualTo(START + 5 + 2 * INTERVAL);
-		attention.ticked(START + LATE + 10, START + 5);
-		assertThat(attention.detectFrom()).isEqualTo(START + 5 + 2 * INTERVAL);
+	void whenInterfaceJoinsShouldDelayDetectionForTwoIntervalsDespiteLateTick() {
+		LocalHealth health = new LocalHealth(INTERVAL, true, START);
+		health.interfaceJoined(START + 5);
+		assertThat(health.detectFrom()).isEqualTo(START + 5 + 2 * INTERVAL);
+		health.ticked(START + LATE + 10, START + 5);
+		assertThat(health.detectFrom()).isEqualTo(START + 5 + 2 * INTERVAL);
 	}
 
-	private static void tickInTime(LocalHealth attention, long duration) {
+	private static void tickOnTime(LocalHealth health, long duration) {
 		for (long at = 0; at <= duration; at += INTERVAL / 4) {
-			attention.ticked(START + at, START + at);
+			health.ticked(START + at, START + at);
 		}
 	}
 

@@ -17,8 +17,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A node that stood still judges nobody before it has listened again; one whose ticks
- * alone are late goes on judging.
+ * Tests for {@link LocalHealth}, through {@link Membership}. After a pause, a node marks
+ * no peer down until it has had time to receive announcements. If only its ticks are
+ * late, it still detects failures.
  */
 class LocalHealthTests {
 
@@ -38,13 +39,13 @@ class LocalHealthTests {
 		Membership membership = membership(mode);
 		up(membership, mode);
 		long last = 0;
-		long listenedAt = 0;
+		long polledAt = 0;
 		long limit = 10_000 + 4 * lateMillis;
 		while (!isDown() && last < limit) {
 			long due = Math.max(last, membership.nextDeadline() / 1_000_000);
 			long tick = due + lateMillis;
-			for (; listenedAt < tick; listenedAt += 300) {
-				membership.receiverPolled(nanos(listenedAt));
+			for (; polledAt < tick; polledAt += 300) {
+				membership.receiverPolled(nanos(polledAt));
 			}
 			membership.tick(nanos(tick));
 			last = tick;
@@ -54,22 +55,22 @@ class LocalHealthTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenPausedForOverTwoIntervalsShouldGrantTwoMoreIntervals(ConnectionMode mode) {
+	void whenPausedForOverTwoIntervalsShouldSuspendDetectionForTwoIntervals(ConnectionMode mode) {
 		Membership membership = membership(mode);
 		up(membership, mode);
 		run(membership, 0, 2900);
-		long awake = 2900 + 3100;
-		// Whichever thread is first
-		membership.receiverPolled(nanos(awake));
-		run(membership, awake, awake + 2900);
+		long resumedAt = 2900 + 3100;
+		// The receiver thread may resume before the gossip loop
+		membership.receiverPolled(nanos(resumedAt));
+		run(membership, resumedAt, resumedAt + 2900);
 		assertThat(this.effects).noneMatch((effect) -> effect.startsWith("down"));
-		run(membership, awake + 2900, awake + 10_000);
+		run(membership, resumedAt + 2900, resumedAt + 10_000);
 		assertThat(this.effects).contains("down a@host " + reason(mode));
 	}
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenReceivingResumesShouldGrantTwoIntervals(ConnectionMode mode) {
+	void whenReceivingResumesShouldSuspendDetectionForTwoIntervals(ConnectionMode mode) {
 		Membership membership = membership(mode);
 		up(membership, mode);
 		run(membership, 0, 4500);

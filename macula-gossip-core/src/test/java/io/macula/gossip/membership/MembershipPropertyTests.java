@@ -27,7 +27,7 @@ import net.jqwik.api.Tuple;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What holds for every history of inputs.
+ * Tests for {@link Membership}. Checks its invariants against random sequences of inputs.
  */
 @Tag("once")
 @Tag("slow")
@@ -39,10 +39,10 @@ class MembershipPropertyTests {
 
 	private static final int MAX_NODES = 5;
 
-	private static final Set<Kind> SIGNS_OF_LIFE = EnumSet.of(Kind.HEARD, Kind.LINK_UP, Kind.PROBE_ANSWERED);
+	private static final Set<Kind> SIGNS_OF_LIFE = EnumSet.of(Kind.ANNOUNCEMENT, Kind.LINK_UP, Kind.PROBE_ANSWERED);
 
-	private static final Map<NodeDownReason, Kind> CAUSES = Map.of(NodeDownReason.SILENT, Kind.TIME,
-			NodeDownReason.UNRESPONSIVE, Kind.TIME, NodeDownReason.LEFT, Kind.FAREWELL, NodeDownReason.LINK_CLOSED,
+	private static final Map<NodeDownReason, Kind> CAUSES = Map.of(NodeDownReason.SILENT, Kind.TICK,
+			NodeDownReason.UNRESPONSIVE, Kind.TICK, NodeDownReason.LEFT, Kind.LEAVE, NodeDownReason.LINK_CLOSED,
 			Kind.LINK_DOWN);
 
 	private static final InetAddress ADDRESS = InetAddress.getLoopbackAddress();
@@ -50,7 +50,7 @@ class MembershipPropertyTests {
 	private static final int PORT = 45892;
 
 	@Property
-	void upAndDownAlternateForEachNode(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void upAndDownEventsShouldAlternateForEachNode(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
 		Map<NodeName, Boolean> up = new HashMap<>();
 		for (Effect effect : new Run(history, mode, true).effects) {
 			if (effect instanceof Effect.Up change) {
@@ -64,7 +64,7 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void aNodeIsDiscoveredBeforeItIsUp(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void nodeShouldBeDiscoveredBeforeItIsUp(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
 		Set<NodeName> discovered = new HashSet<>();
 		for (Effect effect : new Run(history, mode, false).effects) {
 			if (effect instanceof Effect.Discovered change) {
@@ -77,22 +77,22 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void everyChangeShouldHaveACause(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void everyEffectShouldBeCausedByMatchingInput(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
 		Run run = new Run(history, mode, false);
 		boolean links = mode == ConnectionMode.DISTRIBUTION;
 		Map<NodeName, Long> probedAt = new HashMap<>();
 		Set<NodeName> aliveSinceProbed = new HashSet<>();
 		Set<NodeName> linked = new HashSet<>();
 		Set<NodeName> announced = new HashSet<>();
-		Set<NodeName> heardSinceTried = new HashSet<>();
+		Set<NodeName> announcedSinceDial = new HashSet<>();
 		for (int i = 0; i < history.size(); i++) {
 			Step step = history.get(i);
 			if (SIGNS_OF_LIFE.contains(step.kind())) {
 				aliveSinceProbed.add(step.node());
 			}
-			if (step.kind() == Kind.HEARD) {
+			if (step.kind() == Kind.ANNOUNCEMENT) {
 				announced.add(step.node());
-				heardSinceTried.add(step.node());
+				announcedSinceDial.add(step.node());
 			}
 			if (step.kind() == Kind.LINK_UP) {
 				linked.add(step.node());
@@ -111,34 +111,34 @@ class MembershipPropertyTests {
 					}
 				}
 				else if (effect instanceof Effect.Up) {
-					if (links && introducesItself(effect.member().name())) {
-						assertThat(step.kind()).isIn(Kind.INTRODUCED, Kind.PROBE_ANSWERED);
+					if (links && sendsMetadata(effect.member().name())) {
+						assertThat(step.kind()).isIn(Kind.METADATA, Kind.PROBE_ANSWERED);
 					}
 					else {
-						assertThat(step.kind()).isEqualTo(links ? Kind.LINK_UP : Kind.HEARD);
+						assertThat(step.kind()).isEqualTo(links ? Kind.LINK_UP : Kind.ANNOUNCEMENT);
 					}
 				}
 				else if (effect instanceof Effect.Discovered) {
-					assertThat(step.kind()).isIn(Kind.LINK_UP, Kind.HEARD);
+					assertThat(step.kind()).isIn(Kind.LINK_UP, Kind.ANNOUNCEMENT);
 				}
 				else if (effect instanceof Effect.Connect) {
 					assertThat(links).isTrue();
-					assertThat(step.kind()).isIn(Kind.HEARD, Kind.TIME, Kind.CONNECT_FAILED);
+					assertThat(step.kind()).isIn(Kind.ANNOUNCEMENT, Kind.TICK, Kind.CONNECT_FAILED);
 					NodeName node = effect.member().name();
-					boolean heard = heardSinceTried.remove(node);
-					assertThat(heard || linked.contains(node)).as("only a link that was lost is made again unheard")
+					boolean newlyAnnounced = announcedSinceDial.remove(node);
+					assertThat(newlyAnnounced || linked.contains(node)).as("a node is dialled without a new announcement only if it was linked before")
 						.isTrue();
-					if (step.kind() != Kind.HEARD && step.kind() != Kind.TIME) {
-						assertThat(heard && linked.contains(node)).as("only who came back is tried again at once")
+					if (step.kind() != Kind.ANNOUNCEMENT && step.kind() != Kind.TICK) {
+						assertThat(newlyAnnounced && linked.contains(node)).as("a failed dial is retried immediately only if a previously linked node announced itself again")
 							.isTrue();
 					}
 				}
 				else if (effect instanceof Effect.Probe probe) {
-					assertThat(step.kind()).isEqualTo(Kind.TIME);
-					assertThat(introducesItself(probe.member().name()) || announced.contains(probe.member().name()))
-						.as("only who announces itself can be silent")
+					assertThat(step.kind()).isEqualTo(Kind.TICK);
+					assertThat(sendsMetadata(probe.member().name()) || announced.contains(probe.member().name()))
+						.as("only a JVM node or a node that has announced itself is probed")
 						.isTrue();
-					// Who is yet to tell of himself is asked again and again
+					// Probes repeat, so record only the first since a sign of life
 					if (aliveSinceProbed.remove(probe.member().name())) {
 						probedAt.put(probe.member().name(), run.times.get(i));
 					}
@@ -165,8 +165,8 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void noNodeIsConnectedToTwiceAtOnce(@ForAll("histories") List<Step> history) {
-		// With room for all, since one that is forgotten may be connected to again.
+	void nodeShouldNeverHaveTwoDialsInProgress(@ForAll("histories") List<Step> history) {
+		// The table fits all 8 nodes, because an evicted node may be dialled again
 		Run run = new Run(history, ConnectionMode.DISTRIBUTION, false, 8);
 		Set<NodeName> connecting = new HashSet<>();
 		for (int i = 0; i < history.size(); i++) {
@@ -179,7 +179,7 @@ class MembershipPropertyTests {
 					assertThat(connecting.add(connect.member().name())).isTrue();
 				}
 				else if (effect instanceof Effect.Close close) {
-					// Nothing was heard of the attempt for long
+					// The dial timed out without a result
 					connecting.remove(close.member().name());
 				}
 			}
@@ -187,12 +187,12 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void theTableIsNeverOverItsCap(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void tableShouldNeverExceedMaxNodes(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
 		assertThat(new Run(history, mode, false).sizes).allMatch((size) -> size <= MAX_NODES);
 	}
 
 	@Property
-	void tableShouldMatchEffectsOnceNoMetadataIsPending(@ForAll("histories") List<Step> history,
+	void whenNoMetadataIsPendingTableShouldMatchUpAndDownEvents(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(history, mode, false);
 		run.membership.view().members().forEach((member) -> run.membership.probeAnswered(member.name(), run.now));
@@ -213,15 +213,15 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void theSameInputsGiveTheSameEffects(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void sameInputsShouldProduceSameEffects(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
 		assertThat(new Run(history, mode, true).effectsOf).isEqualTo(new Run(history, mode, true).effectsOf);
 	}
 
 	@Provide
 	Arbitrary<List<Step>> histories() {
-		Arbitrary<Kind> kinds = Arbitraries.frequency(Tuple.of(6, Kind.HEARD), Tuple.of(1, Kind.FAREWELL),
-				Tuple.of(4, Kind.TIME), Tuple.of(2, Kind.LINK_UP), Tuple.of(1, Kind.LINK_DOWN),
-				Tuple.of(1, Kind.CONNECT_FAILED), Tuple.of(1, Kind.PROBE_ANSWERED), Tuple.of(1, Kind.INTRODUCED));
+		Arbitrary<Kind> kinds = Arbitraries.frequency(Tuple.of(6, Kind.ANNOUNCEMENT), Tuple.of(1, Kind.LEAVE),
+				Tuple.of(4, Kind.TICK), Tuple.of(2, Kind.LINK_UP), Tuple.of(1, Kind.LINK_DOWN),
+				Tuple.of(1, Kind.CONNECT_FAILED), Tuple.of(1, Kind.PROBE_ANSWERED), Tuple.of(1, Kind.METADATA));
 		Arbitrary<NodeName> nodes = Arbitraries.integers().between(1, 8).map((i) -> NodeName.of("n" + i + "@host"));
 		Arbitrary<Long> delays = Arbitraries.frequencyOf(Tuple.of(8, Arbitraries.longs().between(0, 1500)),
 				Tuple.of(1, Arbitraries.longs().between(1500, 60_000)));
@@ -229,34 +229,34 @@ class MembershipPropertyTests {
 		return Combinators.combine(kinds, nodes, delays, skews).as(Step::new).list().ofMaxSize(120);
 	}
 
-	private static boolean introducesItself(NodeName node) {
+	private static boolean sendsMetadata(NodeName node) {
 		return node.localPart().compareTo("n5") < 0;
 	}
 
 	enum Kind {
 
-		HEARD, FAREWELL, TIME, LINK_UP, LINK_DOWN, CONNECT_FAILED, PROBE_ANSWERED, INTRODUCED;
+		ANNOUNCEMENT, LEAVE, TICK, LINK_UP, LINK_DOWN, CONNECT_FAILED, PROBE_ANSWERED, METADATA;
 
 		boolean isAboutLinks() {
-			return ordinal() > TIME.ordinal();
+			return ordinal() > TICK.ordinal();
 		}
 
 	}
 
 	/**
-	 * One input.
+	 * One input to the state machine.
 	 *
-	 * @param kind what happens
-	 * @param node to which node
-	 * @param delayMillis how long after the input before
-	 * @param skewMillis how far the node's wall clock is ahead
+	 * @param kind the type of input
+	 * @param node the node that it concerns
+	 * @param delayMillis the time since the previous input
+	 * @param skewMillis how far the node's wall clock is ahead of the local one
 	 */
 	record Step(Kind kind, NodeName node, long delayMillis, long skewMillis) {
 
 	}
 
 	/**
-	 * A history, played through.
+	 * Applies a sequence of inputs to a new {@link Membership} and records the effects.
 	 */
 	private static final class Run {
 
@@ -299,19 +299,19 @@ class MembershipPropertyTests {
 		private void play(Step step, long millis) {
 			long now = this.now;
 			switch (step.kind()) {
-				case HEARD ->
+				case ANNOUNCEMENT ->
 					this.membership.announcementReceived(step.node(), new InetSocketAddress(ADDRESS, PORT), 0, now);
-				case FAREWELL ->
+				case LEAVE ->
 					this.membership.leaveReceived(step.node(), ADDRESS, millis + step.skewMillis(), millis, now);
-				case TIME -> {
+				case TICK -> {
 					this.membership.receiverPolled(now);
 					this.membership.tick(now);
 				}
-				case LINK_UP -> this.membership.linkUp(step.node(), ADDRESS, introducesItself(step.node()), false, now);
+				case LINK_UP -> this.membership.linkUp(step.node(), ADDRESS, sendsMetadata(step.node()), false, now);
 				case LINK_DOWN -> this.membership.linkDown(step.node(), "it closed", now);
 				case CONNECT_FAILED -> this.membership.connectFailed(step.node(), "refused", now);
 				case PROBE_ANSWERED -> this.membership.probeAnswered(step.node(), now);
-				case INTRODUCED -> this.membership.metadataReceived(step.node(),
+				case METADATA -> this.membership.metadataReceived(step.node(),
 						new PublishedMetadata("app", Map.of("millis", String.valueOf(millis))), now);
 			}
 		}

@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link Membership} in heartbeat mode.
+ */
 @Timeout(5)
 class MembershipTests {
 
@@ -33,7 +36,7 @@ class MembershipTests {
 
 	private static final int PORT = 45892;
 
-	private static final InetAddress ELSEWHERE = IpLiteral.parse("10.0.0.66");
+	private static final InetAddress OTHER_ADDRESS = IpLiteral.parse("10.0.0.66");
 
 	private final List<String> effects = new ArrayList<>();
 
@@ -42,15 +45,15 @@ class MembershipTests {
 
 	@Test
 	void whenNodeAnnouncesShouldBeDiscoveredAndUpOnce() {
-		assertThat(heard(A, 0)).isEqualTo(AnnouncementOutcome.NEWCOMER);
-		assertThat(heard(A, 1500)).isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(receiveAnnouncement(A, 0)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(receiveAnnouncement(A, 1500)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
 	}
 
 	@Test
 	void whenANodeIsSilentShouldBeSuspectedThenDownThenForgotten() {
-		heard(A, 0);
+		receiveAnnouncement(A, 0);
 		tickEvery500Until(3000);
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
 		tickEvery500Until(4500);
@@ -60,7 +63,7 @@ class MembershipTests {
 		assertThat(state(A)).isEqualTo(NodeState.DISCOVERED);
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("no announcement for 5000 ms");
 		tickEvery500Until(34_500);
-		assertThat(this.membership.view().member(A)).as("listed for forget-after from its Down").isNotNull();
+		assertThat(this.membership.view().member(A)).as("a node stays listed for forget-after from when it went down").isNotNull();
 		tickEvery500Until(35_000);
 		assertThat(this.membership.view().member(A)).isNull();
 		assertThat(this.effects).hasSize(3);
@@ -68,9 +71,9 @@ class MembershipTests {
 
 	@Test
 	void whenSuspectedNodeAnnouncesShouldClearSuspicion() {
-		heard(A, 0);
+		receiveAnnouncement(A, 0);
 		tickEvery500Until(4000);
-		heard(A, 4400);
+		receiveAnnouncement(A, 4400);
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
 		tickEvery500Until(9000);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
@@ -78,31 +81,31 @@ class MembershipTests {
 
 	@Test
 	void whenANodePausesForThreeSecondsShouldStayUp() {
-		heard(A, 0);
+		receiveAnnouncement(A, 0);
 		for (long now = 0; now < 4500; now += 100) {
 			tick(now);
 		}
-		heard(A, 4500);
+		receiveAnnouncement(A, 4500);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
 	}
 
 	@Test
-	void whenASilentNodeReturnsShouldBeUpAgainAndAnswered() {
-		heard(A, 0);
+	void whenSilentNodeReturnsShouldMarkItUpAndReply() {
+		receiveAnnouncement(A, 0);
 		tickEvery500Until(5000);
-		assertThat(heard(A, 6000)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(receiveAnnouncement(A, 6000)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host", "down a@host SILENT", "up a@host");
 		assertThat(this.membership.view().member(A).downCause()).isNull();
 	}
 
 	@Test
 	void whenLocalNodeWasPausedShouldDelayFailureDetection() {
-		heard(A, 0);
-		heard(B, 0);
+		receiveAnnouncement(A, 0);
+		receiveAnnouncement(B, 0);
 		tick(1000);
 		tick(21_000);
 		assertThat(state(A)).isEqualTo(NodeState.SUSPECTED);
-		heard(A, 22_000);
+		receiveAnnouncement(A, 22_000);
 		tickEvery500(21_500, 23_500);
 		assertThat(this.effects).doesNotContain("down b@host SILENT");
 		tickEvery500(24_000, 24_000);
@@ -111,16 +114,16 @@ class MembershipTests {
 
 	@Test
 	void whenReceiverIsStalledShouldMarkNoNodeDown() {
-		heard(A, 0);
-		heard(B, 0);
+		receiveAnnouncement(A, 0);
+		receiveAnnouncement(B, 0);
 		for (long now = 0; now <= 20_000; now += 500) {
 			this.membership.tick(nanos(now));
-			assertThat(this.membership.nextDeadline()).as("no haste").isGreaterThan(nanos(now));
+			assertThat(this.membership.nextDeadline()).as("the next deadline is in the future, so the loop does not spin").isGreaterThan(nanos(now));
 		}
 		this.membership.receiverPolled(nanos(20_100));
-		heard(A, 20_200);
+		receiveAnnouncement(A, 20_200);
 		this.membership.tick(nanos(20_800));
-		assertThat(this.effects).as("there is time to read what waits").doesNotContain("down b@host SILENT");
+		assertThat(this.effects).as("no node is marked down before the queued datagrams can be read").doesNotContain("down b@host SILENT");
 		tickEvery500(21_000, 21_500);
 		assertThat(this.effects).contains("down b@host SILENT").doesNotContain("down a@host SILENT");
 	}
@@ -132,23 +135,23 @@ class MembershipTests {
 					.withSourceQuota(),
 				new Random(1), (effect) -> {
 				}, 0);
-		open.announcementReceived(A, new InetSocketAddress(ELSEWHERE, PORT), 0, 0);
+		open.announcementReceived(A, new InetSocketAddress(OTHER_ADDRESS, PORT), 0, 0);
 		for (int i = 0; i < 1000; i++) {
-			AnnouncementOutcome hearing = open.announcementReceived(NodeName.of("forged" + i + "@host"),
-					new InetSocketAddress(ELSEWHERE, PORT), 0, 1);
-			assertThat(hearing).isEqualTo((i < 63) ? AnnouncementOutcome.NEWCOMER : AnnouncementOutcome.CROWDED);
+			AnnouncementOutcome outcome = open.announcementReceived(NodeName.of("forged" + i + "@host"),
+					new InetSocketAddress(OTHER_ADDRESS, PORT), 0, 1);
+			assertThat(outcome).isEqualTo((i < 63) ? AnnouncementOutcome.NEWCOMER : AnnouncementOutcome.CROWDED);
 		}
 		assertThat(open.announcementReceived(B, new InetSocketAddress(ADDRESS, PORT), 0, 2))
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
-		assertThat(open.view().member(A)).as("who is up keeps its place").isNotNull();
+		assertThat(open.view().member(A)).as("a node that is up is not evicted").isNotNull();
 		for (int i = 1; i <= 12; i++) {
 			open.announcementReceived(B, new InetSocketAddress(ADDRESS, PORT), 0, nanos(500 * i));
 			open.receiverPolled(nanos(500 * i));
 			open.tick(nanos(500 * i));
 		}
-		assertThat(open.announcementReceived(NodeName.of("c@host"), new InetSocketAddress(ELSEWHERE, PORT), 0,
+		assertThat(open.announcementReceived(NodeName.of("c@host"), new InetSocketAddress(OTHER_ADDRESS, PORT), 0,
 				nanos(6000)))
-			.as("one of its own that is down leaves")
+			.as("a new name replaces a down node from the same address")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(open.view().size()).isEqualTo(65);
 	}
@@ -204,28 +207,28 @@ class MembershipTests {
 
 	@Test
 	void whenTableIsFullShouldKeepExistingNodes() {
-		heard(A, 0);
-		heard(B, 0);
-		assertThat(heard(NodeName.of("c@host"), 0)).isEqualTo(AnnouncementOutcome.FULL);
+		receiveAnnouncement(A, 0);
+		receiveAnnouncement(B, 0);
+		assertThat(receiveAnnouncement(NodeName.of("c@host"), 0)).isEqualTo(AnnouncementOutcome.FULL);
 		assertThat(this.membership.view().size()).isEqualTo(2);
-		assertThat(heard(A, 1)).isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(receiveAnnouncement(A, 1)).isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
 	@Test
 	void whenTableIsFullShouldEvictLongestSilentDownNode() {
-		heard(A, 0);
-		heard(B, 100);
+		receiveAnnouncement(A, 0);
+		receiveAnnouncement(B, 100);
 		tickEvery500Until(6000);
-		assertThat(heard(NodeName.of("c@host"), 6000)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(receiveAnnouncement(NodeName.of("c@host"), 6000)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.membership.view().member(A)).isNull();
 		assertThat(this.membership.view().member(B)).isNotNull();
 		assertThat(this.membership.view().size()).isEqualTo(2);
 	}
 
 	@Test
-	void whenStoppedShouldTakeEachNodeDownThatIsUp() {
-		heard(A, 0);
-		heard(B, 4000);
+	void whenStoppedShouldReportEveryUpNodeAsDown() {
+		receiveAnnouncement(A, 0);
+		receiveAnnouncement(B, 4000);
 		tickEvery500Until(5000);
 		this.effects.clear();
 		this.membership.stop();
@@ -234,8 +237,8 @@ class MembershipTests {
 	}
 
 	@Test
-	void deadlineShouldNeverBeLaterThanItsTransition() {
-		heard(A, 0);
+	void whenTickedAtEachDeadlineShouldMarkSilentNodeDownExactlyOnTime() {
+		receiveAnnouncement(A, 0);
 		long now = 0;
 		List<Long> downAt = new ArrayList<>();
 		while (downAt.isEmpty()) {
@@ -250,7 +253,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenTheClockOverflowsShouldStillCountSilence() {
+	void whenClockOverflowsShouldStillDetectSilentNode() {
 		long start = Long.MAX_VALUE - Duration.ofMillis(2000).toNanos();
 		List<String> wrapped = new ArrayList<>();
 		Membership late = new Membership(SETTINGS, new Random(1), (effect) -> wrapped.add(describe(effect)), start);
@@ -262,7 +265,7 @@ class MembershipTests {
 		assertThat(wrapped).containsExactly("discovered a@host", "up a@host", "down a@host SILENT");
 	}
 
-	private AnnouncementOutcome heard(NodeName node, long millis) {
+	private AnnouncementOutcome receiveAnnouncement(NodeName node, long millis) {
 		return this.membership.announcementReceived(node, new InetSocketAddress(ADDRESS, PORT), 0, nanos(millis));
 	}
 
@@ -296,7 +299,8 @@ class MembershipTests {
 	}
 
 	/**
-	 * An effect in words.
+	 * Formats an effect as text for assertions. A probe over the link is written as
+	 * {@code probe}, and a UDP probe as {@code ask}.
 	 */
 	private static final class Description implements Effect.Executor {
 

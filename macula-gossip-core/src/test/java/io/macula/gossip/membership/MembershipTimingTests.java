@@ -18,13 +18,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the exact times at which an unlinked node is dialled, answered and forgotten.
+ * Tests for the exact times at which {@link Membership} dials, replies to and forgets an
+ * unlinked node.
  */
 class MembershipTimingTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
-	private static final long NANOS = INTERVAL.toNanos();
+	private static final long INTERVAL_NANOS = INTERVAL.toNanos();
 
 	private static final FailureDetection LIMITS = FailureDetection.forInterval(INTERVAL);
 
@@ -43,17 +44,18 @@ class MembershipTimingTests {
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 0);
 		this.membership.linkDown(A, "it closed", 5);
 		this.membership.tick(6);
-		long again = this.membership.nextDeadline();
-		assertThat(again - 5).isBetween(NANOS / 2, NANOS);
-		this.membership.tick(again - 1);
+		long redialAt = this.membership.nextDeadline();
+		assertThat(redialAt - 5).isBetween(INTERVAL_NANOS / 2, INTERVAL_NANOS);
+		this.membership.tick(redialAt - 1);
 		assertThat(connects()).isZero();
-		assertThat(this.membership.nextDeadline()).isEqualTo(again);
-		this.membership.tick(again);
+		assertThat(this.membership.nextDeadline()).isEqualTo(redialAt);
+		this.membership.tick(redialAt);
 		assertThat(connects()).isOne();
 	}
 
 	/**
-	 * A millisecond for each hundred, and a hundredth of the interval at most.
+	 * Ticks are at least 1 ms apart for every 100 nodes. That minimum is capped at a
+	 * hundredth of the interval.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "1000, 10", "3000, 15" })
@@ -65,15 +67,15 @@ class MembershipTimingTests {
 		}
 		long lastTick = size * 1_000_000L;
 		long end = lastTick + 2 * LIMITS.downAfter().toNanos();
-		long rest = Long.MAX_VALUE;
+		long shortestGap = Long.MAX_VALUE;
 		while (many.nextDeadline() < end) {
 			long now = many.nextDeadline();
-			rest = Math.min(rest, now - lastTick);
+			shortestGap = Math.min(shortestGap, now - lastTick);
 			many.receiverPolled(now);
 			many.tick(now);
 			lastTick = now;
 		}
-		assertThat(rest).as("shortest time between two looks").isEqualTo(millis * 1_000_000L);
+		assertThat(shortestGap).as("shortest time between two ticks, in ns").isEqualTo(millis * 1_000_000L);
 		assertThat(many.view().members()).hasSize(size).allMatch((member) -> member.state() == NodeState.DISCOVERED);
 	}
 
@@ -81,23 +83,23 @@ class MembershipTimingTests {
 	void whenForgetAfterHasPassedShouldNotRedialWithoutAnnouncement() {
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 0);
 		this.membership.linkDown(A, "it closed", 0);
-		heard(1);
+		receiveAnnouncement(1);
 		this.membership.connectFailed(A, "refused", 1);
 		this.membership.tick(LIMITS.forgetAfter().toNanos());
-		assertThat(connects()).as("of the announcement").isOne();
-		assertThat(this.membership.view().size()).as("it was heard since").isOne();
+		assertThat(connects()).as("only the announcement triggered a dial").isOne();
+		assertThat(this.membership.view().size()).as("the node stays listed because it announced itself after the link closed").isOne();
 	}
 
 	@Test
 	void whenRedialIsRefusedShouldRetryAfterAnInterval() {
-		lose();
-		long again = this.membership.nextDeadline();
-		this.membership.tick(again);
+		loseLink();
+		long redialAt = this.membership.nextDeadline();
+		this.membership.tick(redialAt);
 		assertThat(connects()).isOne();
-		this.membership.connectRefused(A, "it came from elsewhere", again);
-		this.membership.tick(again + NANOS - 1);
+		this.membership.connectRefused(A, "it came from elsewhere", redialAt);
+		this.membership.tick(redialAt + INTERVAL_NANOS - 1);
 		assertThat(connects()).isOne();
-		this.membership.tick(again + NANOS);
+		this.membership.tick(redialAt + INTERVAL_NANOS);
 		assertThat(connects()).isEqualTo(2);
 	}
 
@@ -113,7 +115,7 @@ class MembershipTimingTests {
 		}
 		this.membership.linkDown(A, "closed", now + 1);
 		assertThat(connects()).isZero();
-		this.membership.tick(now + NANOS);
+		this.membership.tick(now + INTERVAL_NANOS);
 		assertThat(connects()).isOne();
 	}
 
@@ -121,11 +123,11 @@ class MembershipTimingTests {
 	void whenMetadataIsPendingShouldProbeTwiceASecond() {
 		this.membership.linkUp(A, SOURCE.getAddress(), true, false, 0);
 		long half = Duration.ofMillis(500).toNanos();
-		for (int asked = 1; asked <= 3; asked++) {
-			this.membership.tick(asked * half - 1);
-			assertThat(probes()).isEqualTo(asked - 1);
-			this.membership.tick(asked * half);
-			assertThat(probes()).isEqualTo(asked);
+		for (int probe = 1; probe <= 3; probe++) {
+			this.membership.tick(probe * half - 1);
+			assertThat(probes()).isEqualTo(probe - 1);
+			this.membership.tick(probe * half);
+			assertThat(probes()).isEqualTo(probe);
 		}
 	}
 
@@ -140,7 +142,7 @@ class MembershipTimingTests {
 		NodeName lost = NodeName.of("lost@host");
 		other.linkUp(lost, SOURCE.getAddress(), false, false, 0);
 		other.linkDown(lost, "it closed", 0);
-		for (long now = 1; now < LIMITS.forgetAfter().toNanos(); now += NANOS / 3) {
+		for (long now = 1; now < LIMITS.forgetAfter().toNanos(); now += INTERVAL_NANOS / 3) {
 			other.receiverPolled(now);
 			other.tick(now);
 			assertThat(other.nextDeadline()).isGreaterThan(now);
@@ -148,7 +150,7 @@ class MembershipTimingTests {
 	}
 
 	/**
-	 * A search through the table for each of them would take minutes.
+	 * Scanning the table for each of the 200,000 names would take minutes.
 	 */
 	@Test
 	void whenTableIsFullShouldEvictWithoutScanningIt() {
@@ -157,7 +159,7 @@ class MembershipTimingTests {
 				}, 0);
 		for (int i = 0; i < 200_000; i++) {
 			NodeName name = NodeName.of("n" + i + "@host");
-			// A hundred from each address: one alone has no more than a share
+			// Use 100 names per address to stay below the per-address limit
 			InetSocketAddress source = new InetSocketAddress("10.1." + i / 25_600 + "." + i / 100 % 256, 4711);
 			assertThat(full.announcementReceived(name, source, 0, i)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 			full.connectFailed(name, "refused", i);
@@ -167,9 +169,9 @@ class MembershipTimingTests {
 
 	@Test
 	void announcementsShouldNotChangeConnectedAt() {
-		heard(1);
+		receiveAnnouncement(1);
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 2);
-		heard(3);
+		receiveAnnouncement(3);
 		this.membership.probeAnswered(A, 4);
 		assertThat(this.membership.view().member(A).connectedAt()).isEqualTo(2);
 		assertThat(this.membership.view().member(A).lastHeardAt()).isEqualTo(3);
@@ -185,41 +187,41 @@ class MembershipTimingTests {
 	@Test
 	void whenDialFailsShouldBackOffExponentiallyWithJitter() {
 		long failedAt = 0;
-		long wait = NANOS;
-		heard(0);
+		long wait = INTERVAL_NANOS;
+		receiveAnnouncement(0);
 		for (int failures = 1; failures <= 8; failures++) {
 			assertThat(connects()).isEqualTo(failures);
 			this.membership.connectFailed(A, "refused", failedAt);
-			heard(failedAt + wait / 2 - 1);
-			assertThat(connects()).as("earlier").isEqualTo(failures);
+			receiveAnnouncement(failedAt + wait / 2 - 1);
+			assertThat(connects()).as("an announcement during the back-off triggers no dial").isEqualTo(failures);
 			failedAt += wait;
-			heard(failedAt);
-			wait = Math.min(2 * wait, 16 * NANOS);
+			receiveAnnouncement(failedAt);
+			wait = Math.min(2 * wait, 16 * INTERVAL_NANOS);
 		}
 	}
 
 	@Test
 	void whenDialIsRefusedShouldIgnoreAnnouncementsForAnInterval() {
-		heard(0);
+		receiveAnnouncement(0);
 		this.membership.connectRefused(A, "it came from elsewhere", 7);
-		heard(7 + NANOS - 1);
+		receiveAnnouncement(7 + INTERVAL_NANOS - 1);
 		assertThat(connects()).isOne();
-		heard(7 + NANOS);
+		receiveAnnouncement(7 + INTERVAL_NANOS);
 		assertThat(connects()).isEqualTo(2);
 	}
 
 	@Test
 	void whenUnlinkedNodeWasSilentForSuspectAfterShouldTreatItAsNew() {
 		long suspectAfter = LIMITS.suspectAfter().toNanos();
-		assertThat(heard(suspectAfter)).isEqualTo(AnnouncementOutcome.NEWCOMER);
-		assertThat(heard(2 * suspectAfter - 1)).isEqualTo(AnnouncementOutcome.KNOWN);
-		assertThat(heard(3 * suspectAfter - 2)).isEqualTo(AnnouncementOutcome.KNOWN);
-		assertThat(heard(4 * suspectAfter - 2)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(receiveAnnouncement(suspectAfter)).isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(receiveAnnouncement(2 * suspectAfter - 1)).isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(receiveAnnouncement(3 * suspectAfter - 2)).isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(receiveAnnouncement(4 * suspectAfter - 2)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
 
 	@Test
 	void whenUnlinkedNodeIsSilentForForgetAfterShouldForgetIt() {
-		heard(3);
+		receiveAnnouncement(3);
 		this.membership.connectFailed(A, "refused", 4);
 		this.membership.tick(3 + LIMITS.forgetAfter().toNanos() - 1);
 		assertThat(this.membership.view().size()).isOne();
@@ -229,7 +231,7 @@ class MembershipTimingTests {
 
 	@Test
 	void sourceShouldBeAddressOfLastAnnouncement() {
-		heard(0);
+		receiveAnnouncement(0);
 		assertThat(source()).isEqualTo(SOURCE);
 		InetSocketAddress otherPort = new InetSocketAddress(SOURCE.getAddress(), 4712);
 		this.membership.announcementReceived(A, otherPort, 0, 1);
@@ -238,25 +240,25 @@ class MembershipTimingTests {
 		this.membership.announcementReceived(A, other, 0, 2);
 		assertThat(source()).isEqualTo(other);
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 3);
-		assertThat(source()).as("none came from there").isNull();
-		heard(4);
-		assertThat(source()).as("of a linked node").isEqualTo(SOURCE);
+		assertThat(source()).as("the source is unknown until an announcement comes from the link's address").isNull();
+		receiveAnnouncement(4);
+		assertThat(source()).as("an announcement from the link's address sets the source").isEqualTo(SOURCE);
 	}
 
 	@Test
 	void whenLinkIsRefusedShouldRecordReasonAsDownCause() {
-		heard(0);
+		receiveAnnouncement(0);
 		this.membership.linkRefused(A, "the cookie is not the same");
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("the cookie is not the same");
 	}
 
-	private void lose() {
+	private void loseLink() {
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 0);
 		this.membership.linkDown(A, "it closed", 0);
 		this.membership.tick(1);
 	}
 
-	private AnnouncementOutcome heard(long now) {
+	private AnnouncementOutcome receiveAnnouncement(long now) {
 		return this.membership.announcementReceived(A, SOURCE, 0, now);
 	}
 

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * How a node without links judges silence while it loses datagrams. Times are
- * milliseconds.
+ * Tests for {@link Membership} in heartbeat mode. Failure detection is delayed while the
+ * local node is overloaded and drops datagrams. Times are in milliseconds.
  */
 class OverloadTests {
 
@@ -37,85 +37,86 @@ class OverloadTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 4800", "1000, 5800", "15000, 19800", "25000, 19800" })
-	void silenceCountsFromTheEndOfAnOverloadOrAfterTenIntervalsOfIt(long overloadEnds, long down) {
-		heard(A);
-		overloadedUntil(overloadEnds);
-		calmUntil(25_000);
+	void whenOverloadedShouldDelayFailureDetectionByAtMostTenIntervals(long overloadEnds, long down) {
+		receiveAnnouncement(A);
+		runOverloadedUntil(overloadEnds);
+		runNormallyUntil(25_000);
 		assertThat(this.downAt).containsEntry(A, down);
 	}
 
 	@Test
-	void twelveAnnouncementsInARowMayBeLost() {
-		heard(A);
-		overloadedUntil(13 * 1500);
+	void whenOverloadDropsTwelveAnnouncementsInARowShouldKeepNodeUp() {
+		receiveAnnouncement(A);
+		runOverloadedUntil(13 * 1500);
 		assertThat(this.membership.view().member(A).state()).isEqualTo(NodeState.SUSPECTED);
-		heard(A);
-		calmUntil(22_000);
+		receiveAnnouncement(A);
+		runNormallyUntil(22_000);
 		assertThat(this.downAt).isEmpty();
 	}
 
 	@Test
-	void anOverloadBeforeTheLastAnnouncementDelaysNothing() {
-		overloadedUntil(1000);
-		calmUntil(2000);
-		heard(A);
-		calmUntil(10_000);
+	void whenOverloadEndedBeforeLastAnnouncementShouldNotDelayFailureDetection() {
+		runOverloadedUntil(1000);
+		runNormallyUntil(2000);
+		receiveAnnouncement(A);
+		runNormallyUntil(10_000);
 		assertThat(this.downAt).containsEntry(A, 6800L);
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("no announcement for 4800 ms");
 	}
 
 	@Test
 	void downCauseShouldMentionOverload() {
-		heard(A);
-		overloadedUntil(20_000);
+		receiveAnnouncement(A);
+		runOverloadedUntil(20_000);
 		assertThat(this.membership.view().member(A).downCause()).contains("19800 ms", "datagrams arrived faster");
 	}
 
 	@Test
 	void nextDeadlineShouldBeEndOfGracePeriod() {
-		heard(A);
-		overloadedUntil(3000);
-		calmUntil(6000);
+		receiveAnnouncement(A);
+		runOverloadedUntil(3000);
+		runNormallyUntil(6000);
 		assertThat(this.membership.nextDeadline()).isEqualTo(nanos(7800));
 	}
 
 	@Test
-	void whenFloodedShouldGrantGraceOnlyToEstablishedMembers() {
-		heard(A);
-		calmUntil(1500);
-		heard(A);
+	void whenFloodedShouldExtendTimeoutOnlyForEstablishedMembers() {
+		receiveAnnouncement(A);
+		runNormallyUntil(1500);
+		receiveAnnouncement(A);
 		for (int i = 0; i < 99; i++) {
-			heard(NodeName.of("stranger" + i + "@host"));
+			receiveAnnouncement(NodeName.of("stranger" + i + "@host"));
 		}
-		overloadedUntil(20_000);
+		runOverloadedUntil(20_000);
 		assertThat(this.downAt).hasSize(99).doesNotContainKey(A);
 		assertThat(this.downAt.values()).containsOnly(1500L + 4800);
 	}
 
 	/**
-	 * The longest that a dead node is up. Its absence cannot be told from its interval.
+	 * This is the longest time that a dead node can stay up. The one long gap is mistaken
+	 * for the node's announcement interval.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "0, 38400", "60000, 53400" })
 	void whenSecondAnnouncementIsVeryLateShouldAllowLongestTimeout(long overload, long silence) {
-		heard(A);
-		calmUntil(20_000);
-		heard(A);
-		overloadedUntil(20_000 + overload);
-		calmUntil(80_000);
+		receiveAnnouncement(A);
+		runNormallyUntil(20_000);
+		receiveAnnouncement(A);
+		runOverloadedUntil(20_000 + overload);
+		runNormallyUntil(80_000);
 		assertThat(this.downAt).containsEntry(A, 20_000 + silence);
 	}
 
-	private void heard(NodeName node) {
+	private void receiveAnnouncement(NodeName node) {
 		this.membership.announcementReceived(node, new InetSocketAddress(InetAddress.getLoopbackAddress(), 45892), 0,
 				nanos(this.now));
 	}
 
-	private void overloadedUntil(long end) {
+	private void runOverloadedUntil(long end) {
 		tickUntil(end, this.membership::overloaded);
 	}
 
-	private void calmUntil(long end) {
+	private void runNormallyUntil(long end) {
 		tickUntil(end, this.membership::receiverPolled);
 	}
 

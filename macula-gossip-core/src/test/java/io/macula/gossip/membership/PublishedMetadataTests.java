@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The news that a node is up has what the node tells of itself, and waits for that no
- * longer than it may.
+ * Tests for how {@link Membership} handles {@link PublishedMetadata}. The up event
+ * carries the node's metadata, and waits for it only for a limited time.
  */
 class PublishedMetadataTests {
 
@@ -43,7 +43,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenMetadataArrivesShouldBeUpWithIt() {
+	void whenMetadataArrivesShouldReportNodeUpWithMetadata() {
 		linkUp(0);
 		assertThat(this.effects).containsExactly("discovered a@host {}");
 		assertThat(this.membership.view().member(A).state()).isEqualTo(NodeState.DISCOVERED);
@@ -88,7 +88,7 @@ class PublishedMetadataTests {
 			}
 			many.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, nanos(now));
 			many.tick(nanos(now));
-			assertThat(this.effects.contains("probe a@host {}")).as("after %d ms", now).isEqualTo(now >= 5000);
+			assertThat(this.effects.contains("probe a@host {}")).as("whether the node was probed after %d ms", now).isEqualTo(now >= 5000);
 		}
 		this.effects.clear();
 		many.linkUp(NodeName.of("b@host"), ADDRESS, true, false, nanos(10_000));
@@ -172,7 +172,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenIntervalIsShortShouldProbeButWaitForMetadataAsLong() {
+	void whenIntervalIsShortShouldProbeEarlyButKeepFullMetadataTimeout() {
 		Membership fast = membership(Duration.ofMillis(100));
 		fast.linkUp(A, ADDRESS, true, false, 0);
 		assertThat(fast.nextDeadline()).isEqualTo(nanos(120));
@@ -181,7 +181,7 @@ class PublishedMetadataTests {
 		for (int now = 120; now <= 500; now += 190) {
 			fast.tick(nanos(now));
 			fast.probeAnswered(A, nanos(now + 1));
-			assertThat(this.effects.contains("up a@host {}")).as("after %d ms", now).isEqualTo(now == 500);
+			assertThat(this.effects.contains("up a@host {}")).as("whether the node is up after %d ms", now).isEqualTo(now == 500);
 		}
 	}
 
@@ -189,7 +189,7 @@ class PublishedMetadataTests {
 	void whenInHeartbeatModeShouldNotWaitForMetadata() {
 		Membership heartbeat = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 2),
-				new Random(1), this::remember, 0);
+				new Random(1), this::recordEffect, 0);
 		heartbeat.linkUp(A, ADDRESS, true, false, 0);
 		heartbeat.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, 1);
 		assertThat(this.effects).containsExactly("discovered a@host {}", "up a@host {}");
@@ -201,14 +201,14 @@ class PublishedMetadataTests {
 
 	private Membership membership(Duration interval, int nodes) {
 		return new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, interval,
-				FailureDetection.forInterval(interval), nodes), new Random(1), this::remember, 0);
+				FailureDetection.forInterval(interval), nodes), new Random(1), this::recordEffect, 0);
 	}
 
-	private void remember(Effect effect) {
-		PublishedMetadata introduction = effect.member().published();
+	private void recordEffect(Effect effect) {
+		PublishedMetadata published = effect.member().published();
 		String kind = MembershipTests.describe(effect);
-		String application = (introduction.application() != null) ? introduction.application() + " " : "";
-		this.effects.add(kind + " " + application + introduction.metadata());
+		String application = (published.application() != null) ? published.application() + " " : "";
+		this.effects.add(kind + " " + application + published.metadata());
 	}
 
 	private void linkUp(long millis) {

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the immediate redial of a link that closes without a leave message.
+ * Tests for {@link Membership}. A link that closes without a leave message is redialled
+ * immediately.
  */
 class RedialTests {
 
@@ -44,7 +45,7 @@ class RedialTests {
 	}
 
 	@Test
-	void whenANodeKeepsClosingShouldRedialAtOnceOnlyOneTime() {
+	void whenLinkKeepsClosingShouldRedialImmediatelyOnlyOnce() {
 		link(true, 1000);
 		this.membership.linkDown(A, "reset", this.now);
 		millisToNextDial();
@@ -57,7 +58,7 @@ class RedialTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenTheRedialFailsShouldBackOffAsIfItHadNotBeenMade(boolean unanswered) {
+	void whenImmediateRedialFailsShouldNotIncreaseBackOff(boolean unanswered) {
 		link(true, 1000);
 		this.membership.linkDown(A, "reset", this.now);
 		millisToNextDial();

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the rate at which one address can add node names.
+ * Tests for how {@link Membership} limits the rate at which one address can add node
+ * names.
  */
 class SourceRateLimitTests {
 
@@ -34,26 +35,26 @@ class SourceRateLimitTests {
 
 	@Test
 	void whenSourceHasManyFailedNamesShouldRateLimitNewOnes() {
-		int taken = 0;
+		int accepted = 0;
 		for (int i = 0; i < 10_000; i++) {
 			NodeName name = NodeName.of("signed" + i + "@host");
-			AnnouncementOutcome hearing = this.membership.announcementReceived(name,
+			AnnouncementOutcome outcome = this.membership.announcementReceived(name,
 					new InetSocketAddress(ADDRESS, PORT), 0, nanos(i / 10));
-			if (hearing == AnnouncementOutcome.NEWCOMER) {
-				taken++;
+			if (outcome == AnnouncementOutcome.NEWCOMER) {
+				accepted++;
 				this.membership.connectRefused(name, "no proof", nanos(i / 10));
 			}
 			else {
-				assertThat(hearing).isEqualTo(AnnouncementOutcome.CROWDED);
+				assertThat(outcome).isEqualTo(AnnouncementOutcome.CROWDED);
 			}
 		}
-		assertThat(taken).as("of 10,000 in a second").isBetween(256, 256 + 63);
+		assertThat(accepted).as("names accepted out of 10,000 that one address announced in a second").isBetween(256, 256 + 63);
 		assertThat(this.membership.announcementReceived(A, new InetSocketAddress(OTHER_ADDRESS, PORT), 0, nanos(1000)))
-			.as("of another address")
+			.as("a new name from another address is not rate-limited")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.membership.announcementReceived(NodeName.of("signed0@host"),
 				new InetSocketAddress(ADDRESS, PORT), 0, nanos(1000)))
-			.as("one that is known")
+			.as("a known name from the rate-limited address is still accepted")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
@@ -72,16 +73,16 @@ class SourceRateLimitTests {
 				FailureDetection.forInterval(INTERVAL), 400)
 			.withSourceQuota(), new Random(1), (effect) -> {
 			}, 0);
-		int taken = 0;
+		int accepted = 0;
 		for (int i = 0; i < 10_000; i++) {
 			NodeName name = NodeName.of("forged" + i + "@host");
 			if (small.announcementReceived(name, new InetSocketAddress(ADDRESS, PORT), 0,
 					nanos(i / 10)) == AnnouncementOutcome.CONTACTED) {
-				taken++;
+				accepted++;
 				small.connectFailed(name, "nothing listens there", nanos(i / 10));
 			}
 		}
-		assertThat(taken).as("of 10,000 in a second").isBetween(100, 100 + 63);
+		assertThat(accepted).as("names accepted out of 10,000 that one address announced in a second").isBetween(100, 100 + 63);
 	}
 
 	private static long nanos(long millis) {

@@ -17,7 +17,8 @@ import net.jqwik.api.Provide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * How much is kept of nodes, whoever says whatever of himself.
+ * Tests for {@link NodeTable} and {@link RecentLeaves}. Both must stay within their size
+ * limits, whatever names arrive.
  */
 class TablePropertyTests {
 
@@ -26,16 +27,16 @@ class TablePropertyTests {
 	private static final int NODES = 8;
 
 	@Property(tries = 300)
-	void everyTableIsCapped(@ForAll("names") List<Sent> sent) {
+	void tablesShouldNeverExceedTheirLimits(@ForAll("names") List<Datagram> datagrams) {
 		NodeTable table = new NodeTable(MAX_NODES, 2);
-		RecentLeaves farewells = new RecentLeaves(2, 1000);
+		RecentLeaves recentLeaves = new RecentLeaves(2, 1000);
 		long now = 0;
-		for (Sent next : sent) {
+		for (Datagram next : datagrams) {
 			now += next.delay();
 			if (table.get(next.node()) == null && table.makeRoom(next.address(), now) == null) {
 				table.update(table.add(next.node(), next.address(), now));
 			}
-			farewells.admit(next.node(), now, now, now);
+			recentLeaves.admit(next.node(), now, now, now);
 			assertThat(table).hasSizeLessThanOrEqualTo(MAX_NODES);
 		}
 		int remembered = 0;
@@ -44,19 +45,19 @@ class TablePropertyTests {
 			names.merge(entry.discoveredFrom, 1, Integer::sum);
 		}
 		for (int i = 0; i <= NODES; i++) {
-			remembered += farewells.hasJustLeft(node(i), now) ? 1 : 0;
+			remembered += recentLeaves.hasJustLeft(node(i), now) ? 1 : 0;
 		}
 		assertThat(names.values()).allMatch((count) -> count <= 2);
 		assertThat(remembered).isLessThanOrEqualTo(2);
 	}
 
 	@Provide
-	Arbitrary<List<Sent>> names() {
+	Arbitrary<List<Datagram>> names() {
 		return Combinators
 			.combine(Arbitraries.integers().between(1, NODES).map(TablePropertyTests::node),
 					Arbitraries.integers().between(1, 3).map((number) -> IpLiteral.parse("10.0.0." + number)),
 					Arbitraries.longs().between(0, 1500))
-			.as(Sent::new)
+			.as(Datagram::new)
 			.list()
 			.ofMaxSize(100);
 	}
@@ -66,13 +67,13 @@ class TablePropertyTests {
 	}
 
 	/**
-	 * What somebody sent.
+	 * A received datagram.
 	 *
-	 * @param node under which name
-	 * @param address from where
-	 * @param delay how long after what came before
+	 * @param node the node name that it carries
+	 * @param address the source address
+	 * @param delay the time since the previous datagram
 	 */
-	record Sent(NodeName node, InetAddress address, long delay) {
+	record Datagram(NodeName node, InetAddress address, long delay) {
 
 	}
 

@@ -13,8 +13,9 @@ import net.jqwik.api.lifecycle.TryExecutor;
 import net.jqwik.api.lifecycle.TryLifecycleContext;
 
 /**
- * The time limit of jqwik's tests, which know nothing of Jupiter's. A try that loops for
- * ever fails its property, and so do all after it at once: nothing can end its thread.
+ * Limits the duration of each jqwik try, because Jupiter's timeouts do not apply to
+ * jqwik. A try that times out fails its property. Its thread cannot be stopped, so all
+ * later tries fail immediately.
  */
 public final class TryTimeout implements AroundTryHook {
 
@@ -36,7 +37,7 @@ public final class TryTimeout implements AroundTryHook {
 			return task.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
 		}
 		catch (TimeoutException ex) {
-			expired = new AssertionError("Not within %d s: %s".formatted(LIMIT.toSeconds(), thread.getName()));
+			expired = new AssertionError("Timed out after %d s: %s".formatted(LIMIT.toSeconds(), thread.getName()));
 			expired.setStackTrace(thread.getStackTrace());
 			return TryExecutionResult.falsified(expired);
 		}
