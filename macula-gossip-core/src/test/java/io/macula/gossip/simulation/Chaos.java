@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
  */
 final class Chaos {
 
-	private static final int LONGEST_QUIET = 8_000;
+	private static final int LONGEST_DELAY = 8_000;
 
 	private static final int LONGEST_PAUSE = 12_000;
 
@@ -27,18 +27,18 @@ final class Chaos {
 	/**
 	 * Apply the given number of random changes, each followed by a random delay.
 	 */
-	void happen(int times) {
+	void injectFaults(int times) {
 		for (int i = 0; i < times; i++) {
-			happen();
-			this.cluster.run(this.random.nextInt(LONGEST_QUIET));
+			injectFault();
+			this.cluster.run(this.random.nextInt(LONGEST_DELAY));
 		}
 	}
 
 	/**
 	 * Stop a random node, or restart it if it is not running.
 	 */
-	void comeAndGo() {
-		int node = someone();
+	void stopOrRestartNode() {
+		int node = randomNode();
 		if (!this.cluster.nodes().get(node).isRunning()) {
 			note("restart", node);
 			this.cluster.restart(node);
@@ -60,11 +60,11 @@ final class Chaos {
 		}
 	}
 
-	int someone() {
+	int randomNode() {
 		return this.random.nextInt(this.cluster.nodes().size());
 	}
 
-	private void happen() {
+	private void injectFault() {
 		SimulatedNetwork network = this.cluster.network();
 		switch (this.random.nextInt(8)) {
 			case 0 -> {
@@ -73,28 +73,28 @@ final class Chaos {
 			}
 			case 1 -> partition();
 			case 2 -> {
-				int from = someone();
-				note("cut off its sending", from);
-				network.cut(from, someone());
+				int from = randomNode();
+				note("drop packets to one peer from node", from);
+				network.cut(from, randomNode());
 			}
 			case 3 -> {
 				int percent = this.random.nextInt(40);
-				note("percent lost", percent);
+				note("set packet loss in percent to", percent);
 				network.loss(percent / 100.0);
 			}
 			case 4 -> {
-				int node = someone();
+				int node = randomNode();
 				note("pause", node);
 				this.cluster.pause(node, this.random.nextInt(1, LONGEST_PAUSE));
 			}
 			case 5 -> {
-				int node = someone();
-				note("strangers", node);
+				int node = randomNode();
+				note("deliver fake announcements to node", node);
 				for (int i = 0; i < 20; i++) {
-					this.cluster.hearStranger(node, this.random.nextInt(1000));
+					this.cluster.deliverFakeAnnouncement(node, this.random.nextInt(1000));
 				}
 			}
-			default -> comeAndGo();
+			default -> stopOrRestartNode();
 		}
 	}
 

@@ -29,9 +29,9 @@ public final class ClusterSimulation {
 
 	private static final int HORIZON_MILLIS = 1024;
 
-	private static final int FAREWELL = 1 << 30;
+	private static final int LEAVE_FLAG = 1 << 30;
 
-	private static final String STRANGER = "stranger-";
+	private static final String FAKE_NAME_PREFIX = "stranger-";
 
 	private final List<SimulatedNode> nodes = new ArrayList<>();
 
@@ -156,7 +156,7 @@ public final class ClusterSimulation {
 	public void leave(int node) {
 		if (this.nodes.get(node).isRunning()) {
 			end(node, false);
-			send(node | FAREWELL);
+			send(node | LEAVE_FLAG);
 		}
 	}
 
@@ -186,9 +186,9 @@ public final class ClusterSimulation {
 	 * @param node the receiving node
 	 * @param number determines the fake name and address
 	 */
-	public void hearStranger(int node, int number) {
-		SimulatedNode hearer = this.nodes.get(node);
-		hearer.input(() -> hearer.hear(NodeName.of(STRANGER + number + "@host"),
+	public void deliverFakeAnnouncement(int node, int number) {
+		SimulatedNode receiver = this.nodes.get(node);
+		receiver.input(() -> receiver.receive(NodeName.of(FAKE_NAME_PREFIX + number + "@host"),
 				new InetSocketAddress(SimulatedNetwork.address(this.nodes.size() + number), 1)));
 	}
 
@@ -204,7 +204,7 @@ public final class ClusterSimulation {
 	 * Return whether each running node considers exactly the other running nodes up.
 	 * @return whether membership has converged
 	 */
-	public boolean isWhole() {
+	public boolean hasConverged() {
 		BitSet running = new BitSet();
 		this.nodes.stream().filter(SimulatedNode::isRunning).forEach((node) -> running.set(node.index));
 		return this.nodes.stream().filter(SimulatedNode::isRunning).allMatch((node) -> {
@@ -215,7 +215,7 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Return whether both ends of every link hold that same link.
+	 * Return whether the two ends of every link agree that they are connected by it.
 	 * @return whether the links are consistent
 	 */
 	public boolean areLinksConsistent() {
@@ -249,11 +249,11 @@ public final class ClusterSimulation {
 	int index(NodeName name) {
 		String local = name.localPart();
 		int number = Integer.parseInt(local, local.indexOf('-') + 1, local.length(), 10);
-		return local.startsWith(STRANGER) ? this.nodes.size() + number : number;
+		return local.startsWith(FAKE_NAME_PREFIX) ? this.nodes.size() + number : number;
 	}
 
-	void told(SimulatedNode observer, int subject, @Nullable NodeDownReason reason) {
-		this.watcher.told(now(), observer.index, subject, reason);
+	void report(SimulatedNode observer, int subject, @Nullable NodeDownReason reason) {
+		this.watcher.onEvent(now(), observer.index, subject, reason);
 	}
 
 	static long nanos(int millis) {
@@ -269,7 +269,7 @@ public final class ClusterSimulation {
 	}
 
 	private void send(int senderAndKind) {
-		int sender = senderAndKind & ~FAREWELL;
+		int sender = senderAndKind & ~LEAVE_FLAG;
 		for (int receiver = 0; receiver < this.nodes.size(); receiver++) {
 			if (receiver != sender && this.nodes.get(receiver).isRunning()) {
 				int copies = this.network.copies();
@@ -286,11 +286,11 @@ public final class ClusterSimulation {
 	private void deliver() {
 		IntList arrivals = this.inFlight.get(now() % HORIZON_MILLIS);
 		for (int i = 0; i < arrivals.size; i += 2) {
-			SimulatedNode sender = this.nodes.get(arrivals.values[i] & ~FAREWELL);
+			SimulatedNode sender = this.nodes.get(arrivals.values[i] & ~LEAVE_FLAG);
 			SimulatedNode receiver = this.nodes.get(arrivals.values[i + 1]);
-			boolean farewell = (arrivals.values[i] & FAREWELL) != 0;
+			boolean leaveMessage = (arrivals.values[i] & LEAVE_FLAG) != 0;
 			this.bytesReceived += sender.datagramBytes;
-			receiver.arrived(sender, farewell, now());
+			receiver.arrived(sender, leaveMessage, now());
 		}
 		arrivals.size = 0;
 	}
@@ -307,7 +307,7 @@ public final class ClusterSimulation {
 		 * @param subject the peer
 		 * @param reason why the peer is down, or {@code null} if it is up
 		 */
-		void told(int at, int observer, int subject, @Nullable NodeDownReason reason);
+		void onEvent(int at, int observer, int subject, @Nullable NodeDownReason reason);
 
 	}
 

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A thousand nodes on a bad network, without a socket, a thread or a sleep.
+ * Tests membership in a {@link ClusterSimulation} of up to 1,000 nodes on an unreliable
+ * network.
  */
 @Tag("once")
 @Timeout(400)
@@ -24,50 +25,50 @@ class ClusterSimulationTests {
 	private static final int NODES = 1000;
 
 	@Test
-	void aThousandNodesConvergeInSpiteOfLossDelayDuplicationAndReordering() {
+	void thousandNodesShouldConvergeDespiteLossDelayDuplicationAndReordering() {
 		ClusterSimulation cluster = new ClusterSimulation(NODES, ConnectionMode.HEARTBEAT, Seed.of(getClass()));
 
 		cluster.network().delay(1, 80);
 		cluster.network().duplication(0.05);
 		cluster.network().loss(0.10);
 		cluster.runUntil(3_000);
-		assertThat(cluster.view().average().orElseThrow()).as("seen by each after three seconds")
+		assertThat(cluster.view().average().orElseThrow()).as("average number of peers that a node sees as up after three seconds")
 			.isGreaterThan(0.99 * (NODES - 1));
 
 		cluster.network().loss(0);
 		cluster.runUntil(7_000);
-		assertThat(cluster.view()).as("seen by each once nothing is lost").allMatch((seen) -> seen == NODES - 1);
+		assertThat(cluster.view()).as("every node sees all peers as up once packet loss ends").allMatch((seen) -> seen == NODES - 1);
 		assertThat(cluster.nodes().stream().mapToInt(SimulatedNode::announcements).max().orElseThrow())
-			.as("announcements of the busiest node in seven seconds")
+			.as("highest number of announcements that one node sent in seven seconds")
 			.isLessThan(40);
 
 		IntStream.range(0, 100).forEach(cluster::kill);
 		cluster.runUntil(cluster.now() + 4 * 1_500);
-		assertThat(cluster.view()).as("seen by each survivor within four intervals")
+		assertThat(cluster.view()).as("every survivor detects the 100 killed nodes within four intervals")
 			.allMatch((seen) -> seen == NODES - 1 - 100);
 
 		cluster.runUntil(cluster.now() + 100);
 		IntStream.range(100, 200).forEach(cluster::leave);
 		cluster.runUntil(cluster.now() + 200);
-		assertThat(cluster.view()).as("seen by each after a hundred farewells")
+		assertThat(cluster.view()).as("every remaining node removes the 100 nodes that sent leave messages")
 			.allMatch((seen) -> seen == NODES - 1 - 200);
 		assertThat(cluster.alternationErrors()).isZero();
 	}
 
 	@Test
-	void aHundredNodesLinkInSpiteOfLossAndDelay() {
+	void hundredNodesShouldLinkDespiteLossAndDelay() {
 		ClusterSimulation cluster = new ClusterSimulation(100, ConnectionMode.DISTRIBUTION, Seed.of(getClass()));
 		cluster.network().delay(1, 80);
 		cluster.network().loss(0.10);
 		cluster.runUntil(10_000);
-		assertThat(cluster.view()).as("linked to each").allMatch((seen) -> seen == 99);
+		assertThat(cluster.view()).as("every node is linked to all 99 peers").allMatch((seen) -> seen == 99);
 		assertThat(cluster.areLinksConsistent()).isTrue();
 		assertThat(cluster.alternationErrors()).isZero();
 	}
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void theSameSeedGivesTheSameHistory(ConnectionMode mode) {
+	void sameSeedShouldProduceSameHistory(ConnectionMode mode) {
 		assertThat(history(mode, 7)).isEqualTo(history(mode, 7)).isNotEqualTo(history(mode, 8));
 	}
 

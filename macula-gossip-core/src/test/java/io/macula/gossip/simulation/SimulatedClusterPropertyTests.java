@@ -27,7 +27,7 @@ class SimulatedClusterPropertyTests {
 	 * Failure detection time in milliseconds. With links, it is 2.1 intervals until
 	 * suspicion plus 1.2 for the probe. With heartbeats, it is 3.2 intervals.
 	 */
-	private static final int DOWN = 4950;
+	private static final int DETECTION_TIME = 4950;
 
 	private static final int MAX_DELAY = 80;
 
@@ -35,37 +35,37 @@ class SimulatedClusterPropertyTests {
 	 * Maximum time to link again, in milliseconds: the longest back-off, a connect
 	 * timeout, the wait for the next announcement and a margin.
 	 */
-	private static final int LINKED = 16 * INTERVAL + 5000 + INTERVAL + 1000;
+	private static final int RELINK_TIME = 16 * INTERVAL + 5000 + INTERVAL + 1000;
 
-	private static final int FORGOTTEN = 20 * INTERVAL;
+	private static final int FORGET_AFTER = 20 * INTERVAL;
 
 	/**
 	 * Number of faulty nodes in a partly healthy cluster.
 	 */
-	private static final int UNSOUND = 4;
+	private static final int FAULTY_NODES = 4;
 
 	@Property(tries = 200, shrinking = ShrinkingMode.OFF)
 	void whenFaultsEndShouldConvergeOnLiveNodes(@ForAll long seed, @ForAll ConnectionMode mode) {
 		int size = size(seed);
 		ClusterSimulation cluster = new ClusterSimulation(size, mode, 2 * size, seed,
 				(at, observer, subject, reason) -> assertThat(subject < size || mode == ConnectionMode.HEARTBEAT)
-					.as("only by heartbeats can a stranger be up")
+					.as("a fake node can be reported up only in heartbeat mode")
 					.isTrue());
 		cluster.network().delay(1, MAX_DELAY);
 		cluster.network().duplication(0.05);
 		Chaos chaos = new Chaos(cluster, seed);
 		for (int i = 0; i < 15; i++) {
-			chaos.happen(1);
+			chaos.injectFaults(1);
 			assertThat(cluster.nodes()).allMatch((node) -> node.view().members().size() <= 2 * size);
 		}
 		cluster.network().heal();
 		// Wait for the longest possible pause to end
 		cluster.run(12_000);
-		assertThat(within(cluster, LINKED, cluster::isWhole)).as("after\n%s", chaos).isTrue();
-		cluster.run(DOWN);
-		assertThat(cluster.isWhole()).as("still, after\n%s", chaos).isTrue();
-		assertThat(cluster.alternationErrors()).as("after\n%s", chaos).isZero();
-		assertThat(cluster.areLinksConsistent()).as("after\n%s", chaos).isTrue();
+		assertThat(within(cluster, RELINK_TIME, cluster::hasConverged)).as("the cluster converges after these faults:\n%s", chaos).isTrue();
+		cluster.run(DETECTION_TIME);
+		assertThat(cluster.hasConverged()).as("the cluster stays converged after these faults:\n%s", chaos).isTrue();
+		assertThat(cluster.alternationErrors()).as("out-of-sequence events after these faults:\n%s", chaos).isZero();
+		assertThat(cluster.areLinksConsistent()).as("both ends agree on every link after these faults:\n%s", chaos).isTrue();
 	}
 
 	/**
@@ -86,7 +86,7 @@ class SimulatedClusterPropertyTests {
 					else {
 						boolean running = cluster[0].nodes().get(subject).isRunning();
 						assertThat(!running || upAt[observer][subject] < startedAt[subject])
-							.as("%d: %d has %d down", at, observer, subject)
+							.as("at %d ms, node %d wrongly reported node %d as down", at, observer, subject)
 							.isTrue();
 					}
 				});
@@ -95,17 +95,18 @@ class SimulatedClusterPropertyTests {
 		Chaos chaos = new Chaos(cluster[0], seed);
 		for (int i = 0; i < 15; i++) {
 			List<SimulatedNode> ended = cluster[0].nodes().stream().filter((node) -> !node.isRunning()).toList();
-			chaos.comeAndGo();
+			chaos.stopOrRestartNode();
 			ended.stream().filter(SimulatedNode::isRunning).forEach((node) -> startedAt[node.index] = cluster[0].now());
 			cluster[0].run(3000);
 		}
 	}
 
 	/**
-	 * This holds only because a suspected node is also probed by datagram.
+	 * Link probes alone would not pass this test. It passes because suspected nodes are
+	 * also probed by UDP.
 	 */
 	@Property(tries = 8, shrinking = ShrinkingMode.OFF)
-	void whereOnePacketInFiveIsLostNobodyIsDown(@ForAll long seed) {
+	void whenOnePacketInFiveIsLostShouldMarkNoNodeDown(@ForAll long seed) {
 		ClusterSimulation cluster = new ClusterSimulation(10, ConnectionMode.DISTRIBUTION, seed);
 		cluster.run(10_000);
 		cluster.network().loss(0.2);
@@ -119,9 +120,9 @@ class SimulatedClusterPropertyTests {
 	 */
 	@Property(tries = 6, shrinking = ShrinkingMode.OFF)
 	void whenNodeLosesAllIncomingPacketsShouldMarkNoHealthyNodeDown(@ForAll long seed, @ForAll ConnectionMode mode) {
-		ClusterSimulation cluster = partlySound(seed, mode, (subject) -> subject >= UNSOUND);
+		ClusterSimulation cluster = partlyHealthyCluster(seed, mode, (subject) -> subject >= FAULTY_NODES);
 		for (int loss = 1; cluster.now() < 100_000; loss = 1 - loss) {
-			for (int node = 0; node < UNSOUND; node++) {
+			for (int node = 0; node < FAULTY_NODES; node++) {
 				cluster.network().incomingLoss(node, loss);
 			}
 			cluster.run(20_000);
@@ -134,9 +135,9 @@ class SimulatedClusterPropertyTests {
 	 */
 	@Property(tries = 6, shrinking = ShrinkingMode.OFF)
 	void whenNodeIsStarvedOfCpuShouldNotBeDown(@ForAll long seed, @ForAll ConnectionMode mode) {
-		ClusterSimulation cluster = partlySound(seed, mode, (subject) -> true);
+		ClusterSimulation cluster = partlyHealthyCluster(seed, mode, (subject) -> true);
 		while (cluster.now() < 100_000) {
-			for (int node = 0; node < UNSOUND; node++) {
+			for (int node = 0; node < FAULTY_NODES; node++) {
 				cluster.pause(node, 2048);
 			}
 			cluster.run(2048 + 512);
@@ -144,49 +145,49 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
-	void whenNodeVanishesShouldBeDownWithinBound(@ForAll long seed, @ForAll ConnectionMode mode) {
-		ClusterSimulation cluster = whole(seed, mode);
-		int gone = new Chaos(cluster, seed).someone();
+	void whenNodeVanishesShouldBeDownWithinDetectionTime(@ForAll long seed, @ForAll ConnectionMode mode) {
+		ClusterSimulation cluster = convergedCluster(seed, mode);
+		int gone = new Chaos(cluster, seed).randomNode();
 		cluster.vanish(gone);
-		cluster.run(DOWN + MAX_DELAY);
-		assertThat(cluster.isWhole()).isTrue();
+		cluster.run(DETECTION_TIME + MAX_DELAY);
+		assertThat(cluster.hasConverged()).isTrue();
 	}
 
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
 	void whenNodeIsKilledAndRestartedShouldBeDownAndUpOnceOnEachPeer(@ForAll long seed) {
-		ClusterSimulation cluster = whole(seed, ConnectionMode.DISTRIBUTION);
-		int again = new Chaos(cluster, seed).someone();
-		cluster.kill(again);
+		ClusterSimulation cluster = convergedCluster(seed, ConnectionMode.DISTRIBUTION);
+		int restarted = new Chaos(cluster, seed).randomNode();
+		cluster.kill(restarted);
 		cluster.run(1);
-		cluster.restart(again);
-		assertThat(within(cluster, 2 * INTERVAL, cluster::isWhole)).isTrue();
+		cluster.restart(restarted);
+		assertThat(within(cluster, 2 * INTERVAL, cluster::hasConverged)).isTrue();
 		assertThat(cluster.nodes())
-			.allMatch((node) -> node == cluster.nodes().get(again) || node.downs() == 1 && node.up().get(again));
+			.allMatch((node) -> node == cluster.nodes().get(restarted) || node.downs() == 1 && node.up().get(restarted));
 	}
 
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
-	void aPauseOfThreeSecondsTakesNobodyDownThoughAnnouncementsAreLost(@ForAll long seed) {
-		ClusterSimulation cluster = whole(seed, ConnectionMode.DISTRIBUTION);
+	void whenNodePausesForThreeSecondsAndAnnouncementsAreLostShouldMarkNoNodeDown(@ForAll long seed) {
+		ClusterSimulation cluster = convergedCluster(seed, ConnectionMode.DISTRIBUTION);
 		cluster.network().delay(1, 10);
 		cluster.network().announcementLoss(0.3);
 		cluster.run(2 * INTERVAL + new SplittableRandom(seed).nextInt(INTERVAL));
-		cluster.pause(new Chaos(cluster, seed).someone(), 3000);
-		cluster.run(3000 + DOWN);
+		cluster.pause(new Chaos(cluster, seed).randomNode(), 3000);
+		cluster.run(3000 + DETECTION_TIME);
 		assertThat(cluster.nodes()).allMatch((node) -> node.downs() == 0);
 	}
 
 	@Property(tries = 50, shrinking = ShrinkingMode.OFF)
-	void whenLinkedAfterLongOutageShouldResetBackOff(@ForAll long seed) {
-		ClusterSimulation cluster = whole(seed, ConnectionMode.DISTRIBUTION);
+	void whenLongOutageEndsShouldRelinkWithinLongestBackOff(@ForAll long seed) {
+		ClusterSimulation cluster = convergedCluster(seed, ConnectionMode.DISTRIBUTION);
 		SplittableRandom random = new SplittableRandom(seed);
 		cluster.network().cut(0, 1);
 		if (random.nextBoolean()) {
 			cluster.network().cut(1, 0);
 		}
-		cluster.run(random.nextInt(DOWN + MAX_DELAY, 120_000));
-		assertThat(cluster.isWhole()).isFalse();
+		cluster.run(random.nextInt(DETECTION_TIME + MAX_DELAY, 120_000));
+		assertThat(cluster.hasConverged()).isFalse();
 		cluster.network().heal();
-		assertThat(within(cluster, LINKED, cluster::isWhole)).isTrue();
+		assertThat(within(cluster, RELINK_TIME, cluster::hasConverged)).isTrue();
 	}
 
 	@Property(tries = 50, shrinking = ShrinkingMode.OFF)
@@ -200,20 +201,20 @@ class SimulatedClusterPropertyTests {
 		}
 		for (int i = 0; i < 1000; i++) {
 			cluster.run(10);
-			cluster.hearStranger(0, i);
+			cluster.deliverFakeAnnouncement(0, i);
 		}
 		assertThat(cluster.nodes().get(0).view().members()).hasSize(size - 1);
 		for (int node = 1; node < size; node++) {
 			cluster.restart(node);
 		}
-		assertThat(within(cluster, FORGOTTEN + LINKED, cluster::isWhole)).isTrue();
+		assertThat(within(cluster, FORGET_AFTER + RELINK_TIME, cluster::hasConverged)).isTrue();
 	}
 
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
-	void aSuspicionIsClearedByAnAnnouncement(@ForAll long seed, @ForAll ConnectionMode mode) {
-		ClusterSimulation cluster = whole(seed, mode);
+	void whenSuspectedNodeAnnouncesShouldClearSuspicion(@ForAll long seed, @ForAll ConnectionMode mode) {
+		ClusterSimulation cluster = convergedCluster(seed, mode);
 		Chaos chaos = new Chaos(cluster, seed);
-		int paused = chaos.someone();
+		int paused = chaos.randomNode();
 		cluster.network().delay(1, 10);
 		cluster.run(INTERVAL + MAX_DELAY);
 		// Long enough to be suspected, but too short to be marked down
@@ -230,23 +231,23 @@ class SimulatedClusterPropertyTests {
 	 * Create a cluster that fails the test if a healthy node reports a node that matches
 	 * {@code mustStay} as down.
 	 */
-	private static ClusterSimulation partlySound(long seed, ConnectionMode mode, IntPredicate mustStay) {
+	private static ClusterSimulation partlyHealthyCluster(long seed, ConnectionMode mode, IntPredicate mustStay) {
 		ClusterSimulation cluster = new ClusterSimulation(20, mode, 20, seed,
 				(at, observer, subject,
-						reason) -> assertThat(reason != null && observer >= UNSOUND && mustStay.test(subject))
-							.as("%d: %d has %d down", at, observer, subject)
+						reason) -> assertThat(reason != null && observer >= FAULTY_NODES && mustStay.test(subject))
+							.as("at %d ms, node %d wrongly reported node %d as down", at, observer, subject)
 							.isFalse());
 		cluster.network().delay(1, 10);
 		cluster.run(10_000);
 		return cluster;
 	}
 
-	private static ClusterSimulation whole(long seed, ConnectionMode mode) {
+	private static ClusterSimulation convergedCluster(long seed, ConnectionMode mode) {
 		int size = size(seed);
 		ClusterSimulation cluster = new ClusterSimulation(size, mode, seed);
 		cluster.network().delay(1, MAX_DELAY);
 		cluster.run(5_000 + new SplittableRandom(seed).nextInt(INTERVAL));
-		assertThat(cluster.isWhole()).isTrue();
+		assertThat(cluster.hasConverged()).isTrue();
 		return cluster;
 	}
 

@@ -16,15 +16,15 @@ final class SimulatedDial {
 	/**
 	 * Whether the dialer has sent its name.
 	 */
-	boolean named;
+	boolean nameSent;
 
-	int namedAt;
+	int nameSentAt;
 
 	/**
 	 * Whether the dialer has sent its challenge response, which allows the acceptor to
 	 * establish the link.
 	 */
-	boolean proving;
+	boolean responseSent;
 
 	/**
 	 * Whether this attempt gave way to the peer's simultaneous attempt.

@@ -16,7 +16,7 @@ final class SimulatedLink {
 	/**
 	 * Whether the dialer has completed the handshake.
 	 */
-	private boolean known;
+	private boolean handshakeComplete;
 
 	SimulatedLink(int dialer, int acceptor) {
 		this.dialer = dialer;
@@ -48,12 +48,12 @@ final class SimulatedLink {
 		return end == this.dialer;
 	}
 
-	boolean isKnown() {
-		return this.known;
+	boolean isHandshakeComplete() {
+		return this.handshakeComplete;
 	}
 
-	void known() {
-		this.known = true;
+	void completeHandshake() {
+		this.handshakeComplete = true;
 	}
 
 }

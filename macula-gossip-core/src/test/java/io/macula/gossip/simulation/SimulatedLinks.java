@@ -24,7 +24,7 @@ final class SimulatedLinks {
 	/**
 	 * How long a pending attempt blocks one in the opposite direction, in milliseconds.
 	 */
-	private static final int PATIENCE = 1_000;
+	private static final int HANDSHAKE_WAIT = 1_000;
 
 	private static final int PROBE_TIMEOUT = 1_800;
 
@@ -60,7 +60,7 @@ final class SimulatedLinks {
 		transmit(from.index, to, dial::isOver, () -> {
 			if (this.nodes.get(to).isRunning()) {
 				transmit(to, from.index, dial::isOver,
-						() -> from.input(() -> begin(dial, this.timeline.now() + PATIENCE)));
+						() -> from.input(() -> begin(dial, this.timeline.now() + HANDSHAKE_WAIT)));
 			}
 			else {
 				refuse(dial, "connection refused");
@@ -77,8 +77,8 @@ final class SimulatedLinks {
 			this.timeline.after(STEP, () -> dial.from.input(() -> begin(dial, until)));
 			return;
 		}
-		dial.named = true;
-		dial.namedAt = this.timeline.now();
+		dial.nameSent = true;
+		dial.nameSentAt = this.timeline.now();
 		SimulatedNode host = this.nodes.get(dial.to);
 		transmit(dial.from.index, dial.to, dial::isOver, () -> host.input(() -> decide(host, dial)));
 	}
@@ -105,7 +105,7 @@ final class SimulatedLinks {
 		SimulatedLink link = from.links.remove(to);
 		if (link != null) {
 			link.close(from.index);
-			farewell(link, from.index);
+			notifyClosed(link, from.index);
 			from.input(() -> from.linkDown(this.nodes.get(to), cause));
 		}
 	}
@@ -121,14 +121,14 @@ final class SimulatedLinks {
 		for (SimulatedLink link : List.copyOf(node.links.values())) {
 			link.close(node.index);
 			if (!withHost) {
-				farewell(link, node.index);
+				notifyClosed(link, node.index);
 			}
 		}
 		node.links.clear();
 	}
 
 	/**
-	 * Return whether both ends of every link hold that same link.
+	 * Return whether the two ends of every link agree that they are connected by it.
 	 */
 	boolean isConsistent() {
 		return this.nodes.stream()
@@ -141,17 +141,17 @@ final class SimulatedLinks {
 	private void decide(SimulatedNode here, SimulatedDial dial) {
 		int from = dial.from.index;
 		SimulatedDial own = here.dials.get(from);
-		boolean both = own != null && own.named && !own.yielded;
-		boolean stuck = both && !own.proving && this.timeline.now() - own.namedAt >= PATIENCE;
+		boolean both = own != null && own.nameSent && !own.yielded;
+		boolean stuck = both && !own.responseSent && this.timeline.now() - own.nameSentAt >= HANDSHAKE_WAIT;
 		SimulatedLink old = here.links.get(from);
 		if (dial.over) {
 			return;
 		}
 		if (old != null) {
 			here.accepting.put(from, dial);
-			Contest contest = new Contest(here, old, dial, this.timeline.now() + PROBE_TIMEOUT);
-			send(old, here.index, () -> send(old, from, () -> contest.answered = true));
-			settle(contest);
+			PendingReplacement replacement = new PendingReplacement(here, old, dial, this.timeline.now() + PROBE_TIMEOUT);
+			send(old, here.index, () -> send(old, from, () -> replacement.answered = true));
+			settle(replacement);
 		}
 		else if (both && here.index > from && !stuck) {
 			transmit(here.index, from, dial::isOver, () -> dial.from.input(() -> dial.yielded = true));
@@ -161,21 +161,21 @@ final class SimulatedLinks {
 		}
 	}
 
-	private void settle(Contest contest) {
-		SimulatedNode here = contest.here;
-		SimulatedLink standing = here.links.get(contest.dial.from.index);
-		if (standing == null) {
-			accept(here, contest.dial);
+	private void settle(PendingReplacement replacement) {
+		SimulatedNode here = replacement.here;
+		SimulatedLink current = here.links.get(replacement.dial.from.index);
+		if (current == null) {
+			accept(here, replacement.dial);
 		}
-		else if (standing != contest.old || contest.answered) {
-			refuse(contest.dial, "a link stands");
+		else if (current != replacement.old || replacement.answered) {
+			refuse(replacement.dial, "a link stands");
 		}
-		else if (this.timeline.now() >= contest.until) {
-			close(here, contest.dial.from.index, "it was replaced");
-			accept(here, contest.dial);
+		else if (this.timeline.now() >= replacement.until) {
+			close(here, replacement.dial.from.index, "it was replaced");
+			accept(here, replacement.dial);
 		}
 		else {
-			this.timeline.after(STEP, () -> here.input(() -> settle(contest)));
+			this.timeline.after(STEP, () -> here.input(() -> settle(replacement)));
 		}
 	}
 
@@ -183,23 +183,23 @@ final class SimulatedLinks {
 		int from = dial.from.index;
 		here.accepting.put(from, dial);
 		transmit(here.index, from, dial::isOver,
-				() -> dial.from.input(() -> prove(here, dial, this.timeline.now() + PATIENCE)));
+				() -> dial.from.input(() -> sendResponse(here, dial, this.timeline.now() + HANDSHAKE_WAIT)));
 	}
 
 	/**
 	 * Send the challenge response that lets the acceptor establish the link. A dialer
 	 * with the higher index first waits for any incoming handshake from the peer.
 	 */
-	private void prove(SimulatedNode here, SimulatedDial dial, int until) {
+	private void sendResponse(SimulatedNode here, SimulatedDial dial, int until) {
 		SimulatedDial other = dial.from.accepting.get(here.index);
 		if (dial.from.index > here.index && other != null && !other.over && this.timeline.now() < until) {
-			this.timeline.after(STEP, () -> dial.from.input(() -> prove(here, dial, until)));
+			this.timeline.after(STEP, () -> dial.from.input(() -> sendResponse(here, dial, until)));
 			return;
 		}
-		dial.proving = !dial.over;
+		dial.responseSent = !dial.over;
 		transmit(dial.from.index, here.index, dial::isOver, () -> here.input(() -> {
 			SimulatedDial own = here.dials.get(dial.from.index);
-			boolean decided = own != null && own.proving && here.index > dial.from.index;
+			boolean decided = own != null && own.responseSent && here.index > dial.from.index;
 			if (decided || here.links.containsKey(dial.from.index)) {
 				refuse(dial, "a link stands");
 			}
@@ -215,21 +215,21 @@ final class SimulatedLinks {
 		transmit(here.index, dial.from.index, () -> !link.isOpen(here.index), () -> {
 			if (dial.over && !dial.yielded) {
 				link.close(dial.from.index);
-				farewell(link, dial.from.index);
+				notifyClosed(link, dial.from.index);
 			}
 			else {
-				dial.from.input(() -> establishBack(here, dial, link));
+				dial.from.input(() -> establishAtDialer(here, dial, link));
 			}
 		});
 	}
 
-	private void establishBack(SimulatedNode there, SimulatedDial dial, SimulatedLink link) {
+	private void establishAtDialer(SimulatedNode there, SimulatedDial dial, SimulatedLink link) {
 		if (dial.over || dial.from.links.containsKey(there.index)) {
 			link.close(dial.from.index);
-			farewell(link, dial.from.index);
+			notifyClosed(link, dial.from.index);
 			return;
 		}
-		link.known();
+		link.completeHandshake();
 		install(dial.from, there, link);
 	}
 
@@ -241,7 +241,7 @@ final class SimulatedLinks {
 		}
 		here.links.put(there.index, link);
 		here.linkUp(there);
-		send(link, here.index, () -> there.introduced(here));
+		send(link, here.index, () -> there.receiveMetadata(here));
 	}
 
 	private void fail(SimulatedDial dial, String cause) {
@@ -268,7 +268,7 @@ final class SimulatedLinks {
 		if (!link.isOpen(to)) {
 			transmit(to, from, () -> !link.isOpen(from), () -> ended(link, from));
 		}
-		else if (!link.isKnown() && link.isDialer(to)) {
+		else if (!link.isHandshakeComplete() && link.isDialer(to)) {
 			this.timeline.after(STEP, () -> arrive(link, from, to, action));
 		}
 		else {
@@ -276,7 +276,7 @@ final class SimulatedLinks {
 		}
 	}
 
-	private void farewell(SimulatedLink link, int from) {
+	private void notifyClosed(SimulatedLink link, int from) {
 		int to = link.other(from);
 		transmit(from, to, () -> !link.isOpen(to), () -> ended(link, to));
 	}
@@ -298,7 +298,7 @@ final class SimulatedLinks {
 		transmit(from, to, over, arrival, FIRST_RETRANSMISSION);
 	}
 
-	private void transmit(int from, int to, BooleanSupplier over, Runnable arrival, int again) {
+	private void transmit(int from, int to, BooleanSupplier over, Runnable arrival, int retryDelay) {
 		if (over.getAsBoolean() || !this.nodes.get(from).isReachable()) {
 			return;
 		}
@@ -306,7 +306,7 @@ final class SimulatedLinks {
 			this.timeline.after(this.network.delay(), arrival);
 		}
 		else {
-			this.timeline.after(again, () -> transmit(from, to, over, arrival, 2 * again));
+			this.timeline.after(retryDelay, () -> transmit(from, to, over, arrival, 2 * retryDelay));
 		}
 	}
 
@@ -314,7 +314,7 @@ final class SimulatedLinks {
 	 * A connection attempt from a node that already has a link, pending while that link
 	 * is probed.
 	 */
-	private static final class Contest {
+	private static final class PendingReplacement {
 
 		private final SimulatedNode here;
 
@@ -326,7 +326,7 @@ final class SimulatedLinks {
 
 		private boolean answered;
 
-		Contest(SimulatedNode here, @Nullable SimulatedLink old, SimulatedDial dial, int until) {
+		PendingReplacement(SimulatedNode here, @Nullable SimulatedLink old, SimulatedDial dial, int until) {
 			this.here = here;
 			this.old = old;
 			this.dial = dial;

@@ -201,11 +201,11 @@ public final class SimulatedNode implements Effect.Executor {
 	 * the process has ended or restarted by then.
 	 */
 	void input(Runnable action) {
-		int addressee = this.incarnation;
+		int targetIncarnation = this.incarnation;
 		Runnable once = () -> {
-			if (this.running && this.incarnation == addressee) {
+			if (this.running && this.incarnation == targetIncarnation) {
 				action.run();
-				carryOut();
+				executeEffects();
 			}
 		};
 		if (this.paused) {
@@ -234,7 +234,7 @@ public final class SimulatedNode implements Effect.Executor {
 		return announce;
 	}
 
-	void hear(NodeName sender, InetSocketAddress source) {
+	void receive(NodeName sender, InetSocketAddress source) {
 		if (this.membership.announcementReceived(sender, source, 0, now()) == AnnouncementOutcome.NEWCOMER) {
 			this.schedule.replyToNewcomer(this.membership.view().size(), now());
 		}
@@ -243,22 +243,22 @@ public final class SimulatedNode implements Effect.Executor {
 	/**
 	 * Receive a datagram, or queue it if the process is paused.
 	 */
-	void arrived(SimulatedNode sender, boolean farewell, int millis) {
+	void arrived(SimulatedNode sender, boolean leave, int millis) {
 		if (this.paused) {
-			input(() -> hear(sender, farewell, millis));
+			input(() -> receive(sender, leave, millis));
 		}
 		else if (this.running) {
-			hear(sender, farewell, millis);
-			carryOut();
+			receive(sender, leave, millis);
+			executeEffects();
 		}
 	}
 
-	private void hear(SimulatedNode sender, boolean farewell, int millis) {
-		if (farewell) {
+	private void receive(SimulatedNode sender, boolean leave, int millis) {
+		if (leave) {
 			this.membership.leaveReceived(sender.name, sender.address.getAddress(), millis, millis, now());
 		}
 		else {
-			hear(sender.name, sender.address);
+			receive(sender.name, sender.address);
 		}
 	}
 
@@ -266,7 +266,7 @@ public final class SimulatedNode implements Effect.Executor {
 		this.membership.linkUp(other.name, other.address.getAddress(), true, false, now());
 	}
 
-	void introduced(SimulatedNode other) {
+	void receiveMetadata(SimulatedNode other) {
 		this.membership.metadataReceived(other.name, new PublishedMetadata("app", Map.of("at", String.valueOf(now()))),
 				now());
 	}
@@ -292,7 +292,7 @@ public final class SimulatedNode implements Effect.Executor {
 		int other = this.cluster.index(member.name());
 		this.alternationErrors += this.up.get(other) ? 1 : 0;
 		this.up.set(other);
-		this.cluster.told(this, other, null);
+		this.cluster.report(this, other, null);
 	}
 
 	@Override
@@ -301,7 +301,7 @@ public final class SimulatedNode implements Effect.Executor {
 		this.alternationErrors += this.up.get(other) ? 0 : 1;
 		this.up.clear(other);
 		this.downs++;
-		this.cluster.told(this, other, reason);
+		this.cluster.report(this, other, reason);
 	}
 
 	@Override
@@ -331,10 +331,10 @@ public final class SimulatedNode implements Effect.Executor {
 	private void tick() {
 		this.membership.receiverPolled(now());
 		this.membership.tick(now());
-		carryOut();
+		executeEffects();
 	}
 
-	private void carryOut() {
+	private void executeEffects() {
 		while (!this.effects.isEmpty()) {
 			this.effects.remove().execute(this);
 		}
