@@ -28,10 +28,13 @@ import org.junit.jupiter.api.condition.OS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+/**
+ * Tests for {@link GroupChannel}.
+ */
 @Timeout(20)
 class GroupChannelTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(20);
+	private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
 	private final InetSocketAddress group = new InetSocketAddress("230.1.1.251", Loopback.freePort());
 
@@ -39,10 +42,10 @@ class GroupChannelTests {
 	void multicastShouldReachEveryChannel() throws Exception {
 		try (GroupChannel first = open(); GroupChannel second = open()) {
 			send(first, "hello");
-			Received heard = receive(second);
-			assertThat(heard.text()).isEqualTo("hello");
-			assertThat(heard.arrival()).isEqualTo(Arrival.GROUP);
-			assertThat(heard.origin()).isEqualTo(Origin.OTHER);
+			Received incoming = receive(second);
+			assertThat(incoming.text()).isEqualTo("hello");
+			assertThat(incoming.arrival()).isEqualTo(Arrival.GROUP);
+			assertThat(incoming.origin()).isEqualTo(Origin.OTHER);
 			Origin own = new Origin(true, first.interfaces().get(0).binding());
 			assertThat(receive(first).origin()).isEqualTo(own);
 		}
@@ -52,11 +55,11 @@ class GroupChannelTests {
 	void shouldDistinguishUnicastFromMulticast() throws Exception {
 		try (GroupChannel first = open(); GroupChannel second = open("127.0.0.1", Loopback.freePort())) {
 			second.send(new InetSocketAddress("127.0.0.1", this.group.getPort()), bytes("hello"));
-			Received heard = receive(first);
-			assertThat(heard.text()).isEqualTo("hello");
-			assertThat(heard.arrival()).isEqualTo(Arrival.UNICAST);
-			assertThat(heard.origin()).isEqualTo(Origin.OTHER);
-			first.send(heard.source(), bytes("hello yourself"));
+			Received incoming = receive(first);
+			assertThat(incoming.text()).isEqualTo("hello");
+			assertThat(incoming.arrival()).isEqualTo(Arrival.UNICAST);
+			assertThat(incoming.origin()).isEqualTo(Origin.OTHER);
+			first.send(incoming.source(), bytes("hello yourself"));
 			Received answer = receive(second);
 			assertThat(answer.text()).isEqualTo("hello yourself");
 			assertThat(answer.arrival()).isEqualTo(Arrival.ANSWER);
@@ -82,11 +85,11 @@ class GroupChannelTests {
 
 	@Test
 	@EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux delivers broadcasts on the loopback interface")
-	void broadcastsAreReceivedByEveryoneOnce() throws Exception {
-		InetSocketAddress everyone = new InetSocketAddress("255.255.255.255", this.group.getPort());
-		try (GroupChannel first = open(everyone, 1, Loopback.INTERFACES);
-				GroupChannel second = open(everyone, 1, Loopback.INTERFACES)) {
-			assertThatBothHearItOnce(first, second);
+	void broadcastShouldReachEveryChannelOnce() throws Exception {
+		InetSocketAddress broadcast = new InetSocketAddress("255.255.255.255", this.group.getPort());
+		try (GroupChannel first = open(broadcast, 1, Loopback.INTERFACES);
+				GroupChannel second = open(broadcast, 1, Loopback.INTERFACES)) {
+			assertBothReceiveEachDatagramOnce(first, second);
 		}
 	}
 
@@ -116,12 +119,12 @@ class GroupChannelTests {
 				assertThat(used.address().getHostAddress()).isEqualTo("127.0.0.1");
 				assertThat(used.reason()).isEqualTo("configured as '127.0.0.1'");
 			});
-			assertThat(channel.poll()).as("nothing changed").isEqualTo(network);
+			assertThat(channel.poll()).as("a second poll returns the same network state").isEqualTo(network);
 		}
 	}
 
 	@Test
-	void nothingIsSentOrReceivedOnAnInterfaceBeforeItIsUsed() throws Exception {
+	void shouldNotSendOrReceiveOnInterfaceBeforeActivation() throws Exception {
 		try (GroupChannel sender = open();
 				GroupChannel channel = GroupChannel.open(this.group, 0, Loopback.INTERFACES)) {
 			assertThat(channel.poll().interfaces()).hasSize(1);
@@ -129,11 +132,11 @@ class GroupChannelTests {
 			send(sender, "hello");
 			assertThat(receive(sender).text()).isEqualTo("hello");
 			channel.wakeUp();
-			channel.receive(ByteBuffer.allocate(100), PATIENCE, (datagram, source, arrival, origin) -> {
-				throw new AssertionError("received before it was used");
+			channel.receive(ByteBuffer.allocate(100), TIMEOUT, (datagram, source, arrival, origin) -> {
+				throw new AssertionError("Received a datagram before the interface was activated");
 			});
 			channel.activate();
-			assertThat(receive(channel).text()).as("what came meanwhile is there").isEqualTo("hello");
+			assertThat(receive(channel).text()).as("a datagram that arrived before activation is delivered afterwards").isEqualTo("hello");
 			assertThat(channel.interfaces()).hasSize(1);
 		}
 	}
@@ -155,9 +158,9 @@ class GroupChannelTests {
 		CompletableFuture<Exception> ended = new CompletableFuture<>();
 		Thread receiver = new Thread(() -> {
 			try {
-				channel.receive(ByteBuffer.allocate(100), PATIENCE, (datagram, source, arrival, origin) -> {
+				channel.receive(ByteBuffer.allocate(100), TIMEOUT, (datagram, source, arrival, origin) -> {
 				});
-				channel.receive(ByteBuffer.allocate(100), PATIENCE, (datagram, source, arrival, origin) -> {
+				channel.receive(ByteBuffer.allocate(100), TIMEOUT, (datagram, source, arrival, origin) -> {
 				});
 			}
 			catch (Exception ex) {
@@ -177,8 +180,8 @@ class GroupChannelTests {
 	void whenWokenUpBeforeReceiveShouldReturnWithoutWaiting() throws Exception {
 		try (GroupChannel channel = open()) {
 			channel.wakeUp();
-			channel.receive(ByteBuffer.allocate(100), PATIENCE, (datagram, source, arrival, origin) -> {
-				throw new AssertionError("nothing was sent");
+			channel.receive(ByteBuffer.allocate(100), TIMEOUT, (datagram, source, arrival, origin) -> {
+				throw new AssertionError("Received a datagram although none was sent");
 			});
 		}
 	}
@@ -187,16 +190,16 @@ class GroupChannelTests {
 	void whenNothingArrivesShouldReturnAfterTimeout() throws Exception {
 		try (GroupChannel channel = open()) {
 			channel.receive(ByteBuffer.allocate(100), Duration.ofMillis(1), (datagram, source, arrival, origin) -> {
-				throw new AssertionError("nothing was sent");
+				throw new AssertionError("Received a datagram although none was sent");
 			});
 			channel.receive(ByteBuffer.allocate(100), Duration.ofMillis(1), (datagram, source, arrival, origin) -> {
-				throw new AssertionError("nothing was sent");
+				throw new AssertionError("Received a datagram although none was sent");
 			});
 		}
 	}
 
 	@Test
-	void aThreadThatWasInterruptedSendsAsWell() throws Exception {
+	void whenThreadIsInterruptedShouldStillSend() throws Exception {
 		try (GroupChannel channel = open()) {
 			Thread.currentThread().interrupt();
 			send(channel, "first");
@@ -209,7 +212,7 @@ class GroupChannelTests {
 	@Test
 	@EnabledOnOs(value = OS.LINUX,
 			disabledReason = "other systems let a wildcard socket share a port with a specific one")
-	void aPortThatAnotherProgramDoesNotShareIsReported() throws Exception {
+	void whenPortIsBoundExclusivelyShouldThrowConfigurationException() throws Exception {
 		try (DatagramSocket other = new DatagramSocket(null)) {
 			other.setReuseAddress(false);
 			other.bind(new InetSocketAddress(this.group.getPort()));
@@ -242,29 +245,30 @@ class GroupChannelTests {
 	}
 
 	/**
-	 * Receive the first datagram there is.
+	 * Wait for datagrams and return the first one.
 	 */
 	private static Received receive(GroupChannel channel) throws IOException {
 		return receiveAll(channel).get(0);
 	}
 
 	/**
-	 * Receive what there is, once there is something.
+	 * Wait for at least one datagram and return all that were read.
 	 */
 	private static List<Received> receiveAll(GroupChannel channel) throws IOException {
 		List<Received> received = new ArrayList<>();
 		ByteBuffer buffer = ByteBuffer.allocate(100);
 		while (received.isEmpty()) {
-			channel.receive(buffer, PATIENCE, (datagram, source, arrival, origin) -> received
+			channel.receive(buffer, TIMEOUT, (datagram, source, arrival, origin) -> received
 				.add(new Received(StandardCharsets.UTF_8.decode(datagram.flip()).toString(), source, arrival, origin)));
 		}
 		return received;
 	}
 
 	/**
-	 * What is sent after it comes after it, with nothing between.
+	 * Assert that both channels receive a datagram exactly once. A second datagram marks
+	 * the end, so a duplicate would arrive before it.
 	 */
-	private static void assertThatBothHearItOnce(GroupChannel first, GroupChannel second) throws IOException {
+	private static void assertBothReceiveEachDatagramOnce(GroupChannel first, GroupChannel second) throws IOException {
 		send(first, "hello");
 		send(second, "goodbye");
 		for (GroupChannel channel : List.of(first, second)) {
@@ -274,7 +278,7 @@ class GroupChannelTests {
 			}
 			assertThat(all).extracting(Received::text).containsExactly("hello", "goodbye");
 			assertThat(all).extracting(Received::arrival).containsOnly(Arrival.GROUP);
-			assertThat(all).extracting((heard) -> heard.origin().own())
+			assertThat(all).extracting((datagram) -> datagram.origin().own())
 				.containsExactly(channel == first, channel == second);
 		}
 	}

@@ -8,6 +8,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link InterfaceBinding}.
+ */
 class InterfaceBindingTests {
 
 	@Test
@@ -24,11 +27,11 @@ class InterfaceBindingTests {
 
 	@Test
 	void socketKeyShouldIgnoreOnlyTheReason() {
-		List<Object> place = binding("eth0", 2, "192.168.1.17", "configured").socketKey();
-		assertThat(binding("eth0", 2, "192.168.1.17", "found").socketKey()).isEqualTo(place);
+		List<Object> key = binding("eth0", 2, "192.168.1.17", "configured").socketKey();
+		assertThat(binding("eth0", 2, "192.168.1.17", "found").socketKey()).isEqualTo(key);
 		assertThat(List.of(binding("eth1", 2, "192.168.1.17", "").socketKey(),
 				binding("eth0", 3, "192.168.1.17", "").socketKey(), binding("eth0", 2, "192.168.1.18", "").socketKey()))
-			.doesNotContain(place);
+			.doesNotContain(key);
 	}
 
 	@Test

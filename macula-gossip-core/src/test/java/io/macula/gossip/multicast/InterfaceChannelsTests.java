@@ -16,9 +16,12 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+/**
+ * Tests for {@link InterfaceChannels}.
+ */
 class InterfaceChannelsTests {
 
-	private static final InterfaceBindings NOTHING = new InterfaceBindings(List.of(), List.of("it has gone"));
+	private static final InterfaceBindings NO_INTERFACES = new InterfaceBindings(List.of(), List.of("it has gone"));
 
 	private final Group group = new Group(IpLiteral.parse("230.1.1.251"), Loopback.freePort(), 0);
 
@@ -26,9 +29,9 @@ class InterfaceChannelsTests {
 
 	private final List<Long> attempts = new ArrayList<>();
 
-	private final RecentLocalAddresses former = new RecentLocalAddresses(() -> this.now);
+	private final RecentLocalAddresses recentAddresses = new RecentLocalAddresses(() -> this.now);
 
-	private final InterfaceChannels channels = new InterfaceChannels(this::open, this.former);
+	private final InterfaceChannels channels = new InterfaceChannels(this::open, this.recentAddresses);
 
 	private long now;
 
@@ -41,25 +44,25 @@ class InterfaceChannelsTests {
 
 	@Test
 	void whenInterfaceIsUnchangedShouldKeepItsSocketsOpen() {
-		follow(this.loopback);
+		prepareAndActivate(this.loopback);
 		InterfaceChannel channel = this.channels.inUse().get(0);
-		assertThat(follow(loopback("another reason")).interfaces()).containsExactly(this.loopback);
+		assertThat(prepareAndActivate(loopback("another reason")).interfaces()).containsExactly(this.loopback);
 		assertThat(this.channels.inUse()).containsExactly(channel);
 		assertThat(this.channels.origin(channel.localAddress())).isEqualTo(new Origin(true, this.loopback));
-		assertThat(this.former.contains(channel.localAddress())).isFalse();
+		assertThat(this.recentAddresses.contains(channel.localAddress())).isFalse();
 	}
 
 	@Test
 	void whenInterfaceDisappearsAndReturnsShouldReopenItsSockets() {
-		follow(this.loopback);
+		prepareAndActivate(this.loopback);
 		InterfaceChannel before = this.channels.inUse().get(0);
-		assertThat(this.channels.prepare(NOTHING, this.now)).isEqualTo(NOTHING);
-		assertThat(this.channels.inUse()).as("at once").isEmpty();
+		assertThat(this.channels.prepare(NO_INTERFACES, this.now)).isEqualTo(NO_INTERFACES);
+		assertThat(this.channels.inUse()).as("a removed interface is taken out of use immediately").isEmpty();
 		assertThatExceptionOfType(ClosedChannelException.class).isThrownBy(() -> before.send(new byte[1]));
 		assertThat(this.channels.origin(before.localAddress())).isEqualTo(Origin.OTHER);
-		assertThat(this.former.contains(before.localAddress())).as("its last announcement may still come back")
+		assertThat(this.recentAddresses.contains(before.localAddress())).as("the closed socket's address is remembered, because its last announcement may still loop back")
 			.isTrue();
-		assertThat(follow(this.loopback).problems()).isEmpty();
+		assertThat(prepareAndActivate(this.loopback).problems()).isEmpty();
 		assertThat(this.channels.inUse()).doesNotContain(before).hasSize(1);
 	}
 
@@ -69,7 +72,7 @@ class InterfaceChannelsTests {
 		assertThat(this.channels.prepare(wanted, this.now).interfaces()).containsExactly(this.loopback);
 		assertThat(this.channels.inUse()).isEmpty();
 		assertThat(this.channels.prepare(wanted, this.now).interfaces()).containsExactly(this.loopback);
-		assertThat(this.attempts).as("open already").hasSize(1);
+		assertThat(this.attempts).as("preparing an interface again does not reopen its sockets").hasSize(1);
 		this.channels.activate();
 		assertThat(this.channels.inUse()).hasSize(1);
 	}
@@ -79,7 +82,7 @@ class InterfaceChannelsTests {
 		this.broken = true;
 		for (int i = 0; i <= 200; i++) {
 			this.now = Duration.ofMillis(500 * i).toNanos();
-			assertThat(follow(this.loopback).problems()).singleElement()
+			assertThat(prepareAndActivate(this.loopback).problems()).singleElement()
 				.asString()
 				.contains("'" + this.loopback.name() + "'", "127.0.0.1", "no luck");
 		}
@@ -87,32 +90,32 @@ class InterfaceChannelsTests {
 			.containsExactly(0L, 500L, 1500L, 3500L, 7500L, 15500L, 31500L, 61500L, 91500L);
 		this.broken = false;
 		this.now = Duration.ofSeconds(122).toNanos();
-		assertThat(follow(this.loopback)).isEqualTo(new InterfaceBindings(List.of(this.loopback), List.of()));
+		assertThat(prepareAndActivate(this.loopback)).isEqualTo(new InterfaceBindings(List.of(this.loopback), List.of()));
 	}
 
 	@Test
 	void whenInterfaceReturnsShouldTryItAtOnce() {
 		this.broken = true;
-		follow(this.loopback);
-		this.channels.prepare(NOTHING, this.now);
-		follow(this.loopback);
+		prepareAndActivate(this.loopback);
+		this.channels.prepare(NO_INTERFACES, this.now);
+		prepareAndActivate(this.loopback);
 		assertThat(this.attempts).hasSize(2);
 	}
 
 	@Test
 	void whenInterfaceIsRecreatedWithSameNameShouldTreatItAsRemoved() {
 		InterfaceBinding replaced = new InterfaceBinding(this.loopback.name(), 4711, this.loopback.address(), "test");
-		assertThat(follow(replaced).problems()).singleElement().asString().contains("no longer exists");
+		assertThat(prepareAndActivate(replaced).problems()).singleElement().asString().contains("no longer exists");
 	}
 
 	@Test
 	void whenClosedShouldOpenNoSockets() {
 		this.channels.close();
-		assertThat(follow(this.loopback).interfaces()).isEmpty();
+		assertThat(prepareAndActivate(this.loopback).interfaces()).isEmpty();
 		assertThat(this.attempts).isEmpty();
 	}
 
-	private InterfaceBindings follow(InterfaceBinding binding) {
+	private InterfaceBindings prepareAndActivate(InterfaceBinding binding) {
 		InterfaceBindings found = this.channels.prepare(new InterfaceBindings(List.of(binding), List.of()), this.now);
 		this.channels.activate();
 		return found;

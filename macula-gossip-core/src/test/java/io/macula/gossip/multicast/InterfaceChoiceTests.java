@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the choice among virtual adapters, and by peers.
+ * Tests for {@link InterfaceRules} and {@link VirtualAdapters}. Covers how virtual
+ * adapters and the routes to peers affect which interface is chosen.
  */
 class InterfaceChoiceTests {
 
@@ -53,13 +54,13 @@ class InterfaceChoiceTests {
 	}
 
 	@Test
-	void whenANameIsThePrefixOfAnotherShouldNotMatch() {
+	void whenConfiguredNameIsOnlyAPrefixShouldNotMatchInterface() {
 		assertThat(rules(List.of(adapter("eth10", "eth10", "10.0.0.1")), List.of()).configured(List.of("eth1"))
 			.interfaces()).isEmpty();
 	}
 
 	@Test
-	void whenThePeersAreBehindAVpnShouldUseItFirstAndKeepTheLan() {
+	void whenPeersAreBehindVpnShouldUseVpnFirstAndLanSecond() {
 		List<LocalInterface> available = List.of(adapter("eth0", "eth0", "192.168.1.17"),
 				adapter("wg0", "wg0", "10.8.0.2"));
 		assertThat(
@@ -69,7 +70,7 @@ class InterfaceChoiceTests {
 	}
 
 	@Test
-	void whenTheInterfaceInUseReachesAPeerShouldStay() {
+	void whenCurrentInterfaceReachesAPeerShouldKeepIt() {
 		List<LocalInterface> available = List.of(adapter("eth0", "eth0", "10.0.0.1"),
 				adapter("eth1", "eth1", "10.1.0.1"));
 		List<InterfaceBinding> inUse = rules(available, List.of(), "10.1.0.1").automatic(null, true).interfaces();
@@ -79,7 +80,7 @@ class InterfaceChoiceTests {
 	}
 
 	@Test
-	void whenAnAddressIsAddedToAVpnInUseShouldKeepTheOldOne() {
+	void whenVpnInUseGainsAnAddressShouldKeepCurrentAddress() {
 		List<InterfaceBinding> inUse = rules(List.of(adapter("tap0", "tap0", "10.8.0.9")), List.of())
 			.automatic(null, true)
 			.interfaces();

@@ -11,6 +11,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link InterfaceRules}.
+ */
 class InterfaceRulesTests {
 
 	private static final InetAddress GROUP = address("230.1.1.251");
@@ -26,7 +29,7 @@ class InterfaceRulesTests {
 	private static final LocalInterface DOCKER0 = lan("docker0", false, false, true, "172.17.0.1");
 
 	@Test
-	void theInterfaceThatTheSystemRoutesThroughIsChosen() {
+	void shouldChooseInterfaceThatSystemRoutesGroupThrough() {
 		InterfaceBinding chosen = automatic("10.0.0.6", LO, ETH0, WLAN0);
 		assertThat(chosen.name()).isEqualTo("wlan0");
 		assertThat(chosen.address()).isEqualTo(address("10.0.0.6"));
@@ -34,29 +37,29 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void aLanIsPreferredToAVpnThatTheSystemRoutesThrough() {
+	void whenSystemRoutesThroughVpnShouldPreferLan() {
 		InterfaceBinding chosen = automatic("10.8.0.2", LO, TUN0, ETH0);
 		assertThat(chosen.name()).isEqualTo("eth0");
 		assertThat(chosen.reason()).contains("'tun0'", "not a LAN");
 	}
 
 	@Test
-	void aLanIsPreferredToAContainerBridge() {
+	void shouldPreferLanToContainerBridge() {
 		assertThat(automatic("172.17.0.1", LO, DOCKER0, ETH0).name()).isEqualTo("eth0");
 	}
 
 	@Test
-	void aVpnIsUsedWhereThereIsNoLan() {
+	void whenThereIsNoLanShouldUseVpn() {
 		assertThat(automatic("10.8.0.2", LO, DOCKER0, TUN0).name()).isEqualTo("tun0");
 	}
 
 	@Test
-	void theFirstLanIsChosenWhereThereIsNoRoute() {
+	void whenThereIsNoRouteShouldChooseFirstLan() {
 		assertThat(automatic(null, LO, DOCKER0, ETH0, WLAN0).name()).isEqualTo("eth0");
 	}
 
 	@Test
-	void loopbackIsUsedOnlyWhereThereIsNothingElse() {
+	void shouldUseLoopbackOnlyIfThereIsNoOtherInterface() {
 		assertThat(automatic("127.0.0.1", LO, ETH0).name()).isEqualTo("eth0");
 		assertThat(automatic("127.0.0.1", LO, DOCKER0).name()).isEqualTo("docker0");
 		InterfaceBinding chosen = automatic("127.0.0.1", LO);
@@ -65,7 +68,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void interfacesWithoutAnAddressOfTheFamilyAreNotChosen() {
+	void whenInterfaceLacksAddressFamilyOfGroupShouldSkipIt() {
 		LocalInterface onlyIpv6 = lan("eth1", false, false, true, "fe80::2");
 		assertThat(automatic(null, LO, onlyIpv6).name()).isEqualTo("lo");
 	}
@@ -91,7 +94,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void aLanInterfaceIsKeptWhileItIsThere() {
+	void shouldKeepLanInterfaceUntilItDisappears() {
 		InterfaceBinding used = automatic(null, LO, ETH0, WLAN0);
 		InterfaceBindings kept = rules(GROUP, List.of(LO, WLAN0, ETH0), List.of(used), null)
 			.automatic(address("10.0.0.6"), false);
@@ -102,52 +105,53 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void aLanInterfaceTakesOverFromLoopbackAndFromAVpn() {
-		for (LocalInterface poor : List.of(LO, TUN0)) {
-			InterfaceBinding used = automatic(null, poor);
-			InterfaceBindings bindings = rules(GROUP, List.of(poor, ETH0), List.of(used), null).automatic(null, true);
+	void whenLanAppearsShouldSwitchFromLoopbackOrVpn() {
+		for (LocalInterface nonLan : List.of(LO, TUN0)) {
+			InterfaceBinding used = automatic(null, nonLan);
+			InterfaceBindings bindings = rules(GROUP, List.of(nonLan, ETH0), List.of(used), null).automatic(null, true);
 			assertThat(bindings.interfaces()).extracting(InterfaceBinding::name).containsExactly("eth0");
 		}
 	}
 
 	@Test
 	void whenOriginalLanInterfaceReturnsShouldSwitchBack() {
-		InterfaceBinding home = automatic(null, ETH0);
-		InterfaceBinding stopgap = automatic(null, WLAN0);
-		InterfaceRules selector = rules(GROUP, List.of(WLAN0, ETH0), List.of(stopgap), home);
-		assertThat(selector.isLan(home)).isTrue();
-		assertThat(selector.automatic(address("10.0.0.6"), false).interfaces()).containsExactly(home);
+		InterfaceBinding original = automatic(null, ETH0);
+		InterfaceBinding fallback = automatic(null, WLAN0);
+		InterfaceRules selector = rules(GROUP, List.of(WLAN0, ETH0), List.of(fallback), original);
+		assertThat(selector.isLan(original)).isTrue();
+		assertThat(selector.automatic(address("10.0.0.6"), false).interfaces()).containsExactly(original);
 		LocalInterface renumbered = lan("eth0", false, false, true, "192.168.1.18");
-		assertThat(rules(GROUP, List.of(WLAN0, renumbered), List.of(stopgap), home).automatic(null, false).interfaces())
+		assertThat(rules(GROUP, List.of(WLAN0, renumbered), List.of(fallback), original).automatic(null, false).interfaces())
 			.extracting(InterfaceBinding::address)
 			.containsExactly(address("192.168.1.18"));
 	}
 
 	/**
-	 * As an interface has that was just connected, and one whose network gives out none.
+	 * An interface has only a link-local address just after it connects, or if its
+	 * network assigns no addresses.
 	 */
 	@Test
 	void whenOriginalLanInterfaceIsOnlyLinkLocalShouldNotSwitchBack() {
-		InterfaceBinding home = automatic(null, ETH0);
-		InterfaceBinding stopgap = automatic(null, WLAN0);
-		LocalInterface alone = lan("eth0", false, false, true, "169.254.7.7");
-		assertThat(rules(GROUP, List.of(alone, WLAN0), List.of(stopgap), home).automatic(null, false).interfaces())
-			.containsExactly(stopgap);
-		assertThat(rules(GROUP, List.of(alone), List.of(stopgap), home).automatic(null, false).interfaces())
+		InterfaceBinding original = automatic(null, ETH0);
+		InterfaceBinding fallback = automatic(null, WLAN0);
+		LocalInterface linkLocalOnly = lan("eth0", false, false, true, "169.254.7.7");
+		assertThat(rules(GROUP, List.of(linkLocalOnly, WLAN0), List.of(fallback), original).automatic(null, false).interfaces())
+			.containsExactly(fallback);
+		assertThat(rules(GROUP, List.of(linkLocalOnly), List.of(fallback), original).automatic(null, false).interfaces())
 			.extracting(InterfaceBinding::address)
 			.containsExactly(address("169.254.7.7"));
-		InterfaceBinding poor = automatic(null, alone);
-		assertThat(rules(GROUP, List.of(alone, WLAN0), List.of(poor), home).automatic(null, false).interfaces())
+		InterfaceBinding linkLocalBinding = automatic(null, linkLocalOnly);
+		assertThat(rules(GROUP, List.of(linkLocalOnly, WLAN0), List.of(linkLocalBinding), original).automatic(null, false).interfaces())
 			.extracting(InterfaceBinding::name)
 			.containsExactly("wlan0");
-		assertThat(automatic(null, alone, WLAN0).name()).isEqualTo("wlan0");
+		assertThat(automatic(null, linkLocalOnly, WLAN0).name()).isEqualTo("wlan0");
 	}
 
 	@Test
 	void whenInterfaceReturnsWithTwoAddressesShouldUsePreviousOne() {
-		InterfaceBinding home = automatic("10.0.0.6", WLAN0);
-		InterfaceRules selector = rules(GROUP, List.of(WLAN0), List.of(), home);
-		assertThat(selector.automatic(null, false).interfaces()).containsExactly(home);
+		InterfaceBinding original = automatic("10.0.0.6", WLAN0);
+		InterfaceRules selector = rules(GROUP, List.of(WLAN0), List.of(), original);
+		assertThat(selector.automatic(null, false).interfaces()).containsExactly(original);
 	}
 
 	@Test
@@ -189,7 +193,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void anInterfaceIsNamedByItsNumberAsWell() {
+	void whenConfiguredByIndexShouldMatchInterface() {
 		assertThat(configured(String.valueOf(ETH0.index()))).extracting(InterfaceBinding::name).containsExactly("eth0");
 	}
 
@@ -214,7 +218,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void theAddressIsOfTheFamilyOfTheGroup() {
+	void whenGroupIsIpv6ShouldChooseIpv6Address() {
 		InterfaceRules selector = rules(address("ff02::251"), List.of(LO, ETH0), List.of(), null);
 		assertThat(selector.automatic(null, true).interfaces()).extracting(InterfaceBinding::address)
 			.containsExactly(address("fe80::1"));
@@ -229,7 +233,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void interfacesAreConfiguredByNameAddressAndNetwork() {
+	void whenConfiguredByNameAddressOrNetworkShouldMatchInterfaces() {
 		assertThat(configured("eth0")).extracting(InterfaceBinding::name).containsExactly("eth0");
 		assertThat(configured("10.0.0.6")).extracting(InterfaceBinding::address).containsExactly(address("10.0.0.6"));
 		assertThat(configured("10.0.0.0/8")).extracting(InterfaceBinding::name).containsExactly("wlan0", "tun0");
@@ -264,8 +268,8 @@ class InterfaceRulesTests {
 	}
 
 	private static InterfaceRules rules(InetAddress group, List<LocalInterface> available, List<InterfaceBinding> inUse,
-			@Nullable InterfaceBinding home) {
-		return new InterfaceRules(group, available, inUse, home, List.of());
+			@Nullable InterfaceBinding original) {
+		return new InterfaceRules(group, available, inUse, original, List.of());
 	}
 
 	private static LocalInterface lan(String name, boolean loopback, boolean pointToPoint, boolean multicast,

@@ -11,6 +11,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link LocalNetworks}.
+ */
 class LocalNetworksTests {
 
 	private final LocalNetworks networks = new LocalNetworks(

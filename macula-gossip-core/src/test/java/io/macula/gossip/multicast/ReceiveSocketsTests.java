@@ -25,60 +25,63 @@ import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 
+/**
+ * Tests for {@link ReceiveSockets}.
+ */
 class ReceiveSocketsTests {
 
-	private static final Duration PATIENCE = Duration.ofMillis(100);
+	private static final Duration TIMEOUT = Duration.ofMillis(100);
 
 	private final List<String> received = new ArrayList<>();
 
 	private DatagramChannel broken;
 
-	private DatagramChannel sound;
+	private DatagramChannel healthy;
 
 	private DatagramChannel sender;
 
 	@BeforeEach
 	void open() throws IOException {
 		this.broken = socket();
-		this.sound = socket();
+		this.healthy = socket();
 		this.sender = socket();
 	}
 
 	@AfterEach
 	void close() throws IOException {
 		this.broken.close();
-		this.sound.close();
+		this.healthy.close();
 		this.sender.close();
 	}
 
 	@Test
 	void whenSocketKeepsFailingShouldBackOffAndReadOthers() throws IOException {
 		AtomicInteger attempts = new AtomicInteger();
-		try (ReceiveSockets inboxes = new ReceiveSockets((source) -> Origin.OTHER, (channel, buffer) -> {
+		try (ReceiveSockets sockets = new ReceiveSockets((source) -> Origin.OTHER, (channel, buffer) -> {
 			if (channel == this.broken) {
 				attempts.incrementAndGet();
 				throw new IOException("it is broken");
 			}
 			return channel.receive(buffer);
 		})) {
-			inboxes.add(this.broken, Arrival.GROUP, (source) -> true);
-			inboxes.add(this.sound, Arrival.UNICAST, (source) -> true);
+			sockets.add(this.broken, Arrival.GROUP, (source) -> true);
+			sockets.add(this.healthy, Arrival.UNICAST, (source) -> true);
 			List<IOException> failures = new ArrayList<>();
 			send("to nobody", this.broken);
 			long start = System.nanoTime();
 			for (int i = 0; i < 100; i++) {
-				send("hello " + i, this.sound);
-				IOException failure = receive(inboxes);
+				send("hello " + i, this.healthy);
+				IOException failure = receive(sockets);
 				while (this.received.size() <= i) {
-					failure = (failure != null) ? failure : receive(inboxes);
+					failure = (failure != null) ? failure : receive(sockets);
 				}
 				if (failure != null) {
 					failures.add(failure);
 				}
 			}
-			long rests = Duration.ofNanos(System.nanoTime() - start).toMillis() / 500 + 1;
+			long maxAttempts = Duration.ofNanos(System.nanoTime() - start).toMillis() / 500 + 1;
 			assertThat(this.received).hasSize(100).contains("hello 0", "hello 99");
-			assertThat(attempts.get()).isBetween(1, (int) rests);
+			assertThat(attempts.get()).isBetween(1, (int) maxAttempts);
 			assertThat(failures).isNotEmpty().allSatisfy((failure) -> assertThat(failure).hasMessage("it is broken"));
 		}
 	}
@@ -86,17 +89,17 @@ class ReceiveSocketsTests {
 	@Test
 	void whenSocketFailsOnceShouldReadItAgainAfterBackOff() throws IOException {
 		AtomicInteger attempts = new AtomicInteger();
-		try (ReceiveSockets inboxes = new ReceiveSockets((source) -> Origin.OTHER, (channel, buffer) -> {
+		try (ReceiveSockets sockets = new ReceiveSockets((source) -> Origin.OTHER, (channel, buffer) -> {
 			if (attempts.getAndIncrement() == 0) {
 				throw new IOException("the system had no memory");
 			}
 			return channel.receive(buffer);
 		})) {
-			inboxes.add(this.broken, Arrival.GROUP, (source) -> true);
+			sockets.add(this.broken, Arrival.GROUP, (source) -> true);
 			send("hello", this.broken);
 			long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
 			while (this.received.isEmpty() && System.nanoTime() - deadline < 0) {
-				receive(inboxes);
+				receive(sockets);
 			}
 			assertThat(this.received).containsExactly("hello");
 		}
@@ -104,15 +107,15 @@ class ReceiveSocketsTests {
 
 	@Test
 	void whenOneSocketIsBusyShouldReadOthersFairly() throws IOException {
-		try (ReceiveSockets inboxes = new ReceiveSockets((source) -> Origin.OTHER)) {
-			inboxes.add(this.broken, Arrival.GROUP, (source) -> true);
+		try (ReceiveSockets sockets = new ReceiveSockets((source) -> Origin.OTHER)) {
+			sockets.add(this.broken, Arrival.GROUP, (source) -> true);
 			for (int i = 0; i < 200; i++) {
 				send("flood", this.broken);
 			}
-			inboxes.add(this.sound, Arrival.UNICAST, (source) -> true);
-			send("hello", this.sound);
-			receive(inboxes);
-			receive(inboxes);
+			sockets.add(this.healthy, Arrival.UNICAST, (source) -> true);
+			send("hello", this.healthy);
+			receive(sockets);
+			receive(sockets);
 			assertThat(this.received).contains("hello");
 		}
 	}
@@ -120,33 +123,33 @@ class ReceiveSocketsTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 100, 1400 })
 	void shouldReportOverloadOnlyIfBufferWasFull(int bytes) throws IOException {
-		this.sound.setOption(StandardSocketOptions.SO_RCVBUF, 128 * 1024);
+		this.healthy.setOption(StandardSocketOptions.SO_RCVBUF, 128 * 1024);
 		ByteBuffer buffer = ByteBuffer.allocate(1200);
-		try (ReceiveSockets inboxes = new ReceiveSockets((source) -> Origin.OTHER)) {
-			inboxes.add(this.sound, Arrival.GROUP, (source) -> true);
-			GroupChannel.Handler inTime = mock();
+		try (ReceiveSockets sockets = new ReceiveSockets((source) -> Origin.OTHER)) {
+			sockets.add(this.healthy, Arrival.GROUP, (source) -> true);
+			GroupChannel.Handler keepingUp = mock();
 			for (int round = 0; round < 20; round++) {
 				sendBurst(25, bytes);
-				inboxes.receive(buffer, PATIENCE, inTime);
+				sockets.receive(buffer, TIMEOUT, keepingUp);
 			}
-			then(inTime).should(never()).overloaded();
+			then(keepingUp).should(never()).overloaded();
 			sendBurst(500, bytes);
-			GroupChannel.Handler behind = mock();
+			GroupChannel.Handler fallingBehind = mock();
 			for (int round = 0; round < 8; round++) {
-				inboxes.receive(buffer, Duration.ofMillis(1), behind);
+				sockets.receive(buffer, Duration.ofMillis(1), fallingBehind);
 			}
-			then(behind).should(atLeastOnce()).overloaded();
+			then(fallingBehind).should(atLeastOnce()).overloaded();
 		}
 	}
 
-	private IOException receive(ReceiveSockets inboxes) throws IOException {
-		return inboxes.receive(ByteBuffer.allocate(100), PATIENCE, (datagram, source, arrival, origin) -> this.received
+	private IOException receive(ReceiveSockets sockets) throws IOException {
+		return sockets.receive(ByteBuffer.allocate(100), TIMEOUT, (datagram, source, arrival, origin) -> this.received
 			.add(StandardCharsets.UTF_8.decode(datagram.flip()).toString()));
 	}
 
 	private void sendBurst(int count, int bytes) throws IOException {
 		for (int i = 0; i < count; i++) {
-			send("x".repeat(bytes), this.sound);
+			send("x".repeat(bytes), this.healthy);
 		}
 	}
 
