@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Pauses between attempts.
+ * Tests for {@link Backoff}.
  */
 class BackoffTests {
 
@@ -24,14 +24,14 @@ class BackoffTests {
 
 	@Test
 	void whenJitterIsZeroShouldUseFullDelay() {
-		Backoff whole = new Backoff(Duration.ofNanos(2), Duration.ofNanos(5), null);
-		assertThat(whole.nextNanos()).isEqualTo(2);
-		assertThat(whole.nextNanos()).isEqualTo(4);
-		assertThat(whole.nextNanos()).isEqualTo(5);
+		Backoff withoutJitter = new Backoff(Duration.ofNanos(2), Duration.ofNanos(5), null);
+		assertThat(withoutJitter.nextNanos()).isEqualTo(2);
+		assertThat(withoutJitter.nextNanos()).isEqualTo(4);
+		assertThat(withoutJitter.nextNanos()).isEqualTo(5);
 	}
 
 	@Test
-	void whenResetShouldBeginAnew() {
+	void whenResetShouldReturnToInitialDelay() {
 		this.backoff.nextNanos();
 		this.backoff.nextNanos();
 		this.backoff.reset();

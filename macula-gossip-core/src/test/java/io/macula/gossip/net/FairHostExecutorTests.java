@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Who has his turn when, with places that the test itself sets free.
+ * Tests for {@link FairHostExecutor}. The tests run the started tasks themselves, so they
+ * control when each permit is released.
  */
 class FairHostExecutorTests {
 
@@ -27,7 +28,7 @@ class FairHostExecutorTests {
 
 	private final AtomicLong now = new AtomicLong();
 
-	private final FairHostExecutor turns = new FairHostExecutor(this.running::add, 4, 10, this.now::get);
+	private final FairHostExecutor executor = new FairHostExecutor(this.running::add, 4, 10, this.now::get);
 
 	@Test
 	void shouldLimitHostToHalfOfPermitsAndScheduleFairly() {
@@ -38,7 +39,7 @@ class FairHostExecutorTests {
 		submit("a", "a", false, true);
 		assertThat(this.running).hasSize(3);
 		submit("b", "b", false, true);
-		assertThat(this.running).as("the fourth place is for hosts that are known").hasSize(3);
+		assertThat(this.running).as("the fourth permit is reserved for known hosts").hasSize(3);
 		finishAll();
 		assertThat(this.done).containsExactly("noisy0", "noisy1", "a", "noisy2", "b", "noisy3", "noisy4");
 	}
@@ -102,7 +103,7 @@ class FairHostExecutorTests {
 		for (int i = 0; i < 6; i++) {
 			submit("quiet" + i, "quiet" + i, false, true);
 		}
-		assertThat(this.turns.waiting()).isEqualTo(10);
+		assertThat(this.executor.waiting()).isEqualTo(10);
 		assertThat(this.dropped).containsExactly("noisy7: the queue is full (10 waiting)");
 		submit("noisy8", "noisy", false, true);
 		assertThat(this.dropped).endsWith("noisy8: the queue is full (10 waiting)");
@@ -148,9 +149,9 @@ class FairHostExecutorTests {
 		FairHostExecutor none = new FairHostExecutor((task) -> {
 			throw new RejectedExecutionException("full");
 		}, 1, 1, this.now::get);
-		none.submit("a", false, turn("a", true));
-		none.submit("b", false, turn("b", true));
-		assertThat(this.dropped).hasSize(2).allMatch((words) -> words.contains("no thread"));
+		none.submit("a", false, newTask("a", true));
+		none.submit("b", false, newTask("b", true));
+		assertThat(this.dropped).hasSize(2).allMatch((reason) -> reason.contains("no thread"));
 	}
 
 	@Test
@@ -158,7 +159,7 @@ class FairHostExecutorTests {
 		for (int i = 0; i < 3; i++) {
 			submit("a" + i, "a", false, true);
 		}
-		this.turns.close();
+		this.executor.close();
 		submit("b", "b", false, true);
 		finishAll();
 		assertThat(this.done).containsExactly("a0", "a1");
@@ -170,21 +171,21 @@ class FairHostExecutorTests {
 		}
 	}
 
-	private void submit(String name, String host, boolean known, boolean answers) {
-		this.turns.submit(host, known, turn(name, answers));
+	private void submit(String name, String host, boolean known, boolean responds) {
+		this.executor.submit(host, known, newTask(name, responds));
 	}
 
 	private void submit(String name, InetAddress host) {
-		this.turns.submit(host, false, turn(name, true));
+		this.executor.submit(host, false, newTask(name, true));
 	}
 
-	private FairHostExecutor.Task turn(String name, boolean answers) {
+	private FairHostExecutor.Task newTask(String name, boolean responds) {
 		return new FairHostExecutor.Task() {
 
 			@Override
 			public boolean run() {
 				FairHostExecutorTests.this.done.add(name);
-				return answers;
+				return responds;
 			}
 
 			@Override

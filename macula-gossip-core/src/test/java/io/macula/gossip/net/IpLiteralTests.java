@@ -9,6 +9,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link IpLiteral} and {@link IpNetwork}.
+ */
 class IpLiteralTests {
 
 	@ParameterizedTest
@@ -44,7 +47,7 @@ class IpLiteralTests {
 	}
 
 	@Test
-	void networksHoldTheAddressesThatShareTheirPrefix() {
+	void networkShouldContainOnlyAddressesWithItsPrefix() {
 		IpNetwork network = IpNetwork.parse("192.168.16.0/20");
 		assertThat(network.contains(IpLiteral.parse("192.168.31.255"))).isTrue();
 		assertThat(network.contains(IpLiteral.parse("192.168.32.0"))).isFalse();

@@ -8,6 +8,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link SocketErrors}.
+ */
 class SocketErrorsTests {
 
 	@Test
@@ -20,7 +23,7 @@ class SocketErrorsTests {
 	}
 
 	@Test
-	void whenSystemOrErrorIsAnotherShouldAddNothing() {
+	void whenErrorIsNotNoRouteOnMacOsShouldAddNoHint() {
 		assertThat(SocketErrors.describe(new NoRouteToHostException("No route to host"), "Linux"))
 			.isEqualTo("No route to host");
 		assertThat(SocketErrors.describe(new ConnectException("Connection refused"), "Mac OS X"))

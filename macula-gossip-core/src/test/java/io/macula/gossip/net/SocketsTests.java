@@ -21,22 +21,22 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Connecting to a port whose queue of connections is full, which the system answers
- * nothing, as if packets were lost.
+ * Tests for {@link Sockets}. The server's accept queue is full, so the operating system
+ * ignores new connection requests. This simulates packet loss.
  */
 @Timeout(30)
 class SocketsTests {
 
 	private final List<Socket> queued = new ArrayList<>();
 
-	private final BlockingQueue<Socket> made = new LinkedBlockingQueue<>();
+	private final BlockingQueue<Socket> created = new LinkedBlockingQueue<>();
 
 	private ServerSocket server;
 
 	private InetSocketAddress address;
 
 	@BeforeEach
-	void fillTheQueue() throws Exception {
+	void fillAcceptQueue() throws Exception {
 		this.server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 		this.address = new InetSocketAddress(InetAddress.getLoopbackAddress(), this.server.getLocalPort());
 		boolean full = false;
@@ -63,8 +63,8 @@ class SocketsTests {
 	@Test
 	void whenFirstConnectGetsNoResponseShouldTryAnotherSocket() throws Exception {
 		CompletableFuture<Socket> connected = CompletableFuture.supplyAsync(() -> connect(10_000));
-		Socket first = this.made.take();
-		Socket second = this.made.take();
+		Socket first = this.created.take();
+		Socket second = this.created.take();
 		assertThat(first.isClosed()).isTrue();
 		for (int i = 0; i < this.queued.size() - 1; i++) {
 			this.server.accept().close();
@@ -79,22 +79,22 @@ class SocketsTests {
 	@Test
 	void whenNoConnectGetsResponseShouldCloseAllSockets() {
 		assertThatExceptionOfType(SocketTimeoutException.class)
-			.isThrownBy(() -> Sockets.connect(this.address, 300, this.made::add));
-		assertThat(this.made).hasSizeGreaterThan(1).allMatch(Socket::isClosed);
+			.isThrownBy(() -> Sockets.connect(this.address, 300, this.created::add));
+		assertThat(this.created).hasSizeGreaterThan(1).allMatch(Socket::isClosed);
 	}
 
 	@Test
 	void whenSocketIsClosedWhileConnectingShouldAbort() {
 		assertThatIOException().isThrownBy(() -> Sockets.connect(this.address, 10_000, (socket) -> {
-			this.made.add(socket);
+			this.created.add(socket);
 			QuietClose.close(socket);
 		}));
-		assertThat(this.made).hasSize(1);
+		assertThat(this.created).hasSize(1);
 	}
 
 	private Socket connect(int millis) {
 		try {
-			return Sockets.connect(this.address, millis, this.made::add);
+			return Sockets.connect(this.address, millis, this.created::add);
 		}
 		catch (Exception ex) {
 			throw new AssertionError(ex);
