@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What an application may import stands in few packages; the sample and the documented
- * snippets are the witnesses that they are enough.
+ * Tests that the public API is limited to a few packages. The sample application and the
+ * documented snippets must import only those packages.
  */
 @Tag("once")
 class ApplicationImportsTests {

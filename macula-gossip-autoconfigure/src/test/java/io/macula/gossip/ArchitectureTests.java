@@ -53,7 +53,7 @@ class ArchitectureTests {
 		.importPackages(ROOT);
 
 	private static final DescribedPredicate<JavaClass> PLAIN_VALUE = DescribedPredicate
-		.describe("a value of the root package that knows only the JDK", ArchitectureTests::isPlainValue);
+		.describe("a value of the root package that depends only on the JDK", ArchitectureTests::isPlainValue);
 
 	@Test
 	void protocolShouldDependOnlyOnJdkAndValueTypes() {
@@ -84,7 +84,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void termsShouldDependOnlyOnTheJdk() {
+	void etfPackageShouldDependOnlyOnJdk() {
 		check(ArchRuleDefinition.classes()
 			.that()
 			.resideInAPackage(ROOT + ".etf..")
@@ -122,8 +122,8 @@ class ArchitectureTests {
 
 	@Test
 	void handshakeAndEpmdShouldNotDependOnLinksOrEachOther() {
-		checkKnowsNoPartOfTheDistributionButItself("handshake");
-		checkKnowsNoPartOfTheDistributionButItself("epmd");
+		checkDependsOnNoOtherDistributionPackage("handshake");
+		checkDependsOnNoOtherDistributionPackage("epmd");
 	}
 
 	@Test
@@ -158,7 +158,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void discoveryUsesOnlyThePublicApiAndSharedPieces() {
+	void discoveryShouldUseOnlyPublicApiAndSharedUtilities() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAPackage(ROOT + ".cloud..")
@@ -169,7 +169,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void integrationsUseOnlyThePublicApiAndThreadUtilities() {
+	void integrationsShouldUseOnlyPublicApiAndSharedUtilities() {
 		String[] integrations = Stream
 			.of("event", "cache", "bus", "broadcast", "leader", "leader.election", "leader.job", "hazelcast")
 			.map((name) -> ROOT + "." + name)
@@ -195,10 +195,11 @@ class ArchitectureTests {
 	}
 
 	/**
-	 * A scan loads only classes that exist, and fails otherwise.
+	 * {@link PackageScan} is exempt, because it loads only classes that its scan has
+	 * found.
 	 */
 	@Test
-	void onlyOptionalClassShouldLookUpAClassByName() {
+	void classLookUpByNameShouldBeLimitedToOptionalClassAndPackageScan() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.doNotBelongToAnyOf(OptionalClass.class, PackageScan.class)
@@ -210,12 +211,12 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void packagesHaveNoCycles() {
+	void packagesShouldHaveNoCycles() {
 		check(SlicesRuleDefinition.slices().matching(ROOT + ".(**)").should().beFreeOfCycles());
 	}
 
 	@Test
-	void packagesDependOnlyOnThoseBelowThem() {
+	void packagesShouldNotDependOnHigherLayers() {
 		for (int i = 1; i < TOP_TO_BOTTOM.size(); i++) {
 			String[] above = TOP_TO_BOTTOM.subList(0, i)
 				.stream()
@@ -245,7 +246,7 @@ class ArchitectureTests {
 	 * constants.
 	 */
 	@Test
-	void importsPointOnlyDownwards() throws IOException {
+	void sourcesShouldNotImportFromHigherLayers() throws IOException {
 		Pattern imported = Pattern.compile("import " + Pattern.quote(ROOT) + "\\.([a-z.]+)\\.[A-Z]");
 		for (String name : TOP_TO_BOTTOM) {
 			List<String> allowed = TOP_TO_BOTTOM.subList(TOP_TO_BOTTOM.indexOf(name), TOP_TO_BOTTOM.size());
@@ -253,7 +254,7 @@ class ArchitectureTests {
 				.map((sources) -> sources.resolve((ROOT + "." + name).replace('.', '/')))
 				.filter(Files::isDirectory)
 				.toList();
-			assertThat(directories).as("a package must be in one module, for the module path").hasSize(1);
+			assertThat(directories).as("a package is in exactly one module, because the module path forbids split packages").hasSize(1);
 			Path directory = directories.get(0);
 			try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.java")) {
 				for (Path file : files) {
@@ -298,7 +299,7 @@ class ArchitectureTests {
 		});
 	}
 
-	private static void checkKnowsNoPartOfTheDistributionButItself(String part) {
+	private static void checkDependsOnNoOtherDistributionPackage(String part) {
 		String own = ROOT + ".distribution." + part + "..";
 		check(ArchRuleDefinition.noClasses()
 			.that()

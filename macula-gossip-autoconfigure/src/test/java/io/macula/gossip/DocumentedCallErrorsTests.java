@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The table of what a call can fail with has every reason, with its side.
+ * Tests that the table of call errors in {@code docs/messages.md} lists every
+ * {@link CallException.Reason} and the side on which it occurs.
  */
 class DocumentedCallErrorsTests {
 
@@ -23,7 +24,7 @@ class DocumentedCallErrorsTests {
 	private static final Pattern REASON = Pattern.compile("`([A-Z_]+)`");
 
 	@Test
-	void theTableHasEveryReasonWithItsSide() throws IOException {
+	void errorTableShouldListEveryReasonWithItsSide() throws IOException {
 		Map<String, String> documented = new TreeMap<>();
 		ROW.matcher(Files.readString(Path.of("..", "docs", "messages.md")))
 			.results()

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Links between the documents lead to a file that is there, and to a heading in it.
+ * Tests that every link between the Markdown documents points to an existing file and
+ * heading.
  */
 class DocumentedLinksTests {
 
@@ -32,7 +33,7 @@ class DocumentedLinksTests {
 		for (Path document : documents()) {
 			for (MatchResult link : LINK.matcher(Files.readString(document)).results().toList()) {
 				links++;
-				if (!leadsSomewhere(document, link.group(1), link.group(2))) {
+				if (!resolves(document, link.group(1), link.group(2))) {
 					broken.add(PROJECT.relativize(document) + ": " + link.group());
 				}
 			}
@@ -44,9 +45,9 @@ class DocumentedLinksTests {
 	@Test
 	void brokenLinkShouldBeDetected() throws IOException {
 		Path readme = PROJECT.resolve("README.md");
-		assertThat(leadsSomewhere(readme, "docs/networks.md", "ports")).isTrue();
-		assertThat(leadsSomewhere(readme, "docs/networks.md", "podman")).isFalse();
-		assertThat(leadsSomewhere(readme, "docs/network.md", null)).isFalse();
+		assertThat(resolves(readme, "docs/networks.md", "ports")).isTrue();
+		assertThat(resolves(readme, "docs/networks.md", "podman")).isFalse();
+		assertThat(resolves(readme, "docs/network.md", null)).isFalse();
 	}
 
 	@Test
@@ -58,7 +59,7 @@ class DocumentedLinksTests {
 		}
 	}
 
-	private static boolean leadsSomewhere(Path document, String file, String heading) throws IOException {
+	private static boolean resolves(Path document, String file, String heading) throws IOException {
 		Path target = file.isEmpty() ? document : document.resolveSibling(file);
 		if (!Files.exists(target)) {
 			return false;
@@ -69,7 +70,7 @@ class DocumentedLinksTests {
 	}
 
 	/**
-	 * Return what a heading is called in a link.
+	 * Return the anchor that a link uses for a heading.
 	 */
 	private static String anchor(String heading) {
 		return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-');

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.TestFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What {@code docs/troubleshooting.md} quotes of messages stands in the code: a quote has
- * an ellipsis where a message has a value.
+ * Tests that the messages quoted in {@code docs/troubleshooting.md} exist in the code. An
+ * ellipsis in a quote matches a format argument.
  */
 class DocumentedMessagesTests {
 
@@ -37,7 +37,7 @@ class DocumentedMessagesTests {
 
 	private static final Pattern EXPLANATION = Pattern.compile("\"explanation\": \\[\\n\\s*\"(.*)\"");
 
-	/** Of received announcements, what is not refused. */
+	/** The results of received announcements that are not refusals. */
 	private static final Set<AnnouncementResult> NOT_REFUSED = EnumSet.of(AnnouncementResult.ACCEPTED,
 			AnnouncementResult.PROOF, AnnouncementResult.OWN);
 
@@ -46,7 +46,7 @@ class DocumentedMessagesTests {
 	private final String document = read(DOCUMENT);
 
 	@TestFactory
-	Stream<DynamicTest> everyQuotedMessageIsInTheCode() {
+	Stream<DynamicTest> everyQuotedMessageShouldExistInTheCode() {
 		List<String> quotes = Stream.of(rows("| Message |"), rows("| Report |"))
 			.flatMap(List::stream)
 			.flatMap((cell) -> Stream.of(cell.split("; or ")))
@@ -56,7 +56,7 @@ class DocumentedMessagesTests {
 	}
 
 	@Test
-	void theQuotedExplanationIsInTheCode() {
+	void quotedExplanationShouldExistInTheCode() {
 		Matcher explanation = EXPLANATION.matcher(this.document);
 		assertThat(explanation.find()).isTrue();
 		String[] parts = explanation.group(1).split("(?<=Z): ");
@@ -69,7 +69,7 @@ class DocumentedMessagesTests {
 	}
 
 	@Test
-	void everyReasonOfARefusalIsExplained() {
+	void everyRefusalReasonShouldBeDocumented() {
 		List<String> reasons = Arrays.stream(AnnouncementResult.values())
 			.filter((result) -> result.direction() == AnnouncementResult.Direction.RECEIVED)
 			.filter((result) -> !NOT_REFUSED.contains(result))
@@ -103,7 +103,8 @@ class DocumentedMessagesTests {
 	}
 
 	/**
-	 * Return the first cells of the table with a heading, the heading left out.
+	 * Return the first column of the table that starts with the given header, without the
+	 * header itself.
 	 */
 	private List<String> rows(String heading) {
 		int start = this.document.indexOf("\n" + heading);

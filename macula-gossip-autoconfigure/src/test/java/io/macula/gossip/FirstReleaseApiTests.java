@@ -19,7 +19,8 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Code written against the first release compiles and has the same effect.
+ * Tests that code written against the first release still compiles and has the same
+ * effect.
  */
 @SuppressWarnings("deprecation")
 class FirstReleaseApiTests {
@@ -29,7 +30,7 @@ class FirstReleaseApiTests {
 	private final GossipClusterBuilder builder = new GossipClusterBuilder(new ThreadPoolTaskScheduler());
 
 	@Test
-	void formerConstructorsCreateTheSameValues() {
+	void deprecatedConstructorsShouldCreateTheSameValues() {
 		InetAddress address = InetAddress.getLoopbackAddress();
 		InetSocketAddress group = new InetSocketAddress(address, 1);
 		Instant now = Instant.now();
@@ -54,7 +55,7 @@ class FirstReleaseApiTests {
 	}
 
 	@Test
-	void constantsAreTheDefaults() {
+	void builderConstantsShouldEqualPropertyDefaults() {
 		GossipProperties defaults = new GossipProperties();
 		assertThat(GossipClusterBuilder.DEFAULT_PORT).isEqualTo(defaults.getPort());
 		assertThat(GossipClusterBuilder.DEFAULT_INTERVAL).isEqualTo(defaults.getInterval());
@@ -62,7 +63,7 @@ class FirstReleaseApiTests {
 	}
 
 	@Test
-	void formerProtocolSelectsFormatAndGroup() {
+	void deprecatedProtocolEnumShouldSelectFormatAndMulticastGroup() {
 		GossipStatus status = this.builder.protocol(io.macula.gossip.service.Protocol.LIBCLUSTER).build().getStatus();
 		assertThat(status.protocol()).isEqualTo(Protocol.LIBCLUSTER);
 		assertThat(status.group().getHostString())
@@ -70,7 +71,7 @@ class FirstReleaseApiTests {
 	}
 
 	@Test
-	void fourArgumentFailureDetectionSetsEachLimit() {
+	void fourArgumentFailureDetectionShouldSetEachTimeout() {
 		AtomicReference<FailureDetectionSettings> settings = new AtomicReference<>();
 		this.builder
 			.failureDetection(Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(3),
@@ -82,7 +83,7 @@ class FirstReleaseApiTests {
 	}
 
 	@Test
-	void fluentSettersSetEachLinkSetting() throws Exception {
+	void fluentSettersShouldSetEachLinkSetting() throws Exception {
 		LinkTls tls = new LinkTls(SSLContext.getDefault());
 		AtomicReference<LinkSettings> settings = new AtomicReference<>();
 		this.builder

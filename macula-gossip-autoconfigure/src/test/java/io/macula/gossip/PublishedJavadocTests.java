@@ -18,8 +18,8 @@ import org.springframework.util.AntPathMatcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The POMs select the Javadoc's types by file name, because Javadoc cannot filter by an
- * annotation.
+ * Tests that the published Javadoc omits exactly the {@code @Internal} types. The POMs
+ * exclude them by file name, because Javadoc cannot filter by annotation.
  */
 class PublishedJavadocTests {
 

@@ -26,8 +26,8 @@ import org.w3c.dom.NodeList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the poms say of what is published. {@code .ci/release-dry-run} looks at what comes
- * of them.
+ * Tests the POMs of the published modules. {@code .ci/release-dry-run} checks the
+ * artifacts that are built from them.
  */
 class PublishedPomsTests {
 
@@ -42,7 +42,7 @@ class PublishedPomsTests {
 	private final Document bom = read("macula-gossip-bom/pom.xml");
 
 	@Test
-	void theBillOfMaterialsNamesEveryJarThatIsPublished() {
+	void bomShouldListEveryPublishedJar() {
 		assertThat(published()).isNotEmpty();
 		assertThat(texts(this.bom, "/project/dependencyManagement/dependencies/dependency/artifactId"))
 			.containsExactlyInAnyOrderElementsOf(published().keySet());
@@ -60,7 +60,7 @@ class PublishedPomsTests {
 	}
 
 	@Test
-	void theBillOfMaterialsIsBuiltByTheSamePlugins() {
+	void bomShouldUseTheSamePluginsAsTheParentPom() {
 		String plugins = "/project/build/pluginManagement/plugins/plugin";
 		assertThat(texts(this.parent, plugins)).containsAll(texts(this.bom, plugins));
 	}
@@ -96,7 +96,8 @@ class PublishedPomsTests {
 	}
 
 	/**
-	 * Return the groups of what an application that uses this has on its class path.
+	 * Return the group IDs of the dependencies that a module adds to an application's
+	 * class path.
 	 */
 	private static List<String> dependencies(Document pom) {
 		return texts(pom, "/project/dependencies/dependency[not(optional = 'true')]"
