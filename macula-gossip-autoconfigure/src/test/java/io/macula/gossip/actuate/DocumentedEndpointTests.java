@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the documentation shows of the endpoint's JSON has no field that the endpoint does
- * not have, and the reference has each field.
+ * Tests the documentation of the Actuator endpoint's JSON. Examples must show only fields
+ * that exist, and the reference must list every field.
  */
 class DocumentedEndpointTests {
 
@@ -32,12 +32,12 @@ class DocumentedEndpointTests {
 
 	private static final Pattern JSON = Pattern.compile("```json\\n(.*?)```", Pattern.DOTALL);
 
-	/** First cells of the table of fields: {@code `peers[].addresses`, `problems[]`}. */
+	/** Matches a documented list field, such as {@code `peers[].addresses`}. */
 	private static final Pattern FIELD = Pattern.compile("`(\\w+)\\[\\](?:\\.(\\w+))?`");
 
 	private static final Pattern ROW = Pattern.compile("(?m)^\\| `([\\w.\\[\\]]+)` \\|(.*)");
 
-	/** A field of a list's items, in the row of that list: {@code `.name`}. */
+	/** Matches a field of a list's items, such as {@code `.name`}, in that list's row. */
 	private static final Pattern ITEM_FIELD = Pattern.compile("`(\\.\\w+)`");
 
 	private final List<String> unknown = new ArrayList<>();
@@ -55,7 +55,7 @@ class DocumentedEndpointTests {
 	}
 
 	@Test
-	void troubleshootingNamesFieldsThatExist() throws IOException {
+	void troubleshootingPageShouldNameOnlyExistingFields() throws IOException {
 		String document = Files.readString(PROJECT.resolve("docs/troubleshooting.md"));
 		String table = document.substring(document.indexOf("has the details in"));
 		List<MatchResult> fields = FIELD.matcher(table.substring(0, table.indexOf("\n\n"))).results().toList();
@@ -71,7 +71,7 @@ class DocumentedEndpointTests {
 	}
 
 	@Test
-	void theReferenceNamesEachField() throws IOException {
+	void referenceShouldListEveryField() throws IOException {
 		assertThat(documented("Each cluster has these fields:"))
 			.containsExactlyElementsOf(fields(ClusterDescriptor.class));
 		assertThat(documented("`GET /actuator/gossip/{cluster}/{node}`:"))
@@ -111,7 +111,7 @@ class DocumentedEndpointTests {
 	}
 
 	/**
-	 * Return the fields in the table that follows some words.
+	 * Return the fields listed in the table that follows the given text.
 	 */
 	private static List<String> documented(String words) throws IOException {
 		String document = Files.readString(PROJECT.resolve("docs/operations.md"));
@@ -128,7 +128,8 @@ class DocumentedEndpointTests {
 	}
 
 	/**
-	 * Return the fields of a record, in place of a list the fields of its items.
+	 * Return the field names of a record. A list of records is expanded to the fields of
+	 * its items.
 	 */
 	private static List<String> fields(Class<?> record) {
 		List<String> fields = new ArrayList<>();

@@ -26,7 +26,7 @@ class GossipEndpointTests {
 	private final GossipEndpoint endpoint = new GossipEndpoint(List.of(this.service, this.stopped));
 
 	@Test
-	void allClustersAreShown() {
+	void shouldListAllClusters() {
 		assertThat(this.endpoint.gossip().clusters()).containsOnlyKeys("default", "audit");
 		assertThat(this.endpoint.gossip().clusters().get("default")).isEqualTo(this.endpoint.cluster("default"));
 	}
@@ -88,7 +88,7 @@ class GossipEndpointTests {
 	}
 
 	@Test
-	void twoClustersWithOneNameAreRefused() {
+	void whenTwoClustersHaveTheSameNameShouldFail() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new GossipEndpoint(List.of(this.service, this.service)))
 			.withMessageContainingAll("'default'", "GossipClusterBuilder", "cluster(name)");
 	}

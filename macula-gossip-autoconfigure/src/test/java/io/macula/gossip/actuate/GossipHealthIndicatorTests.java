@@ -33,7 +33,7 @@ class GossipHealthIndicatorTests {
 	}
 
 	@Test
-	void whenThereIsAProblemShouldBeDownAndSayWhich() {
+	void whenServiceHasAProblemShouldBeDownAndReportIt() {
 		Health health = health(TestGossipClusterService.create("default", true, List.of("it rains")), 0);
 		assertThat(health.getStatus()).isEqualTo(Status.DOWN);
 		assertThat(health.getDetails()).containsEntry("problems", List.of("it rains"));
@@ -48,7 +48,7 @@ class GossipHealthIndicatorTests {
 	}
 
 	@Test
-	void whenItWasNeverStartedShouldBeUnknownSoThatTheApplicationIsUp() {
+	void whenNeverStartedShouldBeUnknownAndKeepApplicationHealthUp() {
 		GossipClusterService service = service(false);
 		given(service.getStatus())
 			.willReturn(GossipStatus.builder(GROUP).lifecycle(GossipStatus.Lifecycle.NOT_STARTED).build());

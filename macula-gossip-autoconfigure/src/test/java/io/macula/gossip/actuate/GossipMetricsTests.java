@@ -51,7 +51,7 @@ class GossipMetricsTests {
 	}
 
 	@Test
-	void announcementsAreCountedByDirectionAndResult() {
+	void shouldCountAnnouncementsByDirectionAndResult() {
 		given(this.service.getAnnouncementCount(AnnouncementResult.FORGED)).willReturn(7L);
 		assertThat(this.registry.get("macula.gossip.announcements")
 			.tags("cluster", "default", "direction", "received", "result", "forged")
@@ -62,7 +62,7 @@ class GossipMetricsTests {
 	}
 
 	@Test
-	void theDocumentationNamesEveryMeterWithItsTags() throws IOException {
+	void documentationShouldListEveryMeterWithItsTags() throws IOException {
 		String table = Files.readString(Path.of("..", "docs", "operations.md")).split("The integrations add these")[0];
 		Map<String, Set<String>> documented = new TreeMap<>();
 		METER.matcher(table).results().forEach((meter) -> {
@@ -81,14 +81,14 @@ class GossipMetricsTests {
 	}
 
 	@Test
-	void nodesAreCountedByState() {
+	void shouldCountNodesByState() {
 		assertThat(nodes("connected")).isEqualTo(1);
 		assertThat(nodes("suspected")).isEqualTo(1);
 		assertThat(nodes("discovered")).isZero();
 	}
 
 	@Test
-	void eventsAreCountedByType() {
+	void shouldCountEventsByType() {
 		GossipNode node = this.service.getNodes().get(0);
 		this.metrics.onApplicationEvent(new NodeUpEvent(this.service, node));
 		this.metrics.onApplicationEvent(new NodeDownEvent(this.service, node, NodeDownReason.LEFT));
@@ -114,7 +114,7 @@ class GossipMetricsTests {
 	}
 
 	@Test
-	void attemptsToLinkAreTimed() {
+	void shouldTimeConnectionAttempts() {
 		given(this.service.getLinkStatistics())
 			.willReturn(new LinkStatistics(3, 2, Duration.ofMillis(60), Map.of(), 5));
 		FunctionTimer timer = this.registry.get("macula.gossip.connect").tag("cluster", "default").functionTimer();
@@ -125,7 +125,7 @@ class GossipMetricsTests {
 	}
 
 	@Test
-	void droppedMessagesAreCounted() {
+	void shouldCountDroppedMessages() {
 		given(this.service.getMessageStatistics()).willReturn(new MessageStatistics(5));
 		assertThat(
 				this.registry.get("macula.gossip.messages.dropped").tag("cluster", "default").functionCounter().count())

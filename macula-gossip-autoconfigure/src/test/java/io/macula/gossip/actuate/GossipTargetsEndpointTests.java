@@ -22,7 +22,7 @@ class GossipTargetsEndpointTests {
 			"10.77.0.2,http.inactive-port=443 http.scheme=https http.host=orders.example,https://orders.example:443/actuator/prometheus",
 			"10.77.0.2,http.port=-1 http.host=127.0.0.1 management.port=81,http://10.77.0.2:81/actuator/prometheus",
 			"10.77.0.2,http.port=80 management.context-path= prometheus.path=metrics,http://10.77.0.2:80/metrics" })
-	void whenOtherNodesHaveNoValidAddressShouldListThisOne(String address, String metadata, String expected) {
+	void shouldListOnlyNodesWithAValidHttpAddress(String address, String metadata, String expected) {
 		GossipClusterService service = mock(GossipClusterService.class);
 		given(service.getCluster()).willReturn("default");
 		given(service.getTrustedNodes()).willReturn(List.of(node(address, "http.port=eighty"),

@@ -11,7 +11,7 @@ import io.macula.gossip.testing.Loopback;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
 /**
- * Real nodes on the loopback interface, for what Actuator shows of them.
+ * Starts real nodes on the loopback interface for the Actuator tests.
  */
 final class LoopbackNodes implements AutoCloseable {
 

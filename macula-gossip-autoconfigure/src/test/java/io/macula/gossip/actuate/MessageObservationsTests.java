@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * What is observed of calls and handlers.
+ * Tests for {@link MessageObservations}.
  */
 class MessageObservationsTests {
 
@@ -55,10 +55,10 @@ class MessageObservationsTests {
 
 	@Test
 	void shouldObserveCallUntilResponse() {
-		CompletableFuture<String> answer = new CompletableFuture<>();
-		assertThat(this.observations.call("default", NODE, "prices", () -> answer)).isSameAs(answer);
+		CompletableFuture<String> response = new CompletableFuture<>();
+		assertThat(this.observations.call("default", NODE, "prices", () -> response)).isSameAs(response);
 		assertThat(this.observed).isEmpty();
-		answer.complete("42");
+		response.complete("42");
 		assertThat(last()).isEqualTo("macula.gossip.call {cluster=default, handler=prices, outcome=success}");
 		assertThat(this.observed.get(0).getHighCardinalityKeyValues())
 			.containsExactly(KeyValue.of("node", "b@127.0.0.1"));
@@ -67,7 +67,7 @@ class MessageObservationsTests {
 	}
 
 	@Test
-	void theOutcomeOfACallSaysWhatWentWrong() {
+	void whenCallFailsShouldTagOutcomeWithTheReason() {
 		CallException failure = new CallException(Reason.TIMED_OUT, "for the test");
 		this.observations.call("default", NODE, "prices", () -> CompletableFuture.failedFuture(failure));
 		assertThat(last()).endsWith("outcome=timed_out}");
@@ -109,7 +109,7 @@ class MessageObservationsTests {
 	}
 
 	@Test
-	void theOutcomeOfAHandlerSaysWhatWentWrong() {
+	void whenHandlerFailsShouldTagOutcomeWithTheReason() {
 		GossipMessage message = GossipMessage.of(NODE, 1);
 		assertThatExceptionOfType(UnreadableMessageException.class)
 			.isThrownBy(() -> this.observations.handle("default", "prices", message, () -> message.body(String.class)));

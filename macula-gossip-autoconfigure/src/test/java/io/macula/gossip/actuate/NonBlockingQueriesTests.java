@@ -42,8 +42,8 @@ class NonBlockingQueriesTests {
 		SimpleMeterRegistry meters = new SimpleMeterRegistry();
 		new GossipMetrics(Set.of(node)).bindTo(meters);
 		CountDownLatch locked = new CountDownLatch(1);
-		CountDownLatch asked = new CountDownLatch(1);
-		Thread holder = new Thread(() -> hold(lock(node), locked, asked));
+		CountDownLatch queried = new CountDownLatch(1);
+		Thread holder = new Thread(() -> hold(lock(node), locked, queried));
 		holder.start();
 		locked.await();
 		try {
@@ -59,7 +59,7 @@ class NonBlockingQueriesTests {
 			assertThat(lock(node).isLocked()).isTrue();
 		}
 		finally {
-			asked.countDown();
+			queried.countDown();
 			holder.join();
 		}
 	}

@@ -23,7 +23,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Services as an operator might meet them.
+ * Creates {@link GossipClusterService} mocks with a fixed status and fixed members.
  */
 final class TestGossipClusterService {
 
