@@ -5,8 +5,8 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * The application that is processed ahead of time. What comes of it is found by its name
- * where it is in no other class.
+ * The application that {@link AheadOfTimeTests} processes. It is a top-level class so
+ * that Spring can find the generated code by its name.
  */
 @Configuration(proxyBeanMethods = false)
 @ImportAutoConfiguration({ GossipAutoConfiguration.class, GossipEndpointAutoConfiguration.class,
@@ -14,8 +14,8 @@ import org.springframework.context.annotation.Configuration;
 public class AheadOfTimeApplication {
 
 	/**
-	 * Start it.
-	 * @param arguments its arguments
+	 * Start the application.
+	 * @param arguments the command-line arguments
 	 */
 	public static void main(String[] arguments) {
 		SpringApplication.run(AheadOfTimeApplication.class, arguments);

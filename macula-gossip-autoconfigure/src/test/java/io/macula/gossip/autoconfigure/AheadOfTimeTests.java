@@ -34,8 +34,8 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An application whose context was processed ahead of time, as Spring Boot's plugins do
- * it: the code that comes of it is compiled, started, and forms a cluster.
+ * Tests ahead-of-time (AOT) processing, as Spring Boot's build plugins run it. The
+ * generated code must compile, start and form a cluster.
  */
 @Tag("once")
 @Requires(Unix.class)
@@ -46,7 +46,7 @@ class AheadOfTimeTests {
 	private Path directory;
 
 	@Test
-	void theProcessedContextStartsAndFormsACluster() throws Exception {
+	void aotProcessedApplicationShouldStartAndFormACluster() throws Exception {
 		process();
 		compile();
 		int port = Loopback.freePort();
@@ -80,7 +80,7 @@ class AheadOfTimeTests {
 	}
 
 	@Test
-	void whenAFixedPropertyDiffersAtRunTimeShouldWarnAndHonourEnabled() throws Exception {
+	void whenBuildTimePropertyDiffersAtRunTimeShouldWarnAndHonourEnabledFlag() throws Exception {
 		process();
 		compile();
 		assertThat(startUpLog("--macula.gossip.auto-startup=false", "--macula.gossip.cache.names[0]=prices",

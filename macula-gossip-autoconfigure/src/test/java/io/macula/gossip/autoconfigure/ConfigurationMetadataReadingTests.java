@@ -19,13 +19,13 @@ import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * On Java 24 and later, Spring Boot 4.0.0 loads the enums in the annotations of a
- * configuration class before it evaluates the conditions.
+ * Tests that configuration annotations use no enum from an optional dependency. On Java
+ * 24 and later, Spring Boot 4.0.0 loads those enums before it evaluates the conditions.
  */
 class ConfigurationMetadataReadingTests {
 
 	@Test
-	void annotationsShouldNameNoEnumOfAnOptionalDependency() throws IOException {
+	void annotationsShouldNotUseEnumsFromOptionalDependencies() throws IOException {
 		List<AnnotatedTypeMetadata> elements = new ArrayList<>();
 		SimpleMetadataReaderFactory readers = new SimpleMetadataReaderFactory();
 		for (Resource file : new PathMatchingResourcePatternResolver()

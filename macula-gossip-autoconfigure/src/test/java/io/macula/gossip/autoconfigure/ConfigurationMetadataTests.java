@@ -31,7 +31,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What an IDE shows.
+ * Tests the configuration metadata that an IDE shows: descriptions, defaults and value
+ * hints.
  */
 class ConfigurationMetadataTests {
 
@@ -42,7 +43,7 @@ class ConfigurationMetadataTests {
 		.withPropertyValues("macula.gossip.auto-startup=false");
 
 	@Test
-	void everyPropertyHasADescriptionThatIsASentence() {
+	void everyPropertyDescriptionShouldBeASentence() {
 		assertThat(list("properties")).hasSizeGreaterThan(13)
 			.allSatisfy((property) -> assertThat((String) property.get("description")).as("%s", property.get("name"))
 				.isNotBlank()
@@ -52,19 +53,19 @@ class ConfigurationMetadataTests {
 	}
 
 	@Test
-	void theFormerNameOfMinimumNodesIsDeprecated() {
+	void minimumPeersShouldBeDeprecatedInFavourOfMinimumNodes() {
 		List<String> replacements = this.metadata
 			.read("$.properties[?(@.name == 'macula.gossip.health.minimum-peers')].deprecation.replacement");
 		assertThat(replacements).containsExactly("macula.gossip.health.minimum-nodes");
 	}
 
 	/**
-	 * The processor cannot read another jar's Javadoc, so the additional metadata repeats
-	 * it.
+	 * The configuration processor cannot read Javadoc from another jar, so the additional
+	 * metadata file repeats that Javadoc.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "LinkSettings,distribution", "FailureDetectionSettings,failure-detection" })
-	void descriptionsOfTheCoresSettingsShouldEqualTheirJavadoc(String type, String group) throws IOException {
+	void coreSettingDescriptionsShouldEqualTheirJavadoc(String type, String group) throws IOException {
 		String source = Files.readString(Project.SOURCES.get(0).resolve("io/macula/gossip/" + type + ".java"))
 			.replaceAll("\\s+\\* ", " ");
 		List<String> descriptions = this.metadata
@@ -75,7 +76,7 @@ class ConfigurationMetadataTests {
 	}
 
 	@Test
-	void defaultsAreShown() {
+	void metadataShouldContainDefaultValues() {
 		assertThat(defaultOf("macula.gossip.enabled")).isEqualTo(true);
 		assertThat(defaultOf("macula.gossip.auto-startup")).isEqualTo(true);
 		assertThat(defaultOf("macula.gossip.addr")).isEqualTo(Protocol.MACULA.defaultAddr());
@@ -89,11 +90,11 @@ class ConfigurationMetadataTests {
 	}
 
 	/**
-	 * But for the group, whose default is the protocol's.
+	 * {@code addr} is excluded, because its default depends on the protocol.
 	 */
 	@Test
 	void documentedDefaultsShouldEqualActualDefaults() {
-		Map<String, Object> defaults = ours().stream()
+		Map<String, Object> defaults = gossipProperties().stream()
 			.filter((property) -> property.get("defaultValue") != null)
 			.collect(Collectors.toMap((property) -> (String) property.get("name"),
 					(property) -> property.get("defaultValue")));
@@ -108,7 +109,7 @@ class ConfigurationMetadataTests {
 
 	@Test
 	void whenPropertyHasNoDefaultShouldDescribeUnsetBehaviour() {
-		assertThat(ours()).filteredOn((property) -> property.get("defaultValue") == null)
+		assertThat(gossipProperties()).filteredOn((property) -> property.get("defaultValue") == null)
 			.filteredOn((property) -> !isCollection(property) && property.get("deprecation") == null)
 			.isNotEmpty()
 			.allSatisfy((property) -> assertThat((String) property.get("description")).as("%s", property.get("name"))
@@ -117,7 +118,7 @@ class ConfigurationMetadataTests {
 	}
 
 	@Test
-	void everyGroupHasADescriptionThatIsASentence() {
+	void everyGroupDescriptionShouldBeASentence() {
 		assertThat(list("groups")).hasSizeGreaterThan(4)
 			.allSatisfy((group) -> assertThat((String) group.get("description")).as("%s", group.get("name"))
 				.isNotBlank()
@@ -125,9 +126,9 @@ class ConfigurationMetadataTests {
 	}
 
 	@Test
-	void everyPropertyOfAnEnumHasItsConstantsAsHints() throws ClassNotFoundException {
+	void everyEnumPropertyShouldOfferItsConstantsAsHints() throws ClassNotFoundException {
 		int enums = 0;
-		for (Map<String, Object> property : ours()) {
+		for (Map<String, Object> property : gossipProperties()) {
 			if (((String) property.get("type")).startsWith("io.macula.gossip.")) {
 				enums++;
 				Object[] constants = Class.forName((String) property.get("type")).getEnumConstants();
@@ -150,7 +151,7 @@ class ConfigurationMetadataTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "addr", "peers" })
-	void theDocumentationShowsTheSameAddresses(String property) throws IOException {
+	void hintedAddressesShouldAppearInTheDocumentation(String property) throws IOException {
 		String documentation = Files.readString(Path.of("..", "docs", "properties.md"))
 				+ Files.readString(Path.of("..", "docs", "networks.md"));
 		assertThat(valuesFor("macula.gossip." + property)).isNotEmpty()
@@ -158,13 +159,13 @@ class ConfigurationMetadataTests {
 	}
 
 	@Test
-	void hintsAreForPropertiesThatExist() {
+	void hintsShouldReferToExistingProperties() {
 		List<Object> names = list("properties").stream().map((property) -> property.get("name")).toList();
 		assertThat(list("hints")).hasSizeGreaterThan(2)
 			.allSatisfy((hint) -> assertThat(names).contains(hint.get("name")));
 	}
 
-	private List<Map<String, Object>> ours() {
+	private List<Map<String, Object>> gossipProperties() {
 		return list("properties").stream()
 			.filter((property) -> ((String) property.get("name")).startsWith("macula.gossip."))
 			.toList();

@@ -36,7 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Settings as people type them, loaded from real files and environment variables.
+ * Tests the warnings and errors for common configuration mistakes. The settings are
+ * loaded as from real files and environment variables.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class ConfigurationMistakesTests {
@@ -89,7 +90,7 @@ class ConfigurationMistakesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "secret=${KEY}", "accepted-secrets=${KEY}", "distribution.accepted-cookies[0]=${KEY}" })
-	void whenAKeyFromAVariableContainsAPlaceholderShouldShowNoPartOfIt(String line) {
+	void whenKeyFromVariableContainsPlaceholderShouldFailWithoutRevealingKey(String line) {
 		environment(properties(line), Map.of("KEY", "ab${hush}cd")).run((context) -> {
 			assertThat(context).getFailure().hasRootCauseInstanceOf(GossipConfigurationException.class);
 			for (Throwable cause = context.getStartupFailure(); cause != null; cause = cause.getCause()) {
@@ -107,7 +108,7 @@ class ConfigurationMistakesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "hush,hush", "hush\n" })
-	void whenAcceptedSecretsAreSplitOrTrimmedShouldNameTheIndexedForm(String value) {
+	void whenAcceptedSecretsAreSplitOrTrimmedShouldSuggestIndexedVariable(String value) {
 		assertThat(warnings(environment(this.contextRunner,
 				Map.of("MACULA_GOSSIP_SECRET", "new", "MACULA_GOSSIP_ACCEPTEDSECRETS", value))))
 			.singleElement()
@@ -117,7 +118,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenAnAcceptedSecretIsIndexedShouldKeepItAsItIs() {
+	void whenAcceptedSecretIsIndexedShouldNotSplitOrTrimIt() {
 		environment(this.contextRunner,
 				Map.of("MACULA_GOSSIP_SECRET", "new", "MACULA_GOSSIP_ACCEPTEDSECRETS_0", "a,b\n"))
 			.run((context) -> assertThat(context.getBean(GossipProperties.class).getAcceptedSecrets())
@@ -136,7 +137,7 @@ class ConfigurationMistakesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "$HUSH", "$(HUSH)", "%HUSH%" })
-	void whenVariableHasAnotherSyntaxShouldWarn(String value) {
+	void whenVariableUsesNonSpringSyntaxShouldWarn(String value) {
 		assertThat(warnings(properties("secret=" + value))).singleElement()
 			.asString()
 			.contains("${NAME}")
@@ -194,7 +195,7 @@ class ConfigurationMistakesTests {
 			macula.secret,                     macula.gossip.secret
 			spring.macula.gossip.secret,       macula.gossip.secret
 			""")
-	void whenPropertyIsUnknownShouldSuggestTheNearest(String name, String nearest) {
+	void whenPropertyIsUnknownShouldSuggestClosestName(String name, String nearest) {
 		assertThat(warnings(this.contextRunner.withPropertyValues(name + "=hush"))).singleElement()
 			.asString()
 			.contains("'" + nearest + "'?")
@@ -212,7 +213,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenSeparatorIsMissingShouldNotShowTheKey() {
+	void whenArgumentLacksEqualsSignShouldWarnWithoutRevealingSecret() {
 		assertThat(warnings(load(new SimpleCommandLinePropertySource("--macula.gossip.secret:hush")))).singleElement()
 			.asString()
 			.contains("macula.gossip.secret")
@@ -222,7 +223,7 @@ class ConfigurationMistakesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "interval: 15", "distribution.connect-timeout: 5", "distribution.tick-time: '120'",
 			"failure-detection.probe-timeout: ${TIMEOUT:2}" })
-	void whenDurationLooksLikeSecondsShouldNameTheUnit(String line) {
+	void whenUnitlessDurationLooksLikeSecondsShouldWarnThatItMeansMilliseconds(String line) {
 		assertThat(warnings(yaml(line))).singleElement().asString().contains("milliseconds");
 	}
 
@@ -267,7 +268,7 @@ class ConfigurationMistakesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "yes, true", "on, true", "'false ', false", "off, false" })
-	void whenEnabledIsSpeltDifferentlyShouldReadItAsSpringBootDoes(String value, boolean enabled) {
+	void enabledPropertyShouldAcceptSpringBootBooleanSpellings(String value, boolean enabled) {
 		properties("enabled=" + value)
 			.run((context) -> assertThat(context.containsBean("gossipClusterService")).isEqualTo(enabled));
 	}

@@ -46,9 +46,9 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Every kind of web server, with and without Actuator, Micrometer and Jackson: the
- * application starts with all auto-configurations that are left, another node links to it
- * and is told where its server is, and there is of Actuator's what there is place for.
+ * Tests every web application type, with and without Actuator, Micrometer and Jackson. In
+ * each combination the application must start, link to another node and publish its HTTP
+ * port. An Actuator bean must exist only if its dependencies are present.
  */
 @Tag("once")
 @Tag("slow")
@@ -135,12 +135,12 @@ class ContextCombinationsTests {
 				assertThat(context.containsBean("gossipHealthContributor")).isEqualTo(combination.actuator());
 				assertThat(context.getBeansOfType(GossipMetrics.class)).hasSize(combination.micrometer() ? 1 : 0);
 				if (port != null && combination.actuator() && combination.jackson()) {
-					assertThat(membersThatTheEndpointShows(port)).containsExactly("other@127.0.0.1");
+					assertThat(endpointMembers(port)).containsExactly("other@127.0.0.1");
 				}
 			});
 	}
 
-	private static List<String> membersThatTheEndpointShows(String port) throws Exception {
+	private static List<String> endpointMembers(String port) throws Exception {
 		HttpResponse<String> response = HTTP.send(
 				HttpRequest.newBuilder(URI.create("http://127.0.0.1:%s/actuator/gossip".formatted(port))).build(),
 				HttpResponse.BodyHandlers.ofString());
@@ -149,7 +149,7 @@ class ContextCombinationsTests {
 	}
 
 	/**
-	 * What serves HTTP.
+	 * The type of web application.
 	 */
 	enum Web {
 
@@ -158,17 +158,17 @@ class ContextCombinationsTests {
 	}
 
 	/**
-	 * What is on the class path.
+	 * A web application type and a set of optional dependencies.
 	 *
-	 * @param web what serves HTTP
-	 * @param actuator whether Actuator is there
-	 * @param micrometer whether Micrometer is there
-	 * @param jackson whether Jackson is there
+	 * @param web the type of web application
+	 * @param actuator whether Actuator is on the class path
+	 * @param micrometer whether Micrometer is on the class path
+	 * @param jackson whether Jackson is on the class path
 	 */
 	record Combination(Web web, boolean actuator, boolean micrometer, boolean jackson) {
 
 		/**
-		 * Return the packages of what is not there.
+		 * Return the packages to hide from the class loader.
 		 */
 		String[] missing() {
 			List<String> missing = new ArrayList<>();
@@ -188,7 +188,7 @@ class ContextCombinationsTests {
 		}
 
 		/**
-		 * Return the auto-configurations of the jars that are not there.
+		 * Return the auto-configurations in the hidden packages, separated by commas.
 		 */
 		String missingAutoConfigurations() {
 			List<String> missing = List.of(missing());
@@ -202,7 +202,7 @@ class ContextCombinationsTests {
 	}
 
 	/**
-	 * An application that has nothing of its own.
+	 * An application with only auto-configured beans.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration

@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Who hears of events where contexts have parents and children.
+ * Tests the delivery of membership events in a hierarchy of application contexts.
  */
 class ContextTreeTests {
 
@@ -44,17 +44,18 @@ class ContextTreeTests {
 			this.contextRunner.withParent(parent).withUserConfiguration(Listeners.class).run((context) -> {
 				try (AnnotationConfigApplicationContext child = context(context.getSourceApplicationContext());
 						AnnotationConfigApplicationContext grandchild = context(child)) {
-					whileAnotherIsUp(() -> {
+					whileSecondNodeIsUp(() -> {
 						Listeners last = grandchild.getBean(Listeners.class);
-						Awaitility.await().until(() -> !last.listened.isEmpty());
+						Awaitility.await().until(() -> !last.fromGossipListener.isEmpty());
 					});
 					for (ApplicationContext each : List.of(parent, context, child, grandchild)) {
-						assertThat(each.getBean(Listeners.class).annotated)
+						assertThat(each.getBean(Listeners.class).fromEventListener)
 							.containsExactly(NodeName.of("second@127.0.0.1"));
 					}
-					// Spring lets a bean hide the parent's of the same name
+					// The parent is omitted, because a child's listener bean hides the
+					// parent's bean of the same name
 					for (ApplicationContext each : List.of(context, child, grandchild)) {
-						assertThat(each.getBean(Listeners.class).listened)
+						assertThat(each.getBean(Listeners.class).fromGossipListener)
 							.containsExactly(NodeName.of("second@127.0.0.1"));
 					}
 				}
@@ -66,8 +67,8 @@ class ContextTreeTests {
 	void whenOnlyParentHasListenerShouldDeliverEvents() {
 		try (AnnotationConfigApplicationContext parent = context(null)) {
 			this.contextRunner.withParent(parent)
-				.run((context) -> whileAnotherIsUp(
-						() -> Awaitility.await().until(() -> !parent.getBean(Listeners.class).listened.isEmpty())));
+				.run((context) -> whileSecondNodeIsUp(
+						() -> Awaitility.await().until(() -> !parent.getBean(Listeners.class).fromGossipListener.isEmpty())));
 		}
 	}
 
@@ -76,10 +77,10 @@ class ContextTreeTests {
 		this.contextRunner.run((context) -> {
 			try (AnnotationConfigApplicationContext child = context(context.getSourceApplicationContext(),
 					ScopedListener.class)) {
-				ScopedListener.heard.clear();
-				whileAnotherIsUp(() -> Awaitility.await().until(() -> !ScopedListener.heard.isEmpty()));
-				Awaitility.await().until(() -> ScopedListener.heard.contains(GossipEvent.Kind.DOWN));
-				assertThat(ScopedListener.heard).startsWith(GossipEvent.Kind.UP, GossipEvent.Kind.DOWN);
+				ScopedListener.received.clear();
+				whileSecondNodeIsUp(() -> Awaitility.await().until(() -> !ScopedListener.received.isEmpty()));
+				Awaitility.await().until(() -> ScopedListener.received.contains(GossipEvent.Kind.DOWN));
+				assertThat(ScopedListener.received).startsWith(GossipEvent.Kind.UP, GossipEvent.Kind.DOWN);
 			}
 		});
 	}
@@ -90,14 +91,14 @@ class ContextTreeTests {
 			AnnotationConfigApplicationContext child = context(context.getSourceApplicationContext());
 			Listeners listeners = child.getBean(Listeners.class);
 			child.close();
-			whileAnotherIsUp(
-					() -> Awaitility.await().until(() -> !context.getBean(Listeners.class).listened.isEmpty()));
-			assertThat(listeners.annotated).isEmpty();
-			assertThat(listeners.listened).isEmpty();
+			whileSecondNodeIsUp(
+					() -> Awaitility.await().until(() -> !context.getBean(Listeners.class).fromGossipListener.isEmpty()));
+			assertThat(listeners.fromEventListener).isEmpty();
+			assertThat(listeners.fromGossipListener).isEmpty();
 		});
 	}
 
-	private void whileAnotherIsUp(Runnable check) {
+	private void whileSecondNodeIsUp(Runnable check) {
 		this.contextRunner.withPropertyValues("macula.gossip.node-name=second@127.0.0.1").run((second) -> {
 			assertThat(second.getBean(GossipClusterService.class).isRunning()).isTrue();
 			check.run();
@@ -117,18 +118,18 @@ class ContextTreeTests {
 	}
 
 	/**
-	 * Remembers who came up.
+	 * Records the nodes that come up, through both kinds of listener.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	static class Listeners {
 
-		final List<NodeName> annotated = new CopyOnWriteArrayList<>();
+		final List<NodeName> fromEventListener = new CopyOnWriteArrayList<>();
 
-		final List<NodeName> listened = new CopyOnWriteArrayList<>();
+		final List<NodeName> fromGossipListener = new CopyOnWriteArrayList<>();
 
 		@EventListener
 		void up(NodeUpEvent event) {
-			this.annotated.add(event.getNode().name());
+			this.fromEventListener.add(event.getNode().name());
 		}
 
 		@Bean
@@ -137,7 +138,7 @@ class ContextTreeTests {
 
 				@Override
 				public void onNodeUp(NodeUpEvent event) {
-					Listeners.this.listened.add(event.getNode().name());
+					Listeners.this.fromGossipListener.add(event.getNode().name());
 				}
 
 			};
@@ -146,22 +147,23 @@ class ContextTreeTests {
 	}
 
 	/**
-	 * Remembers what happened, each time in another instance.
+	 * A prototype-scoped listener. Each event reaches a new instance, so the list of
+	 * received events is static.
 	 */
 	@Component
 	@Scope(scopeName = "prototype", proxyMode = ScopedProxyMode.TARGET_CLASS)
 	static class ScopedListener implements GossipListener {
 
-		static final List<GossipEvent.Kind> heard = new CopyOnWriteArrayList<>();
+		static final List<GossipEvent.Kind> received = new CopyOnWriteArrayList<>();
 
 		@Override
 		public void onNodeUp(NodeUpEvent event) {
-			heard.add(event.getKind());
+			received.add(event.getKind());
 		}
 
 		@Override
 		public void onNodeDown(NodeDownEvent event) {
-			heard.add(event.getKind());
+			received.add(event.getKind());
 		}
 
 	}

@@ -32,9 +32,9 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An application that Spring Boot's devtools restart within its process, where it has
- * this starter as a jar, whose classes stay: to the others it goes and comes once, and of
- * its first run nothing is left. The build puts devtools into {@code target/devtools}.
+ * Tests an in-process restart by Spring Boot devtools. The starter is in a jar, so its
+ * classes are not reloaded. Other nodes must see the application leave and rejoin once,
+ * and no thread may leak. The build copies devtools to {@code target/devtools}.
  */
 @Tag("once")
 @Requires(Unix.class)
@@ -82,11 +82,11 @@ class DevtoolsRestartTests {
 			.ttl(0)
 			.port(this.port)
 			.links((links) -> links.setEpmdPort(this.epmdPort))
-			.listener(GossipListener.of(this::note))
+			.listener(GossipListener.of(this::recordEvent))
 			.build();
 	}
 
-	private void note(GossipEvent event) {
+	private void recordEvent(GossipEvent event) {
 		if (event instanceof NodeUpEvent) {
 			this.seen.add("up");
 		}
@@ -115,7 +115,7 @@ class DevtoolsRestartTests {
 	}
 
 	/**
-	 * The application.
+	 * The application that devtools restarts.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration(GossipAutoConfiguration.class)
@@ -129,10 +129,10 @@ class DevtoolsRestartTests {
 		}
 
 		/**
-		 * Start it, tell who runs it and which threads there are for good, and restart it
-		 * when a line is read.
-		 * @param arguments its arguments
-		 * @throws Exception if devtools are not there
+		 * Start the application, and print its class loader and long-lived threads.
+		 * Restart it when a line arrives on standard input.
+		 * @param arguments the command-line arguments
+		 * @throws Exception if devtools is not on the class path
 		 */
 		public static void main(String[] arguments) throws Exception {
 			SpringApplication.run(Application.class, arguments);
@@ -146,7 +146,7 @@ class DevtoolsRestartTests {
 		}
 
 		/**
-		 * Return the threads that a node has as long as it runs and is linked.
+		 * Return the names of the long-lived threads of a running, linked node.
 		 */
 		private static List<String> threads() {
 			return Thread.getAllStackTraces()

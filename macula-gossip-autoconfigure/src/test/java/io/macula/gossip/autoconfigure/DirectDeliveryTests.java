@@ -19,7 +19,7 @@ import static org.mockito.Mockito.mockStatic;
 class DirectDeliveryTests {
 
 	@Test
-	void whenSpringsMethodsAreMissingShouldPublishThroughTheMulticaster() throws Exception {
+	void whenSpringInternalMethodsAreMissingShouldPublishThroughMulticaster() throws Exception {
 		Class<?> delivery;
 		ClassLoader loader = new OverridingClassLoader(getClass().getClassLoader()) {
 

@@ -39,8 +39,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What the documentation says of properties, held against the metadata and against the
- * application that starts with them.
+ * Tests the documented properties. They must match the configuration metadata, and each
+ * YAML snippet must start an application.
  */
 class DocumentedPropertiesTests {
 
@@ -54,7 +54,10 @@ class DocumentedPropertiesTests {
 
 	private static final Pattern FENCED = Pattern.compile("(?m)^```.*?^```$", Pattern.DOTALL);
 
-	/** A name in code, alone or with a value, in full or from the part that has parts. */
+	/**
+	 * Matches a property name in backticks, with or without a value. The prefix is
+	 * optional for the listed groups.
+	 */
 	private static final Pattern NAME = Pattern
 		.compile("`((?:macula\\.gossip|distribution|failure-detection|health)\\.[a-z.*-]+)(?:=[^`]*)?`");
 
@@ -63,7 +66,7 @@ class DocumentedPropertiesTests {
 		.withPropertyValues("macula.gossip.auto-startup=false", "MACULA_GOSSIP_SECRET=secret", "COOKIE=cookie");
 
 	@Test
-	void theTableNamesEveryPropertyWithItsDefault() throws IOException {
+	void propertyTableShouldListEveryPropertyWithItsDefault() throws IOException {
 		String table = Files.readString(PROJECT.resolve("docs/properties.md"));
 		Map<String, String> documented = new TreeMap<>();
 		ROW.matcher(table)
@@ -97,7 +100,7 @@ class DocumentedPropertiesTests {
 	}
 
 	@TestFactory
-	Stream<DynamicTest> everyYamlSnippetStartsAnApplication() throws IOException {
+	Stream<DynamicTest> everyYamlSnippetShouldStartAnApplication() throws IOException {
 		List<DynamicTest> tests = new ArrayList<>();
 		for (Path document : documents()) {
 			YAML.matcher(Files.readString(document))
@@ -133,8 +136,8 @@ class DocumentedPropertiesTests {
 	}
 
 	/**
-	 * Return the names of the meters and observations without the prefix, from the lists
-	 * that the tests of these hold against the code.
+	 * Return the documented meter and observation names, without the prefix. Other tests
+	 * compare those names with the code.
 	 */
 	private static List<String> meters() throws IOException {
 		String list = Files.readString(PROJECT.resolve("docs/operations.md"))
@@ -145,8 +148,8 @@ class DocumentedPropertiesTests {
 	}
 
 	/**
-	 * Return an attribute of the properties that a filter lets through, by their names
-	 * without the prefix.
+	 * Return one attribute of each property that matches a JsonPath filter. The keys are
+	 * the property names without the prefix.
 	 */
 	private static Map<String, Object> properties(String filter, String attribute) throws IOException {
 		try (InputStream metadata = Objects.requireNonNull(DocumentedPropertiesTests.class.getClassLoader()

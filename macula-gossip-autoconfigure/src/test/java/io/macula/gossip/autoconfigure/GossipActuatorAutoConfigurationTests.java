@@ -20,7 +20,9 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Endpoint, health and meters, each gated by itself.
+ * Tests for {@link GossipEndpointAutoConfiguration},
+ * {@link GossipHealthContributorAutoConfiguration} and
+ * {@link GossipMetricsAutoConfiguration}. Each has its own conditions.
  */
 class GossipActuatorAutoConfigurationTests {
 
@@ -42,13 +44,13 @@ class GossipActuatorAutoConfigurationTests {
 	}
 
 	@Test
-	void whenHealthIsThereShouldContribute() {
+	void whenHealthModuleIsPresentShouldCreateHealthIndicator() {
 		this.contextRunner.run((context) -> assertThat(context.getBean("gossipHealthContributor"))
 			.isInstanceOf(GossipHealthIndicator.class));
 	}
 
 	@Test
-	void whenHealthIsDisabledShouldNotContribute() {
+	void whenHealthIsDisabledShouldNotCreateHealthIndicator() {
 		this.contextRunner.withPropertyValues("management.health.gossip.enabled=false")
 			.run((context) -> assertThat(context).doesNotHaveBean("gossipHealthContributor"));
 	}
@@ -67,13 +69,13 @@ class GossipActuatorAutoConfigurationTests {
 	}
 
 	@Test
-	void whenThereIsARegistryShouldMeasure() {
+	void whenMeterRegistryIsPresentShouldCreateMetrics() {
 		this.contextRunner.withBean(MeterRegistry.class, SimpleMeterRegistry::new)
 			.run((context) -> assertThat(context).hasSingleBean(GossipMetrics.class));
 	}
 
 	@Test
-	void whenThereIsNoRegistryShouldNotMeasure() {
+	void whenMeterRegistryIsMissingShouldNotCreateMetrics() {
 		this.contextRunner.run((context) -> assertThat(context).doesNotHaveBean(GossipMetrics.class));
 	}
 

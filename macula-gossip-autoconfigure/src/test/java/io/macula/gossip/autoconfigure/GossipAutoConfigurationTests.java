@@ -83,9 +83,9 @@ class GossipAutoConfigurationTests {
 				.run((second) -> {
 					ListenerConfiguration listeners = first.getBean(ListenerConfiguration.class);
 					NodeName name = NodeName.of("second@127.0.0.1");
-					Awaitility.await().until(() -> listeners.listened.contains(name));
-					assertThat(listeners.annotated).containsExactly(name);
-					assertThat(listeners.connectedWhenTold).containsExactly(name);
+					Awaitility.await().until(() -> listeners.fromGossipListener.contains(name));
+					assertThat(listeners.fromEventListener).containsExactly(name);
+					assertThat(listeners.connectedAtNodeUp).containsExactly(name);
 				}));
 	}
 
@@ -111,7 +111,7 @@ class GossipAutoConfigurationTests {
 	}
 
 	@Test
-	void propertiesHaveTheDefaultsOfTheBuilder() {
+	void propertyDefaultsShouldMatchBuilderDefaults() {
 		GossipProperties properties = new GossipProperties();
 		assertThat(properties.getAddr()).isNull();
 		assertThat(properties.getPort()).isEqualTo(45892);
@@ -173,7 +173,7 @@ class GossipAutoConfigurationTests {
 	}
 
 	@Test
-	void theApplicationsOwnSchedulingIsUntouched() {
+	void shouldNotReplaceApplicationSchedulerOrExecutor() {
 		this.contextRunner
 			.withConfiguration(
 					AutoConfigurations.of(TaskSchedulingAutoConfiguration.class, TaskExecutionAutoConfiguration.class))
@@ -185,7 +185,7 @@ class GossipAutoConfigurationTests {
 	}
 
 	/**
-	 * As where an application has an executor that is none of Spring's.
+	 * Covers an application whose executor is a plain JDK one, not a Spring class.
 	 */
 	@Test
 	void applicationTasksShouldNotRunOnTheGossipScheduler() {
@@ -209,7 +209,7 @@ class GossipAutoConfigurationTests {
 	}
 
 	@Test
-	void whenThereIsASourceOfPeersShouldAnnounceToThem() {
+	void whenPeerSourceBeanIsDefinedShouldAddItsPeers() {
 		this.contextRunner.withPropertyValues("macula.gossip.peers=127.0.0.3")
 			.withBean("cloud", GossipPeerSource.class, () -> () -> List.of("127.0.0.2:7"))
 			.run((context) -> {
@@ -228,16 +228,16 @@ class GossipAutoConfigurationTests {
 	@Configuration(proxyBeanMethods = false)
 	static class ListenerConfiguration {
 
-		final List<NodeName> annotated = new CopyOnWriteArrayList<>();
+		final List<NodeName> fromEventListener = new CopyOnWriteArrayList<>();
 
-		final List<NodeName> listened = new CopyOnWriteArrayList<>();
+		final List<NodeName> fromGossipListener = new CopyOnWriteArrayList<>();
 
-		final List<NodeName> connectedWhenTold = new ArrayList<>();
+		final List<NodeName> connectedAtNodeUp = new ArrayList<>();
 
 		@Order(1)
 		@EventListener
 		void up(NodeUpEvent event) {
-			this.annotated.add(event.getNode().name());
+			this.fromEventListener.add(event.getNode().name());
 		}
 
 		@Order(2)
@@ -247,7 +247,8 @@ class GossipAutoConfigurationTests {
 		}
 
 		/**
-		 * Needs the service, which in turn is given the listeners.
+		 * Creates a dependency cycle: this listener needs the service, and the service
+		 * needs its listeners.
 		 */
 		@Bean
 		GossipListener gossipListener(GossipClusterService service) {
@@ -255,8 +256,8 @@ class GossipAutoConfigurationTests {
 
 				@Override
 				public void onNodeUp(NodeUpEvent event) {
-					ListenerConfiguration.this.connectedWhenTold.addAll(service.getConnected());
-					ListenerConfiguration.this.listened.add(event.getNode().name());
+					ListenerConfiguration.this.connectedAtNodeUp.addAll(service.getConnected());
+					ListenerConfiguration.this.fromGossipListener.add(event.getNode().name());
 				}
 
 			};

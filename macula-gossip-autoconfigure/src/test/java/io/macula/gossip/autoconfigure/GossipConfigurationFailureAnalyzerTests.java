@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * What stands on the console when a setting cannot work.
+ * Tests the failure report that is printed at start-up when a setting is invalid.
  */
 @Tag("once")
 @ExtendWith(OutputCaptureExtension.class)
@@ -42,7 +42,7 @@ class GossipConfigurationFailureAnalyzerTests {
 
 	@ParameterizedTest
 	@MethodSource("wrongValues")
-	void aWrongValueIsReportedWithPropertyValueOriginAndRemedy(String property, String value, String problem,
+	void whenValueIsInvalidShouldReportPropertyOriginProblemAndAction(String property, String value, String problem,
 			String remedy, CapturedOutput output) {
 		run("--macula.gossip." + property + "=" + value);
 		assertThat(output).contains("APPLICATION FAILED TO START")
@@ -70,7 +70,7 @@ class GossipConfigurationFailureAnalyzerTests {
 			"leader.Leadership,true,Set macula.gossip.leader.enabled=true",
 			"cache.ClusterCaches,true,Set macula.gossip.cache.names=",
 			"beam.PhoenixPubSub,true,Set macula.gossip.phoenix.pubsub=" })
-	void whenAPropertySwitchesABeanOffShouldNameIt(String type, boolean enabled, String advice, CapturedOutput output)
+	void whenRequiredBeanIsDisabledShouldNameTheProperty(String type, boolean enabled, String advice, CapturedOutput output)
 			throws ClassNotFoundException {
 		ResolvableType wanted = ResolvableType.forClass(Class.forName("io.macula.gossip." + type));
 		SpringApplication application = new SpringApplication(TestConfiguration.class);
@@ -83,7 +83,7 @@ class GossipConfigurationFailureAnalyzerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "secret", "accepted-secrets", "distribution.cookie", "distribution.accepted-cookies" })
-	void whenTheVariableOfAKeyIsNotSetShouldSuggestNoDefault(String property, CapturedOutput output) {
+	void whenSecretOrCookieVariableIsUnsetShouldNotSuggestADefaultValue(String property, CapturedOutput output) {
 		run("--macula.gossip." + property + "=${UNSET_KEY}");
 		assertThat(output).contains("Set UNSET_KEY in the environment", "training run").doesNotContain(":default");
 	}
@@ -98,7 +98,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void anEmptySecretIsReported(CapturedOutput output) {
+	void whenSecretIsEmptyShouldReportIt(CapturedOutput output) {
 		run("--macula.gossip.secret=");
 		assertThat(output).contains("Configuration property 'macula.gossip.secret'")
 			.contains("The secret is empty.")
@@ -123,7 +123,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void metadataThatIsTooLongIsReported(CapturedOutput output) {
+	void whenMetadataValueIsTooLongShouldReportIt(CapturedOutput output) {
 		run("--macula.gossip.metadata.note=" + "x".repeat(1025));
 		assertThat(output).contains("Configuration property 'macula.gossip.metadata'")
 			.contains("'note'", "1024 characters");
@@ -208,8 +208,8 @@ class GossipConfigurationFailureAnalyzerTests {
 	public static class TestConfiguration {
 
 		/**
-		 * Start the application in a process of its own.
-		 * @param arguments its arguments
+		 * Start the application. A test runs this method in a child process.
+		 * @param arguments the command-line arguments
 		 */
 		public static void main(String[] arguments) {
 			SpringApplication application = new SpringApplication(TestConfiguration.class);

@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.mockito.Mockito.mock;
 
 /**
- * Methods of beans that handle messages.
+ * Tests for bean methods annotated with {@link GossipHandler}.
  */
 class GossipHandlerTests {
 

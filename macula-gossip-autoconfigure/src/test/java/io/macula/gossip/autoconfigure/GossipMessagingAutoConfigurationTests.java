@@ -45,7 +45,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What messages have of an application: its Jackson and its observations.
+ * Tests for {@link GossipJacksonAutoConfiguration} and
+ * {@link GossipObservationAutoConfiguration}. Messaging must use the application's JSON
+ * mapper and observation registry.
  */
 class GossipMessagingAutoConfigurationTests {
 
@@ -78,7 +80,7 @@ class GossipMessagingAutoConfigurationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "\1\2\3", "AQID" })
-	void textOfAMapIsNotReadAsBytesOfARecord(String text) {
+	void whenMapValueIsTextShouldNotReadItIntoAByteField(String text) {
 		MessageCodec codec = new MessageCodec(new JacksonMessageConverter(JsonMapper.shared()));
 		for (Class<?> type : List.of(Bytes.class, BoxedBytes.class, BufferedBytes.class)) {
 			assertUnreadable(codec, MapTerm.of(AtomTerm.of("data"), BinaryTerm.ofUtf8(text)), type);
@@ -139,7 +141,7 @@ class GossipMessagingAutoConfigurationTests {
 	}
 
 	@Test
-	void whenTheApplicationHasAConverterShouldUseNoOther() {
+	void whenApplicationDefinesAConverterShouldUseIt() {
 		this.contextRunner.withBean(GossipMessageConverter.class, OwnConverter::new)
 			.run((context) -> assertThat(context.getBean(GossipMessageConverter.class))
 				.isInstanceOf(OwnConverter.class));
@@ -162,7 +164,7 @@ class GossipMessagingAutoConfigurationTests {
 	}
 
 	@Test
-	void whenActuatorObservesShouldMeasureCalls() {
+	void whenObservationIsAutoConfiguredShouldTimeCalls() {
 		this.contextRunner
 			.withConfiguration(AutoConfigurations.of(MetricsAutoConfiguration.class, ObservationAutoConfiguration.class,
 					SimpleMetricsExportAutoConfiguration.class, CompositeMeterRegistryAutoConfiguration.class))

@@ -19,7 +19,8 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * When services start with their context, and when they do not.
+ * Tests when a {@link GossipClusterService} starts and stops with its application
+ * context.
  */
 class GossipStartupTests {
 
@@ -76,7 +77,7 @@ class GossipStartupTests {
 	}
 
 	@Test
-	void whenContextIsPausedAndResumedShouldRejoin() {
+	void whenContextIsStoppedAndStartedShouldRejoin() {
 		this.contextRunner.run((context) -> {
 			GossipClusterService service = context.getBean(GossipClusterService.class);
 			ConfigurableApplicationContext configurable = context.getSourceApplicationContext();
@@ -88,7 +89,7 @@ class GossipStartupTests {
 	}
 
 	/**
-	 * As Spring's tests do with contexts that they keep.
+	 * Spring's test framework pauses and restarts cached contexts in this way.
 	 */
 	@Test
 	void whenContextIsPausedAndRestartedShouldRejoin() {
@@ -114,7 +115,7 @@ class GossipStartupTests {
 	}
 
 	@Test
-	void theServiceStopsBetweenGracefulShutdownAndTheWebServer() {
+	void serviceShouldStopAfterGracefulShutdownAndBeforeWebServer() {
 		this.contextRunner.run((context) -> assertThat(context.getBean(GossipClusterService.class).getPhase())
 			.isStrictlyBetween(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE,
 					WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE));

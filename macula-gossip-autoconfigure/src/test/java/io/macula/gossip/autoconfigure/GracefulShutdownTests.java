@@ -31,7 +31,8 @@ import org.springframework.web.bind.annotation.RestController;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A request that is in flight when shutdown begins can still call another node.
+ * Tests that an HTTP request in flight can still call another node after shutdown has
+ * begun.
  */
 class GracefulShutdownTests {
 

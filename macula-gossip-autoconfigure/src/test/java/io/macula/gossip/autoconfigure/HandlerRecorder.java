@@ -18,7 +18,8 @@ import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
 /**
- * What looks for handlers, and services that remember them.
+ * Test configuration that registers {@code @GossipHandler} methods. It also creates
+ * service mocks that record the registered handlers.
  */
 @Configuration(proxyBeanMethods = false)
 class HandlerRecorder {

@@ -22,7 +22,8 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Methods that cannot handle messages, which end the start with what to do.
+ * Tests that an invalid {@link GossipHandler} method fails at start-up, with a report
+ * that says how to fix it.
  */
 @Tag("once")
 class InvalidGossipHandlerTests {
@@ -49,7 +50,7 @@ class InvalidGossipHandlerTests {
 						"one payload parameter"),
 				Arguments.of(StaticMethod.class, "it is static", "instance method"),
 				Arguments.of(Reactive.class, "it returns a stream", "Flux.collectList()"),
-				Arguments.of(TwoOfOneName.class, "messages to 'prices': ", "name or the cluster"),
+				Arguments.of(DuplicateName.class, "messages to 'prices': ", "name or the cluster"),
 				Arguments.of(Nameless.class, "handler name ''", "1 to 255 characters"),
 				Arguments.of(Hidden.class,
 						"HiddenHandler.handle()' cannot be a @GossipHandler: it cannot be called on the proxy of"
@@ -87,7 +88,7 @@ class InvalidGossipHandlerTests {
 
 	}
 
-	static class TwoOfOneName {
+	static class DuplicateName {
 
 		@GossipHandler("prices")
 		void one() {

@@ -18,8 +18,8 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Applications without a web server, in processes of their own: what else is alive there
- * decides.
+ * Tests for {@link NoWebServerAdvice}. Each application runs in a child process, because
+ * the advice depends on which other threads are alive in the JVM.
  */
 @Tag("slow")
 class NoWebServerAdviceTests {
@@ -57,7 +57,7 @@ class NoWebServerAdviceTests {
 	}
 
 	/**
-	 * The application.
+	 * An application without a web server.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration(GossipAutoConfiguration.class)
@@ -65,8 +65,8 @@ class NoWebServerAdviceTests {
 
 		/**
 		 * Start the application.
-		 * @param arguments its arguments; {@code --close} ends it, and {@code --thread}
-		 * has a thread of its own do so
+		 * @param arguments the command-line arguments; {@code --close} closes the context
+		 * after start-up, and {@code --thread} runs a non-daemon thread during start-up
 		 */
 		public static void main(String[] arguments) {
 			List<String> all = List.of(arguments);

@@ -24,33 +24,33 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What is there when parts of Actuator are not on the class path, tried by starting an
- * application without their jars.
+ * Tests which beans exist when parts of Actuator are missing. Each test starts an
+ * application on a class path without the given jars.
  */
 @Tag("once")
 @Tag("slow")
 class OptionalDependencyTests {
 
 	@Test
-	void withAllOfActuatorThereAreEndpointAndHealthAndMeters() throws Exception {
+	void whenActuatorIsCompleteShouldCreateEndpointHealthAndMetrics() throws Exception {
 		assertThat(beansWithout()).contains("running", "gossipEndpoint", "gossipHealthContributor", "gossipMetrics");
 	}
 
 	@Test
-	void withNoneOfActuatorTheServiceRuns() throws Exception {
+	void whenActuatorIsMissingShouldStillRunService() throws Exception {
 		assertThat(beansWithout("spring-boot-actuator", "spring-boot-health", "spring-boot-micrometer-metrics",
 				"micrometer-core"))
 			.containsExactly("running");
 	}
 
 	@Test
-	void withoutHealthThereAreEndpointAndMeters() throws Exception {
+	void whenHealthModuleIsMissingShouldCreateEndpointAndMetrics() throws Exception {
 		assertThat(beansWithout("spring-boot-health")).containsExactlyInAnyOrder("running", "gossipEndpoint",
 				"gossipMetrics");
 	}
 
 	@Test
-	void withoutMetersThereAreEndpointAndHealth() throws Exception {
+	void whenMetricsModuleIsMissingShouldCreateEndpointAndHealth() throws Exception {
 		assertThat(beansWithout("spring-boot-micrometer-metrics")).containsExactlyInAnyOrder("running",
 				"gossipEndpoint", "gossipHealthContributor");
 	}
@@ -67,10 +67,10 @@ class OptionalDependencyTests {
 		try (URLClassLoader loader = new URLClassLoader(classPath.toArray(URL[]::new),
 				ClassLoader.getPlatformClassLoader())) {
 			Thread.currentThread().setContextClassLoader(loader);
-			Object answer = loader.loadClass(Application.class.getName())
+			Object beans = loader.loadClass(Application.class.getName())
 				.getMethod("start", int.class)
 				.invoke(null, Loopback.freePort());
-			return List.of(((String) answer).split(","));
+			return List.of(((String) beans).split(","));
 		}
 		finally {
 			Thread.currentThread().setContextClassLoader(before);
@@ -78,7 +78,7 @@ class OptionalDependencyTests {
 	}
 
 	/**
-	 * The application, loaded anew for each class path.
+	 * The application under test. Each test loads it in a new class loader.
 	 */
 	@EnableAutoConfiguration
 	@Configuration(proxyBeanMethods = false)
@@ -87,7 +87,8 @@ class OptionalDependencyTests {
 		/**
 		 * Start and stop the application.
 		 * @param port the UDP port
-		 * @return what of ours was there, as words with commas between them
+		 * @return a comma-separated list of the starter's Actuator beans, preceded by
+		 * {@code running} if the service was running
 		 * @throws IOException never
 		 */
 		public static String start(int port) throws IOException {

@@ -38,8 +38,8 @@ import org.springframework.test.util.ReflectionTestUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Every property that the metadata name is set to something that is not its default, and
- * read back from what runs: one whose wiring is lost is noticed.
+ * Tests that every property in the configuration metadata reaches the running service.
+ * Each property is set, where possible to a non-default value, and then read back.
  */
 @Timeout(60)
 class PropertyBindingTests {
@@ -59,9 +59,9 @@ class PropertyBindingTests {
 
 	PropertyBindingTests() {
 		bind("enabled", "true", (context) -> context.getBean(GossipClusterService.class).isRunning(), true);
-		// False in GossipAutoConfigurationTests: what is read here must run
+		// These checks need a running service, so `false` is tested elsewhere
 		bind("auto-startup", "true", (context) -> service(context).isAutoStartup(), true);
-		// True in StandaloneTests, because it overrides most of these
+		// `true` overrides most of these properties, so StandaloneTests covers it
 		bind("standalone", "false", (context) -> service(context).isStandalone(), false);
 		bind("addr", "230.1.1.252", setting("group"), new InetSocketAddress(address("230.1.1.252"), PORT));
 		bind("port", PORT, setting("group"), new InetSocketAddress(address("230.1.1.252"), PORT));
@@ -113,25 +113,25 @@ class PropertyBindingTests {
 		bind("failure-detection.down-after", "3s", limit("downAfter"), Duration.ofSeconds(3));
 		bind("failure-detection.forget-after", "4s", limit("forgetAfter"), Duration.ofSeconds(4));
 		bind("failure-detection.probe-timeout", "5s", limit("probeTimeout"), Duration.ofSeconds(5));
-		bind("health.minimum-nodes", "6", (context) -> problemsOfHealth(context).contains("requires 6"), true);
+		bind("health.minimum-nodes", "6", (context) -> healthProblems(context).contains("requires 6"), true);
 	}
 
 	@Test
 	void everyPropertyShouldReachRunningService() {
 		Set<String> names = metadata();
-		// In SslBundleLinkTests; and the former name of another
+		// SslBundleLinkTests covers the SSL properties; minimum-peers has its own test
 		names.remove("distribution.ssl.bundle");
 		names.remove("distribution.ssl.verify-host");
 		names.remove("health.minimum-peers");
-		// In the module discovery-tests
+		// Covered by the discovery-tests module
 		names.remove("discovery.enabled");
 		names.remove("discovery.order");
 		names.remove("discovery.register");
 		names.remove("discovery.health-group");
 		names.remove("discovery.health-interval");
-		// In the module integration-tests
+		// Covered by the integration-tests module
 		names.removeIf((name) -> name.matches("(cache|leader|hazelcast)\\..*"));
-		// In PhoenixPubSubTests
+		// Covered by PhoenixPubSubTests
 		names.removeIf((name) -> name.startsWith("phoenix."));
 		assertThat(this.bound.keySet()).containsExactlyInAnyOrderElementsOf(names);
 		this.contextRunner.withPropertyValues(this.bound.values().stream().map(Bound::pair).toArray(String[]::new))
@@ -152,11 +152,11 @@ class PropertyBindingTests {
 	}
 
 	@Test
-	void theFormerNameOfMinimumNodesStillBinds() {
+	void deprecatedMinimumPeersPropertyShouldStillBind() {
 		this.contextRunner
 			.withPropertyValues("macula.gossip.health.minimum-peers=3", "macula.gossip.connection-mode=heartbeat",
 					"macula.gossip.port=" + PORT, "macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0")
-			.run((context) -> assertThat(problemsOfHealth(context)).contains("requires 3"));
+			.run((context) -> assertThat(healthProblems(context)).contains("requires 3"));
 	}
 
 	private void bind(String name, Object value, Function<ApplicationContext, Object> read, Object expected) {
@@ -184,7 +184,7 @@ class PropertyBindingTests {
 	}
 
 	private static Function<ApplicationContext, Object> setting(String... path) {
-		return (context) -> follow(ReflectionTestUtils.getField(service(context), "settings"), path);
+		return (context) -> readPath(ReflectionTestUtils.getField(service(context), "settings"), path);
 	}
 
 	private static Function<ApplicationContext, Object> limit(String name) {
@@ -192,10 +192,10 @@ class PropertyBindingTests {
 	}
 
 	/**
-	 * What the node that links goes by.
+	 * Return a function that reads a setting of the running distribution node.
 	 */
 	private static Function<ApplicationContext, Object> link(String... path) {
-		return (context) -> follow(ReflectionTestUtils.getField(node(context), "settings"), path);
+		return (context) -> readPath(ReflectionTestUtils.getField(node(context), "settings"), path);
 	}
 
 	private static Object node(ApplicationContext context) {
@@ -206,7 +206,7 @@ class PropertyBindingTests {
 		return found;
 	}
 
-	private static Object follow(Object start, String... path) {
+	private static Object readPath(Object start, String... path) {
 		Object found = start;
 		for (String accessor : path) {
 			found = ReflectionTestUtils.invokeMethod(found, accessor);
@@ -224,7 +224,7 @@ class PropertyBindingTests {
 		return ((List<?>) Objects.requireNonNull(ReflectionTestUtils.getField(format, "secrets"))).size() == 2;
 	}
 
-	private static String problemsOfHealth(ApplicationContext context) {
+	private static String healthProblems(ApplicationContext context) {
 		var health = context.getBean("gossipHealthContributor", HealthIndicator.class).health();
 		assertThat(health.getStatus()).isEqualTo(Status.DOWN);
 		return String.valueOf(health.getDetails().get("problems"));
@@ -244,11 +244,11 @@ class PropertyBindingTests {
 	}
 
 	/**
-	 * A property, and how it is read back.
+	 * A property to set, and the check of its effect.
 	 *
-	 * @param pair the property and its value
-	 * @param read reads it from what runs
-	 * @param expected what is read then
+	 * @param pair the property as {@code name=value}
+	 * @param read reads the effective value from the running context
+	 * @param expected the value that {@code read} should return
 	 */
 	private record Bound(String pair, Function<ApplicationContext, Object> read, Object expected) {
 

@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * The second cluster of docs/membership.md, with all settings at their defaults.
+ * Tests the second-cluster example in {@code docs/membership.md}, with default settings.
  */
 class SecondClusterTests {
 
@@ -26,16 +26,16 @@ class SecondClusterTests {
 				"macula.gossip.distribution.epmd-port=" + Loopback.freePort(), "macula.gossip.ttl=0");
 
 	@Test
-	void twoApplicationsAreLinkedInBothClusters() {
+	void twoApplicationsShouldLinkInBothClusters() {
 		this.contextRunner.run((first) -> this.contextRunner.run((second) -> {
 			for (String cluster : new String[] { "gossipClusterService", "audit" }) {
-				Awaitility.await("linked in " + cluster)
-					.until(() -> sees(first, second, cluster) && sees(second, first, cluster));
+				Awaitility.await("the applications are linked in the cluster of bean " + cluster)
+					.until(() -> isConnected(first, second, cluster) && isConnected(second, first, cluster));
 			}
 		}));
 	}
 
-	private static boolean sees(ApplicationContext one, ApplicationContext other, String cluster) {
+	private static boolean isConnected(ApplicationContext one, ApplicationContext other, String cluster) {
 		return one.getBean(cluster, GossipClusterService.class)
 			.getConnected()
 			.contains(other.getBean(cluster, GossipClusterService.class).getNodeName());

@@ -49,8 +49,8 @@ import org.springframework.util.ClassUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whoever reads the log at any level, an endpoint, an exception, the names of threads or
- * the texts of what is in the heap learns no key.
+ * Tests that no secret or cookie appears in the log at any level, in an endpoint, an
+ * exception, a thread name or the result of {@code toString()}.
  */
 class SecretExposureTests {
 
@@ -85,7 +85,7 @@ class SecretExposureTests {
 				"macula.gossip.distribution.epmd-port=" + Loopback.freePort());
 
 	@BeforeEach
-	void listen() {
+	void captureLog() {
 		this.log.start();
 		this.root.addAppender(this.log);
 		this.root.setLevel(Level.TRACE);
@@ -102,7 +102,7 @@ class SecretExposureTests {
 		this.contextRunner.run((context) -> {
 			GossipClusterService a = context.getBean(GossipClusterService.class);
 			GossipClusterService b = context.getBean(GossipClusterBuilder.class).nodeName("b@127.0.0.1").build();
-			GossipClusterService stranger = context.getBean(GossipClusterBuilder.class)
+			GossipClusterService unauthenticated = context.getBean(GossipClusterBuilder.class)
 				.nodeName("stranger@127.0.0.1")
 				.links((links) -> {
 					links.setCookie(WRONG_COOKIE);
@@ -112,18 +112,18 @@ class SecretExposureTests {
 			try {
 				a.start();
 				b.start();
-				stranger.start();
+				unauthenticated.start();
 				Awaitility.await()
 					.atMost(Duration.ofSeconds(20))
 					.until(() -> a.getConnected().contains(NodeName.of("b@127.0.0.1"))
 							&& a.getNode(NodeName.of("stranger@127.0.0.1"))
 								.filter((node) -> node.lastError() != null)
 								.isPresent());
-				assertThat(texts(context, a, b, stranger)).hasSizeGreaterThan(30)
+				assertThat(texts(context, a, b, unauthenticated)).hasSizeGreaterThan(30)
 					.allSatisfy((text) -> assertThat(text).doesNotContain(KEYS));
 			}
 			finally {
-				stranger.stop();
+				unauthenticated.stop();
 				b.stop();
 			}
 		});
@@ -197,25 +197,27 @@ class SecretExposureTests {
 				texts.add(node.toString());
 				texts.addAll(service.explain(node.name()));
 			});
-			texts.addAll(textsOfAllThatIsReached(service));
+			texts.addAll(reachableStrings(service));
 		}
-		texts.addAll(textsOfAllThatIsReached(context.getBean(GossipProperties.class)));
+		texts.addAll(reachableStrings(context.getBean(GossipProperties.class)));
 		return texts;
 	}
 
 	/**
-	 * Return what an endpoint answers over HTTP, where all values are shown but the keys.
+	 * Return an endpoint's response as JSON. Also check that it shows ordinary values and
+	 * masks the keys.
 	 */
-	private static String shown(Object answer) {
-		String json = new JsonMapper().writeValueAsString(answer);
+	private static String shown(Object response) {
+		String json = new JsonMapper().writeValueAsString(response);
 		assertThat(json).contains("a@127.0.0.1", "secret", "cookie", SanitizableData.SANITIZED_VALUE);
 		return json;
 	}
 
 	/**
-	 * Return the texts of our own objects: what a debugger or a log line would show.
+	 * Return the {@code toString()} of every library object that is reachable from the
+	 * given one. A debugger or a log line would show these strings.
 	 */
-	private static List<String> textsOfAllThatIsReached(Object start) {
+	private static List<String> reachableStrings(Object start) {
 		List<String> texts = new ArrayList<>();
 		Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 		Deque<Object> open = new ArrayDeque<>(List.of(start));

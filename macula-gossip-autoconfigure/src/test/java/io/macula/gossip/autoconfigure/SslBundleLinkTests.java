@@ -40,7 +40,7 @@ import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Links with TLS from an SSL bundle of the application.
+ * Tests for links that use TLS from one of the application's SSL bundles.
  */
 @Timeout(60)
 @Tag("once")
@@ -65,7 +65,7 @@ class SslBundleLinkTests {
 	}
 
 	@Test
-	void applicationsWithOneBundleLinkAndOneWithoutDoesNot() throws Exception {
+	void applicationsWithTheSameBundleShouldLinkAndRejectOneWithoutTls() throws Exception {
 		TestCertificates certificates = TestCertificates.create(this.directory);
 		ApplicationContextRunner secure = secure(certificates);
 		secure.withPropertyValues("macula.gossip.node-name=a@127.0.0.1")
@@ -80,7 +80,7 @@ class SslBundleLinkTests {
 	}
 
 	@Test
-	void whenTheBundleIsUpdatedShouldUseItForNewLinksAndKeepTheOthers() throws Exception {
+	void whenBundleIsUpdatedShouldUseItForNewLinksAndKeepExistingLinks() throws Exception {
 		ApplicationContextRunner before = secure(TestCertificates.create(this.directory));
 		ApplicationContextRunner after = secure(TestCertificates.create(this.renewed));
 		NodeName b = NodeName.of("b@127.0.0.1");
@@ -116,7 +116,7 @@ class SslBundleLinkTests {
 
 	@Test
 	void whenBundleHasNoTruststoreShouldFailAtStartUpAndSayWhatToSet() throws Exception {
-		ApplicationContextRunner secure = keyed(TestCertificates.create(this.directory));
+		ApplicationContextRunner secure = withKeystoreOnly(TestCertificates.create(this.directory));
 		secure.withPropertyValues("macula.gossip.node-name=a@127.0.0.1")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
@@ -185,12 +185,12 @@ class SslBundleLinkTests {
 	}
 
 	private ApplicationContextRunner secure(TestCertificates certificates) {
-		return keyed(certificates).withPropertyValues(
+		return withKeystoreOnly(certificates).withPropertyValues(
 				"spring.ssl.bundle.jks.links.truststore.location=" + certificates.store().toUri(),
 				"spring.ssl.bundle.jks.links.truststore.password=changeit");
 	}
 
-	private ApplicationContextRunner keyed(TestCertificates certificates) {
+	private ApplicationContextRunner withKeystoreOnly(TestCertificates certificates) {
 		return this.plain.withPropertyValues("spring.ssl.bundle.jks.links.key.alias=node",
 				"spring.ssl.bundle.jks.links.keystore.location=" + certificates.store().toUri(),
 				"spring.ssl.bundle.jks.links.keystore.password=changeit",

@@ -26,8 +26,8 @@ import org.springframework.test.context.TestContextManager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What happens to an application's tests when the starter comes to its class path: to the
- * classes below, loaded as the test framework loads them.
+ * Tests how the starter behaves in an application's own tests. The nested classes
+ * represent those tests, and Spring's test framework loads their contexts.
  */
 @Tag("once")
 class StartupInTestsTests {
@@ -39,7 +39,7 @@ class StartupInTestsTests {
 
 	@Test
 	void whenTestOptsInShouldStartService() {
-		assertThat(isRunningIn(AskingTest.class)).isTrue();
+		assertThat(isRunningIn(OptInTest.class)).isTrue();
 	}
 
 	@Test
@@ -55,7 +55,7 @@ class StartupInTestsTests {
 	@Tag("slow")
 	@Timeout(120)
 	void shouldSendNoPacketsUnlessTestOptsIn() {
-		assertThat(packetsOf(AskingTest.class)).isPositive();
+		assertThat(packetsOf(OptInTest.class)).isPositive();
 		assertThat(packetsOf(PlainTest.class)).isZero();
 	}
 
@@ -80,7 +80,8 @@ class StartupInTestsTests {
 	}
 
 	/**
-	 * Says how many packets leave while a test has its context, and for some intervals.
+	 * Prints how many packets are sent while a test's context starts, and for one second
+	 * afterwards.
 	 */
 	public static final class PacketCount {
 
@@ -88,9 +89,9 @@ class StartupInTestsTests {
 		}
 
 		/**
-		 * Count.
-		 * @param arguments name of the test class
-		 * @throws Exception if the class is not there
+		 * Load the context of a test class, and print the packet count.
+		 * @param arguments the name of the test class
+		 * @throws Exception if the class cannot be loaded
 		 */
 		public static void main(String[] arguments) throws Exception {
 			long before = sent();
@@ -101,7 +102,8 @@ class StartupInTestsTests {
 		}
 
 		/**
-		 * Read the counter of the one interface that there is.
+		 * Return the number of packets sent on the loopback interface, which is the only
+		 * interface in the network namespace.
 		 */
 		private static long sent() throws IOException {
 			String line = Files.readAllLines(Path.of("/proc/net/dev"))
@@ -115,8 +117,8 @@ class StartupInTestsTests {
 	}
 
 	/**
-	 * A test that knows nothing of this starter, of an application that is configured to
-	 * start the service.
+	 * A test that does not opt in. Its application's own configuration sets
+	 * {@code auto-startup=true}.
 	 */
 	@SpringBootTest(classes = Application.class, webEnvironment = WebEnvironment.NONE,
 			properties = "spring.config.location=classpath:quiet-tests/")
@@ -125,7 +127,7 @@ class StartupInTestsTests {
 	}
 
 	/**
-	 * A test of another class with the same context.
+	 * A second test class that should share the cached context of {@link PlainTest}.
 	 */
 	@SpringBootTest(classes = Application.class, webEnvironment = WebEnvironment.NONE,
 			properties = "spring.config.location=classpath:quiet-tests/")
@@ -134,11 +136,11 @@ class StartupInTestsTests {
 	}
 
 	/**
-	 * A test that asks for the service.
+	 * A test that opts in to starting the service.
 	 */
 	@SpringBootTest(classes = Application.class, webEnvironment = WebEnvironment.NONE,
 			properties = { "spring.config.location=classpath:quiet-tests/", "macula.gossip.auto-startup=true" })
-	static class AskingTest {
+	static class OptInTest {
 
 	}
 

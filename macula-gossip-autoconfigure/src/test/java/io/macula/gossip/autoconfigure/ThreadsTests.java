@@ -25,12 +25,12 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What kind of threads two linked nodes have that send each other messages, ask each
- * other for the key and look up a peer.
+ * Tests which threads are virtual and which are platform threads. Two linked nodes
+ * authenticate each other, exchange messages and resolve a peer's host name.
  */
 class ThreadsTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
@@ -58,12 +58,14 @@ class ThreadsTests {
 	}
 
 	/**
-	 * Return the names of the threads of the platform, without what tells nodes apart.
+	 * Run two nodes, and return the names of their platform threads without the counter
+	 * or node name at the end.
 	 */
 	private Set<String> threadsOf(ApplicationContextRunner runner) {
 		Set<Thread> before = Thread.getAllStackTraces().keySet();
 		Set<String> names = new TreeSet<>();
-		// A callback that is added after the response would run on this thread
+		// The handler waits for this future. A callback added after the response has
+		// arrived would run on the test thread.
 		CompletableFuture<Void> callbackAdded = new CompletableFuture<>();
 		runner.withPropertyValues("macula.gossip.node-name=first@127.0.0.1").run((first) -> {
 			GossipClusterService service = first.getBean(GossipClusterService.class);
@@ -78,7 +80,7 @@ class ThreadsTests {
 				this.seen.put("listener", listeners.thread);
 				CompletableFuture<Void> answered = second.getBean(GossipClusterService.class)
 					.getMessenger()
-					.call(NodeName.of("first@127.0.0.1"), "prices", "ACME", PATIENCE)
+					.call(NodeName.of("first@127.0.0.1"), "prices", "ACME", TIMEOUT)
 					.thenRun(() -> this.seen.put("answer", Thread.currentThread().toString()));
 				callbackAdded.complete(null);
 				answered.get();
@@ -96,7 +98,7 @@ class ThreadsTests {
 	}
 
 	/**
-	 * Remembers who told it.
+	 * Records the thread that delivers the event.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	static class Listeners {

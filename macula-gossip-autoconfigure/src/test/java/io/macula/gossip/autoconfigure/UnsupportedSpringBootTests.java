@@ -16,15 +16,15 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An application on Spring Boot 3.4, whose jars the build copies to
- * {@code target/old-boot}.
+ * Tests the start-up failure on Spring Boot 3.4, which is too old. The build copies that
+ * version's jars to {@code target/old-boot}.
  */
 class UnsupportedSpringBootTests {
 
 	@Test
 	void whenSpringBootIsTooOldShouldReportTheVersionNeeded() throws Exception {
 		Path jars = Path.of("target", "old-boot").toAbsolutePath();
-		assertThat(jars).as("copied in the phase process-test-resources").isNotEmptyDirectory();
+		assertThat(jars).as("Spring Boot 3.4 jars, which Maven copies in the process-test-resources phase").isNotEmptyDirectory();
 		String classPath = String.join(File.pathSeparator, location(GossipAutoConfiguration.class),
 				location(GossipClusterService.class), location(Application.class), jars + File.separator + "*");
 		ChildProcess.Result result = ChildProcess
@@ -42,15 +42,15 @@ class UnsupportedSpringBootTests {
 	}
 
 	/**
-	 * The application.
+	 * The application that runs on the old Spring Boot version.
 	 */
 	@EnableAutoConfiguration
 	@Configuration(proxyBeanMethods = false)
 	public static class Application {
 
 		/**
-		 * Start it.
-		 * @param arguments none
+		 * Start the application.
+		 * @param arguments the command-line arguments
 		 */
 		public static void main(String[] arguments) {
 			SpringApplication.run(Application.class, arguments);
