@@ -31,7 +31,7 @@ class HealthCheckWatchdogTests {
 	private final HealthCheckWatchdog watchdog = new HealthCheckWatchdog("readiness", this.rotation);
 
 	@Test
-	void whenChecksBlockShouldWarnOnceAndThenLeaveTheRotation(CapturedOutput output) {
+	void whenHealthChecksBlockShouldWarnOnceAndThenMarkInstanceUnhealthy(CapturedOutput output) {
 		this.watchdog.begun(0);
 		this.watchdog.poll(9 * SECOND);
 		assertThat(output).doesNotContain("has not answered");
@@ -49,7 +49,7 @@ class HealthCheckWatchdogTests {
 
 	@Test
 	@Tag("slow")
-	void whenABlockedCheckAnswersShouldReturnToTheRotation() {
+	void whenBlockedHealthCheckReturnsShouldMarkInstanceHealthyAgain() {
 		CompletableFuture<String> answer = new CompletableFuture<>();
 		AtomicInteger checks = new AtomicInteger();
 		HealthGroupMonitor monitor = new HealthGroupMonitor("readiness", Duration.ofMillis(10),
