@@ -15,7 +15,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Applications in this JVM and Elixir nodes, on the loopback interface.
+ * A test cluster of Spring applications in this JVM and Elixir nodes in child processes.
+ * All use the loopback interface.
  */
 final class ElixirCluster implements AutoCloseable {
 
@@ -48,7 +49,7 @@ final class ElixirCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Start the node that the other methods use.
+	 * Start the default Elixir node, which {@link #eval} and {@link #await} use.
 	 */
 	void startElixir() throws InterruptedException {
 		this.elixir = startElixir(ELIXIR);

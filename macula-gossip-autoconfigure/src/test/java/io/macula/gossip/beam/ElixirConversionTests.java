@@ -44,7 +44,7 @@ class ElixirConversionTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenARecordIsPlainShouldMatchTheResultWithoutJackson(GossipMessageConverter converter) {
+	void plainRecordShouldConvertToTheSameTermWithAndWithoutJackson(GossipMessageConverter converter) {
 		Plain plain = new Plain(null, true, 'x', 0.1f, new byte[] { -1 }, new BigDecimal("1.10"),
 				Map.of(1, List.of(AtomTerm.of("a"))), Map.of(AtomTerm.of("k"), "v"), Map.of("camelCase", 1L << 40));
 		assertThat(write(converter, plain)).isEqualTo(write(null, plain));
@@ -76,7 +76,7 @@ class ElixirConversionTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenTheTypeDecidesShouldReadTheTermAsDeclared(GossipMessageConverter converter) {
+	void whenTermIsAmbiguousShouldReadItAsTheDeclaredType(GossipMessageConverter converter) {
 		Term keywords = ListTerm.of(TupleTerm.of(AtomTerm.of("limit"), Term.of(5)));
 		Term term = Term.of(Map.of("text", List.of(104, 105), "bytes", "hi", "price", "9.90", "status",
 				AtomTerm.of("paid"), "options", keywords, "pairs", keywords, "undeclared", new byte[] { -1 }));

@@ -60,7 +60,7 @@ class ErlangNodesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "shop@127.0.0.1", "shop@localhost" })
-	void whenANodeIsNamedShouldLinkWithItAndWithThoseItKnows(String name) throws Exception {
+	void whenANodeIsListedShouldLinkWithItAndItsConnectedNodes(String name) throws Exception {
 		ApplicationContext jvm = start("macula.gossip.erlang-nodes=" + name);
 		this.cluster.startElixir();
 		awaitLinks(jvm, ElixirCluster.ELIXIR);
@@ -91,7 +91,7 @@ class ErlangNodesTests {
 	}
 
 	@Test
-	void whenAHostHasBothAddressFamiliesShouldWarnOnlyAboutANodeThatLinksInNeither(CapturedOutput output)
+	void whenHostIsDualStackShouldWarnOnlyIfNodeIsUnreachableOverIpv4AndIpv6(CapturedOutput output)
 			throws Exception {
 		ApplicationContext jvm = this.cluster.start("a", DualStack.class,
 				"macula.gossip.erlang-nodes=shop@localhost,absent@localhost");

@@ -78,13 +78,13 @@ class ErlangRpcTests {
 
 	@ParameterizedTest
 	@CsvSource({ "raise, no price", "throw, away", "exit, gone", "inner, undef" })
-	void whenTheFunctionFailsShouldCarryTheReason(String how, String reason) {
+	void whenTheFunctionFailsShouldReportTheReason(String how, String reason) {
 		assertFails(rpc.call(NODE, "MyApp.Pricing", "fail", List.of(AtomTerm.of(how)), Term.class, TIMEOUT),
 				Reason.EXCEPTION, reason);
 	}
 
 	@Test
-	void whenThereIsNoResultShouldSayWhy() {
+	void whenCallYieldsNoUsableResultShouldFailWithMatchingReason() {
 		assertFails(rpc.call(NODE, "MyApp.Pricing", "fail", List.of(), Term.class, TIMEOUT), Reason.UNDEFINED_FUNCTION,
 				"MyApp.Pricing.fail/0");
 		assertFails(rpc.call(NODE, "Nothing", "f", List.of("x"), Term.class, TIMEOUT), Reason.UNDEFINED_FUNCTION,
@@ -99,7 +99,7 @@ class ErlangRpcTests {
 	}
 
 	@Test
-	void whenAnErrorHasSeveralElementsShouldCarryThemAsReadableText() {
+	void whenErrorTupleHasSeveralElementsShouldReportThemAsReadableText() {
 		Term error = TupleTerm.of(AtomTerm.of("error"), AtomTerm.of("charge"), Term.of("déclinée ".repeat(500)),
 				Term.of(Map.of()));
 		assertFails(rpc.callOk(NODE, "Function", "identity", List.of(error), Order.class, TIMEOUT), Reason.ERROR_RESULT,
@@ -129,7 +129,7 @@ class ErlangRpcTests {
 	}
 
 	@Test
-	void whenCastShouldArriveAsAGenServerCast() throws InterruptedException {
+	void castShouldArriveAsAGenServerCast() throws InterruptedException {
 		cluster.eval("Process.register(self(), :shell)");
 		assertThat(jvm.getBean(GossipClusterService.class).getMessenger().cast(NODE, "shell", "hello")).isTrue();
 		assertThat(cluster.eval("Shell.next()")).isEqualTo("{:\"$gen_cast\", \"hello\"}");

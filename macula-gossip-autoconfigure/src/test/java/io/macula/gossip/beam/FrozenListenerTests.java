@@ -33,7 +33,7 @@ class FrozenListenerTests {
 	}
 
 	@Test
-	void whenTheJvmFreezesShouldReleaseTheSendersAndRejoinLater() throws Exception {
+	void whenTheJvmFreezesShouldUnblockElixirSendersAndRejoinLater() throws Exception {
 		try (ChildProcess jvm = new ChildProcess(ChildProcess.java(ListenerProgram.class.getName(),
 				String.join(",", this.cluster.properties("a")) + ",macula.gossip.erlang-nodes=shop@127.0.0.1"))) {
 			jvm.awaitLine("started"::equals);
@@ -68,7 +68,7 @@ class FrozenListenerTests {
 	}
 
 	@Test
-	void whenThereIsNoListenerShouldJoinNoGroup() throws Exception {
+	void whenThereIsNoListenerShouldNotJoinThePubSubGroup() throws Exception {
 		ApplicationContext jvm = this.cluster.start("a", ErlangRpcTests.Application.class);
 		this.cluster.startElixir();
 		this.cluster.eval(START_PUBSUB + "; Phoenix.PubSub.subscribe(MyApp.PubSub, \"out\")");

@@ -39,7 +39,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * First broadcasts, bursts, outages and Ecto's values, with a listed Elixir node.
+ * Tests Phoenix.PubSub under production conditions: broadcasts during start-up, bursts,
+ * outages and Ecto values. The Elixir node is listed in
+ * {@code macula.gossip.erlang-nodes}.
  */
 @RequiresBeam
 @Tag("slow")
@@ -76,7 +78,7 @@ class PhoenixProductionTests {
 	}
 
 	@Test
-	void whenNoNodeLinksShouldCountTheHeldBroadcastsAndGiveFittingAdvice(CapturedOutput output) {
+	void whenNoNodeLinksShouldCountBufferedBroadcastsAsUnreachableAndLogAdvice(CapturedOutput output) {
 		ApplicationContext tool = this.cluster.start("a", Tool.class, LISTED);
 		Awaitility.await()
 			.untilAsserted(() -> assertThat(output).contains("Dropping Phoenix broadcasts", "Cannot link with shop",
@@ -117,7 +119,7 @@ class PhoenixProductionTests {
 
 	@Test
 	@Requires(Unix.class)
-	void whenTheNodePausesFreezesAndIsReplacedShouldFollowWithoutAWarning(CapturedOutput output) throws Exception {
+	void whenElixirNodeFreezesAndIsReplacedShouldReconnectWithoutWarning(CapturedOutput output) throws Exception {
 		ElixirNode elixir = startPhoenix();
 		GossipClusterService service = this.cluster.start("a", Rows.class, LISTED).getBean(GossipClusterService.class);
 		Awaitility.await().until(() -> !service.getConnected().isEmpty());
@@ -137,7 +139,7 @@ class PhoenixProductionTests {
 
 	@Test
 	@Requires(Unix.class)
-	void whenReleasesHaveTheirOwnNamesShouldLinkOnlyWithThoseThatMatch(@TempDir Path project) throws Exception {
+	void whenMixReleasesRunShouldLinkOnlyWithThoseMatchingAListedName(@TempDir Path project) throws Exception {
 		Files.writeString(project.resolve("mix.exs"),
 				"defmodule MyApp.MixProject do\nuse Mix.Project\ndef project, do: [app: :my_app, version: \"1.0.0\", releases: [my_app: [include_erts: false]]]\nend");
 		ChildProcess.Result built = ChildProcess

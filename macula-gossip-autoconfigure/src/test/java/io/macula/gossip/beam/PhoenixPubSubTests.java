@@ -53,7 +53,7 @@ class PhoenixPubSubTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2 })
-	void whenThePoolsAgreeShouldExchangeBroadcasts(int pool, CapturedOutput output) throws Exception {
+	void whenPoolSizesMatchShouldExchangeBroadcasts(int pool, CapturedOutput output) throws Exception {
 		ApplicationContext jvm = join(pool, "macula.gossip.phoenix.pool-size=" + pool);
 		Listeners listeners = jvm.getBean(Listeners.class);
 		this.cluster
@@ -75,11 +75,11 @@ class PhoenixPubSubTests {
 		broadcast("room:1",
 				"%{__struct__: Phoenix.Socket.Broadcast, topic: \"room:1\", event: \"new\", payload: %{id: 9}}");
 		assertThat(listeners.next()).isEqualTo(new PhoenixMessage<>("room:1", "new", new Order(9, null, null)));
-		assertSendsNaturalTerms(jvm.getBean(PhoenixPubSub.class));
+		assertSendsIdiomaticTerms(jvm.getBean(PhoenixPubSub.class));
 		assertThat(warnings(jvm)).isEmpty();
 	}
 
-	private void assertSendsNaturalTerms(PhoenixPubSub pubSub) throws InterruptedException {
+	private void assertSendsIdiomaticTerms(PhoenixPubSub pubSub) throws InterruptedException {
 		this.cluster.eval("Phoenix.PubSub.subscribe(MyApp.PubSub, \"out\")");
 		Awaitility.await().until(() -> pubSub.broadcast("nobody", 1).equals(List.of(ElixirCluster.ELIXIR)));
 		pubSub.broadcast("out", "order_paid", new Order(1, null, null));
@@ -115,7 +115,7 @@ class PhoenixPubSubTests {
 	}
 
 	@Test
-	void whenATopicIsBusyOrAListenerIsStuckShouldServeTheOthers(CapturedOutput output) throws Exception {
+	void whenATopicIsBusyOrAListenerIsStuckShouldStillDeliverToOtherListeners(CapturedOutput output) throws Exception {
 		ApplicationContext jvm = join(1);
 		Listeners listeners = jvm.getBean(Listeners.class);
 		this.cluster.eval("Enum.each(1..50_000, &Phoenix.PubSub.broadcast(MyApp.PubSub, \"busy\", &1))");
@@ -131,7 +131,7 @@ class PhoenixPubSubTests {
 	}
 
 	@Test
-	void whenTheSettingsDifferShouldExplain(CapturedOutput output) throws Exception {
+	void whenPubSubSettingsDifferFromElixirShouldWarn(CapturedOutput output) throws Exception {
 		ApplicationContext small = join(2);
 		ApplicationContext typo = this.cluster.start("b", Listeners.class, "macula.gossip.phoenix.pubsub=MyApp.Pubsub");
 		this.cluster.connect(typo);
@@ -150,7 +150,8 @@ class PhoenixPubSubTests {
 	}
 
 	/**
-	 * The scope starts after the link, as in an application that is still starting.
+	 * Start Phoenix's {@code pg} scope after the link is established, as happens when the
+	 * Elixir application is still starting.
 	 */
 	private void startPubSub(ApplicationContext jvm, int pool) throws InterruptedException {
 		this.cluster.startElixir();

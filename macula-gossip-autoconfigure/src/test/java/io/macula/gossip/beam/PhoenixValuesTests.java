@@ -36,7 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Tests for the values in broadcasts and pushes, with an Elixir node.
+ * Tests how values in Phoenix broadcasts and channel pushes are converted, with a real
+ * Elixir node.
  */
 @RequiresBeam
 @Tag("slow")
@@ -125,7 +126,7 @@ class PhoenixValuesTests {
 	}
 
 	@Test
-	void whenThereAreManyRowsShouldReceiveThemOrCountTheRefusal() throws InterruptedException {
+	void largeBroadcastShouldArriveOrCountAsMissedIfOverTheLimit() throws InterruptedException {
 		String rows = "for(id <- 1..%d, do: Map.put(Map.new(1..60, &{:\"field_#{&1}\", &1}), :id, id))";
 		assertThat((List<?>) receive("rows", rows.formatted(2000))).hasSize(2000);
 		long missed = pubSub.statistics().get(Statistics.Result.MISSED);
@@ -135,7 +136,7 @@ class PhoenixValuesTests {
 	}
 
 	@Test
-	void whenAListenerNamesAnEventShouldMatchItOrExplainOnce(CapturedOutput output) throws InterruptedException {
+	void whenListenerNamesAnEventShouldFilterByItAndLogMessagesWithoutEventOnce(CapturedOutput output) throws InterruptedException {
 		broadcast("events", "{Orders, :deleted, %{id: 1}}");
 		assertThat(receive("events", "{Orders, :created, %{id: 2}}")).isEqualTo(new Order(2, null, null, null));
 		assertThat(output).doesNotContain("without an event");
