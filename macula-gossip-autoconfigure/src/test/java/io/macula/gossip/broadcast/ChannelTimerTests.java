@@ -30,7 +30,7 @@ class ChannelTimerTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenATaskFailsShouldLogItAndLeaveHealthAlone(CapturedOutput output) {
+	void whenATaskFailsShouldLogItWithoutAffectingHealth(CapturedOutput output) {
 		long since = System.nanoTime();
 		this.timer.schedule(() -> {
 			throw new AssertionError("broken task");

@@ -24,7 +24,7 @@ class InboxTests implements Receiver {
 	private final Inbox inbox = new Inbox(this, this.work::add, new Statistics(), new ListenerWatch("events"));
 
 	@Test
-	void whenNumbersAreSkippedShouldReportEachGapInItsPlace() throws Exception {
+	void whenSequenceNumbersAreSkippedShouldReportEachGapInOrder() throws Exception {
 		this.inbox.accept(SENDER, batch(7, 0, 2, 1, 2));
 		this.inbox.accept(SENDER, batch(7, 2, 9, 5));
 		this.inbox.accept(SENDER, batch(7, 9, 10));
@@ -39,14 +39,14 @@ class InboxTests implements Receiver {
 	}
 
 	@Test
-	void whenEitherNodeHasRestartedShouldStartFromWhatWasConfirmed() throws Exception {
+	void whenEitherNodeHasRestartedShouldResumeAfterLastConfirmedItem() throws Exception {
 		this.inbox.accept(SENDER, batch(7, 500, 501, 501));
 		this.inbox.accept(SENDER, batch(8, 0, 1, 1));
 		assertThat(drain()).containsExactly("501", "1");
 	}
 
 	@Test
-	void whenTheReceiverBlocksShouldKeepABoundedNumberAndCountTheRest() throws Exception {
+	void whenTheReceiverBlocksShouldBoundTheQueueAndCountDroppedItems() throws Exception {
 		int accepted = 0;
 		for (long number = 1; number <= 100; number++) {
 			accepted += this.inbox.accept(SENDER, new Batch(7, 0, number,

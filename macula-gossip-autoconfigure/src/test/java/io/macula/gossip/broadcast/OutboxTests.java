@@ -87,7 +87,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenSomebodyWaitsShouldConfirmWithoutDelay() throws Exception {
+	void whenACallerWaitsShouldConfirmWithoutDelay() throws Exception {
 		for (int i = 0; i < 3; i++) {
 			CompletableFuture<Receipt> receipt = this.channel.publish(1);
 			this.channel.outbox.confirmSoon();
@@ -97,7 +97,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenEveryItemHasFailedShouldNotCallAgainForSomebodyWhoWaits() {
+	void whenEveryItemHasFailedShouldNotRequestAnotherConfirmation() {
 		CompletableFuture<Receipt> receipt = this.channel.publish(1);
 		this.channel.loseOne(CallException.Reason.NO_PROCESS);
 		this.channel.outbox.confirmSoon();
@@ -114,7 +114,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenNothingIsConfirmedShouldStopAtTheWindow() throws Exception {
+	void whenNothingIsConfirmedShouldStopSendingAtTheWindowLimit() throws Exception {
 		IntStream.range(0, 40).forEach((i) -> this.channel.publish(LARGE));
 		this.channel.pass(SendWindow.CALL_INTERVAL_NANOS);
 		assertThat(this.channel.network).hasSize(15);
@@ -150,7 +150,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenTheNodeIsOlderShouldMakeOneCallAtATimeInItsFormat() throws Exception {
+	void whenReceiverRunsAnOlderReleaseShouldMakeOneCallAtATimeInTheOldFormat() throws Exception {
 		this.channel.handler = (message) -> {
 			assertThat(message.body(Term.class)).isInstanceOf(MapTerm.class);
 			return BatchFormat.response(1);
@@ -167,7 +167,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whateverIsLostShouldKeepTheOrderAndReportEveryLoss() throws Exception {
+	void whenMessagesAreLostAtRandomShouldKeepTheOrderAndReportEveryLoss() throws Exception {
 		Random random = new Random(Seed.of(getClass()));
 		for (int nodes : new int[] { 2, 2, 2, 100, 200, 300 }) {
 			SimulatedChannel lossy = new SimulatedChannel(nodes);
@@ -189,7 +189,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenTheReceiverRestartsShouldNotConfirmWhatItsPredecessorMayHaveLost() throws Exception {
+	void whenTheReceiverRestartsShouldFailEarlierUnconfirmedItems() throws Exception {
 		this.channel.publish(LARGE);
 		CompletableFuture<Receipt> before = this.channel.publish(LARGE);
 		this.channel.deliverAll();

@@ -23,7 +23,7 @@ class PackedItemTests {
 	}
 
 	@Test
-	void whenCutBeforeThePayloadShouldBeRejected() {
+	void whenTruncatedBeforeThePayloadShouldBeRejected() {
 		byte[] bytes = PackedItem.of(this.item).binary().bytes();
 		for (int length = 0; length < bytes.length - this.item.payload().length; length++) {
 			BinaryTerm cut = BinaryTerm.wrap(Arrays.copyOf(bytes, length));

@@ -26,7 +26,8 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * An {@link Outbox} and an {@link Inbox}, with a network and a clock that the test moves.
+ * Connects an {@link Outbox} to an {@link Inbox}. The test controls the network and the
+ * clock.
  */
 final class SimulatedChannel implements Receiver {
 
@@ -79,7 +80,7 @@ final class SimulatedChannel implements Receiver {
 	}
 
 	/**
-	 * Publish an item whose name is its number.
+	 * Publish an item of the given size. The item's name is its sequence number.
 	 */
 	CompletableFuture<Receipt> publish(int bytes) {
 		Receipt receipt = new Receipt(new Statistics());

@@ -18,14 +18,14 @@ class WarningLimiterTests {
 	private final WarningLimiter limiter = new WarningLimiter(0);
 
 	@Test
-	void whenNewSubjectsKeepComingShouldReportEach() {
+	void whenWarningsAboutDifferentSubjectsAreSpacedShouldLogEach() {
 		for (int pod = 0; pod < 5000; pod++) {
 			assertThat(this.limiter.line("pod-" + pod, "gone", pod * SECOND)).isEqualTo("gone");
 		}
 	}
 
 	@Test
-	void whenSubjectsComeInABurstShouldReportTheRestLater() {
+	void whenWarningsComeInABurstShouldLimitThemAndReportSuppressedCountLater() {
 		assertThat(IntStream.range(0, 300).mapToObj((pod) -> this.limiter.line("pod-" + pod, "gone", 0)))
 			.filteredOn(Objects::nonNull)
 			.hasSize(32);
@@ -33,7 +33,7 @@ class WarningLimiterTests {
 	}
 
 	@Test
-	void whenASubjectRepeatsShouldReportItOnceAnHour() {
+	void whenAWarningRepeatsShouldLogItOnceAnHour() {
 		assertThat(this.limiter.line("pod", "gone", 0)).isNotNull();
 		assertThat(this.limiter.line("pod", "gone", 3599 * SECOND)).isNull();
 		assertThat(this.limiter.line("pod", "gone", 3600 * SECOND)).isNotNull();
