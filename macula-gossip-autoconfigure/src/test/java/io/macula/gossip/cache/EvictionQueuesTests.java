@@ -39,7 +39,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void whenEvictionsWaitShouldScanOnceForAllOfThem() throws InterruptedException {
+	void whenManyEvictionsAreQueuedShouldShareOneCacheScan() throws InterruptedException {
 		AtomicInteger scans = new AtomicInteger();
 		CompletableFuture<Void> queued = new CompletableFuture<>();
 		ConcurrentMapCache cache = new ConcurrentMapCache("prices", new ConcurrentHashMap<>() {
@@ -71,7 +71,7 @@ class EvictionQueuesTests {
 			.supplyAsync(() -> this.loading.get(cache, key(1), value::join));
 		await().until(() -> !this.loading.of(new StoreKey(cache)).isEmpty());
 		this.queues.add(cache, all ? EvictionQueues.ALL : KeyPattern.encode(key(1)));
-		// Time for an eviction that does not wait to end
+		// If the eviction wrongly ignores the load, give it time to finish first
 		this.queues.awaitIdle(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200));
 		value.complete("old");
 		assertThat(load.join()).isEqualTo("old");
@@ -81,7 +81,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void whenARecordHasOtherComponentsHereShouldEvictAllOfItsEntries() throws InterruptedException {
+	void whenKeyRecordHasDifferentComponentsLocallyShouldEvictAllKeysOfThatType() throws InterruptedException {
 		record Sku(String name, int size) {
 		}
 		Cache cache = new ConcurrentMapCache("prices");
@@ -94,7 +94,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void whenTheComponentsOfAKeyCannotBeSeenHereShouldEvictItsEntries() throws InterruptedException {
+	void whenKeyComponentsAreUnreadableLocallyShouldEvictAllKeysOfThatType() throws InterruptedException {
 		class Sku {
 
 		}

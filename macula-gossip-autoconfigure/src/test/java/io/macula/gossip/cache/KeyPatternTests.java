@@ -44,7 +44,7 @@ class KeyPatternTests {
 	}
 
 	@Test
-	void whenAKeyCannotBeIdentifiedShouldRefuseIt() {
+	void whenAKeyCannotBeEncodedShouldRejectIt() {
 		for (Object key : List.of(new Object(), new SimpleKey("a", new int[0]), new CaseInsensitive("a"),
 				"x".repeat(100_000))) {
 			assertThatIllegalArgumentException().isThrownBy(() -> KeyPattern.encode(key));
@@ -52,7 +52,7 @@ class KeyPatternTests {
 	}
 
 	@Test
-	void whenTheBytesAreCutShortShouldRefuseThem() {
+	void whenEncodedKeyIsTruncatedShouldRejectIt() {
 		byte[] key = KeyPattern.encode(new SimpleKey("a", 1));
 		for (int length = 0; length < key.length; length++) {
 			byte[] part = Arrays.copyOf(key, length);

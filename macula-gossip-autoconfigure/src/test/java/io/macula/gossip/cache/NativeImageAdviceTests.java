@@ -14,12 +14,13 @@ import org.springframework.cache.concurrent.ConcurrentMapCache;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the warnings about missing hints, in a JVM that Spring takes for a native image.
+ * Tests the warnings about missing reflection hints. A system property makes Spring treat
+ * the child JVM as a native image.
  */
 class NativeImageAdviceTests {
 
 	@Test
-	void adviceShouldNameTheHintAndAHintedClassShouldCauseNoWarning() {
+	void shouldSuggestReflectionHintOnlyForKeyClassesThatLackOne() {
 		String output = ChildProcess
 			.run(ChildProcess.java("-Dorg.graalvm.nativeimage.imagecode=runtime", Program.class.getName()))
 			.output();
@@ -31,7 +32,8 @@ class NativeImageAdviceTests {
 	public static final class Program {
 
 		public static void main(String[] arguments) throws InterruptedException {
-			// Without a hint, a record looks like one that has its own equals
+			// In a native image, a record without a reflection hint looks like a record
+			// that overrides equals()
 			record Sku(int number) {
 
 				@Override
