@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
- * Tests for {@link FinalField}. No JDK lets reflection set a record's field, which shows
- * each attempt.
+ * Tests for {@link FinalField}. The tests use a record, because any attempt to set a
+ * record's field by reflection throws an exception.
  */
 class FinalFieldTests {
 
