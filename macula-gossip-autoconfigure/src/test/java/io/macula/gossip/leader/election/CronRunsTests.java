@@ -22,7 +22,7 @@ class CronRunsTests {
 	private final CronRuns follower = startedAt(2_000);
 
 	@Test
-	void whenTheLeaderRanWhatALateFollowerSkippedShouldReportNothing() {
+	void whenFollowerSkipsARunThatTheLeaderExecutedShouldNotReportItAsMissed() {
 		this.leader.running("job", 9_999);
 		this.follower.skipped("job", (schedule) -> false, 13_000);
 		this.follower.merge(this.leader.report());
@@ -30,7 +30,7 @@ class CronRunsTests {
 	}
 
 	@Test
-	void whenRunsFollowedTheLeadersLastOneShouldReportThemOnce() {
+	void whenRunsWereDueAfterTheLeadersLastRunShouldReportThemAsMissedOnce() {
 		this.leader.running("job", 10_001);
 		this.follower.merge(this.leader.report());
 		this.follower.skipped("job", (schedule) -> false, 30_001);
@@ -40,7 +40,7 @@ class CronRunsTests {
 	}
 
 	@Test
-	void whenTheNextLeaderStartedAfterTheRunWasDueShouldStillReportIt() {
+	void whenTheNextLeaderStartedAfterARunWasDueShouldStillReportItAsMissed() {
 		this.leader.running("job", 10_001);
 		CronRuns newcomer = startedAt(25_000);
 		newcomer.merge(this.leader.report());
@@ -49,13 +49,13 @@ class CronRunsTests {
 	}
 
 	@Test
-	void whenTheLeaderDoesNotReportTheScheduleShouldReportNothing() {
+	void whenTheLeaderDoesNotShareItsScheduleShouldReportNoMissedRuns() {
 		this.follower.skipped("job", (schedule) -> true, 30_001);
 		assertThat(this.follower.takeOver("job", 31_000)).isEmpty();
 	}
 
 	@Test
-	void whenThePredecessorsClockWasAheadShouldNotSkipLaterRuns() {
+	void whenThePreviousLeadersClockWasAheadShouldNotSkipLaterRuns() {
 		this.leader.running("job", 3_600_000);
 		this.follower.merge(this.leader.report());
 		this.follower.takeOver("job", 11_000);

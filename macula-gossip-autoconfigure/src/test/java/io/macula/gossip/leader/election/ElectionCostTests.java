@@ -12,8 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Counts the election's calls in a simulation. A follower that joins, leaves or is paused
- * must cost every other node a constant number.
+ * Counts the remote calls that the leader election makes in a simulation. When a follower
+ * joins, leaves or is paused, the number of calls per node must not grow with the
+ * cluster.
  */
 @Tag("slow")
 @Tag("gate")

@@ -30,8 +30,8 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.times;
 
 /**
- * Tests for the rules that matter only for one order of messages, which a random
- * simulation rarely produces. The test plays the other nodes.
+ * Tests for {@link ElectionLoop}. These cases need a specific message order, which a
+ * random simulation rarely produces. The test acts as the other nodes.
  */
 class ElectionLoopTests {
 
@@ -49,7 +49,7 @@ class ElectionLoopTests {
 
 	private final List<String> debug = new ArrayList<>();
 
-	/** The claims with which the other nodes respond. Calls to any other stay open. */
+	/** The response of each other node. Calls to a node without an entry stay pending. */
 	private final Map<NodeName, Claim> responses = new HashMap<>();
 
 	private final List<ElectionLoop.Call> open = new ArrayList<>();
@@ -61,7 +61,7 @@ class ElectionLoopTests {
 	private long version;
 
 	@Test
-	void whenItsLastSupporterWithdrawsShouldStepDownBeforeItConfirms() {
+	void whenLastVoteIsWithdrawnLeaderShouldStepDownBeforeConfirming() {
 		start(2, A);
 		this.responses.put(A, claim(0, false, SELF));
 		run(10);
@@ -88,7 +88,7 @@ class ElectionLoopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "false,a@host", "true," })
-	void whenStoppingShouldVoteOnlyIfTheOthersAreTooFew(boolean newcomer, String candidate) {
+	void whenStoppingShouldVoteOnlyIfNeededForTheQuorum(boolean newcomer, String candidate) {
 		start(2, newcomer ? new NodeName[] { A, B } : new NodeName[] { A });
 		this.responses.put(A, claim(1, false, A));
 		this.loop.stop();
@@ -145,7 +145,7 @@ class ElectionLoopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true,keep-alive,never been ready", "false,never been ready,keep-alive" })
-	void whenItStopsBeforeAStartUpTaskShouldAdviseByItsReadiness(boolean wasReady, String advice, String other) {
+	void whenStoppedBeforeStartUpTaskRanShouldLogAdviceThatDependsOnReadiness(boolean wasReady, String advice, String other) {
 		start(1);
 		given(this.cluster.hasBeenReady()).willReturn(wasReady);
 		this.loop.decide();

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for {@link Election} in seeded simulations. A failure names its seed.
- * {@code -Dgossip.test.seeds} sets the number of histories of each test.
+ * {@code -Dgossip.test.seeds} sets how many seeds each test runs.
  */
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 @Tag("slow")
@@ -37,7 +37,7 @@ class ElectionSimulationTests {
 	};
 
 	@Test
-	void whenFaultsHaveEndedEachSideShouldHaveOneLeaderUnlessItIsTooSmall() {
+	void whenFaultsHaveEndedEachPartitionWithAQuorumShouldHaveOneLeader() {
 		forSeeds((random) -> {
 			int minimum = 1 + random.nextInt(3);
 			SimulatedElection cluster = new SimulatedElection(random, minimum);
@@ -72,7 +72,7 @@ class ElectionSimulationTests {
 				cluster.run(Duration.ofMillis(random.nextInt(2) * random.nextInt(2000)),
 						() -> assertThat(cluster.leaders()).hasSizeLessThan(2));
 			}
-			assertThat(cluster.nodes()).flatMap(ElectionSimulationTests::rivalWarnings).isEmpty();
+			assertThat(cluster.nodes()).flatMap(ElectionSimulationTests::splitBrainWarnings).isEmpty();
 		});
 	}
 
@@ -90,8 +90,8 @@ class ElectionSimulationTests {
 			apart.side = 0;
 			cluster.run(SETTLE, NOTHING);
 			assertThat(cluster.nodes())
-				.allMatch((node) -> rivalWarnings(node).size() <= (leaders.contains(node) ? 1 : 0))
-				.flatMap(ElectionSimulationTests::rivalWarnings)
+				.allMatch((node) -> splitBrainWarnings(node).size() <= (leaders.contains(node) ? 1 : 0))
+				.flatMap(ElectionSimulationTests::splitBrainWarnings)
 				.isNotEmpty()
 				.allSatisfy((warning) -> assertThat(warning).contains("WARN", "may have run twice",
 						leaders.get(0).name().value(), leaders.get(1).name().value()))
@@ -100,7 +100,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenLeadersCrashShouldFollowTheJoinOrder() {
+	void whenLeadersCrashShouldElectSuccessorsInJoinOrder() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
 			for (int i = 0; i < 4; i++) {
@@ -115,7 +115,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenANewcomerStartedOutOfReachShouldNotTakeOver() {
+	void whenANewNodeStartedInAnotherPartitionShouldNotReplaceTheLeader() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
 			IntStream.range(0, 3).forEach((i) -> cluster.join(0));
@@ -164,7 +164,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenARaisedTimeoutKeepsTheLinksAPausedLeaderShouldKeepTheLead() {
+	void whenPauseIsShorterThanLinkTimeoutLeaderShouldKeepLeadership() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
 			cluster.timeout = Duration.ofSeconds(30);
@@ -179,8 +179,9 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenConnectivityIsArbitraryAMajorityShouldHaveOneLeaderIfAnyNodeReachesIt() {
-		// In that history, a leader has just enough supporters, who prefer another
+	void whenRandomLinksAreCutShouldHaveOneLeaderIfAnyNodeReachesAMajority() {
+		// With seed 3729, the leader has just enough votes, and its voters prefer another
+		// node
 		forSeeds(List.of(3729), (random) -> {
 			int size = SimulatedElection.size(random);
 			SimulatedElection cluster = joined(random, size, size / 2 + 1);
@@ -193,7 +194,7 @@ class ElectionSimulationTests {
 				}
 				cluster.run(SETTLE, NOTHING);
 				List<SimulatedElection.Node> leaders = cluster.leaders();
-				assertThat(leaders).as("%s", cluster.nodes())
+				assertThat(leaders).as("leaders among %s", cluster.nodes())
 					.hasSize(cluster.nodes().stream().anyMatch((node) -> cluster.reach(node) > size / 2) ? 1 : 0);
 				cluster.run(Duration.ofSeconds(2), () -> assertThat(cluster.working()).isEqualTo(leaders));
 			}
@@ -201,7 +202,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenOnlyTheLeaderAndItsSuccessorAreCutApartShouldKeepTheLeader() {
+	void whenOnlyTheLinkBetweenLeaderAndSuccessorIsCutShouldKeepTheLeader() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, SimulatedElection.size(random), 1 + random.nextInt(2));
 			SimulatedElection.Node leader = cluster.nodes().get(0);
@@ -212,7 +213,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenTheOldestReachesTooFewShouldElectTheNext() {
+	void whenTheOldestNodeCannotReachAQuorumShouldElectTheNextOldest() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, 5, 3);
 			cluster.nodes().subList(2, 5).forEach((node) -> cluster.cut(cluster.nodes().get(0), node));
@@ -259,7 +260,7 @@ class ElectionSimulationTests {
 				});
 			}
 			assertThat(runners).isNotEmpty();
-			// By chance, one run may have lasted until now
+			// End any run that happens to be still in progress
 			running(cluster).forEach((node) -> node.gate.end(JOB));
 			cluster.run(SETTLE, NOTHING);
 			assertThat(cluster.leaders()).singleElement().matches((leader) -> leader.gate.begin(JOB, false));
@@ -297,7 +298,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenNodesWithoutAnEnvironmentLinkTwoEachShouldKnowALeaderThatWorksForIt() {
+	void whenNodesWithoutAnEnvironmentBridgeTwoEnvironmentsEachNodeShouldHaveOneLeader() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
 			for (int change = 0; change < 7; change++) {
@@ -307,7 +308,7 @@ class ElectionSimulationTests {
 				}
 				cluster.run(SETTLE, NOTHING);
 				for (SimulatedElection.Node node : cluster.nodes()) {
-					assertThat(cluster.leaders()).as("%s", cluster.nodes())
+					assertThat(cluster.leaders()).as("leaders among %s", cluster.nodes())
 						.filteredOn(
 								(leader) -> node.environment.isEmpty() ? leader.name().equals(cluster.leaderAt(node))
 										: leader.environment.isEmpty() || leader.environment.equals(node.environment))
@@ -319,7 +320,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenTheLeaderHasChangedALinkThatFailsShouldNotGiveASecondLeader() {
+	void whenALinkFailsSoonAfterALeaderChangeShouldNotElectASecondLeader() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, 1 + SimulatedElection.size(random), 1);
 			cluster.nodes().remove(0);
@@ -348,7 +349,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenTheLeaderCrashesShouldWaitOnlyIfItsHostDropsConnections() {
+	void whenTheLeaderCrashesShouldDelayFailoverOnlyIfItsHostDropsConnections() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, 2 + random.nextInt(2), 1);
 			cluster.delaySteps = 1;
@@ -362,7 +363,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenTheLeaderStopsShouldGrantItsSuccessorOnce() {
+	void whenTheLeaderStopsShouldGrantLeadershipToItsSuccessorOnce() {
 		forSeeds((random) -> {
 			int size = SimulatedElection.size(random);
 			SimulatedElection cluster = joined(random, size, size / 2 + 1);
@@ -381,7 +382,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenTooFewWouldRemainTheStoppingNodesShouldStillVote() {
+	void whenQuorumWouldBeLostStoppingNodesShouldStillVote() {
 		forSeeds((random) -> {
 			int size = SimulatedElection.size(random);
 			int minimum = size / 2 + 1;
@@ -397,7 +398,7 @@ class ElectionSimulationTests {
 		});
 	}
 
-	private static List<String> rivalWarnings(SimulatedElection.Node node) {
+	private static List<String> splitBrainWarnings(SimulatedElection.Node node) {
 		return node.log.stream().filter((line) -> line.contains("have both been leading")).toList();
 	}
 
@@ -406,7 +407,8 @@ class ElectionSimulationTests {
 	}
 
 	/**
-	 * Start nodes one after the other, so that the first leads and the second is next.
+	 * Start nodes one after the other, so that the first is the leader and the second is
+	 * its successor.
 	 */
 	private static SimulatedElection joined(Random random, int size, int minimum) {
 		SimulatedElection cluster = new SimulatedElection(random, minimum);
@@ -435,7 +437,7 @@ class ElectionSimulationTests {
 		cluster.nodes().stream().collect(Collectors.groupingBy((node) -> node.side)).values().forEach((side) -> {
 			List<SimulatedElection.Node> leaders = cluster.leaders().stream().filter(side::contains).toList();
 			boolean expected = side.size() >= minimum && side.stream().anyMatch((node) -> node.ready);
-			assertThat(leaders).as("%s", side).hasSize(expected ? 1 : 0).allMatch((leader) -> leader.ready);
+			assertThat(leaders).as("leaders in the partition %s", side).hasSize(expected ? 1 : 0).allMatch((leader) -> leader.ready);
 			assertThat(side).extracting(cluster::leaderAt).containsOnly(expected ? leaders.get(0).name() : null);
 		});
 	}

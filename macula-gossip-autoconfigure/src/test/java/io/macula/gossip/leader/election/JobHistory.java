@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Checks the rules of {@code docs/leader.md} against what the instances ran and logged.
+ * Records what the simulated instances ran and logged, and checks it against the rules in
+ * {@code docs/leader.md}.
  */
 final class JobHistory {
 
@@ -30,7 +31,7 @@ final class JobHistory {
 	private final Map<SimulatedJob, List<long[]>> forgotten = new HashMap<>();
 
 	void started(SimulatedInstance instance) {
-		// While no instance has a job, nothing is due
+		// If no active instance had this job, its earlier runs do not count as missed
 		for (SimulatedJob job : instance.jobs.keySet()) {
 			if (this.instances.stream().noneMatch((other) -> other.node.active && other.jobs.containsKey(job))) {
 				forgotten(job, instance.startedAt);
@@ -48,15 +49,15 @@ final class JobHistory {
 	}
 
 	/**
-	 * Note a time in which instances were paused or cut off, or one crashed.
+	 * Record a period in which an instance was paused, was partitioned or crashed.
 	 */
 	void fault(long from, long to) {
 		this.faults.add(new long[] { from, to });
 	}
 
 	/**
-	 * Note a time in which instances could not share their state, so that no report is
-	 * promised.
+	 * Record a period in which instances could not share their state. Runs missed in that
+	 * period need not be reported.
 	 */
 	void separated(long from, long to) {
 		this.separations.add(new long[] { from, to });
@@ -78,13 +79,13 @@ final class JobHistory {
 	}
 
 	/**
-	 * Check all runs, and the cron times up to a time.
+	 * Check all runs, and every cron trigger time up to {@code until}.
 	 */
 	void check(long until) {
 		List<SimulatedInstance.Run> runs = runs();
 		for (int i = 0; i < runs.size(); i++) {
 			SimulatedInstance.Run run = runs.get(i);
-			require(run.onLeader, "Ran on a follower: %s", run);
+			require(run.onLeader, "A leader-only job ran on a follower: %s", run);
 			runs.subList(0, i)
 				.stream()
 				.filter((earlier) -> earlier.job.work().equals(run.job.work()))
@@ -103,43 +104,44 @@ final class JobHistory {
 	private void checkPair(SimulatedInstance.Run first, SimulatedInstance.Run second) {
 		SimulatedJob job = first.job;
 		boolean local = first.instance == second.instance;
-		require(!local || job.kind() != SimulatedJob.Kind.START_UP, "Start-up task repeated: %s and %s", first, second);
-		if (!local && !isOrderly(first.begin, second.begin)) {
+		require(!local || job.kind() != SimulatedJob.Kind.START_UP, "A start-up task ran twice on one instance: %s and %s", first, second);
+		if (!local && !isFaultFree(first.begin, second.begin)) {
 			return;
 		}
 		boolean renamed = !job.equals(second.job);
 		require(first.end <= second.begin || (renamed && second.begin - first.begin >= 19_000),
-				"Ran beside itself: %s and %s", first, second);
+				"Two runs of the same job overlapped: %s and %s", first, second);
 		require(renamed || job.kind() != SimulatedJob.Kind.CRON || job.dueAt(first.begin) != job.dueAt(second.begin),
-				"Ran twice: %s and %s", first, second);
+				"A cron job ran twice for one trigger time: %s and %s", first, second);
 	}
 
 	private void checkCronTimes(SimulatedJob job, List<SimulatedInstance.Run> runs, long from, long until) {
 		Map<Long, Boolean> reported = reported(job);
 		for (long time = job.dueAt(from) + job.period(); time <= until; time += job.period()) {
 			long due = time;
-			// Plain Spring skips the times from a late call to the end of its run
+			// Spring itself skips the trigger times between a run's due time and its end
 			boolean covered = runs.stream().anyMatch((run) -> run.due <= due && due <= run.end);
-			// A previous leader that is lost counts as running until it is detected as
-			// down
-			covered |= !isOrderly(due, due)
+			// A job on an unreachable former leader counts as running until that node is
+			// detected as down
+			covered |= !isFaultFree(due, due)
 					&& runs.stream().anyMatch((run) -> run.outlastedTerm && run.due <= due && due - 7_000 <= run.end);
 			long next = runs.stream()
 				.mapToLong((run) -> run.begin)
 				.filter((begin) -> begin >= due)
 				.findFirst()
 				.orElse(Long.MAX_VALUE);
-			require(covered || reported.containsKey(due) || aLeaderLacked(job, due, next)
+			require(covered || reported.containsKey(due) || leaderLackedJob(job, due, next)
 					|| overlaps(this.separations, due, next)
 					|| overlaps(this.forgotten.getOrDefault(job, List.of()), due, next),
-					"Neither ran nor reported: %s at %d", job, due);
-			require(!reported.getOrDefault(due, false) || job.dueAt(next) != due || !isOrderly(due, next),
-					"Ran, but reported as missed: %s at %d", job, due);
+					"A cron job neither ran nor was reported as missed: %s at %d", job, due);
+			require(!reported.getOrDefault(due, false) || job.dueAt(next) != due || !isFaultFree(due, next),
+					"A cron job ran but was reported as missed: %s at %d", job, due);
 		}
 	}
 
 	/**
-	 * Return the cron times in the logs, each with whether it is called certainly missed.
+	 * Return the trigger times that the logs report as missed. The value is true for "was
+	 * missed" and false for "may have been missed".
 	 */
 	Map<Long, Boolean> reported(SimulatedJob job) {
 		Map<Long, Boolean> times = new HashMap<>();
@@ -156,10 +158,11 @@ final class JobHistory {
 	}
 
 	/**
-	 * Such a job is reported as a whole. The others learn within 2 s that a term has
-	 * ended.
+	 * Return whether a leader in the given period did not have the job. The log then
+	 * reports the missing job, not each missed run. Followers learn within 2 s that a
+	 * leader's term has ended.
 	 */
-	private boolean aLeaderLacked(SimulatedJob job, long from, long to) {
+	private boolean leaderLackedJob(SimulatedJob job, long from, long to) {
 		for (Term term : this.terms) {
 			if (term.until() + 2_000 >= from && !term.leader().jobs.containsKey(job)) {
 				return true;
@@ -171,7 +174,7 @@ final class JobHistory {
 		return false;
 	}
 
-	private boolean isOrderly(long from, long to) {
+	private boolean isFaultFree(long from, long to) {
 		return !overlaps(this.faults, from, to);
 	}
 

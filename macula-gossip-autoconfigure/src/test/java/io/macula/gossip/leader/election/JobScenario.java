@@ -9,11 +9,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 
 /**
- * One seeded history of deployments and handovers. Every second seed also has faults.
+ * A random sequence of deployments and leader handovers, generated from a seed. Odd seeds
+ * also inject faults.
  */
 final class JobScenario {
 
-	/** Longer than failure detection, and than the listening after a pause. */
+	/**
+	 * Milliseconds to wait after a fault. This exceeds both the failure detection time
+	 * and the time for which a resumed node waits before it may lead.
+	 */
 	private static final int RECOVERY = 9_000;
 
 	private final Random random;
@@ -99,8 +103,8 @@ final class JobScenario {
 	}
 
 	/**
-	 * Instances that were never linked share nothing, so a deployment waits for the
-	 * links.
+	 * Stop an instance once all links are established. An instance cannot pass its job
+	 * state to one that it was never linked to.
 	 */
 	private void stop(SimulatedInstance instance) {
 		if (active().size() > this.minimum) {
@@ -111,8 +115,8 @@ final class JobScenario {
 	}
 
 	/**
-	 * Instances store nothing, so one that leaves only newcomers behind may take its
-	 * state with it.
+	 * Record which jobs may lose their state when an instance leaves. The state is only
+	 * in memory, and newly started instances may not have received it yet.
 	 */
 	private void leaving(SimulatedInstance instance) {
 		long now = this.cluster.millis();
@@ -141,24 +145,26 @@ final class JobScenario {
 
 	private void addJob(SimulatedJob.Kind kind) {
 		SimulatedJob job = SimulatedJob.draw("job" + this.jobs++ + "v", kind, this.random);
-		// At a fixed rate, a longer job would starve the others for ever
+		// A fixed-rate job that runs longer than its period would starve the other jobs
 		this.version.add((kind != SimulatedJob.Kind.FIXED_RATE) ? job
 				: new SimulatedJob(job.name(), kind, Math.max(job.period(), 2 * job.duration()), job.duration()));
 	}
 
 	private void renameFollower() {
 		SimulatedElection.Node node = any(active()).node;
-		// Losing the link before the end of a run has been reported is a fault
+		// Renaming closes the links, which is a fault if the node has not yet reported
+		// the end of its last run
 		if (!node.isLeader() && node.candidate.hasReportedLastRun() && !this.cluster.leaders().isEmpty()) {
 			int granted = node.timesGranted;
 			node.rename(2 + this.random.nextInt(8));
 			this.application.run(4_000);
-			assertThat(node.timesGranted).as("Terms of a renamed follower").isEqualTo(granted);
+			assertThat(node.timesGranted).as("a renamed follower is not granted leadership").isEqualTo(granted);
 		}
 	}
 
 	/**
-	 * A reset in a settled cluster is no fault: it repeats and loses no run.
+	 * Reset an instance's links if the cluster is stable. This does not count as a fault,
+	 * so no run may be repeated or lost.
 	 */
 	private void reset(SimulatedInstance instance) {
 		this.application.run(3_000);
@@ -172,7 +178,8 @@ final class JobScenario {
 	}
 
 	/**
-	 * A follower waits only for a leader whose own claim it has.
+	 * Return whether a follower has received the leader's own claim. Only then does it
+	 * wait for that leader to reconnect after a reset.
 	 */
 	private static boolean follows(SimulatedElection.Node node, SimulatedElection.Node leader) {
 		return node.candidate.hasReportedLastRun() && node.candidate.election()
@@ -203,12 +210,14 @@ final class JobScenario {
 		if (kind != 0) {
 			this.application.history.separated(from, this.cluster.millis());
 		}
-		// The report of a run may still have been on its way
+		// Start the fault period 2 s early, because the report of a run may still have
+		// been in transit
 		this.application.history.fault(from - 2_000, this.cluster.millis());
 	}
 
 	/**
-	 * Each side that has the minimum gets one leader, and a smaller one has none.
+	 * Split the cluster in two, and then heal it. A side with the minimum number of nodes
+	 * must elect one leader, and a smaller side must have none.
 	 */
 	private void partition() {
 		this.cluster.nodes().forEach((node) -> node.side = this.random.nextInt(2));

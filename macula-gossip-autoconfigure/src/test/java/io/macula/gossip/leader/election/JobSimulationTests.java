@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the job rules on a virtual clock. {@code -Dgossip.test.seeds} sets the number
- * of random histories.
+ * Tests for the scheduling of leader-only jobs, on a virtual clock.
+ * {@code -Dgossip.test.seeds} sets the number of random scenarios.
  */
 @Tag("slow")
 @Tag("gate")
@@ -28,7 +28,7 @@ class JobSimulationTests {
 
 	@Test
 	@Timeout(value = 2, unit = TimeUnit.HOURS)
-	void randomHistoriesShouldKeepTheRules() {
+	void randomScenariosShouldSatisfyTheDocumentedJobGuarantees() {
 		int first = Integer.getInteger("gossip.test.seed", 0);
 		int seeds = Integer.getInteger("gossip.test.seeds", 150);
 		long runs = 0;
@@ -44,7 +44,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenABusyFollowerTakesOverShouldSkipItsLateCallButNotADirectOne() {
+	void whenABusyFollowerTakesOverShouldSkipItsLateCronRunButAllowADirectCall() {
 		SimulatedInstance leader = start(CRON);
 		SimulatedInstance follower = start(CRON);
 		this.application.run(9_000);
@@ -60,7 +60,7 @@ class JobSimulationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "20000,23000,0", "60000,33000,1" })
-	void whenAJobIsRenamedShouldWaitForItUpToTheTimeout(long duration, long begin, int warnings) {
+	void whenAJobIsRenamedNewLeaderShouldWaitForTheOldRunUpToTheTimeout(long duration, long begin, int warnings) {
 		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.FIXED_DELAY, 100_000, duration);
 		SimulatedInstance old = start(export);
 		SimulatedInstance renamed = start(export.renamed());
@@ -72,7 +72,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenADirectCallWasSkippedShouldStillMakeTheLateCronRun() {
+	void whenADirectCallWasSkippedShouldStillExecuteTheLateCronRun() {
 		SimulatedInstance only = start(CRON);
 		this.application.run(30_000);
 		only.keepBusy(12_000);
@@ -116,7 +116,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenTheLeadersSchedulerWasBusyShouldReportTheRunWithoutACause() {
+	void whenTheLeadersSchedulerWasBusyShouldReportTheMissedRunWithoutACause() {
 		SimulatedInstance leader = start(CRON);
 		SimulatedInstance follower = start(CRON);
 		leader.keepBusy(15_000);
@@ -129,7 +129,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenTheLeaderIsPausedDuringAPartitionShouldNotCallARunCertainlyMissed() {
+	void whenTheLeaderIsPausedDuringAPartitionShouldReportRunAsPossiblyMissed() {
 		SimulatedInstance leader = start(CRON);
 		SimulatedInstance successor = start(CRON);
 		SimulatedInstance apart = start(CRON);
@@ -142,7 +142,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenTheLeaderLacksAJobShouldInformAfter25SecondsAndWarnAfterTenMinutes() {
+	void whenTheLeaderLacksAJobShouldLogInfoAfter25SecondsAndWarnAfterTenMinutes() {
 		SimulatedInstance old = start();
 		SimulatedElection.Node added = start(CRON).node;
 		this.application.run(19_000);

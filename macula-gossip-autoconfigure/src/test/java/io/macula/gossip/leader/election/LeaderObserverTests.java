@@ -22,54 +22,54 @@ class LeaderObserverTests {
 	private static final List<NodeName> NODES = List.of(NodeName.of("a@host"), NodeName.of("b@host"),
 			NodeName.of("c@host"));
 
-	private final Map<NodeName, CompletableFuture<Term>> asked = new HashMap<>();
+	private final Map<NodeName, CompletableFuture<Term>> pendingQueries = new HashMap<>();
 
 	private final LeaderObserver observer = new LeaderObserver(
-			(node) -> this.asked.computeIfAbsent(node, (key) -> new CompletableFuture<>()));
+			(node) -> this.pendingQueries.computeIfAbsent(node, (key) -> new CompletableFuture<>()));
 
 	@BeforeEach
 	void findTheLeaderAndPollAgain() {
 		poll(NODES, 0);
-		IntStream.range(0, 3).forEach((i) -> answer(i, i == 1));
+		IntStream.range(0, 3).forEach((i) -> respond(i, i == 1));
 		poll(NODES, 1000);
 	}
 
 	@Test
-	void whileTheLeaderRespondsShouldAskNoOther() {
-		answer(1, true);
+	void whileTheLeaderRespondsShouldPollNoOtherNode() {
+		respond(1, true);
 		poll(NODES, 2000);
-		assertThat(this.asked).containsOnlyKeys(NODES.get(1));
+		assertThat(this.pendingQueries).containsOnlyKeys(NODES.get(1));
 	}
 
 	@Test
-	void whenTheLeaderStepsDownShouldForgetItAndAskTheOthersAtOnce() {
-		answer(1, false);
+	void whenTheLeaderStepsDownShouldForgetItAndPollOtherNodesAtOnce() {
+		respond(1, false);
 		assertThat(this.observer.leader()).isNull();
-		answer(2, true);
+		respond(2, true);
 		assertThat(this.observer.leader()).isEqualTo(NODES.get(2));
 	}
 
 	@Test
-	void whenTheLeaderIsDownShouldAskTheOthersAtOnceAndAgainAtTheUsualTime() {
+	void whenTheLeaderIsDownShouldPollOtherNodesAtOnceAndAtTheNextInterval() {
 		poll(List.of(NODES.get(2)), 1900);
-		answer(2, false);
+		respond(2, false);
 		poll(List.of(NODES.get(2)), 2000);
-		answer(2, true);
+		respond(2, true);
 		assertThat(this.observer.leader()).isEqualTo(NODES.get(2));
 	}
 
 	@Test
-	void whenTheLeaderDoesNotRespondShouldAskTheOthers() {
+	void whenTheLeaderDoesNotRespondShouldPollOtherNodes() {
 		poll(NODES, 2000);
-		answer(0, true);
+		respond(0, true);
 		assertThat(this.observer.leader()).isEqualTo(NODES.get(0));
 	}
 
 	@Test
-	void whenTwoLeadShouldNameTheFirstByName() {
-		answer(1, false);
-		answer(2, true);
-		answer(0, true);
+	void whenTwoNodesClaimLeadershipShouldReportTheFirstInNameOrder() {
+		respond(1, false);
+		respond(2, true);
+		respond(0, true);
 		assertThat(this.observer.leader()).isEqualTo(NODES.get(0));
 	}
 
@@ -77,8 +77,8 @@ class LeaderObserverTests {
 		this.observer.poll(instances, Duration.ofMillis(millis).toNanos());
 	}
 
-	private void answer(int node, boolean leading) {
-		this.asked.remove(NODES.get(node)).complete(Term.of(leading));
+	private void respond(int node, boolean leading) {
+		this.pendingQueries.remove(NODES.get(node)).complete(Term.of(leading));
 	}
 
 }

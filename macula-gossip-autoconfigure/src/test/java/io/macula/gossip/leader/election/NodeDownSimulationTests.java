@@ -25,7 +25,7 @@ class NodeDownSimulationTests {
 	private SimulatedApplication application;
 
 	@Test
-	void whenInstancesCrashOrStopShouldReleaseEachOnce() {
+	void whenInstancesCrashOrStopShouldCallListenerOnceForEach() {
 		for (int seed = 0; seed < Integer.getInteger("gossip.test.seeds", 150); seed++) {
 			Random random = new Random(new SplittableRandom(seed).nextLong());
 			List<SimulatedInstance> all = start(random, 1, SimulatedElection.size(random));
@@ -44,15 +44,15 @@ class NodeDownSimulationTests {
 				}
 				this.application.run(9_000);
 			}
-			assertThat(all).as("Seed %d", seed)
+			assertThat(all).as("nodes for which the listener ran, with seed %d", seed)
 				.flatMap((instance) -> instance.released)
 				.containsExactlyInAnyOrderElementsOf(gone);
-			assertThat(all).as("Seed %d", seed).flatMap((instance) -> instance.node.log).isEmpty();
+			assertThat(all).as("logged messages, with seed %d", seed).flatMap((instance) -> instance.node.log).isEmpty();
 		}
 	}
 
 	@Test
-	void whenThereWasNoLeaderShouldReleaseInOrderExceptANodeThatIsUpAgain() {
+	void whenThereWasNoLeaderShouldReplayEventsInOrderExceptForNodesThatAreUpAgain() {
 		List<SimulatedInstance> all = start(new Random(0), 3, 4);
 		all.get(3).node.side = 1;
 		this.application.kill(all.get(0));
@@ -67,7 +67,7 @@ class NodeDownSimulationTests {
 	}
 
 	@Test
-	void whenTheSuccessorNeverKnewTheNodeShouldWarn() {
+	void whenTheNewLeaderNeverSawTheCrashedNodeShouldWarn() {
 		List<SimulatedInstance> all = start(new Random(0), 1, 2);
 		all.get(1).node.toggleReadiness();
 		this.application.kill(all.get(0));
@@ -78,7 +78,7 @@ class NodeDownSimulationTests {
 	}
 
 	@Test
-	void whenTheInstanceStopsWithoutALeaderShouldSaySo() {
+	void whenInstanceStopsWithoutALeaderShouldLogTheUnhandledNodeDown() {
 		List<SimulatedInstance> all = start(new Random(0), 2, 2);
 		this.application.kill(all.get(0));
 		this.application.run(3_000);
@@ -88,7 +88,7 @@ class NodeDownSimulationTests {
 	}
 
 	@Test
-	void whenTooManyCallsWaitShouldDropTheOldestAndWarnOnce() {
+	void whenTooManyEventsAreQueuedShouldDropTheOldestAndWarnOnce() {
 		SimulatedInstance only = start(new Random(0), 2, 1).get(0);
 		List<NodeName> nodes = IntStream.range(0, 1030)
 			.mapToObj((index) -> NodeName.of("n" + index + "@host"))

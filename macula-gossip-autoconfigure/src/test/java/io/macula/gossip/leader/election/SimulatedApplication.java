@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The instances of one application over time.
+ * Runs the simulated instances of one application on a virtual clock.
  */
 final class SimulatedApplication {
 
@@ -52,13 +52,13 @@ final class SimulatedApplication {
 	}
 
 	/**
-	 * Run until a condition holds, for ten minutes at most.
+	 * Run until a condition holds. Fail after ten simulated minutes.
 	 */
 	void runUntil(BooleanSupplier condition) {
 		for (int i = 0; i < 1200 && !condition.getAsBoolean(); i++) {
 			run(500);
 		}
-		assertThat(condition.getAsBoolean()).as("The condition holds within ten minutes").isTrue();
+		assertThat(condition.getAsBoolean()).as("the awaited cluster state is reached within ten simulated minutes").isTrue();
 	}
 
 }

@@ -55,29 +55,29 @@ final class SimulatedElection {
 	/** The number of calls that the nodes have made. */
 	int calls;
 
-	/** Whether the nodes have seeds. */
+	/** Whether the nodes are configured with unicast peers. */
 	boolean hasPeers;
 
-	/** Whether the host of a crashed node refuses connections, or drops them. */
+	/** Whether a crashed node's host refuses connections. If false, it drops them. */
 	boolean refuses = true;
 
 	/**
-	 * How long revoked listeners take, on average.
+	 * The average number of steps that the listeners of a leadership event take.
 	 */
 	int releaseSteps = 4;
 
 	/**
-	 * How long a message takes at most.
+	 * The maximum delay of a message, in steps.
 	 */
 	int delaySteps = 4;
 
 	/**
-	 * The interval of the nodes that join from now on.
+	 * The announcement interval of the nodes that join from now on.
 	 */
 	Duration interval = Duration.ofMillis(1500);
 
 	/**
-	 * After how much silence they close a link.
+	 * The link timeout of the nodes that join from now on.
 	 */
 	Duration timeout = Duration.ofSeconds(5);
 
@@ -87,8 +87,8 @@ final class SimulatedElection {
 	}
 
 	/**
-	 * Return a cluster size from 3 to 12. The small ones are more frequent, and far
-	 * cheaper.
+	 * Return a cluster size from 3 to 12. Small sizes are more likely, because they are
+	 * much faster to simulate.
 	 */
 	static int size(Random random) {
 		return 3 + random.nextInt((random.nextInt(4) == 0) ? 10 : 3);
@@ -108,7 +108,8 @@ final class SimulatedElection {
 	}
 
 	/**
-	 * Return the leaders that would start a job now. One that has just resumed waits.
+	 * Return the leaders that would start a job now. This excludes a leader that has just
+	 * resumed from a pause.
 	 */
 	List<Node> acting() {
 		return leaders().stream().filter((node) -> !node.loop.isLeadInDoubt()).toList();
@@ -126,8 +127,8 @@ final class SimulatedElection {
 	}
 
 	/**
-	 * Reset the link of two healthy nodes. Each end notices that, and links again, at its
-	 * own time.
+	 * Reset the link between two healthy nodes. Each node notices the reset and
+	 * reconnects after its own random delay.
 	 */
 	void reset(Node first, Node second) {
 		for (List<Node> ends : List.of(List.of(first, second), List.of(second, first))) {
@@ -156,7 +157,7 @@ final class SimulatedElection {
 	}
 
 	/**
-	 * Return how many nodes one reaches, including itself.
+	 * Return how many nodes the given node can reach, including itself.
 	 */
 	long reach(Node node) {
 		return 1 + this.nodes.stream().filter((other) -> other != node && reaches(node, other)).count();
@@ -178,7 +179,7 @@ final class SimulatedElection {
 	}
 
 	/**
-	 * Return the wall clock of all nodes.
+	 * Return the simulated wall-clock time, which all nodes share.
 	 */
 	long millis() {
 		return 1_800_000_000_000L + this.now / 1_000_000;
@@ -221,7 +222,7 @@ final class SimulatedElection {
 			node.name = nextName();
 			node.linksChanged();
 		}
-		followLinks(node);
+		updateLinks(node);
 		if (node.stepRequested) {
 			node.stepRequested = false;
 			node.loop.decide();
@@ -240,7 +241,7 @@ final class SimulatedElection {
 		}
 	}
 
-	private void followLinks(Node node) {
+	private void updateLinks(Node node) {
 		for (Node other : this.nodes) {
 			if (other != node && !node.links.containsKey(other) && reaches(node, other)
 					&& this.random.nextInt(4) == 0) {
@@ -253,7 +254,7 @@ final class SimulatedElection {
 			boolean closed = !this.nodes.contains(other) || !other.name.equals(node.links.get(other).name());
 			if (silence > node.silentSteps || (closed && this.random.nextBoolean())) {
 				node.unlink(other, !closed);
-				// A paused node finds the link closed
+				// When a paused node resumes, it sees a closed link rather than a timeout
 				other.unlink(node, !closed && !other.isPaused());
 			}
 		}
@@ -285,7 +286,7 @@ final class SimulatedElection {
 	}
 
 	/**
-	 * Takes the place of {@link ElectionRunner} and the service.
+	 * A simulated node. It replaces {@link ElectionRunner} and the cluster service.
 	 */
 	final class Node implements ClusterState, ElectionJobGate.Runner, Candidate.Listeners {
 
@@ -373,7 +374,7 @@ final class SimulatedElection {
 		}
 
 		/**
-		 * The listener is called before the election sees the change.
+		 * Remove a link. The node-down listener runs before the election sees the change.
 		 */
 		private void unlink(Node other, boolean silent) {
 			GossipNode link = this.links.remove(other);
@@ -468,17 +469,17 @@ final class SimulatedElection {
 
 		@Override
 		public void awaitPauseCheck() {
-			// SimulatedInstance holds its calls back instead
+			// No wait is needed, because SimulatedInstance delays its job calls itself
 		}
 
 		@Override
 		public void awaitLostLeader() {
-			// The simulated listeners are held, and do not wait
+			// No wait is needed, because simulated listener calls are queued
 		}
 
 		@Override
 		public void jobBegun(String job) {
-			// There is no thread to note
+			// Simulated jobs have no thread to record
 		}
 
 		@Override

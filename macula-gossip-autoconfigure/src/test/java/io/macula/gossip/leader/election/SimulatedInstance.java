@@ -16,8 +16,8 @@ import io.macula.gossip.leader.job.NodeDown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An application on a simulated node. It calls its jobs as Spring does, and leaves every
- * decision to {@link LeaderJobs}.
+ * An application instance on a simulated node. It calls its jobs as Spring does, and
+ * {@link LeaderJobs} decides whether each call runs.
  */
 final class SimulatedInstance {
 
@@ -27,7 +27,7 @@ final class SimulatedInstance {
 
 	final List<Run> runs = new ArrayList<>();
 
-	/** The nodes for which its {@link LeaderOnly} listener has run. */
+	/** The nodes for which the {@link LeaderOnly} node-down listener has run. */
 	final List<NodeName> released = new ArrayList<>();
 
 	final long startedAt;
@@ -75,7 +75,7 @@ final class SimulatedInstance {
 
 	void nodeDown(NodeName name) {
 		Runnable run = () -> {
-			assertThat(this.node.isLeader() && !this.node.isLinked(name)).as("%s may release %s", this.node, name)
+			assertThat(this.node.isLeader() && !this.node.isLinked(name)).as("%s is the leader and has no link to %s when its node-down listener runs", this.node, name)
 				.isTrue();
 			this.released.add(name);
 			this.rules.end(this.listener, Caller.CLUSTER);
@@ -86,7 +86,7 @@ final class SimulatedInstance {
 	}
 
 	/**
-	 * Run a job that is not {@link LeaderOnly}.
+	 * Occupy a scheduler thread with a job that is not {@link LeaderOnly}.
 	 */
 	void keepBusy(long millis) {
 		this.scheduler.schedule(now(), () -> this.scheduler.occupy(now() + millis, this::ignore));

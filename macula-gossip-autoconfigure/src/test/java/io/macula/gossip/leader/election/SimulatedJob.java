@@ -12,10 +12,12 @@ import io.macula.gossip.leader.job.Job;
 import org.springframework.scheduling.support.CronExpression;
 
 /**
- * A method that Spring calls. Times are in milliseconds.
+ * A simulated scheduled job or start-up task. Times are in milliseconds.
  *
- * @param work what it does, which stays the same when a deployment renames it
- * @param period the time between runs; for a cron job, seconds that divide a minute
+ * @param work identifies the job's work, and stays the same when a deployment renames the
+ * job
+ * @param period the time between runs; for a cron job, a whole number of seconds that
+ * divides a minute
  */
 record SimulatedJob(String name, String work, Kind kind, long period, long duration) {
 
@@ -33,7 +35,7 @@ record SimulatedJob(String name, String work, Kind kind, long period, long durat
 	}
 
 	/**
-	 * Return the last cron time that is not after a time.
+	 * Return the latest cron trigger time at or before the given time.
 	 */
 	long dueAt(long time) {
 		return time - time % this.period;

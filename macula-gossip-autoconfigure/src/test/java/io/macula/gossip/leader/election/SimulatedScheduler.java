@@ -7,8 +7,8 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /**
- * A thread pool on a virtual clock. Like Spring's scheduler, it starts the task that has
- * been due longest when a thread is free.
+ * A thread pool on a virtual clock. Like Spring's scheduler, it gives a free thread to
+ * the task with the earliest due time.
  */
 final class SimulatedScheduler {
 
