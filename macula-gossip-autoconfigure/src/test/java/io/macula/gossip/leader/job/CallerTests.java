@@ -39,7 +39,8 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Reads real stacks, so that a renamed class or method fails here.
+ * Tests for {@link Caller}. The tests use real call stacks, so they fail if a class or
+ * method that {@link Caller} looks for is renamed.
  */
 class CallerTests {
 
@@ -57,7 +58,7 @@ class CallerTests {
 	}
 
 	@Test
-	void schedulerCatchUpRunAndClusterEventShouldBeRecognized() {
+	void shouldRecognizeCallsFromSchedulerCatchUpRunAndClusterEvent() {
 		assertThat(caller()).isEqualTo(Caller.APPLICATION);
 		this.contextRunner.run((context) -> {
 			Application application = context.getBean(Application.class);
@@ -73,7 +74,7 @@ class CallerTests {
 	}
 
 	@Test
-	void membershipListenerShouldBeRecognized() {
+	void shouldRecognizeCallFromMembershipListener() {
 		List<Caller> callers = new ArrayList<>();
 		Log logger = LogFactory.getLog(getClass());
 		new EventDispatcher(Runnable::run, 1, List.of(() -> List.of((event) -> callers.add(caller()))), List.of(),
