@@ -1,5 +1,5 @@
 # A stand-in for Phoenix.PubSub on OTP's real pg, unless the genuine modules are on the code path.
-# PubSubs.start/2 starts either.
+# PubSubs.start/2 starts whichever of the two is loaded.
 unless Code.ensure_loaded?(Phoenix.PubSub) do
   defmodule Phoenix.PubSub do
     def stand_in?, do: true
@@ -45,7 +45,8 @@ unless Code.ensure_loaded?(Phoenix.PubSub) do
   end
 end
 
-# Shows that a channel broadcast names Phoenix's own dispatcher, which pushes to the sockets
+# A stand-in for the Phoenix dispatcher that pushes to sockets. It tags each message with
+# :pushed, so that a test can check that a channel broadcast used this dispatcher.
 defmodule Phoenix.Channel.Server do
   def dispatch(subscribers, _from, message), do: Enum.each(subscribers, &send(elem(&1, 0), {:pushed, message}))
 end
