@@ -18,15 +18,15 @@ import javax.xml.xpath.XPathFactory;
 import org.w3c.dom.Document;
 
 /**
- * Checks that a folder which artifacts were deployed to holds what Maven Central demands:
- * of each pom what it tells of the project, of each jar its sources and its javadoc, of
- * each file its checksums and a signature of a key that is known here.
+ * Checks that a folder of deployed artifacts meets Maven Central's requirements. Each POM
+ * must have the project metadata. Each jar must have a sources jar and a Javadoc jar.
+ * Each file must have checksums and a signature from a key in the local keyring.
  */
 class CheckRelease {
 
-	private static final List<String> TOLD = List.of("name", "description", "url", "licenses/license/name",
-			"licenses/license/url", "developers/developer/name", "scm/connection", "scm/developerConnection",
-			"scm/url");
+	private static final List<String> REQUIRED_ELEMENTS = List.of("name", "description", "url",
+			"licenses/license/name", "licenses/license/url", "developers/developer/name", "scm/connection",
+			"scm/developerConnection", "scm/url");
 
 	private static final XPath XPATH = XPathFactory.newInstance().newXPath();
 
@@ -36,15 +36,16 @@ class CheckRelease {
 
 	public static void main(String[] arguments) throws Exception {
 		CheckRelease check = new CheckRelease();
-		check.folder(Path.of(arguments[0]));
+		check.checkFolder(Path.of(arguments[0]));
 		check.problems.forEach(System.err::println);
 		if (!check.problems.isEmpty()) {
 			System.exit(1);
 		}
-		System.out.println("Maven Central would take " + String.join(", ", new TreeSet<>(check.poms.keySet())));
+		System.out.println("These artifacts meet Maven Central's requirements: "
+				+ String.join(", ", new TreeSet<>(check.poms.keySet())));
 	}
 
-	private void folder(Path folder) throws Exception {
+	private void checkFolder(Path folder) throws Exception {
 		List<Path> files;
 		try (Stream<Path> found = Files.walk(folder)) {
 			files = found.filter((file) -> file.toString().endsWith(".pom")).sorted().toList();
@@ -55,16 +56,16 @@ class CheckRelease {
 		}
 		for (Path file : files) {
 			Document pom = this.poms.get(file.getParent().getParent().getFileName().toString());
-			told(pom);
+			checkMetadata(pom);
 			String base = file.toString().substring(0, file.toString().length() - ".pom".length());
-			List<String> endings = text(pom, "packaging").equals("pom") ? List.of(".pom")
+			List<String> suffixes = text(pom, "packaging").equals("pom") ? List.of(".pom")
 					: List.of(".pom", ".jar", "-sources.jar", "-javadoc.jar");
-			for (String ending : endings) {
-				signed(Path.of(base + ending));
+			for (String suffix : suffixes) {
+				checkSignatureAndChecksums(Path.of(base + suffix));
 			}
 			checkJavadoc(Path.of(base + "-javadoc.jar"));
 		}
-		published();
+		checkArtifactList();
 	}
 
 	private void checkJavadoc(Path file) throws Exception {
@@ -82,58 +83,58 @@ class CheckRelease {
 		}
 	}
 
-	private void told(Document pom) {
-		for (String path : TOLD) {
+	private void checkMetadata(Document pom) {
+		for (String path : REQUIRED_ELEMENTS) {
 			if (inherited(pom, path).isBlank() || inherited(pom, path).contains("${")) {
-				this.problems.add(text(pom, "artifactId") + " has no " + path);
+				this.problems.add("The POM of " + text(pom, "artifactId") + " has no literal value for " + path);
 			}
 		}
 	}
 
 	/**
-	 * Return what a pom or its parents tell. Name and description would be inherited too,
-	 * and would be those of another artifact.
+	 * Return a value from a POM or its parents. The name and description are not
+	 * inherited, because the parent's values describe another artifact.
 	 */
 	private String inherited(Document pom, String path) {
-		String told = text(pom, path);
+		String value = text(pom, path);
 		Document parent = this.poms.get(text(pom, "parent/artifactId"));
-		if (!told.isBlank() || parent == null || path.equals("name") || path.equals("description")) {
-			return told;
+		if (!value.isBlank() || parent == null || path.equals("name") || path.equals("description")) {
+			return value;
 		}
 		return inherited(parent, path);
 	}
 
-	private void signed(Path file) throws IOException, InterruptedException {
-		List<Path> wanted = Stream.of("", ".asc", ".md5", ".sha1").map((ending) -> Path.of(file + ending)).toList();
-		List<Path> missing = wanted.stream().filter((path) -> !Files.isRegularFile(path)).toList();
+	private void checkSignatureAndChecksums(Path file) throws IOException, InterruptedException {
+		List<Path> expected = Stream.of("", ".asc", ".md5", ".sha1").map((suffix) -> Path.of(file + suffix)).toList();
+		List<Path> missing = expected.stream().filter((path) -> !Files.isRegularFile(path)).toList();
 		missing.forEach((path) -> this.problems.add(path.getFileName() + " is missing"));
 		if (missing.isEmpty()) {
-			Process gpg = new ProcessBuilder("gpg", "--batch", "--verify", wanted.get(1).toString(), file.toString())
+			Process gpg = new ProcessBuilder("gpg", "--batch", "--verify", expected.get(1).toString(), file.toString())
 				.redirectErrorStream(true)
 				.start();
 			String output = new String(gpg.getInputStream().readAllBytes());
 			if (gpg.waitFor() != 0) {
-				this.problems.add(file.getFileName() + " is not signed: " + output);
+				this.problems.add(file.getFileName() + " has an invalid signature: " + output);
 			}
 		}
 	}
 
 	/**
-	 * Check that what the bill of materials names is there, and nothing else but itself
-	 * and the parent.
+	 * Check that the deployed artifacts are exactly the BOM, the parent POM and the
+	 * artifacts that the BOM lists.
 	 */
-	private void published() {
-		List<String> wanted = new ArrayList<>(List.of("macula-gossip-bom", "macula-gossip-parent"));
+	private void checkArtifactList() {
+		List<String> expected = new ArrayList<>(List.of("macula-gossip-bom", "macula-gossip-parent"));
 		Document bom = this.poms.get("macula-gossip-bom");
 		for (int i = 1; bom != null; i++) {
 			String artifact = text(bom, "dependencyManagement/dependencies/dependency[" + i + "]/artifactId");
 			if (artifact.isEmpty()) {
 				break;
 			}
-			wanted.add(artifact);
+			expected.add(artifact);
 		}
-		if (!this.poms.keySet().equals(new TreeSet<>(wanted))) {
-			this.problems.add("Deployed were " + this.poms.keySet() + ", and should be " + wanted);
+		if (!this.poms.keySet().equals(new TreeSet<>(expected))) {
+			this.problems.add("Expected the artifacts " + expected + ", but found " + this.poms.keySet());
 		}
 	}
 

@@ -15,7 +15,7 @@
 		<module name="io.spring.javaformat.checkstyle.check.SpringJUnit5Check"/>
 		<module name="com.puppycrawl.tools.checkstyle.checks.regexp.RegexpSinglelineJavaCheck">
 			<property name="format" value="Thread\.sleep|TimeUnit\.[A-Z]+\.sleep"/>
-			<property name="message" value="Wait for what is meant, or pass the time in."/>
+			<property name="message" value="Do not sleep. Use Awaitility or inject a clock."/>
 			<property name="ignoreComments" value="true"/>
 		</module>
 	</module>
