@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param isolated whether it took the ticket alone and nobody has joined it since. Such a
  * ticket says nothing about who came first.
  * @param leading whether it is the leader, or is still stepping down
- * @param vote whom it supports; {@code null} from a release that does not vote
+ * @param vote its vote; {@code null} from a release that does not vote
  * @param jobs its jobs, as they concern the receiver
  */
 record Claim(long version, long ticket, boolean isolated, boolean leading, @Nullable Vote vote, JobReport jobs) {

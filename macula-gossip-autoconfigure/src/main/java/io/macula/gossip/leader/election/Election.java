@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * ticket above all that it knows. It takes a ticket, and later the lead, only after every
  * peer has confirmed its previous step.
  * <p>
- * Each node supports one candidate: the leader, or else the lowest ticket that reaches
- * enough nodes. A candidate leads while it has the minimum number of supporters. A node
- * supports another candidate only after the previous one has confirmed the withdrawal, so
- * no vote counts twice.
+ * Each node votes for one candidate: the leader, or else the lowest ticket that reaches
+ * enough nodes. A candidate leads while it has the minimum number of votes. A node votes
+ * for another candidate only after the previous one has confirmed the withdrawal, so no
+ * vote counts twice.
  * <p>
  * A change goes only to the peers that act on it, and the others get it with the next
  * call or response. So a follower that joins or leaves causes no call between the other
@@ -66,12 +66,12 @@ final class Election {
 	private long ticketVersion = 1;
 
 	/**
-	 * The candidate that may still count this node's support.
+	 * The candidate that may still count this node's vote.
 	 */
-	private @Nullable NodeName supported;
+	private @Nullable NodeName votedFor;
 
 	/**
-	 * The version that withdrew that support, or 0.
+	 * The version of the claim that withdrew that vote, or 0.
 	 */
 	private long withdrawnVersion;
 
@@ -233,7 +233,7 @@ final class Election {
 		}
 		vote();
 
-		if (!this.claim.hasTicket() || supporters() < this.settings.minimumNodes()
+		if (!this.claim.hasTicket() || countVotes() < this.settings.minimumNodes()
 				|| this.peers.leaders().anyMatch(this::outranksSelf)) {
 			this.leader = false;
 		}
@@ -286,11 +286,11 @@ final class Election {
 		if (preferred != null && abstains() && !isLeading(preferred)) {
 			preferred = null;
 		}
-		Peer previous = (this.supported != null) ? this.peers.get(this.supported) : null;
+		Peer previous = (this.votedFor != null) ? this.peers.get(this.votedFor) : null;
 		boolean free = previous == null || previous.claim == null
 				|| (this.withdrawnVersion != 0 && previous.confirmed >= this.withdrawnVersion);
-		if (free || Objects.equals(preferred, this.supported)) {
-			this.supported = preferred;
+		if (free || Objects.equals(preferred, this.votedFor)) {
+			this.votedFor = preferred;
 			this.withdrawnVersion = 0;
 			setVote(preferred, preferred != null && isLeading(preferred), null);
 		}
@@ -311,14 +311,15 @@ final class Election {
 	}
 
 	/**
-	 * Support stays with a leader until it has finished stepping down.
+	 * Return the candidate to vote for. A leader keeps the vote until it has finished
+	 * stepping down.
 	 */
 	@Nullable NodeName preferred() {
 		if (this.claim.leading()) {
 			return this.self;
 		}
-		if (this.supported != null && isLeading(this.supported)) {
-			return this.supported;
+		if (this.votedFor != null && isLeading(this.votedFor)) {
+			return this.votedFor;
 		}
 		Map.Entry<NodeName, Claim> own = Map.entry(this.self, this.claim);
 		return this.peers.leaders()
@@ -342,15 +343,15 @@ final class Election {
 	}
 
 	/**
-	 * Count this node's supporters. It has none unless it supports itself. A release that
-	 * does not vote counts while it is linked.
+	 * Count the votes for this node. It has none unless it votes for itself. A linked
+	 * peer from a release without voting counts as one vote.
 	 */
-	private long supporters() {
-		return !this.self.equals(this.supported) ? 0
-				: 1 + this.peers.claims().map(Map.Entry::getValue).filter(this::supports).count();
+	private long countVotes() {
+		return !this.self.equals(this.votedFor) ? 0
+				: 1 + this.peers.claims().map(Map.Entry::getValue).filter(this::votesForThisNode).count();
 	}
 
-	private boolean supports(Claim claim) {
+	private boolean votesForThisNode(Claim claim) {
 		return claim.vote() == null || this.self.equals(claim.vote().candidate());
 	}
 
@@ -391,8 +392,8 @@ final class Election {
 		if (!this.leader && this.claim.leading()) {
 			change(this.claim.ticket(), this.claim.isolated(), false);
 			if (this.claim.hasTicket()) {
-				// Its supporters may move now. Leading again with their old votes could
-				// repeat for long.
+				// Peers may now vote for another candidate. Leading again with their old
+				// votes could make this node lose and regain the lead repeatedly.
 				this.ticketVersion = this.claim.version();
 			}
 		}
@@ -463,7 +464,7 @@ final class Election {
 			peer.hasFollowed |= !claim.leading();
 			peer.hasQueued |= claim.hasTicket();
 			this.challenged |= this.leader
-					&& (rival || (peer.claim != null && supports(peer.claim) && !supports(claim)));
+					&& (rival || (peer.claim != null && votesForThisNode(peer.claim) && !votesForThisNode(claim)));
 			this.peers.setClaim(peer, claim);
 		}
 		this.calls.require(peer, claim.leading() ? this.versionForLeaders : 0);
@@ -565,7 +566,7 @@ final class Election {
 	}
 
 	/**
-	 * Return the environment of a candidate that supports itself.
+	 * Return the environment of a candidate that votes for itself.
 	 */
 	private String environmentOf(@Nullable NodeName candidate) {
 		Peer peer = (candidate != null) ? this.peers.get(candidate) : null;

@@ -8,7 +8,7 @@ import io.macula.gossip.Internal;
  * The settings of an election.
  *
  * @param candidate whether this instance takes part, rather than only asking who leads
- * @param minimumNodes how many candidates, including this one, must support a leader
+ * @param minimumNodes how many votes a leader needs, including its own
  * @param initialDelay how long a node listens for the others before it takes a ticket
  * @param maxPause the longest pause after which the others cannot have taken this node
  * down, if they have its timeouts

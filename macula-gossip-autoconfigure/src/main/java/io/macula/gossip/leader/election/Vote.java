@@ -9,7 +9,7 @@ import io.macula.gossip.etf.TupleTerm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a {@link Claim} that names the one candidate that the node supports. It
+ * The part of a {@link Claim} that names the one candidate that the node votes for. It
  * also tells the others whether the node could lead itself.
  *
  * @param candidate the candidate, possibly the node itself; {@code null} for none
