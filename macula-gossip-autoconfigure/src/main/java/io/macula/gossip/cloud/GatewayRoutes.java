@@ -13,9 +13,12 @@ import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.context.ApplicationContext;
 
 /**
- * Finds out from the types of its locators whether Spring Cloud Gateway needs repeated
- * heartbeats. Other gateways must not get them, because each resets the state of the
- * filters.
+ * Detects whether the routes of Spring Cloud Gateway may depend on discovered instances,
+ * based on the types of its route locator beans.
+ * <p>
+ * Such a gateway needs each {@code HeartbeatEvent} repeated, because overlapping route
+ * refreshes can leave an outdated result. A gateway with static routes must not get the
+ * repeats, because every refresh resets the state of its filters.
  */
 final class GatewayRoutes {
 

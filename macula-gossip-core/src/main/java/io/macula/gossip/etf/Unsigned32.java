@@ -1,7 +1,8 @@
 package io.macula.gossip.etf;
 
 /**
- * The range of the numbers that identifiers are made of.
+ * Checks that a field of an Erlang pid, port or reference fits in an unsigned 32-bit
+ * integer.
  */
 final class Unsigned32 {
 

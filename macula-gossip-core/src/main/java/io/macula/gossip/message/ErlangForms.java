@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The forms that Erlang and Elixir give to names, text and options.
+ * Conversions for Erlang and Elixir conventions: Java names to {@code snake_case},
+ * charlists to strings, and keyword lists to maps.
  */
 public final class ErlangForms {
 
@@ -23,7 +24,7 @@ public final class ErlangForms {
 	}
 
 	/**
-	 * Return the text of a charlist, or {@code null} if the value is none.
+	 * Return the text of a charlist, or {@code null} if the value is not a charlist.
 	 */
 	public static @Nullable String charlist(@Nullable Object value) {
 		if (!(value instanceof List<?> list)) {
@@ -41,8 +42,8 @@ public final class ErlangForms {
 	}
 
 	/**
-	 * Return a keyword list as a map, or {@code null} if the value is none. As in Elixir,
-	 * the first value of a key counts.
+	 * Return a keyword list as a map, or {@code null} if the value is not a keyword list.
+	 * As in Elixir, the first value of a repeated key wins.
 	 */
 	public static @Nullable Map<String, @Nullable Object> keywords(@Nullable Object value) {
 		if (!(value instanceof List<?> list)) {

@@ -6,9 +6,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * A limit on the bytes that several links hold at once. For requests that can wait, the
- * bytes that an account already holds count twice, so an account that takes all it can
- * still leaves as much for the others. Thread-safe.
+ * A memory limit, in bytes, that several links share. Each link reserves and releases
+ * bytes through its own account. Thread-safe.
+ * <p>
+ * When an account requests more, the bytes that it already holds count twice. This leaves
+ * room for the other links. For example, with a limit of 100 and no other link, an
+ * account that holds 40 bytes can reserve only 20 more. The exception is
+ * {@link Reservation#raise}, which cannot wait and may use all the free space.
  */
 public final class ByteBudget {
 

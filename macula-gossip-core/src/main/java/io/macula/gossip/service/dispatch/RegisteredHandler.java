@@ -21,9 +21,12 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts an application's message handler, from its registration or a start until the
- * next stop. It handles one message at a time, even while messages from previous links
- * are still queued, unless one takes longer than a minute.
+ * Adapts an application's {@link GossipMessageHandler} to the {@link MessageHandler} that
+ * links call. An instance is used until the service stops. After a restart,
+ * {@code next()} supplies its replacement.
+ * <p>
+ * The application's handler gets one message at a time, even across a restart. If one
+ * message takes longer than a minute, the others stop waiting for it.
  */
 public final class RegisteredHandler implements MessageHandler {
 
