@@ -10,6 +10,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link CachedListing}.
+ */
 class CachedListingTests {
 
 	private static final int LENGTH = 1024 * 1024;
@@ -37,8 +40,8 @@ class CachedListingTests {
 		}
 		assertThat(held).hasSize(CachedListing.MAX_BYTES_PER_PERIOD / LENGTH);
 		this.now += CachedListing.PERIOD.toNanos();
-		assertThat(held.add(this.listing.get())).as("it is another one").isTrue();
-		assertThat(this.listing.get()).as("the newest").isSameAs(this.written.get(this.written.size() - 1));
+		assertThat(held.add(this.listing.get())).as("the listing is rebuilt in the next period").isTrue();
+		assertThat(this.listing.get()).as("the most recently built listing is returned").isSameAs(this.written.get(this.written.size() - 1));
 	}
 
 	private byte[] write() {

@@ -21,7 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * The embedded EPMD with BEAM nodes and Erlang/OTP's own tool as its clients.
+ * Tests for {@link EmbeddedEpmd} with real clients: BEAM nodes and Erlang/OTP's
+ * {@code epmd} command.
  */
 @RequiresBeam
 @Timeout(120)
@@ -41,7 +42,7 @@ class EmbeddedEpmdBeamTests {
 	@AfterEach
 	void stop() {
 		this.epmd.close();
-		assertThatExceptionOfType(IOException.class).as("no epmd of OTP's own was started")
+		assertThatExceptionOfType(IOException.class).as("no Erlang/OTP epmd daemon was started on the port")
 			.isThrownBy(() -> EpmdNames.at(this.epmd.getPort()));
 	}
 
@@ -55,11 +56,11 @@ class EmbeddedEpmdBeamTests {
 			assertThat(b.eval("lists:sort([N || {N, _} <- element(2, erl_epmd:names({127,0,0,1}))])"))
 				.isEqualTo("[\"a\",\"b\"]");
 		}
-		Awaitility.await("their names are free").until(() -> EpmdNames.at(this.epmd.getPort()).isEmpty());
+		Awaitility.await("both stopped BEAM nodes are unregistered").until(() -> EpmdNames.at(this.epmd.getPort()).isEmpty());
 	}
 
 	@Test
-	void whenBeamNodeWouldStartAnEpmdShouldServeInItsPlace() throws Exception {
+	void whenBeamNodeMayStartItsOwnEpmdShouldUseEmbeddedEpmd() throws Exception {
 		try (BeamNode a = beam("-sname", "a@localhost"); BeamNode b = beam("-sname", "b@localhost", "-hidden")) {
 			assertThat(EpmdNames.at(this.epmd.getPort())).containsOnlyKeys("a", "b");
 			assertThat(b.eval("net_adm:ping('a@localhost')")).isEqualTo("pong");
@@ -68,19 +69,19 @@ class EmbeddedEpmdBeamTests {
 	}
 
 	@Test
-	void whenBeamNodeReturnsShouldHaveAnotherCreation() throws Exception {
+	void whenBeamNodeRestartsShouldAssignNextCreation() throws Exception {
 		String first;
 		try (BeamNode a = beam("-name", "a@127.0.0.1", "-start_epmd", "false")) {
 			first = a.eval("erlang:system_info(creation)");
 		}
-		Awaitility.await("the name is free").until(() -> EpmdNames.at(this.epmd.getPort()).isEmpty());
+		Awaitility.await("the stopped BEAM node is unregistered").until(() -> EpmdNames.at(this.epmd.getPort()).isEmpty());
 		try (BeamNode a = beam("-name", "a@127.0.0.1", "-start_epmd", "false")) {
 			assertThat(Long.parseLong(a.eval("erlang:system_info(creation)"))).isEqualTo(Long.parseLong(first) + 1);
 		}
 	}
 
 	@Test
-	void whenNameIsTakenShouldKeepTheSecondBeamNodeOut() throws Exception {
+	void whenNameIsTakenShouldRejectBeamNodeWithSameName() throws Exception {
 		try (EpmdRegistration registration = this.client.register(new EpmdNode("a", 4321, false));
 				BeamNode second = BeamNode.launch(this.epmd.getPort(), "-name", "a@127.0.0.1", "-start_epmd",
 						"false")) {
@@ -92,7 +93,7 @@ class EmbeddedEpmdBeamTests {
 	}
 
 	@Test
-	void whenAskedByEpmdsToolShouldAnswerAsEpmd() throws Exception {
+	void whenQueriedByEpmdCommandShouldRespondLikeRealEpmd() throws Exception {
 		try (EpmdRegistration registration = this.client.register(new EpmdNode("a", 4321, false))) {
 			assertThat(epmd("-names")).isEqualTo(
 					"epmd: up and running on port %d with data:\nname a at port 4321".formatted(this.epmd.getPort()));

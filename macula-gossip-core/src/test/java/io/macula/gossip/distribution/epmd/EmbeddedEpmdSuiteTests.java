@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * The embedded EPMD does what is demanded of Erlang's, where it serves this host alone.
+ * Runs {@link EpmdSuite} against an {@link EmbeddedEpmd} that serves only the local host.
  */
 class EmbeddedEpmdSuiteTests extends EpmdSuite {
 

@@ -21,6 +21,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for {@link EmbeddedEpmd}.
+ */
 @Timeout(30)
 class EmbeddedEpmdTests {
 
@@ -51,12 +54,12 @@ class EmbeddedEpmdTests {
 			assertThat(this.client.lookUp("b")).isEmpty();
 			assertThat(EpmdNames.at(this.epmd.getPort())).hasToString("{a=4321}");
 		}
-		Awaitility.await("the name is free").until(() -> this.client.lookUp("a").isEmpty());
+		Awaitility.await("the name is unregistered after its connection closes").until(() -> this.client.lookUp("a").isEmpty());
 		assertThat(EpmdNames.at(this.epmd.getPort())).isEmpty();
 	}
 
 	@Test
-	void whenNameIsTakenShouldRefuseAndKeepTheFirst() throws Exception {
+	void whenNameIsTakenShouldRefuseAndKeepFirstRegistration() throws Exception {
 		try (EpmdRegistration first = this.client.register(new EpmdNode("a", 1, false))) {
 			assertThatExceptionOfType(EpmdException.class)
 				.isThrownBy(() -> this.client.register(new EpmdNode("a", 2, false)))
@@ -67,7 +70,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenNodeLeavesAndReturnsAtOnceShouldGetItsNameWithANewCreation() throws Exception {
+	void whenNodeReregistersImmediatelyShouldAssignNewCreation() throws Exception {
 		long last = 0;
 		for (int i = 0; i < 200; i++) {
 			try (EpmdRegistration registration = this.client.register(new EpmdNode("a", 1, false))) {
@@ -78,7 +81,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenOldNodeRegistersShouldGiveASmallCreation() throws Exception {
+	void whenVersion5NodeRegistersShouldAssignCreationFrom1To3() throws Exception {
 		try (EpmdRegistration registration = this.client.register(new EpmdNode("a", 1, false, 5, 5))) {
 			assertThat(registration.creation()).isBetween(1L, 3L);
 		}
@@ -100,7 +103,7 @@ class EmbeddedEpmdTests {
 				RawConnection connection = new RawConnection(this.epmd.getPort())) {
 			for (String part : new String[] { "00", "02", "7a" }) {
 				connection.send(part);
-				assertThat(EpmdNames.at(this.epmd.getPort())).as("others are served meanwhile").hasSize(1);
+				assertThat(EpmdNames.at(this.epmd.getPort())).as("other clients are served while a request is incomplete").hasSize(1);
 			}
 			assertThat(connection.send("61").readToEnd()).startsWith("7700" + "0001");
 			assertThat(registration.creation()).isPositive();
@@ -108,7 +111,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenRequestIsAsLongAsAllowedShouldServeIt() throws Exception {
+	void shouldServeMaximumLengthRequestAndRejectLongerOne() throws Exception {
 		try (RawConnection connection = new RawConnection(this.epmd.getPort())) {
 			connection.request("7804d24d0000060005" + "03fc" + "f09f9880".repeat(255) + "03fc" + "78".repeat(1020));
 			assertThat(connection.read(6)).startsWith("7600");
@@ -119,7 +122,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenClientReadsSlowlyShouldSendAllAndServeOthersMeanwhile() throws Exception {
+	void whenClientReadsSlowlyShouldSendFullResponseWithoutBlockingOthers() throws Exception {
 		List<EpmdRegistration> registrations = new ArrayList<>();
 		for (int i = 0; i < 500; i++) {
 			String name = "\ud83d\ude00".repeat(250) + i;
@@ -149,7 +152,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenPortIsTakenShouldSayWhichAndWhatToDo() {
+	void whenPortIsInUseShouldReportPortAndSuggestFix() {
 		int port = this.epmd.getPort();
 		assertThatExceptionOfType(EpmdException.class)
 			.isThrownBy(() -> EmbeddedEpmd.start(port, LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()))
@@ -160,7 +163,7 @@ class EmbeddedEpmdTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenNoAddressIsGivenShouldServeAll() throws Exception {
+	void whenNoBindAddressIsGivenShouldListenOnAllAddresses() throws Exception {
 		try (EmbeddedEpmd everywhere = EmbeddedEpmd.start(Loopback.freePort(), List.of(), ListeningScope.everywhere(),
 				EpmdLimits.defaults())) {
 			assertThat(EpmdNames.at(everywhere.getPort())).isEmpty();
@@ -170,7 +173,7 @@ class EmbeddedEpmdTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenOtherAddressIsGivenShouldServeLoopbackToo() throws Exception {
+	void whenBindAddressIsGivenShouldAlsoListenOnLoopback() throws Exception {
 		List<InetAddress> other = List.of(InetAddress.getByName("127.1.2.3"));
 		try (EmbeddedEpmd both = EmbeddedEpmd.start(Loopback.freePort(), other, ListeningScope.everywhere(),
 				EpmdLimits.defaults())) {

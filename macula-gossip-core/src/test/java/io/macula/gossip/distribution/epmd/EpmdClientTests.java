@@ -14,13 +14,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for {@link EpmdClient}.
+ */
 @Timeout(30)
 class EpmdClientTests {
 
 	private static final EpmdNode NODE = new EpmdNode("a", 4321, false);
 
 	@Test
-	void whenRegisteringShouldSendTheRequestOfTheProtocol() throws Exception {
+	void registrationRequestShouldMatchWireFormat() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.keeping("76000000002a");
 				EpmdRegistration registration = client(peer).register(NODE)) {
 			assertThat(peer.nextRequest())
@@ -30,7 +33,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenNodeIsHiddenAndNotAsciiShouldSaySo() throws Exception {
+	void whenHiddenNodeHasNonAsciiNameShouldSendHiddenTypeAndUtf8Name() throws Exception {
 		EpmdNode node = new EpmdNode("é", 65535, true, 5, 6);
 		try (ScriptedPeer peer = ScriptedPeer.keeping("76000000002a");
 				EpmdRegistration registration = client(peer).register(node)) {
@@ -57,7 +60,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenNameIsTakenShouldSayWhereAndWhatToDo() throws Exception {
+	void whenNameIsTakenShouldReportNameAndEpmdAddress() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.keeping("760100000063")) {
 			assertThatExceptionOfType(EpmdException.class).isThrownBy(() -> client(peer).register(NODE))
 				.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.REFUSED))
@@ -77,7 +80,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenEpmdSendsDataOnRegistrationShouldTreatItAsLost() throws Exception {
+	void whenEpmdSendsUnexpectedDataShouldReportRegistrationAsLost() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.keeping("76000000002a00");
 				EpmdRegistration registration = client(peer).register(NODE)) {
 			assertThat(registration.awaitEnd()).isNotNull()
@@ -86,7 +89,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenRegistrationIsClosedShouldNotCallItLost() throws Exception {
+	void whenRegistrationIsClosedLocallyShouldNotReportItAsLost() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.keeping("76000000002a")) {
 			EpmdRegistration registration = client(peer).register(NODE);
 			CompletableFuture<EpmdException> end = CompletableFuture.supplyAsync(registration::awaitEnd);
@@ -96,7 +99,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenNodeIsKnownShouldFindIt() throws Exception {
+	void whenNodeIsRegisteredLookUpShouldReturnIt() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer
 			.answering("7700" + "10e1" + "48" + "00" + "0006" + "0005" + "000161" + "0003" + "787878")) {
 			assertThat(client(peer).lookUp("a")).contains(new EpmdNode("a", 4321, true, 5, 6));
@@ -105,14 +108,14 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenNodeIsNotKnownShouldFindNothing() throws Exception {
+	void whenNodeIsNotRegisteredLookUpShouldReturnEmpty() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.answering("7701")) {
 			assertThat(client(peer).lookUp("a")).isEmpty();
 		}
 	}
 
 	@Test
-	void whenNothingListensShouldNameHostPortAndCause() throws Exception {
+	void whenEpmdIsUnreachableShouldReportHostPortAndCause() throws Exception {
 		int port = Loopback.freePort();
 		EpmdClient client = new EpmdClient("127.0.0.1", port, Duration.ofSeconds(1), Duration.ofSeconds(1));
 		assertThatExceptionOfType(EpmdException.class).isThrownBy(() -> client.lookUp("a"))

@@ -9,7 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Asks an EPMD for its names ({@code NAMES_REQ}), as {@code epmd -names} does.
+ * Lists the names that are registered with an EPMD ({@code NAMES_REQ}), as
+ * {@code epmd -names} does.
  */
 final class EpmdNames {
 
@@ -19,10 +20,10 @@ final class EpmdNames {
 	}
 
 	/**
-	 * Return the names that an EPMD on 127.0.0.1 knows.
-	 * @param port its port
-	 * @return the port of each node, in the order in which EPMD tells them
-	 * @throws IOException if there is no EPMD
+	 * Return the names that are registered with the EPMD on 127.0.0.1.
+	 * @param port the EPMD port
+	 * @return the port of each node by name, in the order of the response
+	 * @throws IOException if no EPMD responds
 	 */
 	static Map<String, Integer> at(int port) throws IOException {
 		return at("127.0.0.1", port);
@@ -33,12 +34,12 @@ final class EpmdNames {
 			socket.setSoTimeout(5_000);
 			socket.connect(new InetSocketAddress(host, port), 5_000);
 			socket.getOutputStream().write(REQUEST);
-			byte[] answer = socket.getInputStream().readAllBytes();
-			if (answer.length < 4) {
+			byte[] response = socket.getInputStream().readAllBytes();
+			if (response.length < 4) {
 				throw new EOFException();
 			}
 			Map<String, Integer> names = new LinkedHashMap<>();
-			new String(answer, 4, answer.length - 4, StandardCharsets.UTF_8).lines().forEach((line) -> {
+			new String(response, 4, response.length - 4, StandardCharsets.UTF_8).lines().forEach((line) -> {
 				int end = line.lastIndexOf(" at port ");
 				names.put(line.substring("name ".length(), end), Integer.valueOf(line.substring(end + 9)));
 			});

@@ -22,6 +22,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+/**
+ * Tests for {@link EpmdRegistrar}.
+ */
 @Timeout(30)
 class EpmdRegistrarTests {
 
@@ -51,19 +54,19 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenEpmdAnswersShouldUseIt() throws Exception {
-		keep(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
+	void whenEpmdIsRunningShouldRegisterWithIt() throws Exception {
+		closeAfterTest(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		EpmdRegistrar registrar = start("a", this.settings);
 		assertThat(this.listener.next()).startsWith("registered ");
 		assertThat(registrar.isEmbedded()).isFalse();
 		assertThat(EpmdNames.at(this.settings.port())).containsOnlyKeys("a");
 		registrar.close();
-		Awaitility.await("'a' is unregistered").until(() -> EpmdNames.at(this.settings.port()).isEmpty());
+		Awaitility.await("node 'a' is unregistered from EPMD").until(() -> EpmdNames.at(this.settings.port()).isEmpty());
 		assertThat(this.listener.isEmpty()).isTrue();
 	}
 
 	@Test
-	void whenNoEpmdAnswersShouldServeThePortAndRegister() throws Exception {
+	void whenNoEpmdIsRunningShouldStartEmbeddedEpmdAndRegister() throws Exception {
 		EpmdRegistrar registrar = start("a", this.settings);
 		assertThat(this.listener.next()).startsWith("registered ");
 		assertThat(registrar.isEmbedded()).isTrue();
@@ -75,20 +78,20 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenEmbeddingIsNotAllowedShouldSayWhatIsMissingAndTryAgain() throws Exception {
+	void whenEmbeddedEpmdIsDisabledShouldReportUnreachableEpmdAndRetry() throws Exception {
 		EpmdRegistrar registrar = start("a", EpmdSettings.of(this.settings.port(), false, ListeningScope.everywhere()));
 		assertThat(this.listener.next())
 			.startsWith("failed: Cannot reach EPMD at 127.0.0.1:" + this.settings.port() + ": Connection refused");
 		this.clock.nextPause();
-		keep(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
+		closeAfterTest(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		this.clock.step();
 		assertThat(this.listener.next()).startsWith("registered ");
 		assertThat(registrar.isEmbedded()).isFalse();
 	}
 
 	@Test
-	void whenNameIsTakenShouldSaySoOnceAndBackOff() throws Exception {
-		keep(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
+	void whenNameIsTakenShouldReportItOnceAndBackOff() throws Exception {
+		closeAfterTest(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		EpmdRegistration holder = this.client.register(new EpmdNode("a", 2, false));
 		start("a", this.settings);
 		assertThat(this.listener.next()).startsWith("refused: ")
@@ -104,16 +107,16 @@ class EpmdRegistrarTests {
 		assertThat(pauses.subList(7, 12))
 			.allSatisfy((pause) -> assertThat(pause).isBetween(Duration.ofMillis(500), Duration.ofSeconds(1)));
 		assertThat(pauses.subList(7, 12)).doesNotHaveDuplicates();
-		assertThat(this.listener.isEmpty()).as("said once").isTrue();
+		assertThat(this.listener.isEmpty()).as("a repeated failure is reported only once").isTrue();
 		holder.close();
-		Awaitility.await("'a' is free").until(() -> EpmdNames.at(this.settings.port()).isEmpty());
+		Awaitility.await("the previous owner of the name 'a' is unregistered").until(() -> EpmdNames.at(this.settings.port()).isEmpty());
 		this.clock.step();
 		assertThat(this.listener.next()).startsWith("registered ");
 	}
 
 	@Test
-	void whenEpmdDiesShouldTakeOverAtOnce() throws Exception {
-		EmbeddedEpmd first = keep(
+	void whenEpmdDiesShouldStartEmbeddedEpmdImmediately() throws Exception {
+		EmbeddedEpmd first = closeAfterTest(
 				EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		EpmdRegistrar registrar = start("a", this.settings);
 		assertThat(this.listener.next()).startsWith("registered ");
@@ -128,7 +131,7 @@ class EpmdRegistrarTests {
 
 	@Test
 	void whenDyingEpmdAcceptsConnectionShouldRetryBeforeReportingFailure() throws Exception {
-		ScriptedPeer dying = keep(new ScriptedPeer(this.settings.port(), Socket::close));
+		ScriptedPeer dying = closeAfterTest(new ScriptedPeer(this.settings.port(), Socket::close));
 		EpmdRegistrar registrar = start("a", this.settings);
 		assertThat(this.clock.nextPause()).isBetween(Duration.ofMillis(10), Duration.ofMillis(20));
 		dying.close();
@@ -139,7 +142,7 @@ class EpmdRegistrarTests {
 
 	@Test
 	void whenEpmdClosesEachConnectionShouldReportFailureOnce() throws Exception {
-		keep(new ScriptedPeer(this.settings.port(), Socket::close));
+		closeAfterTest(new ScriptedPeer(this.settings.port(), Socket::close));
 		start("a", this.settings);
 		this.clock.nextPause();
 		assertThat(this.listener.isEmpty()).isTrue();
@@ -149,22 +152,22 @@ class EpmdRegistrarTests {
 		}
 		assertThat(this.listener.next())
 			.startsWith("failed: Lost the connection to EPMD at 127.0.0.1:" + this.settings.port());
-		assertThat(this.listener.isEmpty()).as("said once").isTrue();
+		assertThat(this.listener.isEmpty()).as("a repeated failure is reported only once").isTrue();
 	}
 
 	@Test
 	@Tag("slow")
-	void whenManyLoseTheirEpmdShouldAllFindTheOneThatTakesOver() throws Exception {
-		EmbeddedEpmd first = keep(
+	void whenSharedEpmdDiesAllNodesShouldRegisterWithOneReplacement() throws Exception {
+		EmbeddedEpmd first = closeAfterTest(
 				EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		List<EpmdRegistrar> registrars = new ArrayList<>();
 		for (int i = 0; i < 20; i++) {
 			registrars.add(startInRealTime("n" + i));
 		}
-		Awaitility.await("all are registered").until(() -> EpmdNames.at(this.settings.port()).size() == 20);
+		Awaitility.await("all 20 nodes are registered with the first EPMD").until(() -> EpmdNames.at(this.settings.port()).size() == 20);
 		first.close();
 		long start = System.nanoTime();
-		Awaitility.await("all are registered anew")
+		Awaitility.await("all 20 nodes are registered with the replacement EPMD")
 			.until(() -> registrars.stream().anyMatch(EpmdRegistrar::isEmbedded)
 					&& EpmdNames.at(this.settings.port()).size() == 20);
 		assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(2));
@@ -173,7 +176,7 @@ class EpmdRegistrarTests {
 
 	@Test
 	void whenEpmdEndsEachRegistrationShouldBackOff() throws Exception {
-		keep(new ScriptedPeer(this.settings.port(), (socket) -> {
+		closeAfterTest(new ScriptedPeer(this.settings.port(), (socket) -> {
 			socket.getOutputStream().write(new byte[] { 118, 0, 0, 0, 0, 7 });
 			socket.close();
 		}));
@@ -189,7 +192,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenAnotherProgramHasThePortShouldNotFightIt() throws Exception {
+	void whenAnotherProgramUsesEpmdPortShouldReportFailureAndRetry() throws Exception {
 		try (ScriptedPeer other = new ScriptedPeer(this.settings.port(), (socket) -> {
 			socket.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n".getBytes());
 			socket.close();
@@ -201,11 +204,11 @@ class EpmdRegistrarTests {
 			this.clock.nextPause();
 		}
 		this.clock.step();
-		assertThat(this.listener.next()).as("once the port is free").startsWith("registered ");
+		assertThat(this.listener.next()).as("the node registers once the EPMD port is free").startsWith("registered ");
 	}
 
 	@Test
-	void whenPortCannotBeBoundShouldSayWhy() throws Exception {
+	void whenPortCannotBeBoundShouldReportPortAndAddress() throws Exception {
 		List<InetAddress> foreign = List.of(InetAddress.getByName("192.0.2.1"));
 		start("a", TestEpmdSettings.embedded(this.settings.port(), foreign));
 		assertThat(this.listener.next())
@@ -214,9 +217,9 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenListenerThrowsShouldGoOn() throws Exception {
+	void whenListenerThrowsShouldStayRegistered() throws Exception {
 		CountDownLatch called = new CountDownLatch(1);
-		EpmdRegistrar registrar = keep(new EpmdRegistrar(new EpmdNode("a", 1, false), this.settings,
+		EpmdRegistrar registrar = closeAfterTest(new EpmdRegistrar(new EpmdNode("a", 1, false), this.settings,
 				EpmdRegistrarTests::thread, new EpmdListener() {
 
 					@Override
@@ -253,18 +256,18 @@ class EpmdRegistrarTests {
 	}
 
 	private EpmdRegistrar registrar(String name, EpmdSettings settings) {
-		return keep(new EpmdRegistrar(new EpmdNode(name, 1, false), settings, EpmdRegistrarTests::thread, this.listener,
+		return closeAfterTest(new EpmdRegistrar(new EpmdNode(name, 1, false), settings, EpmdRegistrarTests::thread, this.listener,
 				this.clock, new Random(42)));
 	}
 
 	private EpmdRegistrar startInRealTime(String name) {
-		EpmdRegistrar registrar = keep(new EpmdRegistrar(new EpmdNode(name, 1, false), this.settings,
+		EpmdRegistrar registrar = closeAfterTest(new EpmdRegistrar(new EpmdNode(name, 1, false), this.settings,
 				EpmdRegistrarTests::thread, new RecordingListener()));
 		registrar.start();
 		return registrar;
 	}
 
-	private <T extends AutoCloseable> T keep(T resource) {
+	private <T extends AutoCloseable> T closeAfterTest(T resource) {
 		this.resources.add(resource);
 		return resource;
 	}

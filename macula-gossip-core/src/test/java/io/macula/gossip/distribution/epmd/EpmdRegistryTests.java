@@ -9,6 +9,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link EpmdRegistry}.
+ */
 class EpmdRegistryTests {
 
 	private static final byte[] DESCRIPTION = { 1, 2, 3 };
@@ -39,7 +42,7 @@ class EpmdRegistryTests {
 	}
 
 	@Test
-	void whenNameReturnsShouldHaveAnotherCreationEachTime() {
+	void whenNameIsReregisteredShouldAssignNewCreationEachTime() {
 		Set<Long> creations = new HashSet<>();
 		for (int i = 0; i < 10; i++) {
 			creations.add(this.registry.register("a", 1, DESCRIPTION).orElseThrow());
@@ -49,19 +52,19 @@ class EpmdRegistryTests {
 	}
 
 	@Test
-	void whenCreationsAreUsedUpShouldBeginAnewWithoutZero() {
+	void whenCreationOverflowsShouldWrapAroundAndSkipZero() {
 		EpmdRegistry registry = new EpmdRegistry(4369, 1, () -> EpmdRegistry.LAST_CREATION);
 		OptionalLong last = registry.register("a", 1, DESCRIPTION);
 		registry.unregister("a");
 		OptionalLong first = registry.register("a", 1, DESCRIPTION);
 		assertThat(last).hasValue(4294967295L);
 		assertThat(first).hasValue(4);
-		assertThat(last.getAsLong() % 3).as("also for nodes with creations of two bits")
+		assertThat(last.getAsLong() % 3).as("the two-bit creation of version 5 nodes also changes on wrap-around")
 			.isNotEqualTo(first.getAsLong() % 3);
 	}
 
 	@Test
-	void whenManyNamesCameAndWentShouldForgetTheOldest() {
+	void whenFormerNamesExceedLimitShouldEvictOldest() {
 		for (int i = 0; i <= EpmdRegistry.MAX_FORMER_NAMES; i++) {
 			this.registry.register("n" + i, 1, DESCRIPTION);
 			this.registry.unregister("n" + i);
@@ -71,7 +74,7 @@ class EpmdRegistryTests {
 	}
 
 	@Test
-	void whenNamesChangeShouldListThemAsTheyAre() {
+	void whenRegistrationsChangeShouldListCurrentNames() {
 		assertThat(names()).isEmpty();
 		this.registry.register("a", 1, DESCRIPTION);
 		this.registry.register("é", 65535, DESCRIPTION);
@@ -81,20 +84,20 @@ class EpmdRegistryTests {
 	}
 
 	@Test
-	void whenNothingChangedShouldShareTheList() {
+	void whenNothingChangedShouldReuseCachedNameList() {
 		assertThat(this.registry.names()).isSameAs(this.registry.names());
 	}
 
 	@Test
-	void whenUnknownNameEndsShouldDoNothing() {
+	void whenUnknownNameIsUnregisteredShouldDoNothing() {
 		this.registry.unregister("a");
 		assertThat(this.registry.describe("a")).isNull();
 	}
 
 	private String names() {
-		byte[] answer = this.registry.names();
-		assertThat(answer).startsWith(0, 0, 0x11, 0x11);
-		return new String(answer, 4, answer.length - 4, StandardCharsets.UTF_8);
+		byte[] response = this.registry.names();
+		assertThat(response).startsWith(0, 0, 0x11, 0x11);
+		return new String(response, 4, response.length - 4, StandardCharsets.UTF_8);
 	}
 
 }

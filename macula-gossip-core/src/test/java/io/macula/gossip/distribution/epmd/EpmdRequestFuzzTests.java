@@ -10,8 +10,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whatever is asked of the embedded EPMD, from this host or another, is answered or
- * refused; a name that it took is one that can be looked up as it was told.
+ * Fuzz tests for {@link EpmdRequestHandler}. Every request, local or remote, must be
+ * answered or refused. A look-up of a registered name must return the data that was
+ * registered.
  */
 @ExtendWith(EpmdWarningsOff.class)
 class EpmdRequestFuzzTests {
@@ -29,8 +30,8 @@ class EpmdRequestFuzzTests {
 		});
 		EpmdRegistry registry = registry();
 		EpmdRequestHandler handler = new EpmdRequestHandler(registry);
-		EpmdResponse far = handler.handle(ByteBuffer.wrap(bytes), () -> false);
-		assertThat(registered(far)).isNull();
+		EpmdResponse remoteResponse = handler.handle(ByteBuffer.wrap(bytes), () -> false);
+		assertThat(registered(remoteResponse)).isNull();
 		String name = registered(handler.handle(ByteBuffer.wrap(bytes), () -> true));
 		if (name != null) {
 			byte[] request = EpmdProtocol.request(EpmdProtocol.PORT_PLEASE2_REQ, EpmdProtocol.encode(name));
@@ -47,8 +48,8 @@ class EpmdRequestFuzzTests {
 		return new EpmdRegistry(4369, 2, () -> 0xFFFFFFFEL);
 	}
 
-	private static @Nullable String registered(@Nullable EpmdResponse answer) {
-		return (answer != null) ? answer.registeredName() : null;
+	private static @Nullable String registered(@Nullable EpmdResponse response) {
+		return (response != null) ? response.registeredName() : null;
 	}
 
 }

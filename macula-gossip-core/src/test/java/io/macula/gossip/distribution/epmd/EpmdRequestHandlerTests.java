@@ -12,6 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link EpmdRequestHandler}.
+ */
 class EpmdRequestHandlerTests {
 
 	private static final String CLOSED = "closed";
@@ -21,12 +24,12 @@ class EpmdRequestHandlerTests {
 	private final EpmdRequestHandler handler = new EpmdRequestHandler(this.registry);
 
 	@Test
-	void whenModernNodeRegistersShouldGiveA32BitCreation() {
+	void whenVersion6NodeRegistersShouldAssign32BitCreation() {
 		assertThat(local("7804d24d000006000500016100" + "00")).isEqualTo("7600fffffffe");
 	}
 
 	@Test
-	void whenOldNodeRegistersShouldGiveACreationOf1To3() {
+	void whenVersion5NodeRegistersShouldAssignCreationFrom1To3() {
 		for (String creation : new String[] { "0003", "0001", "0002", "0003" }) {
 			assertThat(local("7804d24d000005000500016100" + "00")).isEqualTo("7900" + creation);
 			this.registry.unregister("a");
@@ -34,7 +37,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void whenNameIsTakenShouldAnswerInTheFormOfTheNodesVersion() {
+	void whenNameIsTakenShouldRefuseInFormatOfClientProtocolVersion() {
 		local("7804d24d00000600050001610000");
 		assertThat(local("7804d24d00000600050001610000")).isEqualTo("760100000063");
 		assertThat(local("7804d24d00000500050001610000")).isEqualTo("79010063");
@@ -49,28 +52,28 @@ class EpmdRequestHandlerTests {
 
 	@Test
 	void whenRegisteredShouldKeepConnectionAndReturnName() {
-		EpmdResponse answer = this.handler.handle(bytes("7804d24d00000600050001610000"), () -> true);
-		assertThat(answer).isNotNull();
-		assertThat(answer.registeredName()).isEqualTo("a");
+		EpmdResponse response = this.handler.handle(bytes("7804d24d00000600050001610000"), () -> true);
+		assertThat(response).isNotNull();
+		assertThat(response.registeredName()).isEqualTo("a");
 	}
 
 	@Test
-	void whenRefusedShouldEndTheConnection() {
+	void whenRegistrationIsRefusedShouldCloseConnection() {
 		local("7804d24d00000600050001610000");
-		EpmdResponse answer = this.handler.handle(bytes("7804d24d00000600050001610000"), () -> true);
-		assertThat(answer).isNotNull();
-		assertThat(answer.registeredName()).isNull();
+		EpmdResponse response = this.handler.handle(bytes("7804d24d00000600050001610000"), () -> true);
+		assertThat(response).isNotNull();
+		assertThat(response.registeredName()).isNull();
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "61206c", "610a62", "c3", "ff", "00", "c280", "e280a8", "6140" })
-	void whenNameCouldForgeALineOrIsNotUtf8ShouldRefuse(String hex) {
+	void whenNameHasIllegalCharactersOrInvalidUtf8ShouldRefuseIt(String hex) {
 		String length = "%04x".formatted(hex.length() / 2);
 		assertThat(local("7804d24d0000060005" + length + hex + "0000")).isEqualTo("760100000063");
 	}
 
 	@Test
-	void whenNameIsAsLongAsEpmdAllowsShouldRegisterIt() {
+	void shouldRegisterMaximumLengthNameAndRefuseLongerOne() {
 		String character = "f09f9880";
 		assertThat(local("7804d24d0000060005" + "03fc" + character.repeat(255) + "0000")).startsWith("7600");
 		assertThat(local("7804d24d0000060005" + "0100" + "61".repeat(256) + "0000")).startsWith("7601");
@@ -85,7 +88,7 @@ class EpmdRequestHandlerTests {
 	@ValueSource(strings = { "78", "7804d24d0000060005", "7804d24d000006000500000000", "7804d24d00000600050002610000",
 			"7804d24d0000060005000161", "7804d24d000006000500016100", "7804d24d00000600050001610001",
 			"7804d24d0000060005ffff610000", "7a", "7a00", "73", "7361", "00", "ff", "76", "77", "79" })
-	void whenRequestIsInvalidShouldClose(String hex) {
+	void whenRequestIsInvalidShouldCloseConnection(String hex) {
 		assertThat(local(hex)).isEqualTo(CLOSED);
 	}
 
@@ -98,42 +101,42 @@ class EpmdRequestHandlerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "7a61", "7a6100", "7a612062" })
-	void whenNodeIsNotKnownShouldSaySo(String hex) {
+	void whenNodeIsNotRegisteredLookUpShouldReturnErrorCode(String hex) {
 		assertThat(local(hex)).isEqualTo("7701");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "7a", "7a00", "7aff", "7a610061", "7a610000", "7ac3" })
-	void whenLookUpIsMalformedShouldClose(String hex) {
+	void whenLookUpIsMalformedShouldCloseConnection(String hex) {
 		local("7804d24d00000600050001610000");
 		assertThat(local(hex)).isEqualTo(CLOSED);
 	}
 
 	@Test
-	void whenLookUpIsForALongerNameThanThereCanBeShouldClose() {
+	void whenLookedUpNameIsTooLongShouldCloseConnection() {
 		assertThat(local("7a" + "61".repeat(255))).isEqualTo("7701");
 		assertThat(local("7a" + "61".repeat(256))).isEqualTo(CLOSED);
 	}
 
 	@Test
-	void whenExtraIsAsLongAsEpmdAllowsShouldRegisterItAndRefuseMore() {
+	void shouldAcceptMaximumLengthExtraFieldAndRefuseLongerOne() {
 		for (int length = 1021; length <= 10_000; length++) {
 			assertThat(local("7804d24d0000060005000161" + "%04x".formatted(length) + "ff".repeat(length)))
-				.as("%d bytes", length)
+				.as("a registration with an extra field of %d bytes is refused", length)
 				.isEqualTo("760100000063");
 		}
 		assertThat(local("7804d24d0000060005000161" + "03fc" + "ff".repeat(1020))).startsWith("7600");
 	}
 
 	@Test
-	void whenExtraIsLongerThanTheRequestShouldClose() {
+	void whenDeclaredExtraBytesAreMissingShouldCloseConnection() {
 		for (int length = 1; length <= 10_000; length++) {
 			assertThat(local("7804d24d0000060005000161" + "%04x".formatted(length))).isEqualTo(CLOSED);
 		}
 	}
 
 	@Test
-	void whenNamesAreAskedForShouldListThem() {
+	void whenNamesAreRequestedShouldListThem() {
 		local("7804d24d00000600050001610000");
 		assertThat(local("6e")).isEqualTo("00001111" + hex("name a at port 1234\n"));
 	}
@@ -148,7 +151,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void whenPeerIsRemoteShouldLookUpAndListOnly() {
+	void whenClientIsRemoteShouldAllowOnlyLookUpAndListing() {
 		local("7804d24d00000600050001610000");
 		assertThat(remote("7a61")).startsWith("7700");
 		assertThat(remote("6e")).isNotEqualTo(CLOSED);
@@ -187,12 +190,12 @@ class EpmdRequestHandlerTests {
 	}
 
 	private String handle(String hex, boolean local) {
-		EpmdResponse answer = this.handler.handle(bytes(hex), () -> local);
-		return (answer != null) ? HexFormat.of().formatHex(answer.bytes().array()) : CLOSED;
+		EpmdResponse response = this.handler.handle(bytes(hex), () -> local);
+		return (response != null) ? HexFormat.of().formatHex(response.bytes().array()) : CLOSED;
 	}
 
 	private static ByteBuffer bytes(String hex) {
-		// As in a connection's buffer, the request does not begin at zero
+		// The request starts at offset 2, as it does in a connection's buffer
 		byte[] request = HexFormat.of().parseHex(hex);
 		return ByteBuffer.allocate(2 + request.length).position(2).put(request).position(2);
 	}

@@ -14,16 +14,17 @@ import io.macula.gossip.testing.ParserCost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whatever answers where an EPMD is asked is a node of the name that was asked for, none,
- * a creation, or a refusal in words.
+ * Fuzz tests for the response parsing of {@link EpmdClient}. Every response must yield a
+ * valid result or an {@link EpmdException} with a readable message.
  */
 class EpmdResponseFuzzTests {
 
 	private static final ParserCost COST = new ParserCost(EpmdResponseFuzzTests.class, 64);
 
 	/**
-	 * The extra input bytes that a line of a name list counts as. An invalid port costs
-	 * an exception, and Jazzer's hooks allocate for each string comparison.
+	 * Additional allocation allowance for each line of a name list, counted in input
+	 * bytes. An invalid port allocates an exception, and Jazzer's hooks allocate for each
+	 * string comparison.
 	 */
 	private static final int LINE_COST = 128;
 
@@ -86,8 +87,8 @@ class EpmdResponseFuzzTests {
 		assertThat(ex).hasMessageMatching("(?s).{10,1000}");
 	}
 
-	private static EpmdExchange exchange(byte[] answer) {
-		InputStream input = new ByteArrayInputStream(answer);
+	private static EpmdExchange exchange(byte[] response) {
+		InputStream input = new ByteArrayInputStream(response);
 		return new EpmdExchange("host:4369", new Socket() {
 
 			@Override

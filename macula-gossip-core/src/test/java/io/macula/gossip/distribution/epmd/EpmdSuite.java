@@ -21,8 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What Erlang/OTP demands of its own epmd, in {@code erts/epmd/test/epmd_SUITE.erl}, but
- * for KILL and STOP. Each test names its cases there.
+ * Conformance tests for an EPMD, ported from Erlang/OTP's
+ * {@code erts/epmd/test/epmd_SUITE.erl}. The KILL and STOP cases are omitted. Each test's
+ * comment names the OTP cases that it covers.
  */
 @Timeout(120)
 abstract class EpmdSuite {
@@ -34,7 +35,7 @@ abstract class EpmdSuite {
 	private final List<RawConnection> connections = new ArrayList<>();
 
 	/**
-	 * Return the port of the EPMD, which knows no names.
+	 * Return the port of the EPMD under test. It must start with no registered names.
 	 */
 	abstract int port();
 
@@ -46,58 +47,60 @@ abstract class EpmdSuite {
 	}
 
 	/**
-	 * register_names_1, register_names_2, register_duplicate_name.
+	 * Covers the OTP cases {@code register_names_1}, {@code register_names_2} and
+	 * {@code register_duplicate_name}.
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void whenTwoRegisterShouldKeepEachUntilItLeaves(boolean firstLeavesFirst) throws Exception {
+	void whenTwoNodesRegisterShouldKeepEachUntilItDisconnects(boolean firstLeavesFirst) throws Exception {
 		RawConnection first = register("foobar");
 		RawConnection second = register("foozap");
 		assertThat(register("foobar", "").read(2)).isEqualTo(REFUSED);
 		((firstLeavesFirst) ? first : second).close();
-		Awaitility.await("one is left")
+		Awaitility.await("only the node that is still connected is registered")
 			.until(() -> EpmdNames.at(port())
 				.keySet()
 				.equals(Collections.singleton((firstLeavesFirst) ? "foozap" : "foobar")));
 	}
 
 	/**
-	 * register_name_ipv6.
+	 * Covers the OTP case {@code register_name_ipv6}.
 	 */
 	@Test
 	@Requires(Ipv6.class)
-	void whenNodeRegistersOverIpv6ShouldFindItOverEitherFamily() throws Exception {
+	void whenNodeRegistersOverIpv6ShouldListItOverIpv4AndIpv6() throws Exception {
 		try (RawConnection node = new RawConnection("::1", port())) {
 			assertThat(node.request(registration("foobar6", "")).read(4)).startsWith(REGISTERED);
 			assertThat(EpmdNames.at(port())).containsOnlyKeys("foobar6");
 			assertThat(EpmdNames.at("::1", port())).containsOnlyKeys("foobar6");
 		}
-		Awaitility.await("it has left").until(() -> EpmdNames.at(port()).isEmpty());
+		Awaitility.await("the IPv6 node is unregistered after it disconnects").until(() -> EpmdNames.at(port()).isEmpty());
 	}
 
 	/**
-	 * unicode_name, long_unicode_name.
+	 * Covers the OTP cases {@code unicode_name} and {@code long_unicode_name}.
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 200 })
 	void whenNameIsNotAsciiShouldFindIt(int length) throws Exception {
 		String name = "\ud83d\ude08".repeat(length);
 		register(name);
-		assertThat(ask("7a" + hex(name))).isEqualTo("7700" + "12674800" + "00050005" + lengthAnd(name) + "0000");
+		assertThat(query("7a" + hex(name))).isEqualTo("7700" + "12674800" + "00050005" + lengthPrefixed(name) + "0000");
 	}
 
 	/**
-	 * name_with_null_inside, name_null_terminated: by an answer or without one.
+	 * Covers the OTP cases {@code name_with_null_inside} and
+	 * {@code name_null_terminated}. EPMD may send a refusal or just close the connection.
 	 */
 	@ParameterizedTest
 	@ValueSource(strings = { "foo\0bar", "foobar\0" })
-	void whenNameHasANulShouldNotRegisterIt(String name) throws Exception {
+	void whenNameContainsNulByteShouldNotRegisterIt(String name) throws Exception {
 		assertThat(register(name, "").readToEnd()).doesNotStartWith(REGISTERED);
 		assertThat(EpmdNames.at(port())).isEmpty();
 	}
 
 	/**
-	 * stupid_names_req, register_overflow.
+	 * Covers the OTP cases {@code stupid_names_req} and {@code register_overflow}.
 	 */
 	@Test
 	void whenThereAreAThousandNamesShouldListAllAndAllowReregistration() throws Exception {
@@ -113,36 +116,37 @@ abstract class EpmdSuite {
 			for (RawConnection node : nodes) {
 				node.close();
 			}
-			Awaitility.await("all have left").until(() -> EpmdNames.at(port()).isEmpty());
+			Awaitility.await("all 1000 nodes are unregistered after they disconnect").until(() -> EpmdNames.at(port()).isEmpty());
 		}
 	}
 
 	/**
-	 * zero_length, too_large, alive_req_too_small_1, alive_req_too_small_2.
+	 * Covers the OTP cases {@code zero_length}, {@code too_large},
+	 * {@code alive_req_too_small_1} and {@code alive_req_too_small_2}.
 	 */
 	@ParameterizedTest
 	@ValueSource(strings = { "00000000000000000000", "000b7803e84d00000500050000", "00097803e84d0000050005" })
-	void whenRequestIsInvalidShouldClose(String hex) throws Exception {
+	void whenRequestIsInvalidShouldCloseConnection(String hex) throws Exception {
 		assertThat(connect().send(hex).readToEnd()).isEmpty();
 	}
 
 	/**
-	 * too_large.
+	 * Covers the OTP case {@code too_large}.
 	 */
 	@Test
-	void whenRequestIsTooLargeShouldClose() throws Exception {
+	void whenRequestIsTooLargeShouldCloseConnection() throws Exception {
 		RawConnection connection = connect();
 		try {
 			connection.request("7a".repeat(63000));
 		}
 		catch (SocketException ex) {
-			// It had enough before all was sent
+			// EPMD closed the connection before the whole request was sent
 		}
 		assertThat(connection.readToEnd()).isEmpty();
 	}
 
 	/**
-	 * alive_req_too_large.
+	 * Covers the OTP case {@code alive_req_too_large}.
 	 */
 	@Test
 	void whenNameIsTooLongShouldRefuseIt() throws Exception {
@@ -150,58 +154,61 @@ abstract class EpmdSuite {
 	}
 
 	/**
-	 * returns_valid_empty_extra, returns_valid_populated_extra_with_nulls.
+	 * Covers the OTP cases {@code returns_valid_empty_extra} and
+	 * {@code returns_valid_populated_extra_with_nulls}.
 	 */
 	@ParameterizedTest
 	@ValueSource(strings = { "", "ABC\0\0" })
 	void whenLookedUpShouldReturnExtraField(String extra) throws Exception {
 		assertThat(register("foo", extra).read(4)).startsWith(REGISTERED);
-		assertThat(ask("7a" + hex("foo"))).endsWith(lengthAnd("foo") + lengthAnd(extra));
-		assertThat(ask("7a" + hex("foo") + "00")).endsWith(lengthAnd("foo") + lengthAnd(extra));
+		assertThat(query("7a" + hex("foo"))).endsWith(lengthPrefixed("foo") + lengthPrefixed(extra));
+		assertThat(query("7a" + hex("foo") + "00")).endsWith(lengthPrefixed("foo") + lengthPrefixed(extra));
 	}
 
 	/**
-	 * buffer_overrun_1.
+	 * Covers the OTP case {@code buffer_overrun_1}.
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 255, 256, 1019, 1020, 1021, 1022, 2048, 10_000, 65_535 })
-	void whenExtraIsNotThereShouldClose(int length) throws Exception {
+	void whenDeclaredExtraBytesAreMissingShouldCloseConnection(int length) throws Exception {
 		String request = "78128b4d00000500050005" + hex("gurka") + "%04x".formatted(length);
 		assertThat(connect().request(request).readToEnd()).isEmpty();
 	}
 
 	/**
-	 * buffer_overrun_2: what is no longer a request ends the connection.
+	 * Covers the OTP case {@code buffer_overrun_2}. If the request exceeds the maximum
+	 * request size, EPMD closes the connection.
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { 1021, 1022, 1023, 1024, 1025, 2000, 2034, 2035, 2040, 10_000 })
-	void whenExtraIsTooLongShouldNotRegisterTheName(int length) throws Exception {
+	void whenExtraFieldIsTooLongShouldNotRegisterName(int length) throws Exception {
 		RawConnection connection = register("gurka", "x".repeat(length));
 		try {
 			assertThat(connection.read(2)).isEqualTo(REFUSED);
 		}
 		catch (EOFException | SocketException ex) {
-			// epmd ends the connection as well, by and by
+			// EPMD may close the connection instead of sending a refusal
 		}
 		assertThat(EpmdNames.at(port())).isEmpty();
 		assertThat(register("gurka", "x".repeat(1020)).read(4)).startsWith(REGISTERED);
 	}
 
 	/**
-	 * What epmd calls an invalid node name in PORT2_REQ; no case of the suite.
+	 * Sends look-ups ({@code PORT2_REQ}) that OTP's epmd rejects as an invalid node name.
+	 * The OTP suite has no such case.
 	 */
 	@ParameterizedTest
 	@ValueSource(strings = { "7a", "7a00", "7a666f6f0061", "7a666f6f0000", "7aff" })
-	void whenLookUpIsMalformedShouldClose(String hex) throws Exception {
+	void whenLookUpIsMalformedShouldCloseConnection(String hex) throws Exception {
 		register("foo");
-		assertThat(ask(hex)).isEmpty();
+		assertThat(query(hex)).isEmpty();
 	}
 
 	/**
-	 * socket_reset_before_alive2_reply_is_written.
+	 * Covers the OTP case {@code socket_reset_before_alive2_reply_is_written}.
 	 */
 	@Test
-	void whenNodeIsResetAsItRegistersShouldForgetIt() throws Exception {
+	void whenConnectionIsResetDuringRegistrationShouldUnregisterName() throws Exception {
 		for (int i = 0; i < 20; i++) {
 			try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
 				socket.setSoLinger(true, 0);
@@ -209,7 +216,7 @@ abstract class EpmdSuite {
 					.write(HexFormat.of().parseHex("0011" + "78126748000005000500047465737400" + "00"));
 			}
 		}
-		Awaitility.await("nobody is stuck").until(() -> EpmdNames.at(port()).isEmpty());
+		Awaitility.await("no reset connection leaves its name registered").until(() -> EpmdNames.at(port()).isEmpty());
 	}
 
 	private RawConnection register(String name) throws Exception {
@@ -223,10 +230,10 @@ abstract class EpmdSuite {
 	}
 
 	private static String registration(String name, String extra) {
-		return "78" + "12674800" + "00050005" + lengthAnd(name) + lengthAnd(extra);
+		return "78" + "12674800" + "00050005" + lengthPrefixed(name) + lengthPrefixed(extra);
 	}
 
-	private String ask(String request) throws Exception {
+	private String query(String request) throws Exception {
 		return connect().request(request).readToEnd();
 	}
 
@@ -236,7 +243,7 @@ abstract class EpmdSuite {
 		return connection;
 	}
 
-	private static String lengthAnd(String text) {
+	private static String lengthPrefixed(String text) {
 		return "%04x".formatted(EpmdProtocol.encode(text).length) + hex(text);
 	}
 

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What becomes of a host's nodes when the process dies that served EPMD for them.
+ * Tests for {@link EpmdRegistrar} with real processes. When the process that serves EPMD
+ * dies, the host's other nodes must register with a replacement.
  */
 @RequiresBeam
 @Timeout(120)
@@ -40,7 +41,7 @@ class EpmdTakeOverTests {
 	}
 
 	@Test
-	void whenServingProcessIsKilledShouldTakeOverWithBeamNodesToo() throws Exception {
+	void whenEpmdHostProcessIsKilledShouldTakeOverAndServeBeamNodes() throws Exception {
 		try (RegistrarProcess first = RegistrarProcess.start(this.settings.port(), "first");
 				EpmdRegistrar second = start("second");
 				BeamNode beam = BeamNode.start(this.settings.port(), "-name", "beam@127.0.0.1", "-start_epmd",
@@ -58,7 +59,7 @@ class EpmdTakeOverTests {
 			try (BeamNode newcomer = BeamNode.start(this.settings.port(), "-name", "newcomer@127.0.0.1", "-start_epmd",
 					"false")) {
 				assertThat(newcomer.eval("erl_epmd:port_please(\"second\", {127,0,0,1})")).isEqualTo("{port,1,6}");
-				Awaitility.await("the BEAM node registered anew").until(() -> this.client.lookUp("beam").isPresent());
+				Awaitility.await("the BEAM node registers with the replacement EPMD").until(() -> this.client.lookUp("beam").isPresent());
 				assertThat(newcomer.eval("net_adm:ping('beam@127.0.0.1')")).isEqualTo("pong");
 				assertThat(beam.eval("erlang:system_info(creation)")).isEqualTo(creation);
 			}
@@ -66,7 +67,7 @@ class EpmdTakeOverTests {
 	}
 
 	@Test
-	void whenRealEpmdDiesShouldTakeOver() throws Exception {
+	void whenRealEpmdDiesShouldStartEmbeddedEpmd() throws Exception {
 		try (RealEpmd epmd = RealEpmd.start(this.settings.port()); EpmdRegistrar registrar = start("a")) {
 			assertThat(this.listener.next()).startsWith("registered ");
 			assertThat(registrar.isEmbedded()).isFalse();
@@ -78,7 +79,7 @@ class EpmdTakeOverTests {
 	}
 
 	@Test
-	void whenRealEpmdComesInPlaceOfAnEmbeddedOneShouldUseIt() throws Exception {
+	void whenRealEpmdReplacesEmbeddedEpmdShouldRegisterWithIt() throws Exception {
 		SteppedClock clock = new SteppedClock();
 		EmbeddedEpmd embedded = EmbeddedEpmd.start(this.settings.port(), this.settings.bindAddresses(),
 				ListeningScope.everywhere(), this.settings.limits());

@@ -23,8 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * The embedded EPMD against clients that mean ill, while an honest one is served all the
- * time.
+ * Tests for {@link EmbeddedEpmd} with malicious clients. A well-behaved client must stay
+ * registered throughout.
  */
 @Timeout(60)
 class HostileEpmdClientTests {
@@ -74,7 +74,7 @@ class HostileEpmdClientTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "00", "0002", "00027a", "000e7804d24d0000060005000161" })
 	@Tag("slow")
-	void whenRequestStopsHalfwayShouldEndTheConnectionInTime(String hex) throws Exception {
+	void whenRequestIsIncompleteShouldCloseConnectionAfterTimeout(String hex) throws Exception {
 		start(new EpmdLimits(16, 8, REQUEST_TIMEOUT));
 		RawConnection connection = connect().send(hex);
 		long start = System.nanoTime();
@@ -96,22 +96,22 @@ class HostileEpmdClientTests {
 			connect().send("00");
 			assertThat(EpmdNames.at(this.epmd.getPort())).hasSize(1);
 		}
-		assertThat(this.connections.get(0).readToEnd()).as("the oldest had to go").isEmpty();
-		assertThat(this.connections.get(99).send("016e").readToEnd()).as("the newest may go on").startsWith("0000");
+		assertThat(this.connections.get(0).readToEnd()).as("the oldest pending connection is closed to make room").isEmpty();
+		assertThat(this.connections.get(99).send("016e").readToEnd()).as("the newest pending connection can complete its request").startsWith("0000");
 	}
 
 	@Test
 	void whenClientRegistersTooManyNamesShouldRefuseTheRest() throws Exception {
 		for (int i = 0; i < 20; i++) {
 			String name = "%02x".formatted(0x61 + i);
-			String answer = connect().request("7804d24d0000060005" + "0001" + name + "0000").read(6);
-			assertThat(answer).startsWith((i < 7) ? "7600" : "7601");
+			String response = connect().request("7804d24d0000060005" + "0001" + name + "0000").read(6);
+			assertThat(response).startsWith((i < 7) ? "7600" : "7601");
 		}
 		assertThat(EpmdNames.at(this.epmd.getPort())).hasSize(8);
 	}
 
 	@Test
-	void whenClientDoesNotReadShouldNotHoldUpOthers() throws Exception {
+	void whenClientDoesNotReadShouldNotBlockOtherClients() throws Exception {
 		for (int i = 0; i < 100; i++) {
 			connect().request("6e");
 		}
@@ -127,14 +127,14 @@ class HostileEpmdClientTests {
 	}
 
 	@Test
-	void whenClientForgesALineShouldRefuseTheName() throws Exception {
+	void whenNameWouldInjectLineIntoListingShouldRefuseIt() throws Exception {
 		String name = HexFormat.of().formatHex(EpmdProtocol.encode("x at port 1\nname y"));
 		assertThat(connect().request("7804d24d0000060005" + "0012" + name + "0000").read(6)).startsWith("7601");
 		assertThat(EpmdNames.at(this.epmd.getPort())).hasSize(1);
 	}
 
 	@Test
-	void whenBytesAreRandomShouldServeOthers() throws Exception {
+	void whenClientsSendRandomBytesShouldStillServeOtherClients() throws Exception {
 		Random random = new Random(Seed.of(getClass()));
 		for (int i = 0; i < 300; i++) {
 			byte[] bytes = new byte[random.nextInt(1, 3000)];
@@ -146,14 +146,14 @@ class HostileEpmdClientTests {
 				connection.send(bytes);
 			}
 			catch (SocketException ex) {
-				// It had enough before all was sent
+				// EPMD closed the connection before all bytes were sent
 			}
 		}
 		assertThat(this.honest.lookUp("honest")).isPresent();
 	}
 
 	@Test
-	void whenClosedShouldAnswerNobody() throws Exception {
+	void whenClosedShouldDropConnectionsAndStopResponding() throws Exception {
 		RawConnection connection = connect();
 		this.epmd.close();
 		assertThat(connection.readToEnd()).isEmpty();

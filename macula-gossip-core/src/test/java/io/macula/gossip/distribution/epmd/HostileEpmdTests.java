@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * The client against programs that are no EPMD, or one that means ill.
+ * Tests for {@link EpmdClient} against a server that is malicious or is not an EPMD.
  */
 @Timeout(30)
 class HostileEpmdTests {
@@ -49,7 +49,7 @@ class HostileEpmdTests {
 	}
 
 	@Test
-	void whenAnswerStopsHalfwayShouldTimeOut() throws Exception {
+	void whenResponseIsIncompleteShouldTimeOut() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.keeping("760000")) {
 			assertFails(peer, Reason.TIMED_OUT, () -> client(peer, Duration.ofMillis(100)).register(NODE));
 		}
@@ -58,11 +58,11 @@ class HostileEpmdTests {
 	@Test
 	void whenResponseTricklesShouldStillTimeOut() throws Exception {
 		AtomicInteger next = new AtomicInteger();
-		byte[] answer = { EpmdProtocol.ALIVE2_X_RESP, 0, 0, 0, 0, 7 };
+		byte[] response = { EpmdProtocol.ALIVE2_X_RESP, 0, 0, 0, 0, 7 };
 		ScheduledExecutorService drip = Executors.newSingleThreadScheduledExecutor();
 		try (ScriptedPeer peer = new ScriptedPeer((socket) -> drip.scheduleWithFixedDelay(() -> {
 			try {
-				socket.getOutputStream().write(answer[next.getAndIncrement()]);
+				socket.getOutputStream().write(response[next.getAndIncrement()]);
 			}
 			catch (IOException ex) {
 				throw new IllegalStateException(ex);
@@ -76,17 +76,17 @@ class HostileEpmdTests {
 	}
 
 	@Test
-	void whenAnswerIsRandomShouldNeverFailInAnotherWay() throws Exception {
+	void whenResponseIsRandomShouldThrowOnlyEpmdException() throws Exception {
 		Random random = new Random(Seed.of(getClass()));
 		byte[] tags = { EpmdProtocol.PORT2_RESP, EpmdProtocol.ALIVE2_RESP, EpmdProtocol.ALIVE2_X_RESP };
 		try (ScriptedPeer peer = new ScriptedPeer((socket) -> {
-			byte[] answer = new byte[random.nextInt(1, 64)];
-			random.nextBytes(answer);
-			answer[0] = tags[random.nextInt(tags.length)];
-			if (answer.length > 1 && random.nextBoolean()) {
-				answer[1] = 0;
+			byte[] response = new byte[random.nextInt(1, 64)];
+			random.nextBytes(response);
+			response[0] = tags[random.nextInt(tags.length)];
+			if (response.length > 1 && random.nextBoolean()) {
+				response[1] = 0;
 			}
-			socket.getOutputStream().write(answer);
+			socket.getOutputStream().write(response);
 			socket.close();
 		})) {
 			for (int i = 0; i < 200; i++) {

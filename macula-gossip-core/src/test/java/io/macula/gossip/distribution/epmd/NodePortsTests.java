@@ -19,6 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+/**
+ * Tests for {@link NodePorts}.
+ */
 @Timeout(30)
 class NodePortsTests {
 
@@ -29,7 +32,7 @@ class NodePortsTests {
 	private static final byte[] UNKNOWN = { EpmdProtocol.PORT2_RESP, EpmdProtocol.REFUSED };
 
 	@Test
-	void whenManyPortsAreNeededShouldLookUpFirstAndThenListAll() throws Exception {
+	void whenManyPortsAreNeededShouldLookUpFirstNodeThenFetchNameList() throws Exception {
 		try (ScriptedPeer epmd = answering(A, names("name a at port 4321", "name b at port 4322", "name c at port 1"),
 				UNKNOWN)) {
 			NodePorts ports = ports(epmd);
@@ -57,7 +60,7 @@ class NodePortsTests {
 	}
 
 	@Test
-	void whenEpmdHasNoListShouldAskForEachNode() throws Exception {
+	void whenEpmdReturnsNoNameListShouldLookUpEachNode() throws Exception {
 		try (ScriptedPeer epmd = answering(A, new byte[0], A, A)) {
 			NodePorts ports = ports(epmd);
 			long since = System.nanoTime();
@@ -69,7 +72,7 @@ class NodePortsTests {
 	}
 
 	@Test
-	void whenListIsWrongOrEndlessShouldTakeWhatCanBeRead() throws Exception {
+	void whenNameListIsMalformedOrEndlessShouldKeepOnlyValidEntries() throws Exception {
 		byte[] lines = "name x at port 70000\nname  at port 7\nname y at port -1\nat port\n\nname a at port 12\nname b at port 13 "
 			.getBytes(StandardCharsets.UTF_8);
 		try (ScriptedPeer epmd = new ScriptedPeer((socket) -> {
@@ -87,7 +90,7 @@ class NodePortsTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenHostsAreManyShouldForgetTheFirst() throws Exception {
+	void whenHostLimitIsExceededShouldEvictOldestHost() throws Exception {
 		try (ScriptedPeer epmd = answering(A, A)) {
 			NodePorts ports = ports(epmd);
 			long since = System.nanoTime();
@@ -98,7 +101,7 @@ class NodePortsTests {
 					.isThrownBy(() -> ports.find(other, "a", since, () -> false));
 			}
 			ports.find(HOST, "a", since, () -> false);
-			assertThat(requests(epmd, 2)).as("as if it was asked for the first time").containsExactly("7a61", "7a61");
+			assertThat(requests(epmd, 2)).as("an evicted host gets a single look-up again, not a list request").containsExactly("7a61", "7a61");
 		}
 	}
 
@@ -114,7 +117,7 @@ class NodePortsTests {
 	}
 
 	@Test
-	void whenNothingListensShouldAskAgain() throws Exception {
+	void whenEpmdIsUnreachableShouldNotCacheFailure() throws Exception {
 		ScriptedPeer gone = answering();
 		gone.close();
 		NodePorts ports = ports(gone);
@@ -153,8 +156,8 @@ class NodePortsTests {
 		return ("\0\0\0\1" + String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
 	}
 
-	private static ScriptedPeer answering(byte[]... answers) throws Exception {
-		List<byte[]> left = new ArrayList<>(List.of(answers));
+	private static ScriptedPeer answering(byte[]... responses) throws Exception {
+		List<byte[]> left = new ArrayList<>(List.of(responses));
 		return new ScriptedPeer((socket) -> {
 			try (Socket closed = socket) {
 				closed.getOutputStream().write(left.remove(0));
@@ -163,7 +166,7 @@ class NodePortsTests {
 	}
 
 	/**
-	 * Return so many requests, which have to be all that there were.
+	 * Return the given number of received requests, and assert that there are no more.
 	 */
 	private static List<String> requests(ScriptedPeer epmd, int number) throws Exception {
 		List<String> requests = new ArrayList<>();

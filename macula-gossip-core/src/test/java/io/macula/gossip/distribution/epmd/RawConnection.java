@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /**
- * A TCP connection to an EPMD of this host that speaks bytes. No read takes longer than
- * 10 s.
+ * A TCP connection that exchanges raw bytes with a local EPMD. Each read times out after
+ * 10 seconds.
  */
 final class RawConnection implements AutoCloseable {
 
@@ -36,9 +36,9 @@ final class RawConnection implements AutoCloseable {
 	}
 
 	/**
-	 * Send a request with its length before it.
+	 * Send a request with its two-byte length prefix.
 	 * @param hex the request in hexadecimal digits
-	 * @return this
+	 * @return this connection
 	 */
 	RawConnection request(String hex) throws IOException {
 		return send("%04x".formatted(hex.length() / 2) + hex);
@@ -62,8 +62,8 @@ final class RawConnection implements AutoCloseable {
 	}
 
 	/**
-	 * Read until the peer ends the connection, properly or not.
-	 * @return what came, in hexadecimal digits
+	 * Read until the peer closes or resets the connection.
+	 * @return the received bytes, in hexadecimal digits
 	 */
 	String readToEnd() throws IOException {
 		ByteBuffer bytes = ByteBuffer.allocate(1024 * 1024);
@@ -75,7 +75,7 @@ final class RawConnection implements AutoCloseable {
 			}
 		}
 		catch (SocketException ex) {
-			// Reset: the peer did not read all
+			// The peer reset the connection, because it closed with unread input
 		}
 		return HexFormat.of().formatHex(bytes.array(), 0, bytes.position());
 	}

@@ -7,7 +7,7 @@ import io.macula.gossip.testing.ChildProcess;
 import org.awaitility.Awaitility;
 
 /**
- * The epmd of Erlang/OTP.
+ * Erlang/OTP's {@code epmd}, run as a child process.
  */
 final class RealEpmd extends ChildProcess {
 
@@ -16,13 +16,13 @@ final class RealEpmd extends ChildProcess {
 	}
 
 	/**
-	 * Start an epmd and wait until it answers.
-	 * @param port its port
-	 * @return the epmd
+	 * Start an epmd and wait until it responds.
+	 * @param port the port to listen on
+	 * @return the running epmd
 	 */
 	static RealEpmd start(int port) throws Exception {
 		RealEpmd epmd = new RealEpmd(port);
-		Awaitility.await("epmd answers").until(() -> {
+		Awaitility.await("the epmd process responds to requests").until(() -> {
 			try {
 				return EpmdNames.at(port).isEmpty();
 			}

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Shows that {@link EpmdSuite} demands nothing that Erlang's own epmd does not do.
+ * Runs {@link EpmdSuite} against Erlang/OTP's epmd, to verify that the suite's
+ * expectations are correct.
  */
 @RequiresBeam
 @Tag("slow")

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * The client against the epmd and the nodes of Erlang/OTP.
+ * Tests for {@link EpmdClient} against Erlang/OTP's epmd and real BEAM nodes.
  */
 @RequiresBeam
 @Timeout(120)
@@ -45,7 +45,7 @@ class RealEpmdTests {
 				.isEqualTo("{\"jvm\",4321}");
 			assertThat(beam.eval("erl_epmd:port_please(\"jvm\", {127,0,0,1})")).isEqualTo("{port,4321,6}");
 			registration.close();
-			Awaitility.await("'jvm' is gone").until(() -> this.client.lookUp("jvm").isEmpty());
+			Awaitility.await("node 'jvm' is unregistered after its registration closes").until(() -> this.client.lookUp("jvm").isEmpty());
 			epmd.kill();
 		}
 	}
@@ -64,14 +64,14 @@ class RealEpmdTests {
 				.isThrownBy(() -> this.client.register(new EpmdNode("beam", 4321, false)))
 				.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.REFUSED));
 			beam.kill();
-			Awaitility.await("'beam' is free").until(() -> this.client.lookUp("beam").isEmpty());
+			Awaitility.await("node 'beam' is unregistered after it is killed").until(() -> this.client.lookUp("beam").isEmpty());
 			this.client.register(new EpmdNode("beam", 4321, true)).close();
 			epmd.kill();
 		}
 	}
 
 	@Test
-	void whenNodeIsOldShouldReadTheShortAnswer() throws Exception {
+	void whenVersion5NodeRegistersShouldRead16BitCreation() throws Exception {
 		try (RealEpmd epmd = RealEpmd.start(this.port);
 				EpmdRegistration registration = this.client.register(new EpmdNode("old", 4321, false, 5, 5))) {
 			assertThat(registration.creation()).isBetween(1L, 3L);
@@ -80,8 +80,8 @@ class RealEpmdTests {
 	}
 
 	@Test
-	void whenNameIsAsLongAsItMayBeShouldRegisterIt() throws Exception {
-		// epmd registers 255 characters and then finds 254 at most
+	void whenNameHasMaximumLengthShouldRegisterIt() throws Exception {
+		// OTP's epmd registers names of 255 characters, but looks up at most 254
 		String name = "\ud83d\ude00".repeat(254);
 		try (RealEpmd epmd = RealEpmd.start(this.port);
 				EpmdRegistration registration = this.client.register(new EpmdNode(name, 4321, true))) {

@@ -5,7 +5,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps what a registrar tells, as text.
+ * Records the events that a registrar reports, as strings.
  */
 final class RecordingListener implements EpmdListener {
 

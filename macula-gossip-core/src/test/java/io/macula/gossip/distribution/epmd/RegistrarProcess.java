@@ -6,7 +6,7 @@ import java.util.List;
 import io.macula.gossip.testing.ChildProcess;
 
 /**
- * A JVM of its own with a registrar in it, to be killed.
+ * Runs an {@link EpmdRegistrar} in a separate JVM that a test can kill.
  */
 public final class RegistrarProcess extends ChildProcess {
 
@@ -46,7 +46,7 @@ public final class RegistrarProcess extends ChildProcess {
 				listener)) {
 			registrar.start();
 			while (System.in.read() >= 0) {
-				// Until the test ends
+				// Block until the test closes standard input
 			}
 		}
 	}

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import io.macula.gossip.testing.Loopback;
 
 /**
- * Something that answers on a port of 127.0.0.1 as a test tells it to. Each connection is
- * served by a thread of its own and stays open until the script or the peer ends it.
+ * A mock server on 127.0.0.1 that responds according to a test's script. Each connection
+ * has its own thread. A connection stays open until the script or the client closes it.
  */
 final class ScriptedPeer implements AutoCloseable {
 
@@ -38,8 +38,8 @@ final class ScriptedPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Answer each request and end the connection.
-	 * @param hex the answer's bytes, in hexadecimal digits
+	 * Create a peer that responds to each request and then closes the connection.
+	 * @param hex the response, in hexadecimal digits
 	 * @return the peer
 	 */
 	static ScriptedPeer answering(String hex) throws IOException {
@@ -50,8 +50,8 @@ final class ScriptedPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Answer each request and keep the connection.
-	 * @param hex the answer's bytes, in hexadecimal digits
+	 * Create a peer that responds to each request and keeps the connection open.
+	 * @param hex the response, in hexadecimal digits
 	 * @return the peer
 	 */
 	static ScriptedPeer keeping(String hex) throws IOException {
@@ -86,7 +86,7 @@ final class ScriptedPeer implements AutoCloseable {
 			}
 		}
 		catch (IOException ex) {
-			// Closed
+			// The server socket was closed
 		}
 	}
 
@@ -99,7 +99,7 @@ final class ScriptedPeer implements AutoCloseable {
 			script.answer(socket);
 		}
 		catch (IOException ex) {
-			// The client left
+			// The client disconnected
 		}
 	}
 
@@ -115,7 +115,7 @@ final class ScriptedPeer implements AutoCloseable {
 		this.server.close();
 		endConnections();
 		try {
-			// As long as a thread waits in accept, the system may still take connections
+			// The port may accept connections until the thread returns from accept()
 			this.acceptor.join(10_000);
 		}
 		catch (InterruptedException ex) {
@@ -124,7 +124,7 @@ final class ScriptedPeer implements AutoCloseable {
 	}
 
 	/**
-	 * What to do when a request has come.
+	 * The action to run after a request has been read.
 	 */
 	interface Script {
 

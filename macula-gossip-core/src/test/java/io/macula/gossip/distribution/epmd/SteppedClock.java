@@ -9,8 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A clock that stands still until a test advances it, and whose pauses end when the test
- * says so.
+ * A manual clock. Time advances, and a pause ends, only when the test requests it.
  */
 final class SteppedClock extends EpmdClock {
 
@@ -29,7 +28,7 @@ final class SteppedClock extends EpmdClock {
 	public void pause(Duration duration, CountDownLatch closing) throws InterruptedException {
 		this.pauses.add(duration);
 		while (closing.getCount() > 0 && !this.steps.tryAcquire(10, TimeUnit.MILLISECONDS)) {
-			// Neither yet
+			// Wait until the test calls step() or the registrar closes
 		}
 		this.now.addAndGet(duration.toNanos());
 	}
@@ -40,7 +39,7 @@ final class SteppedClock extends EpmdClock {
 
 	/**
 	 * Wait until the registrar pauses.
-	 * @return how long it means to
+	 * @return the requested duration, or zero if no pause starts within 10 seconds
 	 */
 	Duration nextPause() throws InterruptedException {
 		Duration pause = this.pauses.poll(10, TimeUnit.SECONDS);
@@ -52,7 +51,7 @@ final class SteppedClock extends EpmdClock {
 	}
 
 	/**
-	 * End the pause that is on, or the next.
+	 * End the current pause, or the next one if the registrar is not paused.
 	 */
 	void step() {
 		this.steps.release();
