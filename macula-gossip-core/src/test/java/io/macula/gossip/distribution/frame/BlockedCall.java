@@ -28,7 +28,7 @@ final class BlockedCall {
 		thread.setDaemon(true);
 		thread.start();
 		Awaitility.await().until(() -> task.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
-		assertThat(task.isDone()).as("returned without waiting").isFalse();
+		assertThat(task.isDone()).as("the call must block instead of returning immediately").isFalse();
 		return new BlockedCall(task);
 	}
 

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Timeout(30)
 class ByteBudgetTests {
 
-	private static final long LONG = TimeUnit.SECONDS.toNanos(20);
+	private static final long LONG_TIMEOUT = TimeUnit.SECONDS.toNanos(20);
 
 	private final ByteBudget budget = new ByteBudget(10);
 
@@ -27,14 +27,14 @@ class ByteBudgetTests {
 		assertThat(this.other.resize(4, 1)).isFalse();
 		assertThat(this.other.raise(3)).isTrue();
 		assertThat(this.one.raise(8)).isFalse();
-		assertThat(this.one.raise(2)).as("it holds more").isTrue();
+		assertThat(this.one.raise(2)).as("raising a reservation to less than it already holds succeeds").isTrue();
 		assertThat(this.budget.held()).isEqualTo(10);
 		assertThat(this.one.resize(2, 0)).isTrue();
 		assertThat(this.budget.held()).isEqualTo(5);
 	}
 
 	@Test
-	void whenHandedOverShouldBeReleasedOnceByLastOwner() {
+	void whenReservationIsHandedOverOnlyNewOwnerShouldReleaseIt() {
 		this.one.raise(7);
 		ByteBudget.Reservation last = this.one.handOver();
 		this.one.close();
@@ -47,7 +47,7 @@ class ByteBudgetTests {
 	@Test
 	void whenBytesAreReleasedDuringWaitShouldReserveThem() throws Exception {
 		this.one.raise(10);
-		BlockedCall resize = BlockedCall.start(() -> this.other.resize(10, LONG));
+		BlockedCall resize = BlockedCall.start(() -> this.other.resize(10, LONG_TIMEOUT));
 		this.one.close();
 		assertThat(resize.result()).isTrue();
 		assertThat(this.budget.held()).isEqualTo(10);
@@ -61,7 +61,7 @@ class ByteBudgetTests {
 		assertThat(second.resize(3, 1)).isFalse();
 		assertThat(second.resize(2, 0)).isTrue();
 		assertThat(this.budget.refusals()).isOne();
-		assertThat(this.one.raise(4)).as("others have what is left").isTrue();
+		assertThat(this.one.raise(4)).as("another account can reserve the remaining bytes").isTrue();
 		assertThat(this.budget.held()).isEqualTo(10);
 	}
 

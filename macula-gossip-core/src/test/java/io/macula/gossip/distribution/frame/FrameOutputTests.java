@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Frames that are too large to be gathered with others.
+ * Tests for {@link FrameOutput}, mainly with frames that are too large to be batched.
  */
 class FrameOutputTests {
 

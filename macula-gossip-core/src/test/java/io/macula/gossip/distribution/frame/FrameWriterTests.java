@@ -16,6 +16,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link FrameWriter}.
+ */
 class FrameWriterTests {
 
 	private static final ByteBudget MEMORY = new ByteBudget(100_000_000);
@@ -38,7 +41,7 @@ class FrameWriterTests {
 	}
 
 	@Test
-	void smallFramesShouldGoTogetherAndLargeOnesWithTheirLength() throws Exception {
+	void shouldBatchSmallFramesAndWriteLargeFrameWithItsLengthPrefix() throws Exception {
 		this.frames.offer(filled(100));
 		this.frames.offer(filled(200));
 		this.frames.offer(filled(64 * 1024 + 100));
@@ -49,7 +52,7 @@ class FrameWriterTests {
 	}
 
 	@Test
-	void aLargeFrameShouldGoInAPacketForEachFragment() throws Exception {
+	void whenFrameIsFragmentedShouldWriteOnePacketPerFragment() throws Exception {
 		this.frames.offer(filled(3 * Fragments.BYTES));
 		write(true);
 		assertThat(this.packets.sizes).containsExactly(4 + 19 + Fragments.BYTES, 4 + 18 + Fragments.BYTES,
@@ -71,13 +74,13 @@ class FrameWriterTests {
 	}
 
 	@Test
-	void whenIdleShouldBeFreeForAnotherThread() throws Exception {
+	void whenQueueIsDrainedShouldAllowWriterToBeClaimedAgain() throws Exception {
 		FrameWriter writer = new FrameWriter(this.frames, this.packets, 0, true);
 		for (int size = 1; size <= 2; size++) {
-			assertThat(writer.claim()).as("with nothing to write").isFalse();
+			assertThat(writer.claim()).as("the writer cannot be claimed while the queue is empty").isFalse();
 			this.frames.offer(filled(size));
 			assertThat(writer.claim()).isTrue();
-			assertThat(writer.claim()).as("by a second thread").isFalse();
+			assertThat(writer.claim()).as("a claimed writer cannot be claimed again").isFalse();
 			writer.run(() -> true);
 		}
 		assertThat(this.packets.frames()).containsExactly(1, 2);
@@ -90,7 +93,7 @@ class FrameWriterTests {
 	}
 
 	/**
-	 * Write what waits, on a thread that holds nothing else.
+	 * Write the queued frames on a new thread, which holds no monitors of its own.
 	 */
 	private void write(boolean fragments) throws Exception {
 		FutureTask<Void> task = new FutureTask<>(() -> {
@@ -102,7 +105,8 @@ class FrameWriterTests {
 	}
 
 	/**
-	 * Each call is a packet, or several, of its own.
+	 * An output stream that records each write as one packet, together with the monitors
+	 * that the writing thread holds.
 	 */
 	private static final class Packets extends OutputStream {
 

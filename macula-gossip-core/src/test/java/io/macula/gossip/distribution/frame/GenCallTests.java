@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Calls as {@code gen_server} makes them.
+ * Tests for {@link GenCall}, the call message of Erlang's {@code gen_server}.
  */
 class GenCallTests {
 
@@ -31,54 +31,54 @@ class GenCallTests {
 	private static final ListTerm ALIAS = ListTerm.withTail(List.of(AtomTerm.of("alias")), REFERENCE);
 
 	@Test
-	void whenTagIsReferenceShouldAnswerThePid() throws Exception {
+	void whenTagIsReferenceShouldReplyToPid() throws Exception {
 		GenCall call = GenCall.read(GenCall.message(PID, REFERENCE, Term.of(1)));
 		assertThat(call).isEqualTo(new GenCall(PID, REFERENCE, Term.of(1)));
 		assertThat(call.monitor()).isEqualTo(REFERENCE);
-		ControlMessage answer = answer(call);
-		assertThat(answer.operation()).isEqualTo(Operation.SEND);
-		assertThat(answer.pid(2)).isEqualTo(PID);
-		assertThat(answer.message(new TermDecoder())).isEqualTo(TupleTerm.of(REFERENCE, Term.of(2)));
+		ControlMessage reply = reply(call);
+		assertThat(reply.operation()).isEqualTo(Operation.SEND);
+		assertThat(reply.pid(2)).isEqualTo(PID);
+		assertThat(reply.message(new TermDecoder())).isEqualTo(TupleTerm.of(REFERENCE, Term.of(2)));
 	}
 
 	@Test
-	void whenTagIsAliasShouldAnswerTheAliasAsWasAgreed() throws Exception {
+	void whenTagIsAliasShouldReplyWithOperationThatPeerSupports() throws Exception {
 		for (Term tag : new Term[] { ALIAS, ListTerm.withTail(List.of(ALIAS), AtomTerm.of("more")) }) {
 			GenCall call = new GenCall(PID, tag, Term.of(1));
 			assertThat(call.monitor()).isEqualTo(REFERENCE);
-			ControlMessage answer = answer(call, MemoryPeer.OTP_28_FLAGS);
-			assertThat(answer.control()).hasToString("{37,4,<a@host.2.0>,#Ref<b@host.3.2.1>}");
-			assertThat(answer.message(new TermDecoder())).isEqualTo(TupleTerm.of(tag, Term.of(2)));
-			answer = answer(call, MemoryPeer.OTP_25_FLAGS);
-			assertThat(answer.operation()).isEqualTo(Operation.ALIAS_SEND);
-			assertThat(answer.reference(2)).isEqualTo(REFERENCE);
-			assertThat(answer.message(new TermDecoder())).isEqualTo(TupleTerm.of(tag, Term.of(2)));
-			answer = answer(call, MemoryPeer.LIBEI_FLAGS);
-			assertThat(answer.operation()).isEqualTo(Operation.SEND);
-			assertThat(answer.pid(2)).isEqualTo(PID);
-			assertThat(answer.message(new TermDecoder())).isEqualTo(TupleTerm.of(tag, Term.of(2)));
+			ControlMessage reply = reply(call, MemoryPeer.OTP_28_FLAGS);
+			assertThat(reply.control()).hasToString("{37,4,<a@host.2.0>,#Ref<b@host.3.2.1>}");
+			assertThat(reply.message(new TermDecoder())).isEqualTo(TupleTerm.of(tag, Term.of(2)));
+			reply = reply(call, MemoryPeer.OTP_25_FLAGS);
+			assertThat(reply.operation()).isEqualTo(Operation.ALIAS_SEND);
+			assertThat(reply.reference(2)).isEqualTo(REFERENCE);
+			assertThat(reply.message(new TermDecoder())).isEqualTo(TupleTerm.of(tag, Term.of(2)));
+			reply = reply(call, MemoryPeer.LIBEI_FLAGS);
+			assertThat(reply.operation()).isEqualTo(Operation.SEND);
+			assertThat(reply.pid(2)).isEqualTo(PID);
+			assertThat(reply.message(new TermDecoder())).isEqualTo(TupleTerm.of(tag, Term.of(2)));
 		}
 	}
 
 	@Test
-	void whenMessageIsNotACallShouldSaySo() {
+	void whenMessageIsNotACallShouldReturnNull() {
 		assertThat(GenCall.read(Term.of(1))).isNull();
 		assertThat(GenCall.read(TupleTerm.of(AtomTerm.of("$gen_call"), PID, Term.of(1)))).isNull();
 		assertThat(GenCall.read(TupleTerm.of(AtomTerm.of("$gen_cast"), Term.of(1)))).isNull();
 	}
 
 	@Test
-	void whenTagIsAnyTermShouldAnswerThePid() throws Exception {
+	void whenTagIsNeitherReferenceNorAliasShouldReplyToPid() throws Exception {
 		GenCall call = new GenCall(PID, ListTerm.of(AtomTerm.of("alias")), Term.of(1));
 		assertThat(call.monitor()).isNull();
-		assertThat(answer(call).operation()).isEqualTo(Operation.SEND);
+		assertThat(reply(call).operation()).isEqualTo(Operation.SEND);
 	}
 
-	private static ControlMessage answer(GenCall call) throws Exception {
-		return answer(call, MemoryPeer.OTP_28_FLAGS);
+	private static ControlMessage reply(GenCall call) throws Exception {
+		return reply(call, MemoryPeer.OTP_28_FLAGS);
 	}
 
-	private static ControlMessage answer(GenCall call, long flags) throws Exception {
+	private static ControlMessage reply(GenCall call, long flags) throws Exception {
 		return ControlMessage.read(
 				ByteBuffer.wrap(call.replyFrame(SELF, Term.of(2), MemoryPeer.node("b@host", flags, 1))),
 				new TermDecoder());

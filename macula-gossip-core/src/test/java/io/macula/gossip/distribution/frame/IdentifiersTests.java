@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class IdentifiersTests {
 
 	@Test
-	void referencesShouldDifferWithinANodeAndBetweenNodesOfOneName() {
+	void referencesShouldBeUniqueEvenAcrossNodesWithSameName() {
 		assertThat(Stream.generate(() -> new Identifiers(NodeName.of("a@host"), 1))
 			.limit(2)
 			.flatMap((identifiers) -> Stream.generate(identifiers::reference).limit(1000))

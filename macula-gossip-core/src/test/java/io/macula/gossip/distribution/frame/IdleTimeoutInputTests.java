@@ -12,22 +12,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Reading through timeouts.
+ * Tests for {@link IdleTimeoutInput}.
  */
 class IdleTimeoutInputTests {
 
-	private final AtomicInteger came = new AtomicInteger();
+	private final AtomicInteger onDataCalls = new AtomicInteger();
 
-	private final AtomicInteger passed = new AtomicInteger();
+	private final AtomicInteger afterReadCalls = new AtomicInteger();
 
 	@Test
-	void whenFourTimeoutsComeInARowShouldGiveUp() {
+	void whenReadTimesOutFourTimesInARowShouldThrow() {
 		Timeouts timeouts = new Timeouts(4);
 		assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(input(timeouts)::read);
 	}
 
 	@Test
-	void whenThreeTimeoutsComeInARowShouldReadOn() throws Exception {
+	void whenReadTimesOutThreeTimesInARowShouldKeepReading() throws Exception {
 		Timeouts timeouts = new Timeouts(3);
 		IdleTimeoutInput input = input(timeouts);
 		assertThat(input.read()).isEqualTo(7);
@@ -38,17 +38,17 @@ class IdleTimeoutInputTests {
 	@Test
 	void shouldReportReceivedBytesAndElapsedTimeouts() throws Exception {
 		assertThat(input(new Timeouts(3)).read()).isEqualTo(7);
-		assertThat(this.came).hasValue(1);
-		assertThat(this.passed).hasValue(4);
+		assertThat(this.onDataCalls).hasValue(1);
+		assertThat(this.afterReadCalls).hasValue(4);
 	}
 
 	@Test
-	void whenBytesAreSkippedShouldReadThem() throws Exception {
+	void skipShouldReportDataAndTimeOutLikeRead() throws Exception {
 		Timeouts timeouts = new Timeouts(3);
 		IdleTimeoutInput input = input(timeouts);
 		input.skipNBytes(20_000);
-		assertThat(this.came).hasValue(3);
-		assertThat(this.passed).hasValue(6);
+		assertThat(this.onDataCalls).hasValue(3);
+		assertThat(this.afterReadCalls).hasValue(6);
 		timeouts.left = 4;
 		assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(() -> input.skipNBytes(1));
 		assertThatExceptionOfType(EOFException.class)
@@ -56,11 +56,11 @@ class IdleTimeoutInputTests {
 	}
 
 	private IdleTimeoutInput input(InputStream input) {
-		return new IdleTimeoutInput(input, this.came::incrementAndGet, this.passed::incrementAndGet);
+		return new IdleTimeoutInput(input, this.onDataCalls::incrementAndGet, this.afterReadCalls::incrementAndGet);
 	}
 
 	/**
-	 * Times out for a while.
+	 * An input stream that times out a given number of times and then returns data.
 	 */
 	private static final class Timeouts extends InputStream {
 

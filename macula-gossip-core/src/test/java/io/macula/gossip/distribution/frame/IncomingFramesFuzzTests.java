@@ -15,24 +15,25 @@ import io.macula.gossip.testing.ParserCost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whatever a link brings, whole or in fragments, is messages within the limit, or an
- * {@link IOException} that ends the link; and what they held is given back.
+ * Fuzz tests for {@link IncomingFrames}. Every stream, fragmented or not, must yield
+ * messages within the size limit or fail with an {@link IOException}. All reserved memory
+ * must be released afterwards.
  */
 class IncomingFramesFuzzTests {
 
-	private static final int MOST_BYTES = 1000;
+	private static final int MAX_BYTES = 1000;
 
 	private static final ParserCost COST = new ParserCost(IncomingFramesFuzzTests.class, 64);
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
 	void anyStreamShouldYieldMessagesOrCloseLink(byte[] bytes) throws Exception {
-		COST.of(bytes, 0, () -> read(bytes, true, (message, share) -> {
+		COST.of(bytes, 0, () -> read(bytes, true, (message, reservation) -> {
 		}));
 		List<ByteBuffer> messages = messages(bytes, true);
 		ByteArrayOutputStream whole = new ByteArrayOutputStream();
 		DataOutputStream output = new DataOutputStream(whole);
 		for (ByteBuffer message : messages) {
-			assertThat(message.remaining()).isBetween(1, MOST_BYTES);
+			assertThat(message.remaining()).isBetween(1, MAX_BYTES);
 			output.writeInt(message.remaining());
 			output.write(message.array());
 		}
@@ -41,7 +42,7 @@ class IncomingFramesFuzzTests {
 
 	private static List<ByteBuffer> messages(byte[] bytes, boolean inFragments) {
 		List<ByteBuffer> messages = new ArrayList<>();
-		read(bytes, inFragments, (message, share) -> {
+		read(bytes, inFragments, (message, reservation) -> {
 			byte[] copy = new byte[message.remaining()];
 			message.get(copy);
 			messages.add(ByteBuffer.wrap(copy));
@@ -49,18 +50,18 @@ class IncomingFramesFuzzTests {
 		return messages;
 	}
 
-	private static void read(byte[] bytes, boolean inFragments, IncomingFrames.MessageConsumer taker) {
+	private static void read(byte[] bytes, boolean inFragments, IncomingFrames.MessageConsumer consumer) {
 		ByteBudget memory = new ByteBudget(1 << 30);
-		try (IncomingFrames frames = new IncomingFrames(new ByteArrayInputStream(bytes), MOST_BYTES,
+		try (IncomingFrames frames = new IncomingFrames(new ByteArrayInputStream(bytes), MAX_BYTES,
 				Duration.ofMinutes(1), memory, (beginning, reason) -> {
 				}, inFragments)) {
 			while (true) {
 				frames.next(() -> {
-				}, taker);
+				}, consumer);
 			}
 		}
 		catch (IOException ex) {
-			// The end of the link
+			// The input is exhausted or invalid, which closes the link
 		}
 		catch (InterruptedException ex) {
 			throw new IllegalStateException(ex);

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The queue before a link.
+ * Tests for {@link OutgoingFrames}, the send queue of a link.
  */
 @Timeout(30)
 class OutgoingFramesTests {
 
 	private static final int FRAME = OutgoingFrames.FRAME_OVERHEAD_BYTES;
 
-	private static final long LONG = TimeUnit.SECONDS.toNanos(20);
+	private static final long LONG_TIMEOUT = TimeUnit.SECONDS.toNanos(20);
 
 	private final ByteBudget memory = new ByteBudget(1000);
 
@@ -25,7 +25,7 @@ class OutgoingFramesTests {
 	private final OutgoingFrames frames = new OutgoingFrames(2, 10, this.memory.account(), this.control.account());
 
 	@Test
-	void shouldKeepTheOrder() throws Exception {
+	void shouldReturnFramesInFifoOrder() throws Exception {
 		OutgoingFrames frames = new OutgoingFrames(2, 100, this.memory.account(), this.control.account());
 		assertThat(frames.offer(new byte[] { 1 })).isTrue();
 		assertThat(frames.offer(new byte[] { 2 })).isTrue();
@@ -35,7 +35,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenThereAreTooManyShouldRefuse() throws Exception {
+	void whenFrameLimitIsReachedShouldRefuseFrame() throws Exception {
 		OutgoingFrames frames = new OutgoingFrames(2, 200, this.memory.account(), this.control.account());
 		assertThat(frames.offer(new byte[1])).isTrue();
 		assertThat(frames.offer(new byte[1])).isTrue();
@@ -45,18 +45,18 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenThereAreTooManyBytesShouldRefuse() throws Exception {
+	void whenByteLimitIsExceededShouldRefuseFrame() throws Exception {
 		assertThat(this.frames.offer(new byte[11])).isFalse();
 		assertThat(this.frames.offer(new byte[10])).isTrue();
 		assertThat(this.frames.offer(new byte[1])).isFalse();
 		byte[] taken = this.frames.poll();
-		assertThat(this.frames.offer(new byte[1])).as("it takes memory until it is written").isFalse();
+		assertThat(this.frames.offer(new byte[1])).as("a polled frame counts against the limit until it is written").isFalse();
 		this.frames.written(taken);
 		assertThat(this.frames.offer(new byte[10])).isTrue();
 	}
 
 	@Test
-	void shouldTakeControlThenStatesThenData() throws Exception {
+	void shouldReturnControlFramesThenStateFramesThenDataFrames() throws Exception {
 		OutgoingFrames frames = new OutgoingFrames(2, 200, this.memory.account(), this.control.account());
 		frames.offer(new byte[] { 1 });
 		frames.offerState("a", new byte[] { 2 });
@@ -69,7 +69,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenDataIsFullShouldHaveRoomForControlUpToItsOwnLimit() {
+	void whenDataQueueIsFullShouldAcceptControlFramesUpToTheirLimit() {
 		OutgoingFrames frames = new OutgoingFrames(2, 800, this.memory.account(), this.control.account());
 		assertThat(frames.offer(new byte[800])).isTrue();
 		assertThat(frames.offerControl(new byte[(800 + FRAME) / 8 - FRAME])).isTrue();
@@ -77,13 +77,13 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenDataIsFullShouldHaveRoomForAnswersBehindItUpToTheirOwnLimit() throws Exception {
+	void whenDataQueueIsFullShouldAppendRepliesUpToTheirLimit() throws Exception {
 		OutgoingFrames frames = new OutgoingFrames(8, 768, this.memory.account(), this.control.account());
 		for (byte i = 0; i < 8; i++) {
 			assertThat(frames.offer(new byte[] { i })).isTrue();
 		}
 		assertThat(frames.offerReply(new byte[] { 8 })).isTrue();
-		assertThat(frames.offerReply(new byte[] { 9 })).as("one eighth more").isFalse();
+		assertThat(frames.offerReply(new byte[] { 9 })).as("replies may exceed the frame limit by only one eighth").isFalse();
 		assertThat(frames.offer(new byte[1])).isFalse();
 		for (byte i = 0; i < 9; i++) {
 			assertThat(frames.poll()).containsExactly(i);
@@ -91,7 +91,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenAnswersAreFullShouldHaveRoomForControl() {
+	void whenReplyLimitIsReachedShouldStillAcceptControlFrames() {
 		OutgoingFrames frames = new OutgoingFrames(8, 768, new ByteBudget(5000).account(), this.control.account());
 		assertThat(frames.offer(new byte[768])).isTrue();
 		assertThat(frames.offerReply(new byte[50 - FRAME + 1])).isFalse();
@@ -110,7 +110,7 @@ class OutgoingFramesTests {
 		this.frames.written(this.frames.poll());
 		this.frames.written(this.frames.poll());
 		assertThat(this.frames.poll()).isNull();
-		assertThat(this.frames.offer(new byte[10])).as("all is given back").isTrue();
+		assertThat(this.frames.offer(new byte[10])).as("replaced state frames release their bytes").isTrue();
 	}
 
 	@Test
@@ -118,7 +118,7 @@ class OutgoingFramesTests {
 		assertThat(this.frames.offer(new byte[10])).isTrue();
 		assertThat(this.frames.offer(new byte[10], 1)).isFalse();
 		byte[] taken = this.frames.poll();
-		BlockedCall offer = BlockedCall.start(() -> this.frames.offer(new byte[10], LONG));
+		BlockedCall offer = BlockedCall.start(() -> this.frames.offer(new byte[10], LONG_TIMEOUT));
 		this.frames.written(taken);
 		assertThat(offer.result()).isTrue();
 	}
@@ -126,17 +126,17 @@ class OutgoingFramesTests {
 	@Test
 	void whenClosedShouldWakeWaitingSender() throws Exception {
 		this.frames.offer(new byte[10]);
-		BlockedCall offer = BlockedCall.start(() -> this.frames.offer(new byte[10], LONG));
+		BlockedCall offer = BlockedCall.start(() -> this.frames.offer(new byte[10], LONG_TIMEOUT));
 		this.frames.close();
 		assertThat(offer.result()).isFalse();
 	}
 
 	@Test
-	void whenClosedShouldDropItsFramesAndRefuseOthers() throws Exception {
+	void whenClosedShouldDropQueuedFramesAndRefuseNewOnes() throws Exception {
 		this.frames.offer(new byte[1]);
 		this.frames.close();
 		assertThat(this.frames.offer(new byte[1])).isFalse();
-		assertThat(this.frames.offer(new byte[1], LONG)).isFalse();
+		assertThat(this.frames.offer(new byte[1], LONG_TIMEOUT)).isFalse();
 		assertThat(this.frames.offerControl(new byte[1])).isFalse();
 		assertThat(this.frames.offerState("a", new byte[1])).isFalse();
 		assertThat(this.frames.poll()).isNull();
@@ -149,13 +149,13 @@ class OutgoingFramesTests {
 		OutgoingFrames other = new OutgoingFrames(10, 100, memory.account(), this.control.account());
 		assertThat(one.offer(new byte[10])).isTrue();
 		assertThat(one.isFullFor(new byte[11])).isTrue();
-		assertThat(one.offer(new byte[11])).as("what it holds counts twice").isFalse();
-		assertThat(other.offer(new byte[20 + FRAME])).as("as much as is left").isTrue();
+		assertThat(one.offer(new byte[11])).as("a link's queued bytes count twice against the shared budget").isFalse();
+		assertThat(other.offer(new byte[20 + FRAME])).as("another link can use the rest of the shared budget").isTrue();
 		assertThat(other.offer(new byte[1])).isFalse();
 		assertThat(one.offer(new byte[1], 1)).isFalse();
 		assertThat(one.offerControl(new byte[20])).isTrue();
 		assertThat(one.offerState("a", new byte[20])).isTrue();
-		assertThat(memory.held()).as("data alone counts").isEqualTo(30 + 3 * FRAME);
+		assertThat(memory.held()).as("only data frames count against the shared data budget").isEqualTo(30 + 3 * FRAME);
 		for (int frame = 0; frame < 3; frame++) {
 			one.written(one.poll());
 		}
@@ -170,21 +170,21 @@ class OutgoingFramesTests {
 		OutgoingFrames one = new OutgoingFrames(10, 100, memory.account(), this.control.account());
 		OutgoingFrames other = new OutgoingFrames(10, 100, memory.account(), this.control.account());
 		assertThat(one.offer(new byte[10])).isTrue();
-		BlockedCall offer = BlockedCall.start(() -> other.offer(new byte[10], LONG));
+		BlockedCall offer = BlockedCall.start(() -> other.offer(new byte[10], LONG_TIMEOUT));
 		one.close();
 		assertThat(offer.result()).isTrue();
 		OutgoingFrames third = new OutgoingFrames(10, 100, memory.account(), this.control.account());
-		BlockedCall abandoned = BlockedCall.start(() -> third.offer(new byte[10], LONG));
+		BlockedCall abandoned = BlockedCall.start(() -> third.offer(new byte[10], LONG_TIMEOUT));
 		third.close();
-		assertThat(abandoned.result()).as("closed while waiting").isFalse();
+		assertThat(abandoned.result()).as("a waiting offer fails when its queue is closed").isFalse();
 		other.close();
 		assertThat(memory.held()).isZero();
 	}
 
 	@Test
-	void whenTicksComeWhileNothingIsWrittenShouldKeepOneAnswerAtMost() throws Exception {
+	void whenTicksArriveWhileWriterIsStalledShouldQueueAtMostOneReply() throws Exception {
 		OutgoingFrames frames = new OutgoingFrames(2, 200, this.memory.account(), this.control.account());
-		FrameWriter writer = new FrameWriter(frames, OutputStream.nullOutputStream(), LONG, false);
+		FrameWriter writer = new FrameWriter(frames, OutputStream.nullOutputStream(), LONG_TIMEOUT, false);
 		for (int i = 0; i < 1000; i++) {
 			writer.replyToTick();
 		}
@@ -192,14 +192,14 @@ class OutgoingFramesTests {
 		assertThat(frames.poll()).isNull();
 		frames.offer(new byte[] { 1 });
 		writer.replyToTick();
-		assertThat(frames.poll()).as("what waits is sign of life enough").containsExactly(1);
+		assertThat(frames.poll()).as("no tick reply is queued while another frame is waiting").containsExactly(1);
 		assertThat(frames.poll()).isNull();
 	}
 
 	@Test
 	void whenControlFrameIsSmallShouldCountItsOverhead() {
 		OutgoingFrames frames = new OutgoingFrames(2, 1000, this.memory.account(), this.control.account());
-		assertThat(control(frames, new byte[0])).isBetween(20, 1200 / 32);
+		assertThat(fillWithControl(frames, new byte[0])).isBetween(20, 1200 / 32);
 	}
 
 	@Test
@@ -210,24 +210,24 @@ class OutgoingFramesTests {
 		OutgoingFrames last = this.frames;
 		for (int i = 0; i < links; i++) {
 			last = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
-			int most = control(last, new byte[1024 - FRAME]);
-			assertThat(most).as("what each has for itself").isGreaterThanOrEqualTo(16);
-			held += 1024L * most;
+			int accepted = fillWithControl(last, new byte[1024 - FRAME]);
+			assertThat(accepted).as("each link can queue its own allowance of control frames").isGreaterThanOrEqualTo(16);
+			held += 1024L * accepted;
 		}
 		assertThat(held).isBetween(1024 * 1000L + links * 16 * 1024L, 1024 * 1024L + links * 16 * 1024L);
-		assertThat(this.memory.held()).as("data has its own").isZero();
+		assertThat(this.memory.held()).as("control frames do not use the data budget").isZero();
 		for (int i = 0; i < 16; i++) {
 			last.written(last.poll());
 		}
-		assertThat(control(last, new byte[1024 - FRAME])).as("all is given back").isEqualTo(16);
+		assertThat(fillWithControl(last, new byte[1024 - FRAME])).as("written control frames free the link's own allowance").isEqualTo(16);
 	}
 
 	@Test
 	void whenPerLinkControlReserveIsFullShouldUseSharedBudget() throws Exception {
 		ByteBudget control = new ByteBudget(2 * 1024 * 1024);
 		OutgoingFrames one = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
-		int most = control(one, new byte[1024 - FRAME]);
-		assertThat(most).as("what it holds counts twice").isEqualTo(1024 + 16);
+		int accepted = fillWithControl(one, new byte[1024 - FRAME]);
+		assertThat(accepted).as("a link's queued bytes count twice against the shared budget").isEqualTo(1024 + 16);
 		assertThat(control.held()).isEqualTo(1024 * 1024);
 		byte[] taken = one.poll();
 		one.close();
@@ -237,9 +237,9 @@ class OutgoingFramesTests {
 	}
 
 	/**
-	 * Add frames that go before data until there is no room, and return how many.
+	 * Offer control frames until one is refused, and return the number accepted.
 	 */
-	private static int control(OutgoingFrames frames, byte[] frame) {
+	private static int fillWithControl(OutgoingFrames frames, byte[] frame) {
 		int added = 0;
 		while (added < 100_000 && frames.offerControl(frame)) {
 			added++;

@@ -17,15 +17,15 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whether what is written moves.
+ * Tests for {@link ProgressTrackingOutput}.
  */
 @Timeout(30)
 class ProgressTrackingOutputTests {
 
-	private final AtomicInteger moved = new AtomicInteger();
+	private final AtomicInteger progressCalls = new AtomicInteger();
 
 	@Test
-	void shouldWriteAllInPieces() throws Exception {
+	void shouldSplitLargeWriteIntoChunks() throws Exception {
 		List<Integer> sizes = new ArrayList<>();
 		ByteArrayOutputStream all = new ByteArrayOutputStream() {
 
@@ -36,7 +36,7 @@ class ProgressTrackingOutputTests {
 			}
 
 		};
-		ProgressTrackingOutput output = new ProgressTrackingOutput(all, 0, this.moved::incrementAndGet);
+		ProgressTrackingOutput output = new ProgressTrackingOutput(all, 0, this.progressCalls::incrementAndGet);
 		byte[] bytes = new byte[2 * ProgressTrackingOutput.CHUNK_BYTES + 3];
 		bytes[ProgressTrackingOutput.CHUNK_BYTES] = 1;
 		output.write(bytes, 1, bytes.length - 1);
@@ -48,14 +48,14 @@ class ProgressTrackingOutputTests {
 
 	@Test
 	void whenChunkIsBlockedShouldCountStallsUntilItIsWritten() throws Exception {
-		Semaphore room = new Semaphore(0);
-		AtomicInteger begun = new AtomicInteger();
+		Semaphore writePermits = new Semaphore(0);
+		AtomicInteger startedWrites = new AtomicInteger();
 		ProgressTrackingOutput output = new ProgressTrackingOutput(new OutputStream() {
 
 			@Override
 			public void write(int value) {
-				begun.incrementAndGet();
-				room.acquireUninterruptibly();
+				startedWrites.incrementAndGet();
+				writePermits.acquireUninterruptibly();
 			}
 
 			@Override
@@ -63,7 +63,7 @@ class ProgressTrackingOutputTests {
 				write(0);
 			}
 
-		}, 0, this.moved::incrementAndGet);
+		}, 0, this.progressCalls::incrementAndGet);
 		assertThat(output.stalls()).isZero();
 		Thread writer = new Thread(() -> {
 			try {
@@ -74,23 +74,23 @@ class ProgressTrackingOutputTests {
 			}
 		});
 		writer.start();
-		Awaitility.await("it waits").until(() -> begun.get() == 1);
-		assertThat(output.stalls()).as("it began since the last look").isZero();
+		Awaitility.await("the write of the first chunk blocks").until(() -> startedWrites.get() == 1);
+		assertThat(output.stalls()).as("a chunk that started after the previous check is not a stall").isZero();
 		assertThat(output.stalls()).isOne();
 		assertThat(output.stalls()).isEqualTo(2);
-		assertThat(this.moved).hasValue(0);
-		room.release();
-		Awaitility.await("the second piece waits").until(() -> begun.get() == 2);
+		assertThat(this.progressCalls).hasValue(0);
+		writePermits.release();
+		Awaitility.await("the write of the second chunk blocks").until(() -> startedWrites.get() == 2);
 		assertThat(output.stalls()).isZero();
-		room.release();
+		writePermits.release();
 		writer.join();
 		assertThat(output.stalls()).isZero();
 		assertThat(output.stalls()).isZero();
 	}
 
 	/**
-	 * On a busy machine one of many waits for a processor, though the other node stands
-	 * still.
+	 * A single, briefly blocked write does not show that the peer is reading. On a busy
+	 * machine, the writer may only have waited for a CPU.
 	 */
 	@Test
 	void whenWriteBlocksLongOrRepeatedlyShouldCountAsPeerProgress() throws Exception {
@@ -110,21 +110,21 @@ class ProgressTrackingOutputTests {
 				write(0);
 			}
 
-		}, 0, this.moved::incrementAndGet);
-		byte[] piece = new byte[ProgressTrackingOutput.CHUNK_BYTES];
-		output.write(piece);
-		assertThat(this.moved).hasValue(0);
+		}, 0, this.progressCalls::incrementAndGet);
+		byte[] chunk = new byte[ProgressTrackingOutput.CHUNK_BYTES];
+		output.write(chunk);
+		assertThat(this.progressCalls).hasValue(0);
 		output.write(new byte[1]);
-		output.write(piece);
-		assertThat(this.moved).hasValue(1);
+		output.write(chunk);
+		assertThat(this.progressCalls).hasValue(1);
 		millis.set(1000);
 		output.write(new byte[1]);
 		millis.set(10);
-		output.write(piece);
-		assertThat(this.moved).hasValue(1);
+		output.write(chunk);
+		assertThat(this.progressCalls).hasValue(1);
 		millis.set(1100);
-		output.write(piece);
-		assertThat(this.moved).hasValue(2);
+		output.write(chunk);
+		assertThat(this.progressCalls).hasValue(2);
 	}
 
 }
