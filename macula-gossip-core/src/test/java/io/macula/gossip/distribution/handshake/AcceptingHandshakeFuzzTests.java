@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whatever connects is let in by the cookie alone, or is refused by a
- * {@link HandshakeException}: its name, its answer to the status alive, its digest.
+ * Fuzz tests for {@link AcceptingHandshake}. The input supplies the peer's name, its
+ * reply to the {@code alive} status, and its digest. The peer lacks the cookie, so every
+ * handshake must fail with a {@link HandshakeException}.
  */
 class AcceptingHandshakeFuzzTests {
 
@@ -46,8 +47,8 @@ class AcceptingHandshakeFuzzTests {
 		try {
 			node = handshake.readName();
 			handshake.answer(status);
-			Authentication proof = handshake.challenge();
-			throw new AssertionError("Let in without a cookie: " + node + " with " + proof);
+			Authentication authentication = handshake.challenge();
+			throw new AssertionError("Accepted a peer that lacks the cookie: " + node + " with " + authentication);
 		}
 		catch (HandshakeException ex) {
 			assertThat(ex).hasMessageMatching("(?s).{10,1000}");

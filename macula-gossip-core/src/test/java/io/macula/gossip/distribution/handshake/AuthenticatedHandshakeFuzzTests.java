@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whoever has the cookie, and says what he likes before and beside the digest, is linked
- * as a node that has a name and can do what every node must, or is refused by a
- * {@link HandshakeException}.
+ * Fuzz tests for both sides of the handshake, with a peer that knows the cookie. The peer
+ * sends arbitrary bytes but a correct digest. The handshake must yield a node with a
+ * valid name and all mandatory flags, or fail with a {@link HandshakeException}.
  */
 class AuthenticatedHandshakeFuzzTests {
 
@@ -34,10 +34,10 @@ class AuthenticatedHandshakeFuzzTests {
 	@Test
 	void whenPeerHasCookieAndHandshakeIsValidShouldLink() {
 		byte[] name = HandshakeMessages.name(MemoryPeer.node("b@host", DistributionFlags.OURS, 7));
-		assertThat(accept(KnowingPeer.framed(name), HandshakeStatus.OK)).isNotNull();
+		assertThat(accept(PeerWithCookie.framed(name), HandshakeStatus.OK)).isNotNull();
 		byte[] challenge = HandshakeMessages.challenge(MemoryPeer.node("b@host", DistributionFlags.OURS, 7), 99);
-		byte[] status = KnowingPeer.framed(HandshakeMessages.status(HandshakeStatus.OK));
-		byte[] framed = KnowingPeer.framed(challenge);
+		byte[] status = PeerWithCookie.framed(HandshakeMessages.status(HandshakeStatus.OK));
+		byte[] framed = PeerWithCookie.framed(challenge);
 		assertThat(connect(ByteBuffer.allocate(status.length + framed.length).put(status).put(framed).array()))
 			.isNotNull();
 	}
@@ -63,15 +63,15 @@ class AuthenticatedHandshakeFuzzTests {
 	}
 
 	private static @Nullable HandshakeNode accept(byte[] bytes, HandshakeStatus status) {
-		KnowingPeer peer = new KnowingPeer(bytes);
+		PeerWithCookie peer = new PeerWithCookie(bytes);
 		AcceptingHandshake handshake = new AcceptingHandshake(peer.channel(), SELF, List.of(Cookie.of("two"), COOKIE),
 				new Challenges());
 		try {
 			HandshakeNode node = handshake.readName();
 			handshake.answer(status);
-			AcceptingHandshake.Authentication proof = handshake.challenge();
-			assertThat(proof.cookie()).isSameAs(COOKIE);
-			handshake.confirm(proof);
+			AcceptingHandshake.Authentication authentication = handshake.challenge();
+			assertThat(authentication.cookie()).isSameAs(COOKIE);
+			handshake.confirm(authentication);
 			return node;
 		}
 		catch (HandshakeException ex) {
@@ -81,7 +81,7 @@ class AuthenticatedHandshakeFuzzTests {
 	}
 
 	private static @Nullable HandshakeNode connect(byte[] bytes) {
-		KnowingPeer peer = new KnowingPeer(bytes);
+		PeerWithCookie peer = new PeerWithCookie(bytes);
 		ConnectingHandshake handshake = new ConnectingHandshake(peer.channel(), SELF, PEER, new Challenges());
 		try {
 			return MemoryPeer.connect(handshake, COOKIE, true);
@@ -93,9 +93,10 @@ class AuthenticatedHandshakeFuzzTests {
 	}
 
 	/**
-	 * Says the bytes of the input, and once it is challenged the right answer.
+	 * A peer that sends the fuzzer's input, and then the correct digest once it is
+	 * challenged.
 	 */
-	private static final class KnowingPeer extends OutputStream {
+	private static final class PeerWithCookie extends OutputStream {
 
 		private static final int HEADER = Short.BYTES;
 
@@ -105,10 +106,10 @@ class AuthenticatedHandshakeFuzzTests {
 
 		private static final byte REPLY = 'r';
 
-		private InputStream said;
+		private InputStream pending;
 
-		KnowingPeer(byte[] bytes) {
-			this.said = new ByteArrayInputStream(bytes);
+		PeerWithCookie(byte[] bytes) {
+			this.pending = new ByteArrayInputStream(bytes);
 		}
 
 		HandshakeChannel channel() {
@@ -121,7 +122,7 @@ class AuthenticatedHandshakeFuzzTests {
 
 				@Override
 				public int read(byte[] bytes, int offset, int length) throws IOException {
-					return KnowingPeer.this.said.read(bytes, offset, length);
+					return PeerWithCookie.this.pending.read(bytes, offset, length);
 				}
 
 			};
@@ -138,15 +139,15 @@ class AuthenticatedHandshakeFuzzTests {
 			ByteBuffer message = ByteBuffer.wrap(bytes);
 			byte tag = message.get(HEADER);
 			if (tag == HandshakeMessages.NAME && length == CHALLENGE_LENGTH) {
-				say(HandshakeMessages.reply(1, COOKIE.digest(message.getInt(FLAGS_END))));
+				send(HandshakeMessages.reply(1, COOKIE.digest(message.getInt(FLAGS_END))));
 			}
 			else if (tag == REPLY) {
-				say(HandshakeMessages.ack(COOKIE.digest(message.getInt(HEADER + 1))));
+				send(HandshakeMessages.ack(COOKIE.digest(message.getInt(HEADER + 1))));
 			}
 		}
 
-		private void say(byte[] message) {
-			this.said = new ByteArrayInputStream(framed(message));
+		private void send(byte[] message) {
+			this.pending = new ByteArrayInputStream(framed(message));
 		}
 
 		static byte[] framed(byte[] message) {

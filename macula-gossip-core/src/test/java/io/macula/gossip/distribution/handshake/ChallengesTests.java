@@ -8,7 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * A challenge that awaits its answer is answered by nobody here.
+ * Tests for {@link Challenges}. A node must never respond to one of its own outstanding
+ * challenges.
  */
 class ChallengesTests {
 

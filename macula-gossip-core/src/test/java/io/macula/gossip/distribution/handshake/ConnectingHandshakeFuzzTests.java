@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whatever answers where a node was dialled proves the cookie, or ends in a
- * {@link HandshakeException}: its status, its challenge, its digest.
+ * Fuzz tests for {@link ConnectingHandshake}. The input supplies the peer's status,
+ * challenge and digest. The peer lacks the cookie, so every handshake must fail with a
+ * {@link HandshakeException}.
  */
 class ConnectingHandshakeFuzzTests {
 
@@ -51,7 +52,7 @@ class ConnectingHandshakeFuzzTests {
 			}
 			challenge = handshake.readChallenge();
 			handshake.authenticate(challenge, COOKIE);
-			throw new AssertionError("Linked without a cookie: " + challenge.node());
+			throw new AssertionError("Linked to a peer that lacks the cookie: " + challenge.node());
 		}
 		catch (HandshakeException ex) {
 			assertThat(ex).hasMessageMatching("(?s).{10,1000}");

@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Cookies.
+ * Tests for {@link Cookie}.
  */
 class CookieTests {
 
 	@Test
-	void shouldMakeTheDigestThatErlangMakes() {
-		// erlang:md5(["secret", integer_to_list(4294967295)])
+	void digestShouldMatchErlangDigest() {
+		// Expected value: erlang:md5(["secret", integer_to_list(4294967295)])
 		assertThat(HexFormat.of().formatHex(Cookie.of("secret").digest(-1)))
 			.isEqualTo("5dfd181e69aa587cc812eb333e6536b6");
 		assertThat(Cookie.of("secret").verify(-1, Cookie.of("secret").digest(-1))).isTrue();
@@ -22,18 +22,18 @@ class CookieTests {
 	}
 
 	@Test
-	void shouldBeEqualByText() {
+	void cookiesWithSameTextShouldBeEqual() {
 		assertThat(Cookie.of("secret")).isEqualTo(Cookie.of("secret")).hasSameHashCodeAs(Cookie.of("secret"));
 		assertThat(Cookie.of("secret")).isNotEqualTo(Cookie.of("other"));
 	}
 
 	@Test
-	void shouldNeverBeShown() {
+	void toStringShouldNotRevealCookie() {
 		assertThat(Cookie.of("secret").toString()).doesNotContain("secret");
 	}
 
 	@Test
-	void whenCookieIsNotAValidAtomShouldSayWhyWithoutShowingIt() {
+	void whenCookieIsNotAValidAtomShouldRejectItWithReason() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Cookie.of(""))
 			.withMessageContainingAll("1 to 255 characters", "has 0");
 		assertThatIllegalArgumentException().isThrownBy(() -> Cookie.of("x".repeat(256)))

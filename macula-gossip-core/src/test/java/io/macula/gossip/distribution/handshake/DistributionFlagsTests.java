@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The flags of the handshake.
+ * Tests for {@link DistributionFlags}.
  */
 class DistributionFlagsTests {
 
@@ -19,7 +19,7 @@ class DistributionFlagsTests {
 	}
 
 	@Test
-	void shouldOfferNothingThatIsNotImplemented() {
+	void shouldNotAdvertiseUnimplementedFeatures() {
 		long atomCache = 0x2;
 		long distributionHeader = 0x2000;
 		long fragments = 0x800000;
@@ -27,7 +27,7 @@ class DistributionFlagsTests {
 	}
 
 	@Test
-	void shouldNameWhatIsMissing() {
+	void shouldListMissingMandatoryFlags() {
 		assertThat(DistributionFlags.missing(DistributionFlags.MANDATORY_25)).isEmpty();
 		assertThat(DistributionFlags.missing(DistributionFlags.MANDATORY_25_DIGEST)).isEmpty();
 		assertThat(DistributionFlags.missing(DistributionFlags.MANDATORY_25 & ~DistributionFlags.HANDSHAKE_23))

@@ -5,11 +5,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.macula.gossip.distribution.handshake.AcceptingHandshake.Authentication;
 
 /**
- * Does the steps of the side that accepts, and always says the same to a node that
- * connects.
+ * Runs the accepting side of a handshake, and sends the same status to every connecting
+ * node.
  *
- * @param status what it says
- * @param claims how often a node was taken
+ * @param status the status to send
+ * @param claims the number of nodes that have authenticated
  */
 record FixedAdmission(HandshakeStatus status, AtomicInteger claims) {
 
@@ -23,9 +23,9 @@ record FixedAdmission(HandshakeStatus status, AtomicInteger claims) {
 			throw handshake.refuse("not for the test");
 		}
 		handshake.answer(this.status);
-		Authentication proof = handshake.challenge();
+		Authentication authentication = handshake.challenge();
 		this.claims.incrementAndGet();
-		handshake.confirm(proof);
+		handshake.confirm(authentication);
 		return peer;
 	}
 

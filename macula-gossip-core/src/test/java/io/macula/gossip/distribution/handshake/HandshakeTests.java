@@ -19,7 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Both sides of the handshake with each other, in memory.
+ * Tests for {@link ConnectingHandshake} and {@link AcceptingHandshake}, connected to each
+ * other in memory.
  */
 @Timeout(30)
 class HandshakeTests {
@@ -45,14 +46,14 @@ class HandshakeTests {
 	}
 
 	@Test
-	void whenOneOfSeveralCookiesIsTheSameShouldLink() throws Exception {
+	void whenOneOfSeveralAcceptedCookiesMatchesShouldLink() throws Exception {
 		Pair pair = pair(2, "b@host", TWO, List.of(ONE, TWO), this.admission, true);
 		assertThat(pair.connecting().get()).isEqualTo(B);
 		pair.accepting().get();
 	}
 
 	@Test
-	void whenCookiesDifferShouldSaySoOnBothSides() throws Exception {
+	void whenCookiesDifferShouldReportWrongCookieOnBothSides() throws Exception {
 		Pair pair = pair(2, "b@host", TWO, List.of(ONE), this.admission, true);
 		assertThatFails(pair.accepting(), Reason.WRONG_COOKIE, "made with another cookie");
 		assertThatFails(pair.connecting(), Reason.WRONG_COOKIE, "cookies differ");
@@ -60,14 +61,14 @@ class HandshakeTests {
 	}
 
 	@Test
-	void whenAnotherNodeAnswersShouldSayWho() throws Exception {
+	void whenUnexpectedNodeRespondsShouldReportItsName() throws Exception {
 		Pair pair = pair(2, "c@host", ONE, List.of(ONE), this.admission, true);
 		assertThatFails(pair.connecting(), Reason.NAME_MISMATCH, "b@host");
 		assertThatFails(pair.accepting(), Reason.CLOSED, "challenge response");
 	}
 
 	@Test
-	void whenAnotherConnectionWinsShouldEndBothSides() throws Exception {
+	void whenSimultaneousConnectionWinsShouldFailOnBothSides() throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(HandshakeStatus.NOK), true);
 		assertThatFails(pair.connecting(), Reason.SIMULTANEOUS, "remote node is connecting");
 		assertThatFails(pair.accepting(), Reason.SIMULTANEOUS, "this node is connecting");
@@ -82,28 +83,28 @@ class HandshakeTests {
 	}
 
 	@Test
-	void whenLinkIsAliveForBothShouldEnd() throws Exception {
+	void whenNodesAreAlreadyLinkedShouldFailOnBothSides() throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(HandshakeStatus.ALIVE), false);
 		assertThatFails(pair.connecting(), Reason.ALREADY_CONNECTED, "already linked");
 		assertThatFails(pair.accepting(), Reason.ALREADY_CONNECTED, "already linked");
 	}
 
 	@Test
-	void whenNodeIsNotAllowedShouldSaySo() throws Exception {
+	void whenNodeIsNotAllowedShouldReportRefusalOnBothSides() throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(HandshakeStatus.NOT_ALLOWED), true);
 		assertThatFails(pair.connecting(), Reason.NOT_ALLOWED, "a@host (status not_allowed)");
 		assertThatFails(pair.accepting(), Reason.NOT_ALLOWED, "not for the test");
 	}
 
-	private static void assertThatFails(CompletableFuture<?> side, Reason reason, String words) {
+	private static void assertThatFails(CompletableFuture<?> side, Reason reason, String messagePart) {
 		assertThatExceptionOfType(Exception.class).isThrownBy(() -> side.get(20, TimeUnit.SECONDS))
 			.havingCause()
 			.isInstanceOfSatisfying(HandshakeException.class, (ex) -> assertThat(ex.getReason()).isEqualTo(reason))
-			.withMessageContaining(words);
+			.withMessageContaining(messagePart);
 	}
 
 	private static Pair pair(int headerLength, String dialled, Cookie cookie, List<Cookie> accepted,
-			FixedAdmission admission, boolean wanted) throws Exception {
+			FixedAdmission admission, boolean oldLinkDead) throws Exception {
 		PipedInputStream toAcceptor = new PipedInputStream(4096);
 		PipedInputStream toConnector = new PipedInputStream(4096);
 		PipedOutputStream fromConnector = new PipedOutputStream(toAcceptor);
@@ -116,7 +117,7 @@ class HandshakeTests {
 				new HandshakeChannel(toAcceptor, fromAcceptor, headerLength, deadline), B, accepted, new Challenges());
 		return new Pair(MemoryPeer.async(() -> {
 			try (fromConnector) {
-				return MemoryPeer.connect(connecting, cookie, wanted);
+				return MemoryPeer.connect(connecting, cookie, oldLinkDead);
 			}
 		}), MemoryPeer.async(() -> {
 			try (fromAcceptor) {
@@ -126,10 +127,10 @@ class HandshakeTests {
 	}
 
 	/**
-	 * Both sides.
+	 * The results of the two sides of a handshake.
 	 *
-	 * @param connecting what came of the connecting one
-	 * @param accepting what came of the accepting one
+	 * @param connecting the result of the connecting side
+	 * @param accepting the result of the accepting side
 	 */
 	private record Pair(CompletableFuture<HandshakeNode> connecting, CompletableFuture<HandshakeNode> accepting) {
 

@@ -23,7 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Peers that do not keep to the handshake end in one exception with words.
+ * Tests for both sides of the handshake, with peers that violate the protocol. Each
+ * violation must cause a {@link HandshakeException} with a readable message.
  */
 @Timeout(30)
 class HostileHandshakeTests {
@@ -39,7 +40,7 @@ class HostileHandshakeTests {
 	private final FixedAdmission admission = new FixedAdmission(HandshakeStatus.OK);
 
 	@Test
-	void whenPeerSpeaksVersionFiveShouldRefuseInItsTerms() throws Exception {
+	void whenPeerUsesProtocolVersion5ShouldRespondNotAllowed() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.write("n\0\5\0\0\0\0b@host");
@@ -48,7 +49,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenPeerAsksForNameShouldRefuse() throws Exception {
+	void whenPeerRequestsDynamicNameShouldRefuse() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.write(ByteBuffer.allocate(19)
@@ -63,7 +64,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenPeerLacksFlagsShouldNameThem() throws Exception {
+	void whenConnectingPeerLacksMandatoryFlagsShouldListThem() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		long flags = DistributionFlags.MANDATORY_25 & ~DistributionFlags.BIG_CREATION & ~DistributionFlags.MAP_TAG;
@@ -81,7 +82,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenAcceptingPeerLacksFlagsShouldNameThem() throws Exception {
+	void whenAcceptingPeerLacksMandatoryFlagsShouldFail() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = connect(peer);
 		peer.write("sok").write(HandshakeMessages.challenge(MemoryPeer.node("b@host", 0x2f7f, 1), 5));
@@ -118,7 +119,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenAnswerToAliveIsInvalidShouldFail() throws Exception {
+	void whenResponseToAliveStatusIsInvalidShouldFail() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = peer.accept(SELF, new FixedAdmission(HandshakeStatus.ALIVE), COOKIE);
 		peer.write(HandshakeMessages.name(PEER));
@@ -128,7 +129,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenChallengeIsAnsweredAtRandomShouldRejectPeer() throws Exception {
+	void whenChallengeResponseHasWrongDigestShouldRejectPeer() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.write(HandshakeMessages.name(PEER)).write(HandshakeMessages.reply(1, new byte[16]));
@@ -148,7 +149,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenPeerAcknowledgesWithAnotherCookieShouldEnd() throws Exception {
+	void whenPeerAcknowledgesWithWrongCookieShouldFail() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = connect(peer);
 		peer.write("sok").write(HandshakeMessages.challenge(PEER, 5)).write(HandshakeMessages.ack(new byte[16]));
@@ -156,16 +157,16 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenPeerNeverEndsShouldTimeOut() throws Exception {
+	void whenPeerNeverCompletesMessageShouldTimeOut() throws Exception {
 		MemoryPeer peer = new MemoryPeer(2, Duration.ofMillis(50));
 		CompletableFuture<?> handshake = accept(peer);
 		peer.writeRaw("0300");
-		Awaitility.await("the handshake is over").until(() -> {
+		Awaitility.await("the handshake ends although the peer keeps sending bytes").until(() -> {
 			try {
 				peer.writeRaw("4e");
 			}
 			catch (IOException ex) {
-				// The reader has left
+				// The handshake thread has already stopped reading
 			}
 			return handshake.isDone();
 		});
@@ -173,7 +174,7 @@ class HostileHandshakeTests {
 	}
 
 	@RepeatedTest(200)
-	void whenBytesAreRandomShouldFailWithOneExceptionType(RepetitionInfo repetition) throws Exception {
+	void whenBytesAreRandomShouldFailWithHandshakeException(RepetitionInfo repetition) throws Exception {
 		Random random = new Random(SEED + repetition.getCurrentRepetition());
 		MemoryPeer peer = new MemoryPeer(2, Duration.ofSeconds(5));
 		boolean accepting = random.nextBoolean();
@@ -192,7 +193,7 @@ class HostileHandshakeTests {
 		else {
 			peer.writeRaw(HexFormat.of().formatHex(noise)).close();
 		}
-		assertThatExceptionOfType(Exception.class).as("seed %d", SEED)
+		assertThatExceptionOfType(Exception.class).as("random bytes fail the handshake with HandshakeException (seed %d)", SEED)
 			.isThrownBy(() -> handshake.get(20, TimeUnit.SECONDS))
 			.withCauseInstanceOf(HandshakeException.class);
 		assertThat(this.admission.claims()).hasValue(0);
@@ -206,11 +207,11 @@ class HostileHandshakeTests {
 		return peer.connect(SELF, "b@host", "one", true);
 	}
 
-	private static void assertThatFails(CompletableFuture<?> handshake, Reason reason, String words) {
+	private static void assertThatFails(CompletableFuture<?> handshake, Reason reason, String messagePart) {
 		assertThatExceptionOfType(Exception.class).isThrownBy(() -> handshake.get(20, TimeUnit.SECONDS))
 			.havingCause()
 			.isInstanceOfSatisfying(HandshakeException.class, (ex) -> assertThat(ex.getReason()).isEqualTo(reason))
-			.withMessageContaining(words);
+			.withMessageContaining(messagePart);
 	}
 
 }

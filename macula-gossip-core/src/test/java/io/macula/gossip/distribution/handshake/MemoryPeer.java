@@ -16,7 +16,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.handshake.HandshakeMessages.Challenge;
 
 /**
- * The other end of a handshake in memory, which writes what a test tells it to.
+ * The remote side of an in-memory handshake. The test decides which bytes it sends.
  */
 public final class MemoryPeer {
 
@@ -25,7 +25,8 @@ public final class MemoryPeer {
 	public static final long OTP_25_FLAGS = OTP_28_FLAGS & ~DistributionFlags.ALTACT_SIG;
 
 	/**
-	 * What a node of {@code libei} says: OTP 25 to 29, {@code ei_connect.c}.
+	 * The flags that a {@code libei} node sends, taken from {@code ei_connect.c} of OTP
+	 * 25 to 29.
 	 */
 	public static final long LIBEI_FLAGS = DistributionFlags.MANDATORY_25_DIGEST | DistributionFlags.MANDATORY_25
 			| DistributionFlags.MANDATORY_26 | DistributionFlags.DIST_MONITOR | DistributionFlags.SMALL_ATOM_TAGS;
@@ -60,31 +61,31 @@ public final class MemoryPeer {
 	}
 
 	/**
-	 * Connect to this peer.
-	 * @param self who connects
-	 * @param peer whom it takes this peer for
-	 * @param cookie its cookie
-	 * @param wanted what it says to the status {@code alive}
-	 * @return what came of it
+	 * Start a handshake that connects to this peer.
+	 * @param self the connecting node
+	 * @param peer the name that this peer is expected to have
+	 * @param cookie the connecting node's cookie
+	 * @param oldLinkDead the reply to the {@code alive} status
+	 * @return the result of the handshake
 	 */
-	CompletableFuture<HandshakeNode> connect(HandshakeNode self, String peer, String cookie, boolean wanted) {
+	CompletableFuture<HandshakeNode> connect(HandshakeNode self, String peer, String cookie, boolean oldLinkDead) {
 		ConnectingHandshake handshake = new ConnectingHandshake(this.channel, self, NodeName.of(peer),
 				new Challenges());
-		return async(() -> connect(handshake, Cookie.of(cookie), wanted));
+		return async(() -> connect(handshake, Cookie.of(cookie), oldLinkDead));
 	}
 
 	/**
-	 * Do the steps of the side that connects.
+	 * Run the connecting side of a handshake.
 	 * @param handshake the handshake
-	 * @param cookie the cookie to prove
-	 * @param wanted what to say to the status {@code alive}
-	 * @return what the other side says of itself
-	 * @throws HandshakeException if there is no link
+	 * @param cookie the cookie to authenticate with
+	 * @param oldLinkDead the reply to the {@code alive} status
+	 * @return the remote node, as described in its challenge
+	 * @throws HandshakeException if the handshake fails
 	 */
-	public static HandshakeNode connect(ConnectingHandshake handshake, Cookie cookie, boolean wanted)
+	public static HandshakeNode connect(ConnectingHandshake handshake, Cookie cookie, boolean oldLinkDead)
 			throws HandshakeException {
 		if (handshake.sendName() == HandshakeStatus.ALIVE) {
-			handshake.respondToAlive(wanted);
+			handshake.respondToAlive(oldLinkDead);
 		}
 		Challenge challenge = handshake.readChallenge();
 		handshake.authenticate(challenge, cookie);
@@ -92,11 +93,11 @@ public final class MemoryPeer {
 	}
 
 	/**
-	 * Be connected to by this peer.
-	 * @param self who accepts
-	 * @param admission whom it accepts
-	 * @param cookies its cookies
-	 * @return what came of it
+	 * Start a handshake that accepts a connection from this peer.
+	 * @param self the accepting node
+	 * @param admission determines the status to send
+	 * @param cookies the accepted cookies
+	 * @return the result of the handshake
 	 */
 	CompletableFuture<HandshakeNode> accept(HandshakeNode self, FixedAdmission admission, Cookie... cookies) {
 		AcceptingHandshake handshake = new AcceptingHandshake(this.channel, self, List.of(cookies), new Challenges());
