@@ -5,6 +5,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for {@link AtomTerm}.
+ */
 class AtomTermTests {
 
 	@Test
@@ -14,7 +17,7 @@ class AtomTermTests {
 	}
 
 	@Test
-	void whenNameHas255CharactersShouldTakeIt() {
+	void whenNameHas255CharactersShouldAcceptIt() {
 		assertThat(AtomTerm.of("\uD83D\uDE00".repeat(255)).name()).hasSize(510);
 	}
 

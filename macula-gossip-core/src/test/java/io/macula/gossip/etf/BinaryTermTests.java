@@ -8,10 +8,13 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for {@link BinaryTerm}.
+ */
 class BinaryTermTests {
 
 	@Test
-	void whenTheGivenBytesChangeShouldStayAsItWas() {
+	void whenSourceArrayIsModifiedShouldNotChange() {
 		byte[] bytes = { 1, 2 };
 		BinaryTerm term = BinaryTerm.of(bytes);
 		bytes[0] = 9;
@@ -19,7 +22,7 @@ class BinaryTermTests {
 	}
 
 	@Test
-	void whenTheReturnedBytesChangeShouldStayAsItWas() {
+	void whenReturnedArrayIsModifiedShouldNotChange() {
 		BinaryTerm term = BinaryTerm.of((byte) 1, (byte) 2);
 		term.bytes()[0] = 9;
 		assertThat(term).isEqualTo(BinaryTerm.of((byte) 1, (byte) 2));
@@ -36,13 +39,13 @@ class BinaryTermTests {
 			.hasToString("<<\"grüße, länger\"/utf8>>");
 		assertThat(TermEncoder.encode(tuple)).isEqualTo(encoded);
 		Arrays.fill(encoded, (byte) 'x');
-		assertThat(((BinaryTerm) tuple.get(0)).utf8()).as("small, and copied").isEqualTo("a");
-		assertThat(((BinaryTerm) tuple.get(1)).utf8()).as("not copied").isEqualTo("x".repeat(16));
+		assertThat(((BinaryTerm) tuple.get(0)).utf8()).as("a small binary is copied out of the input array").isEqualTo("a");
+		assertThat(((BinaryTerm) tuple.get(1)).utf8()).as("a large binary shares the input array").isEqualTo("x".repeat(16));
 		assertThat(((BinaryTerm) tuple.get(1)).asBuffer().remaining()).isEqualTo(16);
 	}
 
 	@Test
-	void whenBytesAreUtf8ShouldGiveTheText() {
+	void whenBytesAreUtf8ShouldReturnText() {
 		BinaryTerm term = BinaryTerm.ofUtf8("grüße");
 		assertThat(term.bytes()).isEqualTo("grüße".getBytes(StandardCharsets.UTF_8));
 		assertThat(term.length()).isEqualTo(7);
@@ -50,10 +53,10 @@ class BinaryTermTests {
 	}
 
 	@Test
-	void whenBytesAreNotUtf8ShouldGiveNoText() {
+	void whenBytesAreNotUtf8ShouldReturnNullText() {
 		assertThat(BinaryTerm.of((byte) 0xFF).utf8()).isNull();
-		assertThat(BinaryTerm.of((byte) 0xC0, (byte) 0x80).utf8()).as("overlong").isNull();
-		assertThat(BinaryTerm.of((byte) 0xED, (byte) 0xA0, (byte) 0x80).utf8()).as("surrogate").isNull();
+		assertThat(BinaryTerm.of((byte) 0xC0, (byte) 0x80).utf8()).as("an overlong encoding is not valid UTF-8").isNull();
+		assertThat(BinaryTerm.of((byte) 0xED, (byte) 0xA0, (byte) 0x80).utf8()).as("an encoded surrogate is not valid UTF-8").isNull();
 	}
 
 	@Test

@@ -7,6 +7,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for {@link BitStringTerm}.
+ */
 class BitStringTermTests {
 
 	@Test
@@ -19,12 +22,12 @@ class BitStringTermTests {
 	}
 
 	@Test
-	void whenTheNumberOfBitsDiffersShouldDiffer() {
+	void whenBitCountsDifferShouldNotBeEqual() {
 		assertThat(BitStringTerm.of(new byte[1], 3)).isNotEqualTo(BitStringTerm.of(new byte[1], 4));
 	}
 
 	@Test
-	void whenArraysChangeShouldStayAsItWas() {
+	void whenSourceOrReturnedArrayIsModifiedShouldNotChange() {
 		byte[] bytes = { 0x40 };
 		BitStringTerm term = BitStringTerm.of(bytes, 2);
 		bytes[0] = 0;
@@ -40,7 +43,7 @@ class BitStringTermTests {
 	}
 
 	@Test
-	void whenThereIsNoByteShouldRefuseIt() {
+	void whenByteArrayIsEmptyShouldRefuseIt() {
 		assertThatIllegalArgumentException().isThrownBy(() -> BitStringTerm.of(new byte[0], 1));
 	}
 

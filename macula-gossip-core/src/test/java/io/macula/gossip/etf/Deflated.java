@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.Deflater;
 
 /**
- * Makes compressed terms.
+ * Creates zlib-compressed terms in Erlang's external term format.
  */
 final class Deflated {
 

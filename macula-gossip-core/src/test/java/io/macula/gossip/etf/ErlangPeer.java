@@ -17,7 +17,8 @@ import io.macula.gossip.testing.Loopback;
 import org.opentest4j.AssertionFailedError;
 
 /**
- * A live Erlang without distribution, driven over its standard input and output.
+ * An Erlang VM that a test controls through standard input and output. The VM runs
+ * without distribution.
  */
 final class ErlangPeer implements Closeable {
 
@@ -32,19 +33,19 @@ final class ErlangPeer implements Closeable {
 
 	private final DataOutputStream requests;
 
-	private final DataInputStream answers;
+	private final DataInputStream responses;
 
 	private ErlangPeer(Process process, Path errors) {
 		this.process = process;
 		this.errors = errors;
 		this.requests = new DataOutputStream(process.getOutputStream());
-		this.answers = new DataInputStream(process.getInputStream());
+		this.responses = new DataInputStream(process.getInputStream());
 	}
 
 	/**
-	 * Start Erlang.
-	 * @param directory where to work
-	 * @return the running Erlang
+	 * Start an Erlang VM.
+	 * @param directory the working directory
+	 * @return the running peer
 	 * @throws IOException if the directory cannot be written
 	 */
 	static ErlangPeer start(Path directory) throws IOException {
@@ -86,15 +87,15 @@ final class ErlangPeer implements Closeable {
 			this.requests.writeBytes(request);
 			this.requests.write(body);
 			this.requests.flush();
-			byte[] answer = this.answers.readNBytes(this.answers.readInt());
-			String rest = new String(answer, 1, answer.length - 1, StandardCharsets.UTF_8);
-			if (answer[0] != 'y') {
-				throw new AssertionFailedError("OTP objects: " + rest);
+			byte[] response = this.responses.readNBytes(this.responses.readInt());
+			String rest = new String(response, 1, response.length - 1, StandardCharsets.UTF_8);
+			if (response[0] != 'y') {
+				throw new AssertionFailedError("Erlang/OTP rejected the request: " + rest);
 			}
-			return Arrays.copyOfRange(answer, 1, answer.length);
+			return Arrays.copyOfRange(response, 1, response.length);
 		}
 		catch (IOException ex) {
-			throw new IOException("Erlang ended; it said: " + Files.readString(this.errors), ex);
+			throw new IOException("The Erlang VM exited with this error output: " + Files.readString(this.errors), ex);
 		}
 	}
 

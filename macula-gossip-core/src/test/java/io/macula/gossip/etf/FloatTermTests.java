@@ -7,10 +7,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for {@link FloatTerm}.
+ */
 class FloatTermTests {
 
 	@Test
-	void whenSignsOfZeroDifferShouldDiffer() {
+	void positiveAndNegativeZeroShouldNotBeEqual() {
 		assertThat(FloatTerm.of(0.0)).isEqualTo(FloatTerm.of(0.0)).isNotEqualTo(FloatTerm.of(-0.0));
 	}
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Bytes that no honest peer sends: whatever they are, there is a term or one kind of
- * exception.
+ * Tests for {@link TermDecoder} with mutated, truncated and random input. Decoding must
+ * return a term or throw a {@link MalformedTermException}.
  */
 @Timeout(60)
 @org.junit.jupiter.api.Tag("slow")
@@ -33,7 +33,7 @@ class HostileBytesTests {
 	private final Random random = new Random(SEED);
 
 	@Test
-	void whenTermsAreMutatedOnlyMalformedTermExceptionShouldArise() {
+	void whenTermsAreMutatedShouldThrowOnlyMalformedTermException() {
 		List<byte[]> samples = samples();
 		int terms = 0;
 		for (int count = 0; count < INPUTS; count++) {
@@ -43,17 +43,17 @@ class HostileBytesTests {
 			}
 			terms += feed(bytes);
 		}
-		assertThat(terms).as("inputs that were terms").isBetween(INPUTS / 100, INPUTS * 9 / 10);
+		assertThat(terms).as("number of mutated inputs that still decode as valid terms").isBetween(INPUTS / 100, INPUTS * 9 / 10);
 	}
 
 	@Test
-	void whenTermsAreCutShortOnlyMalformedTermExceptionShouldArise() {
+	void whenTermsAreTruncatedShouldThrowMalformedTermException() {
 		int inputs = 0;
 		while (inputs < INPUTS) {
 			for (byte[] sample : samples()) {
 				int step = 1 + sample.length / 200;
 				for (int length = 0; length < sample.length; length += step) {
-					assertThat(feed(Arrays.copyOf(sample, length))).as("length %d, seed %d", length, SEED).isZero();
+					assertThat(feed(Arrays.copyOf(sample, length))).as("a term truncated to %d bytes is rejected (seed %d)", length, SEED).isZero();
 					inputs++;
 				}
 			}
@@ -61,7 +61,7 @@ class HostileBytesTests {
 	}
 
 	@Test
-	void whenBytesAreRandomOnlyMalformedTermExceptionShouldArise() {
+	void whenBytesAreRandomShouldThrowOnlyMalformedTermException() {
 		for (int count = 0; count < INPUTS; count++) {
 			byte[] bytes = new byte[1 + this.random.nextInt(100)];
 			this.random.nextBytes(bytes);
@@ -85,19 +85,19 @@ class HostileBytesTests {
 			Term again = this.decoder.decode(TermEncoder.encode(term));
 			if (source.position() < 2 || !again.equals(term) || again.hashCode() != term.hashCode()
 					|| TermOrder.INSTANCE.compare(again, term) != 0 || term.toString().isEmpty()) {
-				throw new AssertionError("A term that does not come back: " + term);
+				throw new AssertionError("Term does not survive an encode-decode round trip: " + term);
 			}
 			term.toJava();
 			return 1;
 		}
 		catch (MalformedTermException ex) {
 			if (!ex.getMessage().startsWith("Malformed term at byte " + ex.getOffset())) {
-				throw new AssertionError("A message that does not say where", ex);
+				throw new AssertionError("The exception message does not state the byte offset", ex);
 			}
 			return 0;
 		}
 		catch (Throwable ex) {
-			throw new AssertionError("Seed " + SEED + ", bytes " + HexFormat.of().formatHex(bytes), ex);
+			throw new AssertionError("Decoding or round trip failed with seed " + SEED + ", bytes " + HexFormat.of().formatHex(bytes), ex);
 		}
 	}
 
@@ -105,19 +105,19 @@ class HostileBytesTests {
 		if (bytes.length < 2) {
 			return bytes;
 		}
-		int place = 1 + this.random.nextInt(bytes.length - 1);
+		int offset = 1 + this.random.nextInt(bytes.length - 1);
 		int other = this.random.nextInt(bytes.length);
 		if (this.random.nextInt(4) == 0) {
 			byte[] sample = samples.get(this.random.nextInt(samples.size()));
-			return joined(bytes, place, sample, this.random.nextInt(sample.length));
+			return joined(bytes, offset, sample, this.random.nextInt(sample.length));
 		}
 		if (this.random.nextInt(4) == 0) {
-			return joined(bytes, place, bytes, other);
+			return joined(bytes, offset, bytes, other);
 		}
-		bytes[place] = (byte) switch (this.random.nextInt(5)) {
+		bytes[offset] = (byte) switch (this.random.nextInt(5)) {
 			case 0 -> this.random.nextInt(256);
-			case 1 -> bytes[place] ^ (1 << this.random.nextInt(8));
-			case 2 -> bytes[place] + this.random.nextInt(5) - 2;
+			case 1 -> bytes[offset] ^ (1 << this.random.nextInt(8));
+			case 2 -> bytes[offset] + this.random.nextInt(5) - 2;
 			case 3 -> TAGS[this.random.nextInt(TAGS.length)];
 			default -> 0xFF;
 		};

@@ -11,7 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Pids, ports, references and exports.
+ * Tests for {@link PidTerm}, {@link PortTerm}, {@link ReferenceTerm} and
+ * {@link ExportTerm}.
  */
 class IdentifierTermTests {
 
@@ -19,7 +20,7 @@ class IdentifierTermTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { -1, 0x1_0000_0000L })
-	void whenANumberTakesMoreThan32BitsShouldRefuseIt(long number) {
+	void whenFieldIsOutsideUnsigned32BitRangeShouldRefuseIt(long number) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new PidTerm(NODE, number, 0, 0))
 			.withMessage("The id of a pid is " + number + "; it must be from 0 to 4294967295");
 		assertThatIllegalArgumentException().isThrownBy(() -> new PidTerm(NODE, 0, number, 0));
@@ -38,7 +39,7 @@ class IdentifierTermTests {
 	}
 
 	@Test
-	void whenTheGivenIdsChangeAReferenceShouldStayAsItWas() {
+	void whenSourceIdListIsModifiedReferenceShouldNotChange() {
 		List<Long> ids = new ArrayList<>(List.of(1L));
 		ReferenceTerm term = new ReferenceTerm(NODE, 0, ids);
 		ids.clear();
@@ -53,7 +54,7 @@ class IdentifierTermTests {
 	}
 
 	@Test
-	void whenOneNumberDiffersShouldDiffer() {
+	void whenCreationsDifferShouldNotBeEqual() {
 		assertThat(new PidTerm(NODE, 1, 2, 3)).isEqualTo(new PidTerm(NODE, 1, 2, 3))
 			.isNotEqualTo(new PidTerm(NODE, 1, 2, 4));
 		assertThat(new PortTerm(NODE, -1, 3)).isEqualTo(new PortTerm(NODE, -1, 3))

@@ -9,13 +9,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+/**
+ * Tests for {@link IntegerTerm}.
+ */
 class IntegerTermTests {
 
 	private static final BigInteger BIG = BigInteger.ONE.shiftLeft(63);
 
 	@ParameterizedTest
 	@ValueSource(longs = { Long.MIN_VALUE, -1, 0, 255, 256, Long.MAX_VALUE })
-	void whenValueFitsLongShouldBeEqualInBothForms(long value) {
+	void whenCreatedFromLongOrEqualBigIntegerShouldBeEqual(long value) {
 		IntegerTerm term = IntegerTerm.of(BigInteger.valueOf(value));
 		assertThat(term).isEqualTo(IntegerTerm.of(value)).hasSameHashCodeAs(IntegerTerm.of(value));
 		assertThat(term.isLong()).isTrue();
@@ -24,7 +27,7 @@ class IntegerTermTests {
 	}
 
 	@Test
-	void whenValueExceedsLongShouldSaySo() {
+	void whenValueExceedsLongRangeShouldRefuseConversionToLong() {
 		IntegerTerm term = IntegerTerm.of(BIG);
 		assertThat(term.isLong()).isFalse();
 		assertThat(term.bigIntegerValue()).isEqualTo(BIG);

@@ -7,6 +7,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for {@link ListTerm}.
+ */
 class ListTermTests {
 
 	private static final Term ONE = IntegerTerm.of(1);
@@ -16,14 +19,14 @@ class ListTermTests {
 	private static final Term THREE = IntegerTerm.of(3);
 
 	@Test
-	void whenThereIsNoValueShouldBeTheEmptyList() {
+	void whenThereAreNoElementsShouldReturnEmptyList() {
 		assertThat(ListTerm.of()).isSameAs(ListTerm.EMPTY);
 		assertThat(ListTerm.EMPTY.elements()).isEmpty();
 		assertThat(ListTerm.EMPTY.isProper()).isTrue();
 	}
 
 	@Test
-	void whenTheTailIsAListShouldContinueWithIt() {
+	void whenTailIsAListShouldAppendItsElements() {
 		assertThat(ListTerm.withTail(List.of(ONE), ListTerm.of(TWO, THREE))).isEqualTo(ListTerm.of(ONE, TWO, THREE));
 		assertThat(ListTerm.withTail(List.of(ONE), ListTerm.EMPTY)).isEqualTo(ListTerm.of(ONE));
 		assertThat(ListTerm.withTail(List.of(ONE), ListTerm.withTail(List.of(TWO), THREE)))
@@ -31,7 +34,7 @@ class ListTermTests {
 	}
 
 	@Test
-	void whenTheTailIsAnotherTermShouldBeImproper() {
+	void whenTailIsNotAListShouldBeImproperList() {
 		ListTerm term = ListTerm.withTail(List.of(ONE), TWO);
 		assertThat(term.isProper()).isFalse();
 		assertThat(term.tail()).isEqualTo(TWO);
@@ -44,7 +47,7 @@ class ListTermTests {
 	}
 
 	@Test
-	void whenThereIsATailWithoutAValueShouldRefuseIt() {
+	void whenListHasTailButNoElementsShouldRefuseIt() {
 		assertThatIllegalArgumentException().isThrownBy(() -> ListTerm.withTail(List.of(), ONE));
 	}
 

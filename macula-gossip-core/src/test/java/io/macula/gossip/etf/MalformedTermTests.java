@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What the decoder refuses, and in which words.
+ * Tests for the error messages that {@link TermDecoder} gives for malformed input.
  */
 class MalformedTermTests {
 
@@ -51,7 +51,7 @@ class MalformedTermTests {
 			"83 50 ff ff ff ff 78 | 1 | a compressed term announces 4294967295 bytes, above the limit of 16777216",
 			"83 50 00 01 00 00 78 9c | 1 | a compressed term announces 65536 bytes, which cannot come from 2 compressed ones",
 			"83 50 00 00 00 01 01 02 03 | 1 | a compressed term is not in zlib's format" })
-	void whenBytesAreMalformedShouldSayWhatWhereAndWhy(String hex, int offset, String why) {
+	void whenBytesAreMalformedShouldReportOffsetAndReason(String hex, int offset, String why) {
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(HEX.parseHex(hex)))
 			.withMessageStartingWith("Malformed term at byte " + offset + ": ")
 			.withMessageContaining(why)
@@ -60,7 +60,7 @@ class MalformedTermTests {
 
 	@ParameterizedTest
 	@CsvSource({ "x1.5, %.20e", "1e9, %.20e", "NaN, %.20e", "0x1.0p3, %.20e", "1.0e999, Infinity" })
-	void whenAnOldFloatIsNotANumberShouldRefuseIt(String text, String why) {
+	void whenLegacyFloatTextIsInvalidShouldRefuseIt(String text, String why) {
 		byte[] bytes = new byte[33];
 		bytes[0] = (byte) Tag.VERSION;
 		bytes[1] = Tag.FLOAT_EXT;
@@ -83,21 +83,21 @@ class MalformedTermTests {
 	}
 
 	@Test
-	void whenACompressedTermIsLongerThanAnnouncedShouldRefuseIt() {
+	void whenCompressedTermExceedsDeclaredSizeShouldRefuseIt() {
 		String hex = "83 50 00 00 00 f5 78 9c cb 61 60 60 b0 49 61 60 4c 1c 49 38 0b 00 aa 76 2f 7b";
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(HEX.parseHex(hex)))
 			.withMessageEndingWith("a compressed term announces 245 bytes and does not end after them");
 	}
 
 	@Test
-	void whenACompressedTermIsCutShouldRefuseIt() {
+	void whenCompressedTermIsTruncatedShouldRefuseIt() {
 		String hex = "83 50 00 00 00 f6 78 9c cb 61 60 60 b0 49 61 60 4c 1c 49 38 0b 00 aa 76 2f";
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(HEX.parseHex(hex)))
 			.withMessageEndingWith("does not end after them");
 	}
 
 	@Test
-	void whenTheFaultIsInsideACompressedTermShouldSaySo() {
+	void whenErrorIsInsideCompressedTermShouldReportOffsetInInflatedData() {
 		byte[] bytes = Deflated.term(new byte[] { Tag.SMALL_TUPLE_EXT, 1, 0 });
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(bytes))
 			.withMessageContainingAll("byte 2 of what was inflated", "unknown tag 0");
@@ -107,7 +107,7 @@ class MalformedTermTests {
 	}
 
 	@Test
-	void whenAFunctionsSizeIsWrongShouldRefuseIt() {
+	void whenFunctionDeclaresWrongSizeShouldRefuseIt() {
 		String hex = "83 70 00 00 00 36 02" + " 11".repeat(16)
 				+ " 00 00 00 07 00 00 00 00 77 01 6d 61 07 62 00 32 9b 0d 58 77 01 6e 00 00 00 09 00 00 00 00 00 00 00 00";
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(HEX.parseHex(hex)))

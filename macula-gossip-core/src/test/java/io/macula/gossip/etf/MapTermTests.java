@@ -11,6 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for {@link MapTerm}.
+ */
 class MapTermTests {
 
 	private static final Term A = AtomTerm.of("a");
@@ -29,7 +32,7 @@ class MapTermTests {
 	}
 
 	@Test
-	void whenAPairDiffersShouldDiffer() {
+	void whenKeyOrValueDiffersShouldNotBeEqual() {
 		assertThat(MapTerm.of(A, ONE)).isNotEqualTo(MapTerm.of(B, ONE))
 			.isNotEqualTo(MapTerm.of(A, B))
 			.isNotEqualTo(MapTerm.EMPTY)
@@ -37,7 +40,7 @@ class MapTermTests {
 	}
 
 	@Test
-	void whenAskedForAKeyShouldGiveItsValue() {
+	void getShouldReturnValueOfExactKey() {
 		MapTerm term = map(ONE, A, FloatTerm.of(1), B);
 		assertThat(term.get(ONE)).isEqualTo(A);
 		assertThat(term.get(FloatTerm.of(1))).isEqualTo(B);
@@ -52,7 +55,7 @@ class MapTermTests {
 	}
 
 	@Test
-	void whenTheGivenMapChangesShouldStayAsItWas() {
+	void whenSourceMapIsModifiedShouldNotChange() {
 		Map<Term, Term> pairs = new LinkedHashMap<>(Map.of(A, ONE));
 		MapTerm term = MapTerm.of(pairs);
 		pairs.clear();
@@ -61,7 +64,7 @@ class MapTermTests {
 	}
 
 	@Test
-	void whenItHasManyKeysThatCannotBeSortedShouldStayATerm() {
+	void whenTooManyKeysAreUnsortableShouldNotConvertToJavaMap() {
 		Map<Term, Term> keys = new LinkedHashMap<>();
 		for (int i = 0; i < Keys.MOST_UNSORTED; i++) {
 			keys.put(Term.of((i % 2 == 0) ? (Object) i : String.valueOf(i)), ONE);
@@ -73,7 +76,7 @@ class MapTermTests {
 		for (int i = 0; i < Keys.MOST_UNSORTED; i++) {
 			keys.put(Term.of("more-" + i), ONE);
 		}
-		assertThat(MapTerm.of(keys).toJava()).as("texts alone").isInstanceOf(Map.class);
+		assertThat(MapTerm.of(keys).toJava()).as("a large map converts to a Java map if all its keys become strings").isInstanceOf(Map.class);
 	}
 
 	@Test

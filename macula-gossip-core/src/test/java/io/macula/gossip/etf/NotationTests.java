@@ -12,11 +12,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests that terms print in Erlang syntax.
+ */
 class NotationTests {
 
 	@ParameterizedTest
 	@MethodSource("terms")
-	void whenPrintedShouldBeInErlangsNotation(Term term, String notation) {
+	void toStringShouldUseErlangSyntax(Term term, String notation) {
 		assertThat(term).hasToString(notation);
 	}
 
@@ -49,7 +52,7 @@ class NotationTests {
 	}
 
 	@Test
-	void whenOnlyItsBeginningIsWantedShouldCutIt() {
+	void whenTextExceedsMaximumLengthShouldTruncateIt() {
 		assertThat(ListTerm.of(IntegerTerm.of(1), IntegerTerm.of(2)).toString(5)).isEqualTo("[1,2]");
 		assertThat(ListTerm.of(IntegerTerm.of(1), IntegerTerm.of(2)).toString(4)).isEqualTo("[1,2...");
 		for (Term large : List.of(BinaryTerm.of(new byte[20_000_000]), BinaryTerm.ofUtf8("x".repeat(20_000_000)),

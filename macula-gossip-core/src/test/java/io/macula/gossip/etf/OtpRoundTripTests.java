@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Terms to a live OTP and back.
+ * Tests that {@link TermEncoder} and {@link TermDecoder} are compatible with a running
+ * Erlang/OTP VM.
  */
 @RequiresBeam
 @Timeout(value = 120, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -50,7 +51,7 @@ class OtpRoundTripTests {
 		for (int count = 0; count < TERMS; count++) {
 			Term term = generator.next();
 			Term back = this.decoder.decode(erlang.encodeAgain(TermEncoder.encode(term)));
-			assertThat(back).as("seed %d, term %d", SEED, count).isEqualTo(term).hasSameHashCodeAs(term);
+			assertThat(back).as("the term survives a round trip through OTP (seed %d, term %d)", SEED, count).isEqualTo(term).hasSameHashCodeAs(term);
 		}
 	}
 
@@ -65,7 +66,7 @@ class OtpRoundTripTests {
 	}
 
 	@Test
-	void whenJavaPrintsDataOtpShouldReadTheSameTerm() throws IOException {
+	void whenJavaPrintsTermOtpShouldParseTheSameTerm() throws IOException {
 		TermGenerator generator = TermGenerator.ofData(new Random(SEED));
 		for (int count = 0; count < TERMS; count++) {
 			Term term = generator.next();
@@ -86,7 +87,7 @@ class OtpRoundTripTests {
 	}
 
 	@Test
-	void whenTermsFollowEachOtherJavaShouldReadOneAfterTheOther() throws IOException {
+	void whenOtpTermsAreConcatenatedJavaShouldDecodeThemInOrder() throws IOException {
 		byte[] first = erlang.make(SEED, 4);
 		byte[] second = erlang.make(SEED + 1, 0);
 		ByteBuffer both = ByteBuffer.allocate(first.length + second.length).put(first).put(second).flip();

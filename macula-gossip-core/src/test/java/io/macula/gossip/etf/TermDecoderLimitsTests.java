@@ -16,6 +16,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+/**
+ * Tests that {@link TermDecoder} enforces its {@link TermLimits} and bounds its use of
+ * memory, stack and time.
+ */
 class TermDecoderLimitsTests {
 
 	private static final HexFormat HEX = HexFormat.of();
@@ -23,7 +27,7 @@ class TermDecoderLimitsTests {
 	private static final TermLimits GENEROUS = new TermLimits(TermLimits.MAX_DEPTH, Integer.MAX_VALUE,
 			TermLimits.MAX_BYTES);
 
-	// 1 KiB per level, as TermLimits documents, and the JVM's own guard and shadow pages
+	// 1 KiB per nesting level (see TermLimits), plus the JVM's guard and shadow pages
 	private static final int SMALL_STACK = TermLimits.MAX_DEPTH * 1024 + 192 * 1024;
 
 	private static final String FUNCTION = "70" + "%08x" + "00".repeat(21) + "00000001" + "7700" + "6100" + "6100"
@@ -41,7 +45,7 @@ class TermDecoderLimitsTests {
 	}
 
 	@Test
-	void whenAListIsMadeOfTailsShouldTakeItAtAnyLength() throws MalformedTermException {
+	void whenListIsEncodedAsChainedTailsShouldNotCountThemAsNesting() throws MalformedTermException {
 		TermDecoder decoder = new TermDecoder(new TermLimits(1, 100_000, 1_000_000));
 		ListTerm term = (ListTerm) decoder.decode(HEX.parseHex("83" + "6c0000000161ff".repeat(30_000) + "6a"));
 		assertThat(term.elements()).hasSize(30_000);
@@ -76,14 +80,14 @@ class TermDecoderLimitsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "69", "6c", "74", "6d", "6f", "50" })
-	void whenAHeaderAnnouncesMoreThanThereIsShouldNotAllocateForIt(String tag) {
+	void whenDeclaredSizeExceedsInputShouldNotAllocateDeclaredSize(String tag) {
 		TermDecoder decoder = new TermDecoder(GENEROUS);
 		byte[] bytes = HEX.parseHex("83" + tag + "07ffffff" + "00".repeat(500));
 		assertThat(allocatedByRefusing(decoder, bytes)).isLessThan(20_000);
 	}
 
 	@Test
-	void whenEveryNestedHeaderAnnouncesTheRestShouldNotAllocateForEach() throws MalformedTermException {
+	void whenEachNestedTupleDeclaresAllRemainingBytesShouldBoundAllocation() throws MalformedTermException {
 		TermDecoder decoder = new TermDecoder(GENEROUS);
 		ByteBuffer bytes = ByteBuffer.allocate(1_000_000).put((byte) Tag.VERSION);
 		while (bytes.remaining() > 5) {
@@ -95,12 +99,12 @@ class TermDecoderLimitsTests {
 	private static long allocatedByRefusing(TermDecoder decoder, byte[] bytes) {
 		ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 		long allocated = Long.MAX_VALUE;
-		// The first time counts what the virtual machine loads
+		// Take the minimum, because the first round also allocates for class loading
 		for (int round = 0; round < 3; round++) {
 			long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
 			try {
 				decoder.decode(bytes);
-				throw new AssertionError("The bytes are a term");
+				throw new AssertionError("Expected MalformedTermException, but the bytes were decoded");
 			}
 			catch (MalformedTermException ex) {
 				long after = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
@@ -133,7 +137,7 @@ class TermDecoderLimitsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "6801", "6c00000001", "7400000001" + "61ff" })
-	void whenNestedAsDeepAsPossibleAThreadWithASmallStackShouldManage(String opening) throws Exception {
+	void whenNestedToMaximumDepthShouldNotOverflowSmallStack(String opening) throws Exception {
 		String end = "6a" + ((opening.startsWith("6c")) ? "6a".repeat(TermLimits.MAX_DEPTH) : "");
 		byte[] bytes = HEX.parseHex("83" + opening.repeat(TermLimits.MAX_DEPTH) + end);
 		onSmallStack(() -> {
@@ -148,7 +152,7 @@ class TermDecoderLimitsTests {
 	}
 
 	@Test
-	void whenFunctionsAreNestedAsDeepAsPossibleAThreadWithASmallStackShouldManage() throws Exception {
+	void whenFunctionsAreNestedToMaximumDepthShouldNotOverflowSmallStack() throws Exception {
 		StringBuilder hex = new StringBuilder("6a");
 		for (int depth = 0; depth < TermLimits.MAX_DEPTH; depth++) {
 			String empty = FUNCTION.formatted(0);

@@ -20,6 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+/**
+ * Tests for {@link TermDecoder}.
+ */
 class TermDecoderTests {
 
 	private static final HexFormat HEX = HexFormat.ofDelimiter(" ");
@@ -34,7 +37,7 @@ class TermDecoderTests {
 
 	@ParameterizedTest
 	@MethodSource("encodings")
-	void whenAnEncodingIsKnownShouldReadIt(String tag, String hex, Term expected) throws MalformedTermException {
+	void shouldDecodeEachSupportedEncoding(String tag, String hex, Term expected) throws MalformedTermException {
 		Term term = this.decoder.decode(HEX.parseHex("83 " + hex.strip()));
 		assertThat(term).isEqualTo(expected).hasSameHashCodeAs(expected);
 		assertThat(this.decoder.decode(TermEncoder.encode(term))).isEqualTo(expected);
@@ -116,7 +119,7 @@ class TermDecoderTests {
 	}
 
 	@Test
-	void whenAFunctionArrivesShouldKeepItsBytes() throws MalformedTermException {
+	void whenFunctionIsDecodedShouldPreserveItsEncodedBytes() throws MalformedTermException {
 		byte[] encoded = HEX.parseHex("83 70 00 00 00 39 02" + " 11".repeat(16)
 				+ " 00 00 00 07 00 00 00 01 77 01 6d 61 07 62 00 32 9b 0d 58 77 01 6e 00 00 00 09 00 00 00 00 00 00 00 00"
 				+ " 61 07");
@@ -131,7 +134,7 @@ class TermDecoderTests {
 	}
 
 	@Test
-	void whenLibclusterAnnouncesItselfShouldReadTheName() throws MalformedTermException {
+	void shouldDecodeNodeNameFromLibclusterHeartbeat() throws MalformedTermException {
 		ByteBuffer datagram = ByteBuffer.wrap(HexFormat.of()
 			.parseHex("6865617274626561743a3a8374000000016400046e6f646564000c6578403132372e302e302e31"));
 		datagram.position("heartbeat::".length());
@@ -141,7 +144,7 @@ class TermDecoderTests {
 	}
 
 	@Test
-	void whenTermsFollowEachOtherShouldMoveThePositionBehindEach() throws MalformedTermException {
+	void whenTermsAreConcatenatedShouldAdvanceBufferPastEachTerm() throws MalformedTermException {
 		ByteBuffer source = ByteBuffer.wrap(HEX.parseHex("00 83 61 01 83 77 01 61 83 6a 07"));
 		source.position(1);
 		assertThat(this.decoder.decode(source)).isEqualTo(IntegerTerm.of(1));
@@ -153,7 +156,7 @@ class TermDecoderTests {
 	}
 
 	@Test
-	void whenATermIsCompressedShouldMoveThePositionBehindIt() throws MalformedTermException {
+	void whenTermIsCompressedShouldAdvanceBufferPastIt() throws MalformedTermException {
 		ByteBuffer source = ByteBuffer
 			.wrap(HEX.parseHex("83 50 00 00 00 f6 78 9c cb 61 60 60 b0 49 61 60 4c 1c 49 38 0b 00 aa 76 2f 7b 83 6a"));
 		this.decoder.decode(source);
@@ -162,7 +165,7 @@ class TermDecoderTests {
 	}
 
 	@Test
-	void whenTheBytesAreMalformedShouldLeaveThePositionAlone() {
+	void whenBytesAreMalformedShouldNotChangeBufferPosition() {
 		ByteBuffer source = ByteBuffer.wrap(HEX.parseHex("00 83 68 02 61 01"));
 		source.position(1);
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(source));
@@ -170,7 +173,7 @@ class TermDecoderTests {
 	}
 
 	@Test
-	void whenTheBufferIsDirectReadOnlyOrLittleEndianShouldReadItAllTheSame() throws MalformedTermException {
+	void whenBufferIsDirectReadOnlyOrLittleEndianShouldStillDecode() throws MalformedTermException {
 		byte[] encoded = TermEncoder.encode(IntegerTerm.of(70_000));
 		ByteBuffer direct = ByteBuffer.allocateDirect(encoded.length).put(encoded).flip();
 		ByteBuffer readOnly = ByteBuffer.wrap(encoded).asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);

@@ -15,6 +15,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for {@link TermEncoder}.
+ */
 class TermEncoderTests {
 
 	private static final HexFormat HEX = HexFormat.ofDelimiter(" ");
@@ -23,7 +26,7 @@ class TermEncoderTests {
 
 	@ParameterizedTest
 	@MethodSource("terms")
-	void whenEncodedShouldTakeTheSmallestModernEncoding(Term term, String hex) {
+	void shouldUseSmallestModernEncoding(Term term, String hex) {
 		assertThat(HEX.formatHex(TermEncoder.encode(term))).isEqualTo("83 " + hex);
 	}
 
@@ -54,7 +57,7 @@ class TermEncoderTests {
 	}
 
 	@Test
-	void whenASizeTakesMoreThanAByteShouldTakeTheLargeEncoding() {
+	void whenSizeExceedsOneByteShouldUseLargeEncoding() {
 		byte[] atom = TermEncoder.encode(AtomTerm.of("é".repeat(128)));
 		assertThat(HEX.formatHex(atom, 0, 4)).isEqualTo("83 76 01 00");
 		byte[] tuple = TermEncoder.encode(new TupleTerm(Collections.nCopies(256, ListTerm.EMPTY)));
@@ -64,7 +67,7 @@ class TermEncoderTests {
 	}
 
 	@Test
-	void whenTermsAreWrittenOneAfterTheOtherShouldHoldThemAll() {
+	void whenSeveralTermsAreWrittenShouldConcatenateThem() {
 		TermEncoder encoder = new TermEncoder().write(NODE).write(ListTerm.EMPTY);
 		assertThat(HEX.formatHex(encoder.toByteArray())).isEqualTo("83 77 03 61 40 62 83 6a");
 		assertThat(encoder.size()).isEqualTo(8);
@@ -83,12 +86,12 @@ class TermEncoderTests {
 		byte[] filled = encoder.write(large).take();
 		assertThat(filled).isEqualTo(TermEncoder.encode(large));
 		encoder.write(large);
-		assertThat(HEX.formatHex(taken)).as("what was taken before").isEqualTo("70 83 77 03 61 40 62");
+		assertThat(HEX.formatHex(taken)).as("later writes do not modify an array that take() returned").isEqualTo("70 83 77 03 61 40 62");
 		assertThat(encoder.take()).isEqualTo(filled).isNotSameAs(filled);
 	}
 
 	@Test
-	void whenATermIsLargeShouldGrow() throws MalformedTermException {
+	void whenTermIsLargeShouldGrowBuffer() throws MalformedTermException {
 		Term term = TupleTerm.of(BinaryTerm.of(new byte[100_000]), BinaryTerm.of(new byte[700]));
 		assertThat(new TermDecoder().decode(TermEncoder.encode(term))).isEqualTo(term);
 	}

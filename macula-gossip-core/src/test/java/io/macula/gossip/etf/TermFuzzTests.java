@@ -6,26 +6,28 @@ import io.macula.gossip.testing.ParserCost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whatever the bytes are, there is a term, which can be written again, or a
- * {@link MalformedTermException}.
+ * Fuzz tests for {@link TermDecoder}. Every input must decode to a term that survives a
+ * round trip, or cause a {@link MalformedTermException}.
  */
 class TermFuzzTests {
 
 	private static final TermLimits LIMITS = new TermLimits(256, 5_000, 100_000);
 
 	/**
-	 * A byte is a value at most, and that takes 300 bytes at worst.
+	 * The allocation limit per input byte. Each byte encodes at most one value, and a
+	 * value allocates at most 300 bytes.
 	 */
 	private static final ParserCost COST = new ParserCost(TermFuzzTests.class, 400);
 
 	/**
-	 * What a compressed term may cost beside: twice what it inflates to, and its values.
+	 * Additional allocation allowance for a compressed term, counted in input bytes. It
+	 * covers twice the maximum inflated size, plus the maximum number of values.
 	 */
 	private static final long INFLATED = 2L * LIMITS.bytes() / 400 + LIMITS.elements();
 
 	private final TermDecoder decoder = new TermDecoder(LIMITS);
 
-	private final TermDecoder sparing = new TermDecoder(LIMITS, true);
+	private final TermDecoder zeroCopyDecoder = new TermDecoder(LIMITS, true);
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
 	void anyBytesShouldDecodeOrBeMalformed(byte[] bytes) throws Exception {
@@ -36,7 +38,7 @@ class TermFuzzTests {
 			Term again = this.decoder.decode(TermEncoder.encode(term));
 			assertThat(again).isEqualTo(term).hasSameHashCodeAs(term);
 			assertThat(TermOrder.INSTANCE.compare(again, term)).isZero();
-			Term uncopied = this.sparing.decode(bytes);
+			Term uncopied = this.zeroCopyDecoder.decode(bytes);
 			assertThat(uncopied).isEqualTo(term).hasSameHashCodeAs(term).hasToString(term.toString());
 			assertThat(TermEncoder.encode(uncopied)).isEqualTo(TermEncoder.encode(term));
 			assertThat(term.toString()).isNotEmpty();

@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * Makes terms at random, all of which OTP accepts.
+ * Generates random terms that are valid in Erlang/OTP.
  */
 final class TermGenerator {
 
@@ -33,7 +33,8 @@ final class TermGenerator {
 	}
 
 	/**
-	 * Leave out what has no notation that Erlang could read.
+	 * Create a generator that omits pids, ports, references and exports, so that Erlang
+	 * can parse every printed term.
 	 * @param random the source of randomness
 	 * @return the generator
 	 */
@@ -100,28 +101,28 @@ final class TermGenerator {
 		return MapTerm.of(pairs);
 	}
 
-	private List<Term> list(int depth, int most) {
+	private List<Term> list(int depth, int bound) {
 		List<Term> elements = new ArrayList<>();
-		for (int count = this.random.nextInt(most); count > 0; count--) {
+		for (int count = this.random.nextInt(bound); count > 0; count--) {
 			elements.add((depth > 0) ? next(depth) : integer());
 		}
 		return elements;
 	}
 
-	private String text(int most) {
+	private String text(int bound) {
 		StringBuilder text = new StringBuilder();
-		for (int count = this.random.nextInt(most); count > 0; count--) {
+		for (int count = this.random.nextInt(bound); count > 0; count--) {
 			text.appendCodePoint(CHARACTERS[this.random.nextInt(CHARACTERS.length)]);
 		}
 		return text.toString();
 	}
 
-	private byte[] bytes(int most) {
-		return bytes(most, 0);
+	private byte[] bytes(int bound) {
+		return bytes(bound, 0);
 	}
 
-	private byte[] bytes(int most, int least) {
-		byte[] bytes = new byte[least + this.random.nextInt(most)];
+	private byte[] bytes(int bound, int minLength) {
+		byte[] bytes = new byte[minLength + this.random.nextInt(bound)];
 		this.random.nextBytes(bytes);
 		return bytes;
 	}

@@ -9,6 +9,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link TermOrder}.
+ */
 class TermOrderTests {
 
 	private static final int SEED = Seed.of(TermOrderTests.class);
@@ -23,7 +26,7 @@ class TermOrderTests {
 				int order = ORDER.compare(one, other);
 				if ((order == 0) != one.equals(other)
 						|| Integer.signum(order) != -Integer.signum(ORDER.compare(other, one))) {
-					throw new AssertionError("Wrong order of " + one + " and " + other);
+					throw new AssertionError("Comparison is not antisymmetric or contradicts equals for " + one + " and " + other);
 				}
 			}
 		}
@@ -36,14 +39,14 @@ class TermOrderTests {
 		for (int first = 0; first < terms.size(); first++) {
 			for (int second = first; second < terms.size(); second++) {
 				if (ORDER.compare(terms.get(first), terms.get(second)) > 0) {
-					throw new AssertionError("Wrong order of " + terms.get(first) + " and " + terms.get(second));
+					throw new AssertionError("Terms are out of order after sorting: " + terms.get(first) + " and " + terms.get(second));
 				}
 			}
 		}
 	}
 
 	@Test
-	void whenListsDifferOnlyInTheirTailsShouldTellThemApart() {
+	void whenListsDifferOnlyInTheirTailsShouldOrderByTail() {
 		Term one = IntegerTerm.of(1);
 		List<Term> elements = List.of(one);
 		assertThat(ORDER.compare(ListTerm.of(one), ListTerm.withTail(elements, one))).isNegative();
@@ -54,7 +57,7 @@ class TermOrderTests {
 	}
 
 	@Test
-	void whenANumberIsAnIntegerShouldComeBeforeEveryFloat() {
+	void integersShouldSortBeforeFloats() {
 		assertThat(ORDER.compare(IntegerTerm.of(2), FloatTerm.of(1))).isNegative();
 		assertThat(ORDER.compare(FloatTerm.of(-0.0), FloatTerm.of(0.0))).isNegative();
 	}

@@ -16,11 +16,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for the conversion between Java values and {@link Term}.
+ */
 class TermTests {
 
 	@ParameterizedTest
 	@MethodSource("valuesThatComeBack")
-	void whenAJavaValueBecomesATermShouldComeBack(Object value, String notation) {
+	void javaValuesShouldRoundTripThroughTerms(Object value, String notation) {
 		assertThat(Term.of(value)).hasToString(notation);
 		assertThat(Term.of(value).toJava()).isEqualTo(value);
 	}
@@ -40,7 +43,7 @@ class TermTests {
 	}
 
 	@Test
-	void whenANumberIsSmallShouldComeBackAsTheWidestOfItsKind() {
+	void numbersShouldConvertBackAsLongOrDouble() {
 		assertThat(Term.of((byte) -1).toJava()).isEqualTo(-1L);
 		assertThat(Term.of((short) 300).toJava()).isEqualTo(300L);
 		assertThat(Term.of(5).toJava()).isEqualTo(5L);
@@ -49,12 +52,12 @@ class TermTests {
 	}
 
 	@Test
-	void whenBytesAreUtf8ShouldComeBackAsText() {
+	void whenBytesAreUtf8ShouldConvertBackAsString() {
 		assertThat(Term.of("text".getBytes(StandardCharsets.UTF_8)).toJava()).isEqualTo("text");
 	}
 
 	@Test
-	void whenATermHasNoJavaCounterpartShouldGiveTheNearest() {
+	void whenTermHasNoJavaEquivalentShouldConvertToClosestType() {
 		assertThat(AtomTerm.of("ok").toJava()).isEqualTo("ok");
 		assertThat(AtomTerm.of("nil").toJava()).isNull();
 		assertThat(TupleTerm.of(AtomTerm.of("ok"), AtomTerm.UNDEFINED).toJava()).isEqualTo(Arrays.asList("ok", null));
@@ -62,7 +65,7 @@ class TermTests {
 
 	@ParameterizedTest
 	@MethodSource("termsThatStayAsTheyAre")
-	void whenATermIsOpaqueShouldStayAsItIs(Term term) {
+	void whenTermCannotBeConvertedToJavaShouldReturnSameTerm(Term term) {
 		assertThat(term.toJava()).isSameAs(term);
 		assertThat(Term.of(term)).isSameAs(term);
 	}
@@ -83,7 +86,7 @@ class TermTests {
 	}
 
 	@Test
-	void whenTwoKeysBecomeOneTermShouldRefuseThem() {
+	void whenTwoMapKeysConvertToSameTermShouldRefuseMap() {
 		Map<Object, Object> map = new LinkedHashMap<>();
 		map.put(1, "integer");
 		map.put(1L, "long");

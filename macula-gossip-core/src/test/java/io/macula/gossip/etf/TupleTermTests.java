@@ -8,6 +8,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+/**
+ * Tests for {@link TupleTerm}.
+ */
 class TupleTermTests {
 
 	private static final AtomTerm OK = AtomTerm.of("ok");
@@ -24,7 +27,7 @@ class TupleTermTests {
 	}
 
 	@Test
-	void whenTheGivenListChangesShouldStayAsItWas() {
+	void whenSourceListIsModifiedShouldNotChange() {
 		List<Term> elements = new ArrayList<>(List.of(OK));
 		TupleTerm term = new TupleTerm(elements);
 		elements.clear();
