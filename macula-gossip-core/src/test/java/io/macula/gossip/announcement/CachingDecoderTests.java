@@ -9,6 +9,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link CachingDecoder}.
+ */
 class CachingDecoderTests {
 
 	private final List<String> decoded = new ArrayList<>();
@@ -16,14 +19,14 @@ class CachingDecoderTests {
 	private final CachingDecoder decoder = new CachingDecoder(this::decodeText, 3);
 
 	@Test
-	void whenTheSameBytesComeAgainShouldNotVerifyThemAgain() {
+	void whenDatagramIsRepeatedShouldReturnCachedResult() {
 		Decoded first = decode("a@b");
 		assertThat(decode("a@b")).isSameAs(first).isEqualTo(new Decoded.Announcement(NodeName.of("a@b"), 0));
 		assertThat(this.decoded).containsExactly("a@b");
 	}
 
 	@Test
-	void whenTheBufferIsUsedForOtherBytesShouldNotConfuseThem() {
+	void whenBufferIsReusedShouldNotReturnStaleResult() {
 		byte[] buffer = new byte[100];
 		for (String name : List.of("aaaaaaaaaa@b", "aaaaaaaaab@b", "aaaaaaaaaa@c", "aaaaaaaaaa@", "aaaaaaaaaa@b")) {
 			byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
@@ -46,7 +49,7 @@ class CachingDecoderTests {
 	}
 
 	@Test
-	void whenOneNodesAnnouncementIsVariedShouldRememberTheOthers() {
+	void whenVariantsOfOneAnnouncementArriveShouldNotEvictOtherNodes() {
 		List<byte[]> verified = new ArrayList<>();
 		Secret secret = Secret.of("secret");
 		MaculaDecoder delegate = new MaculaDecoder(List.of(secret));
@@ -71,9 +74,9 @@ class CachingDecoderTests {
 		}
 		assertThat(varied).isGreaterThan(3);
 		signed.decode(other, other.length);
-		assertThat(verified).as("the other's is still known").hasSize(2 + varied);
+		assertThat(verified).as("the other node's announcement is still cached").hasSize(2 + varied);
 		signed.decode(first, first.length);
-		assertThat(verified).as("of each node the last alone is").hasSize(3 + varied);
+		assertThat(verified).as("only a node's latest announcement is cached").hasSize(3 + varied);
 	}
 
 	private Decoded decode(String text) {

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Questions for proofs, and proofs: who made them and what they hold.
+ * Tests for {@link ChallengeFormat}: the content and authentication of challenges and
+ * responses.
  */
 class ChallengeFormatTests {
 
@@ -27,20 +28,20 @@ class ChallengeFormatTests {
 	private final ChallengeFormat format = new ChallengeFormat(List.of(this.key));
 
 	@Test
-	void whenNodeEncryptsShouldSetAuthenticatedFlagIfChallengerSupportsIt() {
-		Decoded.Challenge asking = (Decoded.Challenge) decode(this.format,
+	void whenNodeUsesTlsResponseShouldCarrySignedTlsFlagIfChallengerSupportsIt() {
+		Decoded.Challenge challenge = (Decoded.Challenge) decode(this.format,
 				this.format.challenge(NODE, ChallengeFormat.newNonce(), 0));
-		byte[] response = this.format.response(asking, 4711, 17, true);
+		byte[] response = this.format.response(challenge, 4711, 17, true);
 		assertThat(decode(this.format, response))
-			.isEqualTo(new Decoded.Response(NODE, asking.nonce(), 4711, 17, 0, true));
+			.isEqualTo(new Decoded.Response(NODE, challenge.nonce(), 4711, 17, 0, true));
 		String text = new String(response, StandardCharsets.US_ASCII);
-		assertThat(text).doesNotContain("|").hasSize(this.format.response(asking, 4711, 17, false).length);
+		assertThat(text).doesNotContain("|").hasSize(this.format.response(challenge, 4711, 17, false).length);
 		assertThat(decode(this.format, text.replace("544C5321", "544C533F").getBytes(StandardCharsets.US_ASCII)))
 			.isEqualTo(Decoded.Refusal.FORGED);
 
-		Decoded.Challenge earlier = new Decoded.Challenge(NODE, NONCE_DIGITS, 0);
-		assertThat(this.format.response(earlier, 4711, 17, true))
-			.isEqualTo(this.format.response(earlier, 4711, 17, false));
+		Decoded.Challenge legacyChallenge = new Decoded.Challenge(NODE, NONCE_DIGITS, 0);
+		assertThat(this.format.response(legacyChallenge, 4711, 17, true))
+			.isEqualTo(this.format.response(legacyChallenge, 4711, 17, false));
 	}
 
 	@Test
@@ -51,16 +52,17 @@ class ChallengeFormatTests {
 
 	@Test
 	void challengeAndResponseShouldRoundTrip() {
-		Decoded.Challenge ask = (Decoded.Challenge) decode(this.format, this.format.challenge(NODE, NONCE, 0));
-		assertThat(ask).isEqualTo(new Decoded.Challenge(NODE, NONCE_DIGITS, 0));
-		assertThat(decode(this.format, this.format.response(ask, 65535, 4294967295L, false)))
+		Decoded.Challenge challenge = (Decoded.Challenge) decode(this.format, this.format.challenge(NODE, NONCE, 0));
+		assertThat(challenge).isEqualTo(new Decoded.Challenge(NODE, NONCE_DIGITS, 0));
+		assertThat(decode(this.format, this.format.response(challenge, 65535, 4294967295L, false)))
 			.isEqualTo(new Decoded.Response(NODE, NONCE_DIGITS, 65535, 4294967295L, 0, false));
-		assertThat(decode(this.format, this.format.response(ask, 1, 0, false)))
+		assertThat(decode(this.format, this.format.response(challenge, 1, 0, false)))
 			.isEqualTo(new Decoded.Response(NODE, NONCE_DIGITS, 1, 0, 0, false));
 	}
 
 	/**
-	 * The MAC was made by Python's {@code hmac}, with a key that it made as well.
+	 * The expected MAC and its key were computed independently with Python's {@code hmac}
+	 * module.
 	 */
 	@Test
 	void challengeShouldMatchWireFormat() {
@@ -73,13 +75,13 @@ class ChallengeFormatTests {
 	void responseShouldBeNoLongerThanChallengeAndSafeForLegacyNodes() {
 		for (NodeName name : List.of(NODE, NodeName.of("-+@h"), NodeName.of("\u00e9@h"),
 				NodeName.of("\ud83d\ude00".repeat(253) + "@h"))) {
-			byte[] ask = this.format.challenge(name, NONCE, 0);
-			byte[] proof = this.format.response((Decoded.Challenge) decode(this.format, ask), 4711, 17, false);
-			assertThat(proof).hasSameSizeAs(ask).doesNotContain('|');
-			assertThat(ask.length).isLessThanOrEqualTo(AnnouncementFormat.MAX_BYTES);
-			assertThat(ask).doesNotContain('|');
-			assertThat(ask.length % 16).as("a length that libcluster decrypts without a warning").isZero();
-			assertThat(decode(this.format, proof)).isInstanceOf(Decoded.Response.class);
+			byte[] challenge = this.format.challenge(name, NONCE, 0);
+			byte[] response = this.format.response((Decoded.Challenge) decode(this.format, challenge), 4711, 17, false);
+			assertThat(response).hasSameSizeAs(challenge).doesNotContain('|');
+			assertThat(challenge.length).isLessThanOrEqualTo(AnnouncementFormat.MAX_BYTES);
+			assertThat(challenge).doesNotContain('|');
+			assertThat(challenge.length % 16).as("the challenge length is a multiple of 16, so libcluster logs no decryption warning").isZero();
+			assertThat(decode(this.format, response)).isInstanceOf(Decoded.Response.class);
 		}
 	}
 
@@ -87,12 +89,12 @@ class ChallengeFormatTests {
 	void shouldUseMinimalPaddingForAnyNameLength() {
 		for (int length = 1; length <= 20; length++) {
 			NodeName name = NodeName.of("n".repeat(length) + "@h");
-			byte[] ask = this.format.challenge(name, NONCE, 0);
-			byte[] proof = this.format.response((Decoded.Challenge) decode(this.format, ask), 4711, 17, false);
-			assertThat(proof).hasSameSizeAs(ask);
-			assertThat(proof.length % 16).isZero();
-			assertThat(text(proof).chars().filter((character) -> character == '-')).hasSizeLessThan(16);
-			assertThat(decode(this.format, proof))
+			byte[] challenge = this.format.challenge(name, NONCE, 0);
+			byte[] response = this.format.response((Decoded.Challenge) decode(this.format, challenge), 4711, 17, false);
+			assertThat(response).hasSameSizeAs(challenge);
+			assertThat(response.length % 16).isZero();
+			assertThat(text(response).chars().filter((character) -> character == '-')).hasSizeLessThan(16);
+			assertThat(decode(this.format, response))
 				.isEqualTo(new Decoded.Response(name, NONCE_DIGITS, 4711, 17, 0, false));
 		}
 	}
@@ -102,10 +104,10 @@ class ChallengeFormatTests {
 		Secret old = ChallengeFormat.key("", "old");
 		ChallengeFormat rotating = new ChallengeFormat(List.of(this.key, old));
 		ChallengeFormat before = new ChallengeFormat(List.of(old));
-		Decoded.Challenge ask = (Decoded.Challenge) decode(rotating, before.challenge(NODE, NONCE, 0));
-		assertThat(ask.key()).isEqualTo(1);
+		Decoded.Challenge challenge = (Decoded.Challenge) decode(rotating, before.challenge(NODE, NONCE, 0));
+		assertThat(challenge.key()).isEqualTo(1);
 		assertThat(rotating.keys()).isEqualTo(2);
-		assertThat(decode(before, rotating.response(ask, 1, 1, false))).isInstanceOf(Decoded.Response.class);
+		assertThat(decode(before, rotating.response(challenge, 1, 1, false))).isInstanceOf(Decoded.Response.class);
 		assertThat(decode(before, rotating.challenge(NODE, NONCE, 0))).isEqualTo(Decoded.Refusal.FORGED);
 		assertThat(decode(before, rotating.challenge(NODE, NONCE, 1))).isInstanceOf(Decoded.Challenge.class);
 	}
@@ -115,41 +117,41 @@ class ChallengeFormatTests {
 		for (Secret other : List.of(ChallengeFormat.key("secret", "another"), ChallengeFormat.key("another", "cookie"),
 				ChallengeFormat.key("secretcookie", ""), ChallengeFormat.key("", "secretcookie"),
 				Secret.of("secret"))) {
-			ChallengeFormat strangers = new ChallengeFormat(List.of(other));
-			assertThat(decode(this.format, strangers.challenge(NODE, NONCE, 0))).isEqualTo(Decoded.Refusal.FORGED);
+			ChallengeFormat otherKeyFormat = new ChallengeFormat(List.of(other));
+			assertThat(decode(this.format, otherKeyFormat.challenge(NODE, NONCE, 0))).isEqualTo(Decoded.Refusal.FORGED);
 		}
 	}
 
 	@Test
 	void whenChallengeIsRelabelledAsResponseShouldRejectIt() {
-		String ask = text(this.format.challenge(NODE, NONCE, 0));
-		assertThat(decode(this.format, bytes(ask.replace("MACULA_ASK:", "MACULA_PROOF:"))))
+		String challenge = text(this.format.challenge(NODE, NONCE, 0));
+		assertThat(decode(this.format, bytes(challenge.replace("MACULA_ASK:", "MACULA_PROOF:"))))
 			.isEqualTo(Decoded.Refusal.FORGED);
 	}
 
 	@Test
 	void whenResponseIsModifiedShouldRejectIt() {
-		Decoded.Challenge ask = new Decoded.Challenge(NODE, NONCE_DIGITS, 0);
-		byte[] proof = this.format.response(ask, 4711, 17, false);
-		for (int i = "MACULA_PROOF:".length(); i < proof.length; i++) {
-			byte[] changed = proof.clone();
+		Decoded.Challenge challenge = new Decoded.Challenge(NODE, NONCE_DIGITS, 0);
+		byte[] response = this.format.response(challenge, 4711, 17, false);
+		for (int i = "MACULA_PROOF:".length(); i < response.length; i++) {
+			byte[] changed = response.clone();
 			changed[i] = (byte) ((changed[i] == 'A') ? 'B' : 'A');
-			assertThat(decode(this.format, changed)).as("byte %d", i).isInstanceOf(Decoded.Refusal.class);
+			assertThat(decode(this.format, changed)).as("a response with byte %d modified is rejected", i).isInstanceOf(Decoded.Refusal.class);
 		}
 	}
 
 	@Test
 	void whenAuthenticatedContentIsInvalidShouldBeMalformed() {
 		assertThat(decode(this.format, bytes("MACULA_ASK:"))).isEqualTo(Decoded.Refusal.MALFORMED);
-		assertThat(decode(this.format, bytes("MACULA_ASK:" + NONCE_DIGITS + "+" + "0".repeat(64)))).as("no name")
+		assertThat(decode(this.format, bytes("MACULA_ASK:" + NONCE_DIGITS + "+" + "0".repeat(64)))).as("a challenge without a node name is malformed")
 			.isEqualTo(Decoded.Refusal.MALFORMED);
-		assertThat(decode(this.format, signed("MACULA_PROOF:" + NONCE_DIGITS + "00010000000x+a@h"))).as("no number")
+		assertThat(decode(this.format, signed("MACULA_PROOF:" + NONCE_DIGITS + "00010000000x+a@h"))).as("a response with a non-hexadecimal digit is malformed")
 			.isEqualTo(Decoded.Refusal.MALFORMED);
 		assertThat(
 				decode(this.format, this.format.response(new Decoded.Challenge(NODE, "x".repeat(32), 0), 1, 1, false)))
 			.isEqualTo(Decoded.Refusal.MALFORMED);
 		assertThat(decode(this.format, this.format.response(new Decoded.Challenge(NODE, NONCE_DIGITS, 0), 0, 1, false)))
-			.as("port 0")
+			.as("a response with port 0 is malformed")
 			.isEqualTo(Decoded.Refusal.MALFORMED);
 	}
 
@@ -165,7 +167,7 @@ class ChallengeFormatTests {
 			random.nextBytes(noise);
 			byte[] start = bytes(random.nextBoolean() ? "MACULA_ASK:" : "MACULA_PROOF:");
 			System.arraycopy(start, 0, noise, 0, Math.min(start.length, noise.length));
-			assertThat(decoder.decode(noise, noise.length)).as("seed %d", seed)
+			assertThat(decoder.decode(noise, noise.length)).as("random bytes are ignored or rejected (seed %d)", seed)
 				.isIn(null, Decoded.Refusal.MALFORMED, Decoded.Refusal.FORGED);
 		}
 	}

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whatever is sent as a question or a proof is a value: one that can be written again, a
- * refusal, or none.
+ * Fuzz tests for {@link ChallengeFormat}. Every datagram must be ignored, be refused, or
+ * decode to a challenge or response that survives a round trip.
  */
 class ChallengeFuzzTests {
 
@@ -32,38 +32,38 @@ class ChallengeFuzzTests {
 		byte[] signed = signed(datagram);
 		COST.of(datagram, 0, () -> this.decoder.decode(datagram, datagram.length),
 				() -> this.decoder.decode(signed, signed.length));
-		comesBack(datagram);
-		comesBack(signed);
+		assertRoundTrips(datagram);
+		assertRoundTrips(signed);
 	}
 
-	private void comesBack(byte[] datagram) {
+	private void assertRoundTrips(byte[] datagram) {
 		Decoded decoded = this.decoder.decode(datagram, datagram.length);
-		byte[] again = again(decoded);
-		if (again != null) {
-			assertThat(this.decoder.decode(again, again.length)).usingRecursiveComparison()
+		byte[] encoded = encode(decoded);
+		if (encoded != null) {
+			assertThat(this.decoder.decode(encoded, encoded.length)).usingRecursiveComparison()
 				.ignoringFields("nonce")
 				.isEqualTo(decoded);
-			assertThat(again.length % 16).isZero();
+			assertThat(encoded.length % 16).isZero();
 		}
 	}
 
-	private static byte @Nullable [] again(@Nullable Decoded decoded) {
-		if (decoded instanceof Decoded.Challenge ask) {
-			byte[] question = FORMAT.challenge(ask.node(), HexFormat.of().parseHex(ask.nonce()), ask.key());
-			assertThat(FORMAT.response(ask, 1, 0, false)).hasSameSizeAs(question);
-			return question;
+	private static byte @Nullable [] encode(@Nullable Decoded decoded) {
+		if (decoded instanceof Decoded.Challenge challenge) {
+			byte[] challengeBytes = FORMAT.challenge(challenge.node(), HexFormat.of().parseHex(challenge.nonce()), challenge.key());
+			assertThat(FORMAT.response(challenge, 1, 0, false)).hasSameSizeAs(challengeBytes);
+			return challengeBytes;
 		}
-		if (decoded instanceof Decoded.Response proof) {
-			assertThat(proof.port()).isBetween(1, 65535);
-			assertThat(proof.incarnation()).isBetween(0L, 0xFFFFFFFFL);
-			return FORMAT.response(new Decoded.Challenge(proof.node(), proof.nonce(), 0), proof.port(),
-					proof.incarnation(), proof.encrypts());
+		if (decoded instanceof Decoded.Response response) {
+			assertThat(response.port()).isBetween(1, 65535);
+			assertThat(response.incarnation()).isBetween(0L, 0xFFFFFFFFL);
+			return FORMAT.response(new Decoded.Challenge(response.node(), response.nonce(), 0), response.port(),
+					response.incarnation(), response.encrypts());
 		}
 		return null;
 	}
 
 	/**
-	 * What nobody without the key could send, and so nothing but this could find.
+	 * Append a valid MAC, so that the fuzzer can reach the code behind the MAC check.
 	 */
 	private static byte[] signed(byte[] content) {
 		String digits = HexFormat.of().withUpperCase().formatHex(KEY.sign(content));

@@ -9,8 +9,8 @@ import io.macula.gossip.testing.ParserCost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whatever is sent to a port for announcements of the format libcluster is a value: an
- * announcement that can be written again, or a refusal.
+ * Fuzz tests for {@link LibclusterFormat}. Every datagram must be refused or decode to an
+ * announcement that survives a round trip.
  */
 class LibclusterAnnouncementFuzzTests {
 
@@ -25,9 +25,9 @@ class LibclusterAnnouncementFuzzTests {
 	private final AnnouncementDecoder open = OPEN.newDecoder();
 
 	/**
-	 * Remembers nothing, so that each reading costs the same.
+	 * A decoder without a cache, so that repeated measurements do the same work.
 	 */
-	private final AnnouncementDecoder openAnew = new LibclusterDecoder(List.of());
+	private final AnnouncementDecoder openUncached = new LibclusterDecoder(List.of());
 
 	private final AnnouncementDecoder keyed = KEYED.newDecoder();
 
@@ -36,17 +36,17 @@ class LibclusterAnnouncementFuzzTests {
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
 	void anyDatagramShouldDecodeWithoutThrowing(byte[] bytes) {
 		byte[] datagram = Arrays.copyOf(bytes, Math.min(bytes.length, AnnouncementFormat.MAX_BYTES));
-		// Nobody without the secret could send this, and so nothing else could find it
+		// Encrypt the input, so that the fuzzer can reach the code behind decryption
 		byte[] encrypted = this.cipher.encrypt(datagram, new byte[16]);
-		COST.of(datagram, 0, () -> this.openAnew.decode(datagram, datagram.length),
+		COST.of(datagram, 0, () -> this.openUncached.decode(datagram, datagram.length),
 				() -> this.keyed.decode(datagram, datagram.length),
 				() -> this.keyed.decode(encrypted, encrypted.length));
-		comesBack(this.open, OPEN, datagram);
-		comesBack(this.keyed, KEYED, datagram);
-		comesBack(this.keyed, KEYED, encrypted);
+		assertRoundTrips(this.open, OPEN, datagram);
+		assertRoundTrips(this.keyed, KEYED, datagram);
+		assertRoundTrips(this.keyed, KEYED, encrypted);
 	}
 
-	private static void comesBack(AnnouncementDecoder decoder, LibclusterFormat format, byte[] datagram) {
+	private static void assertRoundTrips(AnnouncementDecoder decoder, LibclusterFormat format, byte[] datagram) {
 		Decoded decoded = decoder.decode(datagram, datagram.length);
 		assertThat(decoder.decode(datagram, datagram.length)).isEqualTo(decoded);
 		if (decoded instanceof Decoded.Announcement announcement) {

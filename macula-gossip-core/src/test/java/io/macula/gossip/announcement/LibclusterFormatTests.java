@@ -21,13 +21,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link LibclusterFormat}.
+ */
 class LibclusterFormatTests {
 
 	private static final NodeName NODE = NodeName.of("orders-1@127.0.0.1");
 
 	private final LibclusterFormat open = format();
 
-	private final LibclusterFormat closed = format("my-secret");
+	private final LibclusterFormat encrypted = format("my-secret");
 
 	@ParameterizedTest
 	@MethodSource("vectors")
@@ -49,7 +52,7 @@ class LibclusterFormatTests {
 
 	@ParameterizedTest
 	@MethodSource("vectors")
-	void whenReadingWithAnotherSecretShouldRefuse(Vector vector) {
+	void whenSecretDiffersShouldRefuseAnnouncement(Vector vector) {
 		Decoded.Refusal expected = (vector.secret() != null) ? Decoded.Refusal.FORGED : Decoded.Refusal.UNSIGNED;
 		assertThat(decode(format("another"), vector.datagram())).isEqualTo(expected);
 		if (vector.secret() != null) {
@@ -58,7 +61,7 @@ class LibclusterFormatTests {
 	}
 
 	@Test
-	void thereAreVectorsWithAndWithoutASecret() {
+	void vectorsShouldIncludeCasesWithAndWithoutSecret() {
 		assertThat(vectors().filter((vector) -> vector.secret() == null)).hasSizeGreaterThan(1);
 		assertThat(vectors().filter((vector) -> vector.secret() != null)).hasSizeGreaterThan(3);
 	}
@@ -69,7 +72,7 @@ class LibclusterFormatTests {
 	void namesShouldRoundTrip(String name) {
 		Decoded expected = new Decoded.Announcement(NodeName.of(name), 0);
 		assertThat(decode(this.open, this.open.announcement(NodeName.of(name)))).isEqualTo(expected);
-		assertThat(decode(this.closed, this.closed.announcement(NodeName.of(name)))).isEqualTo(expected);
+		assertThat(decode(this.encrypted, this.encrypted.announcement(NodeName.of(name)))).isEqualTo(expected);
 	}
 
 	@Test
@@ -99,18 +102,18 @@ class LibclusterFormatTests {
 		byte[] datagram = this.open.announcement(NODE);
 		Decoded first = decoder.decode(datagram, datagram.length);
 		assertThat(decoder.decode(datagram, datagram.length)).isSameAs(first);
-		assertThat(this.closed.newDecoder()).isNotInstanceOf(CachingDecoder.class);
+		assertThat(this.encrypted.newDecoder()).isNotInstanceOf(CachingDecoder.class);
 	}
 
 	@Test
-	void theAtomTagsOfLaterReleasesAreRead() {
+	void shouldDecodeUtf8AtomTagsOfNewerOtpReleases() {
 		byte[] datagram = bytes("heartbeat::", 131, 116, 0, 0, 0, 1, 119, 4, 'n', 'o', 'd', 'e', 119, 3, 'a', '@', 'b');
 		assertThat(decode(this.open, datagram)).isEqualTo(new Decoded.Announcement(NodeName.of("a@b"), 0));
 	}
 
 	@Test
-	void encryptedAnnouncementsDifferEachTime() {
-		assertThat(this.closed.announcement(NODE)).isNotEqualTo(this.closed.announcement(NODE));
+	void encryptedAnnouncementsShouldDifferEachTime() {
+		assertThat(this.encrypted.announcement(NODE)).isNotEqualTo(this.encrypted.announcement(NODE));
 	}
 
 	@Test
@@ -119,14 +122,14 @@ class LibclusterFormatTests {
 	}
 
 	@Test
-	void secretsCanBeChangedNodeByNode() {
+	void whenSecretIsRotatedShouldAcceptOldSecretAndSendWithNewOne() {
 		LibclusterFormat during = format("new", "my-secret");
-		assertThat(decode(during, this.closed.announcement(NODE))).isEqualTo(new Decoded.Announcement(NODE, 0));
+		assertThat(decode(during, this.encrypted.announcement(NODE))).isEqualTo(new Decoded.Announcement(NODE, 0));
 		assertThat(decode(format("new"), during.announcement(NODE))).isEqualTo(new Decoded.Announcement(NODE, 0));
 	}
 
 	@Test
-	void otherTermsAreMalformed() {
+	void whenTermIsNotAValidNodeMapShouldBeMalformed() {
 		assertMalformed(131, 116, 0, 0, 0, 0);
 		assertMalformed(131, 116, 0, 0, 0, 2, 119, 4, 'n', 'o', 'd', 'e', 119, 3, 'a', '@', 'b');
 		assertMalformed(131, 116, 0, 0, 0, 1, 119, 4, 'n', 'o', 'd', 'x', 119, 3, 'a', '@', 'b');
@@ -143,8 +146,8 @@ class LibclusterFormatTests {
 	@Test
 	void decoderShouldNeverThrow() {
 		Random random = new Random(Seed.of(getClass()));
-		List<AnnouncementDecoder> decoders = List.of(this.open.newDecoder(), this.closed.newDecoder());
-		List<byte[]> valid = List.of(this.open.announcement(NODE), this.closed.announcement(NODE));
+		List<AnnouncementDecoder> decoders = List.of(this.open.newDecoder(), this.encrypted.newDecoder());
+		List<byte[]> valid = List.of(this.open.announcement(NODE), this.encrypted.announcement(NODE));
 		int refused = 0;
 		for (int i = 0; i < 100_000; i++) {
 			byte[] buffer = new byte[AnnouncementFormat.MAX_BYTES];

@@ -12,8 +12,8 @@ import io.macula.gossip.testing.ParserCost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whatever is sent to a port for announcements of the format macula is a value: an
- * announcement or a farewell that can be written again, or a refusal.
+ * Fuzz tests for {@link MaculaFormat}. Every datagram must be refused or decode to an
+ * announcement or leave message that survives a round trip.
  */
 class MaculaAnnouncementFuzzTests {
 
@@ -34,36 +34,36 @@ class MaculaAnnouncementFuzzTests {
 	private final AnnouncementDecoder keyed = KEYED.newDecoder();
 
 	/**
-	 * These remember nothing, so that each reading costs the same.
+	 * Decoders without a cache, so that repeated measurements do the same work.
 	 */
-	private final AnnouncementDecoder openAnew = new MaculaDecoder(List.of());
+	private final AnnouncementDecoder openUncached = new MaculaDecoder(List.of());
 
-	private final AnnouncementDecoder keyedAnew = new MaculaDecoder(SECRETS);
+	private final AnnouncementDecoder keyedUncached = new MaculaDecoder(SECRETS);
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
 	void anyDatagramShouldDecodeWithoutThrowing(byte[] bytes) {
 		byte[] datagram = Arrays.copyOf(bytes, Math.min(bytes.length, AnnouncementFormat.MAX_BYTES));
 		byte[] announcement = signed(datagram, MaculaFormat.ANNOUNCEMENT_SEPARATOR);
-		byte[] farewell = signed(datagram, MaculaFormat.LEAVE_SEPARATOR);
-		COST.of(datagram, 0, () -> this.openAnew.decode(datagram, datagram.length),
-				() -> this.keyedAnew.decode(datagram, datagram.length),
-				() -> this.keyedAnew.decode(announcement, announcement.length),
-				() -> this.keyedAnew.decode(farewell, farewell.length));
-		comesBack(this.open, OPEN, datagram);
-		comesBack(this.keyed, SIGNING, datagram);
-		comesBack(this.keyed, SIGNING, announcement);
-		comesBack(this.keyed, SIGNING, farewell);
+		byte[] leaveMessage = signed(datagram, MaculaFormat.LEAVE_SEPARATOR);
+		COST.of(datagram, 0, () -> this.openUncached.decode(datagram, datagram.length),
+				() -> this.keyedUncached.decode(datagram, datagram.length),
+				() -> this.keyedUncached.decode(announcement, announcement.length),
+				() -> this.keyedUncached.decode(leaveMessage, leaveMessage.length));
+		assertRoundTrips(this.open, OPEN, datagram);
+		assertRoundTrips(this.keyed, SIGNING, datagram);
+		assertRoundTrips(this.keyed, SIGNING, announcement);
+		assertRoundTrips(this.keyed, SIGNING, leaveMessage);
 	}
 
-	private static void comesBack(AnnouncementDecoder decoder, MaculaFormat format, byte[] datagram) {
+	private static void assertRoundTrips(AnnouncementDecoder decoder, MaculaFormat format, byte[] datagram) {
 		Decoded decoded = decoder.decode(datagram, datagram.length);
 		assertThat(decoder.decode(datagram, datagram.length)).isEqualTo(decoded);
 		byte[] again = null;
 		if (decoded instanceof Decoded.Announcement announcement) {
 			again = format.announcement(announcement.node(), announcement.linkPort());
 		}
-		else if (decoded instanceof Decoded.Leave farewell) {
-			again = format.leave(farewell.node(), farewell.epochMillis());
+		else if (decoded instanceof Decoded.Leave leaveMessage) {
+			again = format.leave(leaveMessage.node(), leaveMessage.epochMillis());
 		}
 		if (again != null) {
 			assertThat(decoder.decode(again, again.length)).isEqualTo(decoded);
@@ -71,7 +71,8 @@ class MaculaAnnouncementFuzzTests {
 	}
 
 	/**
-	 * What nobody without the secret could send, and so nothing but this could find.
+	 * Append a valid signature, so that the fuzzer can reach the code behind the
+	 * signature check.
 	 */
 	private static byte[] signed(byte[] content, byte separator) {
 		String digits = HexFormat.of().withUpperCase().formatHex(SECRET.sign(content));

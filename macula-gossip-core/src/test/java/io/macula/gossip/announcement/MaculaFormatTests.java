@@ -21,6 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link MaculaFormat}.
+ */
 class MaculaFormatTests {
 
 	private static final NodeName NODE = NodeName.of("orders-1@192.168.1.17");
@@ -45,13 +48,13 @@ class MaculaFormatTests {
 
 	@ParameterizedTest
 	@MethodSource("vectors")
-	void whenReadingWithAnotherSecretShouldRefuse(Vector vector) {
+	void whenSecretDiffersShouldRefuseAnnouncement(Vector vector) {
 		Decoded.Refusal expected = (vector.secret() != null) ? Decoded.Refusal.FORGED : Decoded.Refusal.UNSIGNED;
 		assertThat(decode(format("another"), vector.datagram())).isEqualTo(expected);
 	}
 
 	@Test
-	void thereAreVectorsWithAndWithoutASecret() {
+	void vectorsShouldIncludeCasesWithAndWithoutSecret() {
 		assertThat(vectors().filter((vector) -> vector.secret() == null)).hasSizeGreaterThan(5);
 		assertThat(vectors().filter((vector) -> vector.secret() != null)).hasSizeGreaterThan(30);
 	}
@@ -77,7 +80,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void digitsOfEitherCaseAreAccepted() {
+	void whenSignatureUsesLowerCaseHexShouldAcceptIt() {
 		String text = new String(this.signed.announcement(NODE), StandardCharsets.US_ASCII);
 		int separator = text.indexOf('|');
 		String lowerCase = text.substring(0, separator) + text.substring(separator).toLowerCase(Locale.ROOT);
@@ -85,7 +88,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void everyChangedBitOfASignedDatagramIsNoticed() {
+	void whenAnyBitOfSignedDatagramIsFlippedShouldDetectIt() {
 		byte[] datagram = this.signed.announcement(NODE);
 		Decoded accepted = new Decoded.Announcement(NODE, 0);
 		for (int bit = 0; bit < datagram.length * 8; bit++) {
@@ -93,13 +96,13 @@ class MaculaFormatTests {
 			changed[bit / 8] ^= (byte) (1 << (bit % 8));
 			boolean onlyTheCaseOfADigit = new String(changed, StandardCharsets.ISO_8859_1).equalsIgnoreCase(
 					new String(datagram, StandardCharsets.ISO_8859_1)) && bit / 8 > NODE.value().length() + 14;
-			assertThat(decode(this.signed, changed).equals(accepted)).as("bit %d", bit).isEqualTo(onlyTheCaseOfADigit);
+			assertThat(decode(this.signed, changed).equals(accepted)).as("with bit %d flipped, the datagram is accepted only if just a hex digit's case changed", bit).isEqualTo(onlyTheCaseOfADigit);
 		}
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "|", "MACULA_GOSSIP", "heartbeat::x", "macula_gossip:a@b", "MACULA_FAREWELL" })
-	void otherDatagramsAreForeign(String text) {
+	void whenPrefixIsUnknownShouldRefuseDatagramAsForeign(String text) {
 		assertThat(decode(this.open, bytes(text))).isEqualTo(Decoded.Refusal.FOREIGN);
 		assertThat(decode(this.signed, bytes(text))).isEqualTo(Decoded.Refusal.FOREIGN);
 	}
@@ -109,12 +112,12 @@ class MaculaFormatTests {
 			"MACULA_GOSSIP:a b@c", "MACULA_GOSSIP:a\n@c", "MACULA_FAREWELL:", "MACULA_FAREWELL:a@b",
 			"MACULA_FAREWELL:a@b#", "MACULA_FAREWELL:a@b#x", "MACULA_FAREWELL:a@b#-1", "MACULA_FAREWELL:ab#1",
 			"MACULA_FAREWELL:a@b#1234567890123456789" })
-	void datagramsWithoutAValidNameAreMalformed(String text) {
+	void whenNameOrTimestampIsInvalidShouldBeMalformed(String text) {
 		assertThat(decode(this.open, bytes(text))).isEqualTo(Decoded.Refusal.MALFORMED);
 	}
 
 	@Test
-	void bytesThatAreNotTextAreMalformed() {
+	void whenNameIsNotUtf8ShouldBeMalformed() {
 		byte[] datagram = this.open.announcement(NODE);
 		datagram[15] = (byte) 0xC3;
 		assertThat(decode(this.open, datagram)).isEqualTo(Decoded.Refusal.MALFORMED);
@@ -128,20 +131,20 @@ class MaculaFormatTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "|", "|00", "|zz", "|\u0660\u0661" })
-	void aSignatureOfAnotherLengthIsForged(String end) {
+	void whenSignatureHasWrongLengthShouldRefuseItAsForged(String end) {
 		assertThat(decode(this.signed, bytes("MACULA_GOSSIP:a@b" + end))).isEqualTo(Decoded.Refusal.FORGED);
 	}
 
 	@Test
 	void leaveMessagesShouldDecodeWithAndWithoutSecret() {
-		Decoded farewell = new Decoded.Leave(NODE, 1_790_000_000_123L);
+		Decoded leaveMessage = new Decoded.Leave(NODE, 1_790_000_000_123L);
 		byte[] unsigned = this.open.leave(NODE, 1_790_000_000_123L);
 		byte[] withSecret = this.signed.leave(NODE, 1_790_000_000_123L);
 		assertThat(new String(unsigned, StandardCharsets.US_ASCII))
 			.isEqualTo("MACULA_FAREWELL:orders-1@192.168.1.17#1790000000123");
-		assertThat(decode(this.open, unsigned)).isEqualTo(farewell);
-		assertThat(decode(this.open, withSecret)).isEqualTo(farewell);
-		assertThat(decode(this.signed, withSecret)).isEqualTo(farewell);
+		assertThat(decode(this.open, unsigned)).isEqualTo(leaveMessage);
+		assertThat(decode(this.open, withSecret)).isEqualTo(leaveMessage);
+		assertThat(decode(this.signed, withSecret)).isEqualTo(leaveMessage);
 		assertThat(decode(this.signed, unsigned)).isEqualTo(Decoded.Refusal.UNSIGNED);
 		assertThat(decode(format("another"), withSecret)).isEqualTo(Decoded.Refusal.FORGED);
 	}
@@ -173,11 +176,11 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void aNameThatLooksLikeASeparatorAndASignatureIsRead() {
+	void whenNameResemblesSignatureSuffixShouldDecodeLeaveMessage() {
 		NodeName name = NodeName.of("a#" + "b".repeat(47) + "@hh");
-		byte[] farewell = this.open.leave(name, 1_790_000_000_123L);
-		assertThat(farewell[farewell.length - 65]).isEqualTo((byte) '#');
-		assertThat(decode(this.open, farewell)).isEqualTo(new Decoded.Leave(name, 1_790_000_000_123L));
+		byte[] leaveMessage = this.open.leave(name, 1_790_000_000_123L);
+		assertThat(leaveMessage[leaveMessage.length - 65]).isEqualTo((byte) '#');
+		assertThat(decode(this.open, leaveMessage)).isEqualTo(new Decoded.Leave(name, 1_790_000_000_123L));
 	}
 
 	@Test
@@ -187,7 +190,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void secretsCanBeChangedNodeByNode() {
+	void whenSecretIsRotatedShouldAcceptOldSecretAndSignWithNewOne() {
 		MaculaFormat before = format("old");
 		MaculaFormat during = format("new", "old");
 		MaculaFormat after = format("new");
@@ -223,7 +226,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void secretsAreNotShown() {
+	void toStringShouldNotRevealSecret() {
 		assertThat(Secret.of("my-secret")).hasToString("Secret[hidden]");
 	}
 
