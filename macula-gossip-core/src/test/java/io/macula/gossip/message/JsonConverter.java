@@ -6,7 +6,8 @@ import io.macula.gossip.GossipMessageConverter;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A converter for tests, as an application may have one.
+ * A Jackson-based message converter for tests, like one that an application would
+ * provide.
  */
 public final class JsonConverter implements GossipMessageConverter {
 

@@ -41,7 +41,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * What is sent, and what it may be read as.
+ * Tests for {@link MessageCodec}: how values are encoded, and which types they can be
+ * read as.
  */
 class MessageCodecTests {
 
@@ -170,8 +171,8 @@ class MessageCodecTests {
 
 	@ParameterizedTest
 	@MethodSource("malformed")
-	void whenMessageIsMalformedShouldSaySo(String kinds, Term term, String reason) {
-		Term message = TupleTerm.of(AtomTerm.of("$java"), BinaryTerm.ofUtf8(kinds), term);
+	void whenMessageIsMalformedShouldReportReason(String typeCodes, Term term, String reason) {
+		Term message = TupleTerm.of(AtomTerm.of("$java"), BinaryTerm.ofUtf8(typeCodes), term);
 		assertThatExceptionOfType(UnreadableMessageException.class)
 			.isThrownBy(() -> this.codec.read(message, Object.class))
 			.withMessageContaining(reason);
@@ -196,16 +197,16 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void whenKeysAreTooCostlyToHashShouldRefuseThemAtBothEnds() {
+	void whenSetHasTooManyUnsortableKeysShouldRefuseItOnWriteAndRead() {
 		Set<Object> mixed = IntStream.rangeClosed(0, 1000)
 			.mapToObj((i) -> (i % 2 == 0) ? (Object) i : String.valueOf(i))
 			.collect(Collectors.toSet());
 		assertThatIllegalArgumentException().isThrownBy(() -> this.codec.write(mixed, true))
 			.withMessageContainingAll("1001 keys", "comparable class");
 		List<Term> elements = mixed.stream().map(Term::of).toList();
-		String kinds = "u"
+		String typeCodes = "u"
 				+ mixed.stream().map((key) -> (key instanceof String) ? "s" : "4").collect(Collectors.joining());
-		Term message = TupleTerm.of(AtomTerm.of("$java"), BinaryTerm.ofUtf8(kinds), ListTerm.of(elements));
+		Term message = TupleTerm.of(AtomTerm.of("$java"), BinaryTerm.ofUtf8(typeCodes), ListTerm.of(elements));
 		assertThatExceptionOfType(UnreadableMessageException.class)
 			.isThrownBy(() -> this.codec.read(message, Object.class))
 			.withMessageContaining("1001 keys");
@@ -222,7 +223,7 @@ class MessageCodecTests {
 				Term message = this.codec.write(value, typed);
 				assertThat(this.codec.read(message, Object.class)).isEqualTo(value);
 				for (Class<?> type : List.of(int.class, Long.class, double.class, LocalDate.class, Quote.class)) {
-					assertThatExceptionOfType(UnreadableMessageException.class).as("%s", type)
+					assertThatExceptionOfType(UnreadableMessageException.class).as("a huge number cannot be read as %s", type)
 						.isThrownBy(() -> this.codec.read(message, type));
 				}
 			}
@@ -230,7 +231,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void jsonOfTooManyValuesIsRefusedAtBothEnds() {
+	void whenJsonHasTooManyValuesShouldRefuseItOnWriteAndRead() {
 		byte[][] halves = { objects(JsonBudget.MAX_VALUES / 4), objects(JsonBudget.MAX_VALUES / 4 + 1) };
 		Term both = ListTerm.of(BinaryTerm.of(halves[0]), BinaryTerm.of(halves[1]));
 		assertThatExceptionOfType(UnreadableMessageException.class).isThrownBy(
@@ -258,7 +259,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void whenValueIsUnsupportedShouldRefuseItWithRemedy() {
+	void whenValueIsUnsupportedShouldRefuseItWithExplanation() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.withoutJson.write(new Quote("ACME"), true))
 			.withMessageContainingAll("MessageCodecTests$Quote", "spring-boot-starter-jackson",
 					"GossipMessageConverter");
@@ -291,7 +292,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void jsonIsNotReadWithoutAConverter() {
+	void whenConverterIsMissingJsonShouldBeUnreadable() {
 		Term message = this.codec.write(new Quote("ACME"), true);
 		assertThatExceptionOfType(UnreadableMessageException.class)
 			.isThrownBy(() -> this.withoutJson.read(message, Quote.class))

@@ -20,9 +20,9 @@ import io.macula.gossip.testing.ParserCost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whatever a message is, and says of its types, it is a value of what its receiver wants,
- * or an {@link UnreadableMessageException}; a value of the kinds that need no JSON can be
- * sent again.
+ * Fuzz tests for {@link MessageCodec}. Every message, with any type codes, must be read
+ * as the requested type or cause an {@link UnreadableMessageException}. A typed value
+ * that needs no JSON must survive a round trip.
  */
 class MessageFuzzTests {
 
@@ -47,17 +47,17 @@ class MessageFuzzTests {
 		catch (MalformedTermException ex) {
 			return;
 		}
-		byte[] kinds = (split > 0) ? Arrays.copyOfRange(bytes, 1, 1 + split) : new byte[0];
-		Term typed = TupleTerm.of(AtomTerm.of("$java"), BinaryTerm.of(kinds), term);
+		byte[] typeCodes = (split > 0) ? Arrays.copyOfRange(bytes, 1, 1 + split) : new byte[0];
+		Term typed = TupleTerm.of(AtomTerm.of("$java"), BinaryTerm.of(typeCodes), term);
 		COST.of(bytes, LIMITS.elements(),
 				Stream.of(term, typed)
 					.flatMap((message) -> Stream.of(TYPES).map((type) -> (Runnable) () -> read(message, type)))
 					.toArray(Runnable[]::new));
-		comesBack(term);
-		comesBack(typed);
+		assertRoundTrips(term);
+		assertRoundTrips(typed);
 	}
 
-	private void comesBack(Term message) {
+	private void assertRoundTrips(Term message) {
 		Object value = read(message, Object.class);
 		if (value != null && TypedReader.isTyped(message)) {
 			Object again = read(this.codec.write(value, true), Object.class);

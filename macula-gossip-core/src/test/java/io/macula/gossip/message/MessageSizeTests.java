@@ -17,19 +17,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * How many values a message may have.
+ * Tests for the limit that {@link MessageCodec} puts on the number of values in a
+ * message.
  */
 class MessageSizeTests {
 
 	private final MessageCodec codec = new MessageCodec(null);
 
 	/**
-	 * The other node would drop it, and nobody here would know.
+	 * The receiver would drop an oversized message without notifying the sender.
 	 */
 	@Test
 	void whenValuesExceedReadLimitShouldRefuseAtSender() throws Exception {
-		List<Integer> most = Collections.nCopies(TypedWriter.MAX_VALUES - 2, 1);
-		Term call = TupleTerm.of(AtomTerm.of("$gen_call"), ListTerm.EMPTY, this.codec.write(most, true));
+		List<Integer> largestAllowed = Collections.nCopies(TypedWriter.MAX_VALUES - 2, 1);
+		Term call = TupleTerm.of(AtomTerm.of("$gen_call"), ListTerm.EMPTY, this.codec.write(largestAllowed, true));
 		assertThat(new TermDecoder(TermLimits.DEFAULTS).decode(TermEncoder.encode(call))).isEqualTo(call);
 		Term terms = ListTerm.of(Collections.nCopies(TypedWriter.MAX_VALUES, AtomTerm.of("a")));
 		for (Object value : List.of(Collections.nCopies(TypedWriter.MAX_VALUES - 1, 1), terms,

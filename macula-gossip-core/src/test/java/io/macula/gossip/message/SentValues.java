@@ -20,7 +20,8 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.Tuple;
 
 /**
- * Values that can be sent between JVM nodes, and a look at whether they arrived.
+ * Generates values that JVM nodes can send to each other, and compares received values
+ * with sent ones.
  */
 public final class SentValues {
 
@@ -28,7 +29,7 @@ public final class SentValues {
 	}
 
 	/**
-	 * Return values of every kind, nested three deep at most.
+	 * Return values of every supported type, nested at most three levels deep.
 	 * @return the values
 	 */
 	public static Arbitrary<Object> any() {
@@ -42,7 +43,7 @@ public final class SentValues {
 		Arbitrary<Object> inner = Arbitraries.lazy(() -> nested(depth - 1));
 		Arbitrary<Object> lists = inner.list().ofMaxSize(5).map(Object.class::cast);
 		Arbitrary<Object> sets = keys().set().ofMaxSize(5).map(Object.class::cast);
-		// A map whose keys are 1 and 1L is refused
+		// The codec refuses keys that encode to the same term, such as 1 and 1L
 		Arbitrary<Object> maps = Arbitraries.maps(keys(), inner)
 			.uniqueKeys((key) -> Kind.of(key).write(key))
 			.ofMaxSize(5)
@@ -57,7 +58,7 @@ public final class SentValues {
 	}
 
 	/**
-	 * Return what has an order, of one class or another.
+	 * Return values of the comparable types, for use as map keys and set elements.
 	 */
 	private static Arbitrary<Object> keys() {
 		Arbitrary<String> texts = Arbitraries.strings()
@@ -82,11 +83,11 @@ public final class SentValues {
 	}
 
 	/**
-	 * Say whether a value is another one, in class as well; lists, sets and maps may be
-	 * of any class that is one.
-	 * @param arrived the one
-	 * @param sent the other
-	 * @return whether it is
+	 * Return whether a received value has the same content and class as the sent value.
+	 * Lists, sets and maps may use any implementation class.
+	 * @param arrived the received value
+	 * @param sent the sent value
+	 * @return whether the values match
 	 */
 	public static boolean isSame(Object arrived, Object sent) {
 		if (sent instanceof List<?> list) {
