@@ -13,6 +13,9 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link OwnedThreads}.
+ */
 @ExtendWith(OutputCaptureExtension.class)
 class OwnedThreadsTests {
 
