@@ -24,7 +24,7 @@ class JoinWindowTests {
 	}
 
 	@Test
-	void whenPeersWereAwaitedShouldListenAnew() {
+	void whenWaitForPeersEndsShouldStayOpenForTwoMoreIntervals() {
 		assertThat(closesAt(31, 0)).isEqualTo(32);
 	}
 

@@ -13,17 +13,20 @@ import org.springframework.util.ReflectionUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mockStatic;
 
+/**
+ * Tests for {@link MethodAnnotations}.
+ */
 class MethodAnnotationsTests {
 
 	@Test
-	void whenAnAnnotationIsComposedAndInheritedShouldFindOnlyIt() {
+	void shouldFindInheritedMetaAnnotationOnlyWherePresent() {
 		assertThat(MethodAnnotations.isPresent(Child.class, EventListener.class)).isTrue();
 		assertThat(MethodAnnotations.isPresent(Child.class, Test.class)).isFalse();
 		assertThat(MethodAnnotations.isPresent(getClass(), EventListener.class)).isFalse();
 	}
 
 	@Test
-	void whenASupertypeRefersToAMissingClassShouldKeepWhatTheOthersHave() {
+	void whenOneSupertypeCannotBeIntrospectedShouldStillSearchTheOthers() {
 		try (MockedStatic<ReflectionUtils> reflection = mockStatic(ReflectionUtils.class, (call) -> {
 			Assert.state(call.getArgument(0) != Unloadable.class, "Failed to introspect");
 			return call.callRealMethod();
