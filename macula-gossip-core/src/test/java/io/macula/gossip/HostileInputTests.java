@@ -23,7 +23,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What each fuzz test reads, read without the fuzzer: nothing takes a parser long.
+ * Runs the parser of each fuzz test on hostile inputs, without the fuzzer. No input may
+ * take long to parse.
  */
 @Timeout(value = 3, unit = TimeUnit.HOURS)
 @Tag("slow")
@@ -31,19 +32,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HostileInputTests {
 
 	/**
-	 * How many inputs each parser reads.
+	 * Number of inputs per parser.
 	 */
-	private static final long EACH = Long.getLong("gossip.inputs", 1000);
+	private static final long INPUTS_PER_PARSER = Long.getLong("gossip.inputs", 1000);
 
-	private static final boolean LONG_FORM = EACH >= 1_000_000;
+	private static final boolean LONG_RUN = INPUTS_PER_PARSER >= 1_000_000;
 
 	/**
-	 * A millisecond is promised, and asserted in the long form; a build may be on a
-	 * machine that does other things as well.
+	 * Maximum time to parse one input. A long run asserts the promised 1 ms. An ordinary
+	 * build allows 20 ms, because its machine may be busy.
 	 */
-	private static final Duration MOST = Duration.ofMillis(LONG_FORM ? 1 : 20);
+	private static final Duration MAX_PARSE_TIME = Duration.ofMillis(LONG_RUN ? 1 : 20);
 
-	private static final Duration LIMIT = LONG_FORM ? Duration.ofHours(2) : Duration.ofMinutes(2);
+	private static final Duration LIMIT = LONG_RUN ? Duration.ofHours(2) : Duration.ofMinutes(2);
 
 	@Test
 	void whenInputIsHostileShouldParseInBoundedTime() throws Exception {
@@ -58,7 +59,7 @@ class HostileInputTests {
 		});
 		Map<HostileInputs, Future<HostileInputs.Slowest>> running = new LinkedHashMap<>();
 		for (Class<?> target : targets) {
-			HostileInputs inputs = new HostileInputs(target, seed, EACH);
+			HostileInputs inputs = new HostileInputs(target, seed, INPUTS_PER_PARSER);
 			running.put(inputs, threads.submit(() -> {
 				HostileInputs.Slowest slowest = inputs.call();
 				System.out.println(slowest);
@@ -71,11 +72,11 @@ class HostileInputTests {
 				slowest.add(each.getValue().get(LIMIT.toSeconds(), TimeUnit.SECONDS));
 			}
 			catch (TimeoutException ex) {
-				throw new AssertionError("It has not ended: " + each.getKey(), ex);
+				throw new AssertionError("Parsing did not finish in time: " + each.getKey(), ex);
 			}
 		}
 		threads.shutdown();
-		assertThat(slowest).allMatch((slow) -> slow.nanos() < MOST.toNanos());
+		assertThat(slowest).allMatch((slow) -> slow.nanos() < MAX_PARSE_TIME.toNanos());
 	}
 
 }

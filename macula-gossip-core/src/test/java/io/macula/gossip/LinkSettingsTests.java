@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Settings of links and what they refuse.
+ * Tests for {@link LinkSettings}.
  */
 class LinkSettingsTests {
 
@@ -36,7 +36,7 @@ class LinkSettingsTests {
 	}
 
 	@Test
-	void whenValueIsOutsideItsRangeShouldNameItAndTheRemedy() {
+	void whenValueIsOutOfRangeShouldReportPropertyAndValidRange() {
 		assertRefused((settings) -> settings.setPort(-1), "distribution.port: -1");
 		assertRefused((settings) -> settings.setPort(65536), "distribution.port: 65536");
 		assertRefused((settings) -> settings.setEpmdPort(0), "distribution.epmd-port: 0");
@@ -76,18 +76,18 @@ class LinkSettingsTests {
 	}
 
 	@Test
-	void whenHostsAreVerifiedShouldDemandCertificates() throws Exception {
+	void whenHostVerificationIsEnabledShouldRequireClientCertificates() throws Exception {
 		SSLContext context = SSLContext.getDefault();
 		assertThatIllegalArgumentException().isThrownBy(() -> new LinkTls(context, false, List.of(), List.of(), true))
 			.withMessageContaining("client certificates");
 		assertThat(new LinkTls(context).verifyHost()).isFalse();
 	}
 
-	private static void assertRefused(Consumer<LinkSettings> change, String words) {
+	private static void assertRefused(Consumer<LinkSettings> change, String messageStart) {
 		LinkSettings settings = new LinkSettings();
 		change.accept(settings);
 		assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(settings::check)
-			.withMessageStartingWith(words);
+			.withMessageStartingWith(messageStart);
 	}
 
 }

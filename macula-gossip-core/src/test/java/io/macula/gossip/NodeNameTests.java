@@ -7,6 +7,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for {@link NodeName}.
+ */
 class NodeNameTests {
 
 	@Test
@@ -27,27 +30,27 @@ class NodeNameTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "a", "@", "a@", "@b", "a@b@c", "a b@c", "a\n@c", "a@b\u0000", "a|b@c", "a\u202eb@c",
 			"a\u00a0@c", "a@\u2028" })
-	void invalidNamesAreRefused(String value) {
+	void whenNameIsInvalidShouldRejectIt(String value) {
 		assertThat(NodeName.isValid(value)).isFalse();
 		assertThatIllegalArgumentException().isThrownBy(() -> NodeName.of(value))
 			.withMessageContaining("is not a node name: write name@host");
 	}
 
 	@Test
-	void refusalDoesNotRepeatControlCharacters() {
+	void errorMessageShouldMaskControlCharacters() {
 		assertThatIllegalArgumentException().isThrownBy(() -> NodeName.of("a\r\nINFO forged@c"))
 			.withMessageStartingWith("'a??INFO forged@c'");
 	}
 
 	@Test
-	void lengthIsCountedInCharactersNotBytes() {
+	void lengthLimitShouldCountCharactersNotBytes() {
 		String emoji = "\uD83D\uDE00";
 		assertThat(NodeName.isValid(emoji.repeat(253) + "@h")).isTrue();
 		assertThat(NodeName.isValid(emoji.repeat(254) + "@h")).isFalse();
 	}
 
 	@Test
-	void namesAreOrderedAsText() {
+	void namesShouldSortLexicographically() {
 		assertThat(NodeName.of("a@b")).isLessThan(NodeName.of("b@a"));
 	}
 
