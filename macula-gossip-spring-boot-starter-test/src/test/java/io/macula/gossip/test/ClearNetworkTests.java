@@ -12,14 +12,15 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that one test's changes to the network do not affect the next test.
+ * Tests for {@link GossipTestNetwork#clear}. One test's changes to the network must not
+ * affect the next test.
  */
 class ClearNetworkTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "macula.gossip.protocol=libcluster", "macula.gossip.interval=10s",
 			"macula.gossip.failure-detection.forget-after=15m" })
-	void shouldForgetNodesOfEarlierTest(String property) {
+	void whenNetworkIsClearedShouldForgetItsNodes(String property) {
 		new ApplicationContextRunner()
 			.withUserConfiguration(TestNetworkCombinationsTests.Application.class, TestNetworkConfiguration.class)
 			.withPropertyValues(property)

@@ -30,8 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests that {@link EnableGossip} isolates an application that is configured for a shared
- * network.
+ * Tests for {@link EnableGossip}. It must confine an application to the loopback
+ * interface, even if the application is configured for a shared network.
  */
 @SpringBootTest(webEnvironment = WebEnvironment.NONE,
 		properties = { "macula.gossip.addr=255.255.255.255", "macula.gossip.distribution.embedded-epmd=false",
@@ -43,28 +43,28 @@ class EnableGossipTests {
 
 	private static DatagramSocket peer;
 
-	private static ServerSocket links;
+	private static ServerSocket occupiedLinkPort;
 
 	@Autowired
 	private GossipClusterService service;
 
 	@DynamicPropertySource
-	static void runTheApplication(DynamicPropertyRegistry properties) throws Exception {
+	static void configurePeerAndOccupiedPort(DynamicPropertyRegistry properties) throws Exception {
 		InetAddress loopback = InetAddress.getByName("127.0.0.1");
 		peer = new DatagramSocket(0, loopback);
-		links = new ServerSocket(0, 1, loopback);
+		occupiedLinkPort = new ServerSocket(0, 1, loopback);
 		properties.add("macula.gossip.peers", () -> "127.0.0.1:" + peer.getLocalPort());
-		properties.add("macula.gossip.distribution.port", links::getLocalPort);
+		properties.add("macula.gossip.distribution.port", occupiedLinkPort::getLocalPort);
 	}
 
 	@AfterAll
-	static void end() throws Exception {
+	static void closeSockets() throws Exception {
 		peer.close();
-		links.close();
+		occupiedLinkPort.close();
 	}
 
 	@Test
-	void theServiceRunsOnLoopbackAndOnAFreePort() {
+	void serviceShouldRunOnLoopbackAndOnAFreePort() {
 		assertThat(this.service.isRunning()).isTrue();
 		assertThat(this.service.getStatus().interfaces()).extracting(GossipInterface::address)
 			.allMatch((address) -> address.isLoopbackAddress());
@@ -73,7 +73,7 @@ class EnableGossipTests {
 	}
 
 	@Test
-	void shouldSendNothingToConfiguredPeerAndLogNoAdvice(CapturedOutput output) throws Exception {
+	void whenPeerIsConfiguredShouldSendItNothingAndLogNoAdvice(CapturedOutput output) throws Exception {
 		long announced = this.service.getAnnouncementCount(AnnouncementResult.SENT);
 		this.service.broadcastNow();
 		Awaitility.await().until(() -> this.service.getAnnouncementCount(AnnouncementResult.SENT) > announced);

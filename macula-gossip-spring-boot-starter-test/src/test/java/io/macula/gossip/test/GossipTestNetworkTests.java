@@ -60,8 +60,8 @@ class GossipTestNetworkTests {
 	private Events events;
 
 	@Test
-	void aNodeThatJoinsIsUpWithItsMetadata() {
-		begin();
+	void whenNodeJoinsShouldBeUpWithItsMetadata() {
+		discardEvents();
 		GossipTestNode billing = this.network.join("billing@db1.example", Map.of("http.port", "8081"));
 		assertThat(billing.name()).isEqualTo(BILLING);
 		assertThat(this.service.getConnected()).containsExactly(BILLING);
@@ -70,7 +70,7 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void theEventOfANodeThatJoinsHasItsApplicationAndItsMetadata() {
+	void whenNodeJoinsUpEventShouldHaveItsApplicationAndMetadata() {
 		this.network.join("billing@db1.example", "billing", Map.of("zone", "south"));
 		GossipNode up = this.events.up();
 		assertThat(up.application()).isEqualTo("billing");
@@ -92,16 +92,16 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void aNodeThatLeavesIsDownAtOnce() {
+	void whenNodeLeavesShouldBeDownAtOnce() {
 		GossipTestNode billing = this.network.join("billing");
-		begin();
+		discardEvents();
 		billing.leave();
 		assertThat(this.service.getConnected()).isEmpty();
 		assertThat(this.events.take()).containsExactly("DOWN LINK_CLOSED");
 	}
 
 	@Test
-	void onlyANodeThatLeavesShouldBeGraceful() {
+	void downEventShouldBeGracefulForALeaveButNotForAVanishedNode() {
 		this.network.join("billing").leave();
 		assertThat(this.events.lastDown.isGraceful()).isTrue();
 		this.network.join("billing").vanish();
@@ -109,10 +109,10 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void aNodeThatVanishesIsProbedAndThenDown() {
+	void whenNodeVanishesShouldProbeItAndReportItDown() {
 		GossipTestNode billing = this.network.join("billing@db1.example");
 		GossipTestNode stock = this.network.join("stock@db1.example");
-		begin();
+		discardEvents();
 		billing.vanish();
 		assertThat(this.events.take()).containsExactly("DOWN UNRESPONSIVE");
 		assertThat(this.service.getConnected()).containsExactly(stock.name());
@@ -122,7 +122,7 @@ class GossipTestNetworkTests {
 	@Test
 	void suspectedNodeShouldStayUpAndRecover() {
 		GossipTestNode billing = this.network.join("billing@db1.example");
-		begin();
+		discardEvents();
 		billing.suspect();
 		assertThat(state()).isEqualTo(NodeState.SUSPECTED);
 		assertThat(this.service.getConnected()).containsExactly(BILLING);
@@ -134,10 +134,10 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void whenNodeHasLeftShouldIgnoreSuspect() {
+	void whenNodeHasLeftSuspectingItShouldHaveNoEffect() {
 		GossipTestNode billing = this.network.join("billing@db1.example");
 		billing.leave();
-		begin();
+		discardEvents();
 		Instant now = this.service.getNode(BILLING).orElseThrow().lastHeardAt();
 		billing.suspect();
 		assertThat(this.service.getNode(BILLING).orElseThrow().lastHeardAt()).isEqualTo(now);
@@ -147,14 +147,14 @@ class GossipTestNetworkTests {
 	@Test
 	void whenNodeRestartsWithSameNameShouldBeDownThenUp() {
 		this.network.join("billing@db1.example", Map.of("version", "1"));
-		begin();
+		discardEvents();
 		this.network.join("billing@db1.example", Map.of("version", "2"));
 		assertThat(this.events.take()).startsWith("DOWN LINK_CLOSED", "UP");
 		assertThat(this.service.getNode(BILLING).orElseThrow().metadata()).containsEntry("version", "2");
 	}
 
 	@Test
-	void theApplicationSendsMessagesAndCallsTheNode() throws Exception {
+	void applicationShouldSendToAndCallSimulatedNode() throws Exception {
 		GossipTestNode billing = this.network.join("billing");
 		billing.register("prices",
 				(message) -> CompletableFuture.completedFuture("ACME".equals(message.body()) ? 42 : null));
@@ -189,7 +189,7 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void aCallThatHasNoHandlerFails() {
+	void whenNodeHasNoHandlerShouldFailCall() {
 		GossipTestNode billing = this.network.join("billing");
 		assertThatExceptionOfType(ExecutionException.class)
 			.isThrownBy(() -> this.service.getMessenger().call(billing.name(), "none", 1, TIMEOUT).get())
@@ -197,7 +197,7 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void theNodeSendsMessagesAndCallsTheApplication() throws Exception {
+	void simulatedNodeShouldSendToAndCallApplication() throws Exception {
 		List<GossipMessage> taken = new CopyOnWriteArrayList<>();
 		GossipMessageHandler handler = (message) -> {
 			taken.add(message);
@@ -216,7 +216,7 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void theEndpointShowsTheNodes() {
+	void endpointShouldListSimulatedNodes() {
 		this.network.join("billing@db1.example", Map.of("zone", "south"));
 		var cluster = this.endpoint.gossip().clusters().get("default");
 		assertThat(cluster.running()).isTrue();
@@ -239,7 +239,7 @@ class GossipTestNetworkTests {
 
 	@Test
 	void listenerShouldBeAbleToAddNodes() {
-		begin();
+		discardEvents();
 		this.events.onUp = () -> this.network.join("second");
 		this.network.join("first");
 		this.events.onUp = null;
@@ -247,7 +247,7 @@ class GossipTestNetworkTests {
 	}
 
 	@Test
-	void nodesThatWereClearedAreForgotten() {
+	void whenNetworkIsClearedShouldForgetNodesThatHaveLeft() {
 		GossipTestNode billing = this.network.join("billing");
 		billing.leave();
 		assertThat(this.service.getDiscovered()).containsExactly(billing.name());
@@ -259,13 +259,10 @@ class GossipTestNetworkTests {
 		return this.service.getNode(BILLING).orElseThrow().state();
 	}
 
-	private void begin() {
+	private void discardEvents() {
 		this.events.take();
 	}
 
-	/**
-	 * The application.
-	 */
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Application {
@@ -312,7 +309,7 @@ class GossipTestNetworkTests {
 		}
 
 		/**
-		 * Return the last node that came up, as it was then.
+		 * Return the node of the last up event.
 		 */
 		GossipNode up() {
 			return this.up;

@@ -14,7 +14,8 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests an application-defined network bean, which lets several contexts form a cluster.
+ * Tests for {@link AutoConfigureTestGossip} when the test defines its own
+ * {@link GossipTestNetwork} bean. A shared network lets several contexts form a cluster.
  */
 @SpringBootTest(webEnvironment = WebEnvironment.NONE)
 @AutoConfigureTestGossip
@@ -29,7 +30,7 @@ class OwnTestNetworkTests {
 	private GossipClusterService service;
 
 	@Test
-	void whenTestDefinesNetworkBeanShouldBackOff() {
+	void whenTestDefinesNetworkBeanShouldUseIt() {
 		assertThat(this.network).isSameAs(NETWORK);
 		GossipTestNode billing = NETWORK.join("billing");
 		assertThat(this.service.getConnected()).containsExactly(billing.name());

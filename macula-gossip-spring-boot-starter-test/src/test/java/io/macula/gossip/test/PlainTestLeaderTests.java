@@ -13,12 +13,15 @@ import org.springframework.context.annotation.Configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@link LeaderOnly} in a test that does not start the node.
+ */
 @SpringBootTest(properties = "macula.gossip.leader.enabled=true")
 @ExtendWith(OutputCaptureExtension.class)
 class PlainTestLeaderTests {
 
 	@Test
-	void whenALeaderOnlyMethodIsSkippedShouldNameTheTestSupportOnce(@Autowired Application application,
+	void whenALeaderOnlyMethodIsSkippedShouldLogOnceHowToRunItInTests(@Autowired Application application,
 			CapturedOutput output) {
 		application.report();
 		application.report();

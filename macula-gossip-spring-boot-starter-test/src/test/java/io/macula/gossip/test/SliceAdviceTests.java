@@ -16,12 +16,15 @@ import org.springframework.test.context.TestContextManager;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
+/**
+ * Tests for the advice that is logged when a test slice lacks one of the starter's beans.
+ */
 @ExtendWith(OutputCaptureExtension.class)
 class SliceAdviceTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { NeedsService.class, NeedsLeadership.class })
-	void whenASliceLacksABeanShouldNameBothAnnotations(Class<?> test, CapturedOutput output) {
+	void whenASliceLacksABeanShouldSuggestTestGossipOrMockitoBean(Class<?> test, CapturedOutput output) {
 		assertThatException().isThrownBy(() -> new TestContextManager(test).getTestContext().getApplicationContext());
 		assertThat(output).contains("a test slice does not load the starter", "@AutoConfigureTestGossip",
 				"@MockitoBean");

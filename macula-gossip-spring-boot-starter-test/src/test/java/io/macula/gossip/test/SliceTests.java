@@ -20,6 +20,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.then;
 
+/**
+ * Tests for {@link AutoConfigureTestGossip} in a test slice.
+ */
 @WebMvcTest(properties = { "spring.application.name=orders", "macula.gossip.secret=a long random text",
 		"macula.gossip.leader.enabled=true", "macula.gossip.cache.names=prices" })
 @AutoConfigureTestGossip
@@ -42,7 +45,7 @@ class SliceTests {
 	}
 
 	@Test
-	void featuresShouldWorkWithoutAFalseWarning(@Autowired Leadership leadership,
+	void leadershipAndEventsShouldWorkInASliceWithoutWarnings(@Autowired Leadership leadership,
 			@Autowired ClusterEventPublisher events, CapturedOutput output) {
 		this.network.grantLeadership();
 		events.publish(new Note("hello"));

@@ -16,6 +16,10 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for {@code macula.gossip.standalone=true}, alone and combined with the test
+ * annotations.
+ */
 @SpringBootTest(classes = StandaloneInTestsTests.Application.class,
 		properties = { "macula.gossip.standalone=true", "macula.gossip.secret=${UNSET_SECRET}" })
 class StandaloneInTestsTests {
@@ -27,7 +31,7 @@ class StandaloneInTestsTests {
 	}
 
 	@Test
-	void plainTestShouldRunTheServiceAndTheJob(ApplicationContext context) {
+	void whenTestHasNoGossipAnnotationShouldRunServiceAndLeaderOnlyJob(ApplicationContext context) {
 		assertThat(context.getBean(GossipClusterService.class).isRunning()).isTrue();
 		assertThat(runsJob(context)).isTrue();
 	}
@@ -52,7 +56,7 @@ class StandaloneInTestsTests {
 	class OnLoopback {
 
 		@Test
-		void serviceShouldUseSockets(@Autowired GossipClusterService cluster) {
+		void enableGossipShouldOverrideStandaloneAndUseLoopback(@Autowired GossipClusterService cluster) {
 			assertThat(cluster.isStandalone()).isFalse();
 			assertThat(cluster.getStatus().open()).isFalse();
 			assertThat(cluster.getStatus().interfaces()).singleElement()
@@ -66,7 +70,7 @@ class StandaloneInTestsTests {
 	class WithAMockedService {
 
 		@Test
-		void jobShouldRun(ApplicationContext context) {
+		void leaderOnlyJobShouldStillRun(ApplicationContext context) {
 			assertThat(runsJob(context)).isTrue();
 		}
 

@@ -77,9 +77,6 @@ class TestNetworkCombinationsTests {
 			.collect(Collectors.joining(","));
 	}
 
-	/**
-	 * An application without beans.
-	 */
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Application {

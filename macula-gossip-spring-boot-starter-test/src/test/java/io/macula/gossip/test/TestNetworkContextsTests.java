@@ -33,7 +33,7 @@ class TestNetworkContextsTests {
 		.withBean(GossipTestNetwork.class, () -> this.network);
 
 	@Test
-	void applicationsSeeEachOther() {
+	void applicationsShouldConnectAndExchangeMetadata() {
 		named("orders@one.example", this.contextRunner).run((first) -> {
 			GossipClusterService orders = first.getBean(GossipClusterService.class);
 			named("billing@two.example", this.contextRunner)
@@ -58,7 +58,7 @@ class TestNetworkContextsTests {
 	}
 
 	@Test
-	void applicationsCallEachOther() {
+	void applicationsShouldCallEachOther() {
 		named("orders@one.example", this.contextRunner)
 			.run((first) -> named("billing@two.example", this.contextRunner).run((second) -> {
 				this.network.advance(Duration.ofSeconds(1));
@@ -73,7 +73,7 @@ class TestNetworkContextsTests {
 	}
 
 	@Test
-	void anApplicationWithAnotherSecretIsRefused() {
+	void whenSecretsDifferShouldRefuseTheOtherApplication() {
 		named("orders@one.example", this.contextRunner).withPropertyValues("macula.gossip.secret=one").run((first) -> {
 			GossipClusterService orders = first.getBean(GossipClusterService.class);
 			named("billing@two.example", this.contextRunner).withPropertyValues("macula.gossip.secret=two")
@@ -86,7 +86,7 @@ class TestNetworkContextsTests {
 	}
 
 	@Test
-	void aNodeThatJoinedBeforeTheApplicationStartsIsUp() {
+	void whenNodeJoinedBeforeApplicationStartsShouldBeUp() {
 		GossipTestNode early = this.network.join("early");
 		named("orders@one.example", this.contextRunner).run((context) -> {
 			this.network.advance(Duration.ZERO);
@@ -95,7 +95,7 @@ class TestNetworkContextsTests {
 	}
 
 	@Test
-	void inHeartbeatModeNodesAreUpLeaveAndFallSilentAsTimePasses() {
+	void whenInHeartbeatModeShouldDetectJoinsLeavesAndSilentNodes() {
 		named("orders@one.example", this.contextRunner).withPropertyValues("macula.gossip.connection-mode=heartbeat")
 			.run((context) -> {
 				GossipClusterService orders = context.getBean(GossipClusterService.class);
@@ -111,7 +111,7 @@ class TestNetworkContextsTests {
 	}
 
 	@Test
-	void shouldOpenNoSockets() throws IOException {
+	void testNetworkShouldOpenNoSockets() throws IOException {
 		Path descriptors = Path.of("/proc/self/fd");
 		assumeThat(descriptors).exists();
 		long before = sockets(descriptors);

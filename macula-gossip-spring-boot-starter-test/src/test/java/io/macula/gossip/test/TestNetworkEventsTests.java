@@ -32,7 +32,7 @@ class TestNetworkEventsTests {
 	private ClusterEventPublisher events;
 
 	@Test
-	void whenASimulatedNodePublishesShouldHaveRunTheListener(@Autowired Application application) {
+	void whenASimulatedNodePublishesShouldRunTheListenerBeforeReturning(@Autowired Application application) {
 		GossipTestNode billing = this.network.join("billing");
 		billing.publish(new PriceChanged("ACME", 42));
 		assertThat(application.received).last().satisfies((envelope) -> {
@@ -43,7 +43,7 @@ class TestNetworkEventsTests {
 	}
 
 	@Test
-	void whenTheApplicationPublishesShouldRecordTheEventAndConfirmIt() {
+	void whenTheApplicationPublishesShouldRecordTheEventAndReportItAsDelivered() {
 		GossipTestNode other = this.network.join("other", "orders", Map.of());
 		this.network.join("billing", "billing", Map.of());
 		PublishResult result = this.events.publish(new PriceChanged("ACME", 7)).join();

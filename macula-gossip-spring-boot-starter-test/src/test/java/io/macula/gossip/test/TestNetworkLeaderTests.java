@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TestNetworkLeaderTests {
 
 	@Test
-	void whenGrantedShouldRunLeaderOnlyMethodsUntilRevoked(@Autowired GossipTestNetwork network,
+	void whenLeadershipIsGrantedShouldRunLeaderOnlyMethodsUntilRevoked(@Autowired GossipTestNetwork network,
 			@Autowired Application application, @Autowired Leadership leadership) {
 		application.job();
 		network.grantLeadership();

@@ -28,8 +28,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the in-memory network converts messages as a real one does, including
- * records with Jackson.
+ * Tests for messages on the {@link GossipTestNetwork}. It must convert them as a real
+ * network does, including records that need Jackson.
  */
 class TestNetworkMessagesTests {
 
@@ -83,7 +83,7 @@ class TestNetworkMessagesTests {
 	}
 
 	@Test
-	void whenCallbackJoinsResponsesShouldNotDeadlock() {
+	void whenCallbackWaitsForResponsesShouldNotDeadlock() {
 		this.contextRunner.run((context) -> {
 			GossipClusterService service = context.getBean(GossipClusterService.class);
 			GossipTestNode node = this.network.join("billing");
@@ -97,7 +97,7 @@ class TestNetworkMessagesTests {
 	}
 
 	@Test
-	void anErrorSaysWhichSideFailed() {
+	void whenCallFailsReasonShouldIdentifyRequestHandlerOrResponse() {
 		this.contextRunner.run((context) -> {
 			GossipClusterService service = context.getBean(GossipClusterService.class);
 			GossipTestNode node = this.network.join("billing");
@@ -109,7 +109,7 @@ class TestNetworkMessagesTests {
 	}
 
 	@Test
-	void anAssertionThatFailsInAHandlerFailsTheCall() {
+	void whenAssertionFailsInHandlerShouldFailCall() {
 		this.contextRunner.run((context) -> {
 			GossipClusterService service = context.getBean(GossipClusterService.class);
 			GossipTestNode node = this.network.join("billing");
