@@ -31,7 +31,8 @@ import static org.awaitility.Awaitility.await;
 class TwoNodesIT {
 
 	/**
-	 * Docker may run and still be unable to pull or start the images.
+	 * Skip the test unless Docker can start the base image. A running Docker daemon may
+	 * still be unable to pull or start it.
 	 */
 	@BeforeAll
 	@Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -53,7 +54,8 @@ class TwoNodesIT {
 	}
 
 	/**
-	 * Testcontainers would retry a failed pull for several minutes.
+	 * Pull the image directly, because Testcontainers would retry a failed pull for
+	 * several minutes.
 	 */
 	private static void pullIfMissing(String image) throws InterruptedException {
 		DockerClient docker = DockerClientFactory.instance().client();
