@@ -8,7 +8,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Prints the second of each run. It is a bean only where a test asks for it.
+ * A cron job that prints the epoch second of each run. The bean exists only if a test
+ * sets {@code job.cron}.
  */
 @Component
 @EnableScheduling
@@ -18,7 +19,7 @@ public class CronJob {
 	@LeaderOnly
 	@Scheduled(cron = "${job.cron}")
 	void run() {
-		// A scheduler may call slightly early
+		// The scheduler may start a run slightly early, so add 20 ms
 		System.out.println("Ran at " + (System.currentTimeMillis() + 20) / 1000);
 	}
 

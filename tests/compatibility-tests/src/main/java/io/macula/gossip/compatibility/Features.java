@@ -15,7 +15,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Uses what older releases lack, so it is a bean only where a test asks for it.
+ * HTTP endpoints that use cluster events and cache eviction. Older releases lack these
+ * features, so the bean exists only if a test sets {@code macula.gossip.cache.names}.
  */
 @RestController
 @EnableCaching

@@ -15,7 +15,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Answers other nodes' calls, and calls another node on request.
+ * An application that responds to calls from other nodes. A request to {@code /call}
+ * makes it call another node.
  */
 @SpringBootApplication
 @RestController
