@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The public API and the properties, compared with those of earlier releases.
+ * Tests that the public API and the properties stay compatible with earlier releases.
  */
 @Requires(Build.Baseline.class)
 class BaselineApiIntegrationTests {
@@ -46,20 +46,20 @@ class BaselineApiIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource("releases")
-	void apiIsSourceAndBinaryCompatible(Build release) {
+	void apiShouldBeSourceAndBinaryCompatible(Build release) {
 		List<JApiClass> types = compare(release, Build.CURRENT);
 		assertThat(types).hasSizeGreaterThan(60);
 		assertThat(incompatible(types)).as(() -> report(incompatible(types))).isEmpty();
 	}
 
 	@Test
-	void whenComparedBackwardsShouldFindRemovedMembers() {
+	void whenNewerAndOlderAreSwappedComparisonShouldReportRemovedMembers() {
 		assertThat(report(incompatible(compare(Build.CURRENT, Build.OLDER)))).contains("DEFAULT_PORT");
 	}
 
 	@ParameterizedTest
 	@MethodSource("releases")
-	void propertiesKeepTheirTypesAndDefaults(Build release) throws IOException {
+	void propertiesShouldKeepTheirTypesAndDefaults(Build release) throws IOException {
 		assertThat(properties(release)).hasSizeGreaterThan(30).isSubsetOf(properties(Build.CURRENT));
 	}
 
@@ -69,7 +69,8 @@ class BaselineApiIntegrationTests {
 		// Internal classes extend types of Spring Boot 4, which are not on this class
 		// path
 		options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
-		// Every implementation of the older interface has the method already
+		// Making an abstract method a default one is compatible, because existing
+		// implementations already have the method
 		options.addOverrideCompatibilityChange(new JarArchiveComparatorOptions.OverrideCompatibilityChange(
 				JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT, true, true, JApiSemanticVersionLevel.MINOR));
 		return new JarArchiveComparator(options).compare(archives(older), archives(newer))

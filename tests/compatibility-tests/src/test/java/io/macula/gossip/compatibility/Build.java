@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 record Build(Path directory, String springBoot, boolean encrypts) {
 
 	/**
-	 * Where the scripts in {@code .ci} keep what they install; see {@code .ci/paths}.
+	 * The directory into which the scripts in {@code .ci} install; see {@code .ci/paths}.
 	 */
 	static final Path CACHE = Project.ROOT.resolve(".ci/cache");
 
@@ -39,8 +39,8 @@ record Build(Path directory, String springBoot, boolean encrypts) {
 	static final Build BASELINE = RELEASES.get(0);
 
 	/**
-	 * The oldest release whose API is compared. It has no readiness, events, eviction or
-	 * leader.
+	 * The oldest release whose API is compared. It does not support readiness, cluster
+	 * events, cache eviction or leader election.
 	 */
 	static final Build OLDER = RELEASES.get(RELEASES.size() - 1);
 
@@ -56,7 +56,7 @@ record Build(Path directory, String springBoot, boolean encrypts) {
 	}
 
 	/**
-	 * The packaged earlier releases.
+	 * Requires the packaged earlier releases.
 	 */
 	static final class Baseline implements Need {
 

@@ -17,14 +17,15 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the first step of a migration on Spring Boot 3.5, whose Spring Cloud passes a
- * generic event to every listener.
+ * Tests for the starter next to the Eureka client on Spring Boot 3.5, as in the first
+ * step of a migration. That version of Spring Cloud passes an
+ * {@link InstanceRegisteredEvent} to every listener, whatever its type argument.
  */
 class EurekaOnSpringBoot3Tests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void whenAListenerWantsEurekasEventShouldGetOnlyThat(boolean eureka) {
+	void listenerForEurekaRegistrationShouldReceiveOnlyEurekaEvents(boolean eureka) {
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(QuoteApplication.class,
 				Listener.class)
 			.initializers((starting) -> starting.getBeanFactory().registerSingleton("network", new GossipTestNetwork()))

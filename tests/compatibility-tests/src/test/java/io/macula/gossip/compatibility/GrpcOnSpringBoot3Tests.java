@@ -19,6 +19,9 @@ import org.springframework.test.annotation.DirtiesContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for gRPC discovery on Spring Boot 3.5.
+ */
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
 		properties = { "spring.application.name=orders", "server.address=127.0.0.1",
 				"macula.gossip.discovery.host=127.0.0.1", "server.http2.enabled=true",

@@ -22,6 +22,9 @@ import org.springframework.context.annotation.Import;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for cluster events that contain Hibernate entities, on Spring Boot 3.5.
+ */
 @SpringBootTest(properties = "spring.application.name=orders")
 @AutoConfigureTestGossip
 @Import(Hibernate6Module.class)

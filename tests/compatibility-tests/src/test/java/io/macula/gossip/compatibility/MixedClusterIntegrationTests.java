@@ -17,13 +17,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for clusters whose nodes run different releases of the starter or of Spring Boot.
+ */
 @Timeout(180)
 class MixedClusterIntegrationTests {
 
 	private static final String QUOTE = "Quote[item=apples, at=1970-01-01T00:00:01Z, springBoot=";
 
 	@Test
-	void whenSpringBootVersionsDifferShouldLinkCallAndReport() throws Exception {
+	void whenSpringBootVersionsDifferShouldLinkCallAndServeActuatorEndpoints() throws Exception {
 		Node.Cluster cluster = new Node.Cluster(true);
 		try (Node boot3 = Node.onSpringBoot3(cluster, "--spring.application.name=orders",
 				"--management.endpoint.health.probes.enabled=true", "--macula.gossip.discovery.health-group=readiness");
@@ -112,7 +115,7 @@ class MixedClusterIntegrationTests {
 	}
 
 	/**
-	 * Each node has its own port, so multicast does not join them.
+	 * Each node has its own UDP port, so the nodes cannot find each other by multicast.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "true", "false" })
@@ -137,12 +140,12 @@ class MixedClusterIntegrationTests {
 	@Test
 	@Requires(Build.Baseline.class)
 	@Tag("slow")
-	void whenAnOlderNodeIsAmongThemEventsEvictionAndLeadershipShouldWorkAroundIt() throws Exception {
+	void whenOneNodeLacksEventsEvictionAndLeadershipOthersShouldStillUseThem() throws Exception {
 		Node.Cluster cluster = new Node.Cluster(true);
 		String[] features = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
 				"--macula.gossip.cache.names=prices" };
 		try (Node baseline = Node.of(Build.OLDER, cluster)) {
-			// It is the longest-serving instance
+			// The older node starts first, so it would be elected if it were a candidate
 			baseline.awaitStart();
 			try (Node first = Node.onSpringBoot3(cluster, features);
 					Node second = Node.onSpringBoot3(cluster, features)) {

@@ -132,7 +132,7 @@ final class Node implements AutoCloseable {
 	}
 
 	/**
-	 * What the nodes of one cluster share.
+	 * The settings that the nodes of one cluster share.
 	 */
 	record Cluster(int port, int epmdPort, boolean secured) {
 

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Programs that use the packaged jars in other ways than an executable Spring Boot jar.
+ * Tests for the packaged jars outside an executable Spring Boot jar: the core alone, on
+ * the module path, and merged into one directory.
  */
 class PackagingIntegrationTests {
 
@@ -81,7 +82,7 @@ class PackagingIntegrationTests {
 		compile(APPLICATION, "-p", modulePath, descriptor.toString());
 		assertStarts("none", "-p", withProgram(modulePath), "--add-modules", "ALL-DEFAULT,ALL-MODULE-PATH", "-m",
 				"app/app.Main");
-		// Maven builds the module path from these
+		// Maven builds the module path from these requires directives
 		assertThat(ModuleFinder.of(files(LIBRARY).toArray(Path[]::new))
 			.find("io.macula.gossip")
 			.orElseThrow()

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Replaces five instances of the baseline one at a time, while a cron job runs every
- * second.
+ * Tests a rolling upgrade from the baseline release. Five instances are replaced one at a
+ * time, while a cron job runs every second.
  */
 @Requires(Build.Baseline.class)
 @Requires(Unix.class)
@@ -38,13 +38,14 @@ class RollingUpgradeIntegrationTests {
 	}
 
 	@Test
-	void bothReleasesShouldAgreeOnOneLeaderWhicheverLeads() throws Exception {
+	void whenUpgradedOneAtATimeShouldKeepOneLeaderAndRepeatNoCronRun() throws Exception {
 		for (int i = 0; i < 5; i++) {
 			start(Build.BASELINE);
 		}
 		replaceLeader(Build.CURRENT);
 		replaceLeader(Build.CURRENT);
-		// This one still follows when the first new instance leads, and is replaced last
+		// This baseline instance is still a follower when the first upgraded instance
+		// leads. It is replaced last.
 		replaceLeader(Build.BASELINE);
 		replaceLeader(Build.CURRENT);
 		replaceLeader(Build.CURRENT);
@@ -68,7 +69,8 @@ class RollingUpgradeIntegrationTests {
 	}
 
 	private void start(Build build) throws Exception {
-		// The start of a JVM must not cost the lead on a busy machine
+		// The long probe timeout keeps the leader in place while another JVM starts on a
+		// busy machine
 		Node node = Node.of(build, this.cluster, "--spring.application.name=sample",
 				"--macula.gossip.leader.enabled=true", "--macula.gossip.failure-detection.probe-timeout=30s",
 				"--job.cron=* * * * * *");

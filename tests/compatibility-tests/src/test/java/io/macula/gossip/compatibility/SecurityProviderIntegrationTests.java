@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Links between JVMs with other security providers and crypto policies.
+ * Tests for links between JVMs that have different security providers or crypto policies.
  */
 @Timeout(180)
 @Tag("slow")
@@ -59,7 +59,7 @@ class SecurityProviderIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "bcprov-jdk18on,SSLv3", "bctls-jdk18on bcprov-jdk18on bcutil-jdk18on,SSLv3", "bc-fips,SSLv3",
 			"'',Ed25519", "'',TLSv1.3" })
-	void whenTheJvmCannotEncryptShouldLinkInClearAndNameTheFixes(String jars, String disabled) throws Exception {
+	void whenTheJvmCannotEncryptShouldLinkUnencryptedAndSuggestFixes(String jars, String disabled) throws Exception {
 		try (Node limited = start(jars, disabled)) {
 			limited.awaitLinkWith(ordinary);
 			assertThat(limited.<Boolean>read(CLUSTER, "$.members[0].encrypted")).isFalse();
@@ -95,7 +95,7 @@ class SecurityProviderIntegrationTests {
 	}
 
 	@Test
-	void whenBothCanEncryptButShareNoAlgorithmShouldReportTlsAndNotLinkInClear() throws Exception {
+	void whenNodesShareNoAlgorithmShouldReportTlsFailureAndNotLinkUnencrypted() throws Exception {
 		try (Node node = start("", "SSLv3", "-Djdk.tls.namedGroups=secp384r1")) {
 			node.awaitStart();
 			Awaitility.await()
@@ -107,7 +107,8 @@ class SecurityProviderIntegrationTests {
 	}
 
 	/**
-	 * Start a node that has the providers of some jars before those of the JDK.
+	 * Start a node that prefers the security providers in the given jars to those of the
+	 * JDK.
 	 */
 	private Node start(String jars, String disabledAlgorithm, String... options) throws IOException {
 		List<String> providers = Stream

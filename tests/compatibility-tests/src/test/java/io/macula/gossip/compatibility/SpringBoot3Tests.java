@@ -22,7 +22,7 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An application's test on Spring Boot 3.5, with the test starter.
+ * Tests for the starter and the test starter on Spring Boot 3.5.
  */
 @SpringBootTest(properties = { "macula.gossip.health.minimum-nodes=1", "macula.gossip.interval=2s ",
 		"macula.gossip.peers=10.0.0.7," })
@@ -30,7 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SpringBoot3Tests {
 
 	/**
-	 * Classes that a condition keeps from loading on Spring Boot 3.
+	 * Matches the classes that are never loaded on Spring Boot 3, because a condition
+	 * excludes them.
 	 */
 	private static final String ONLY_ON_SPRING_BOOT_4 = ".*GrpcServerMetadata|.*[.$](GossipHealthIndicator|GossipHealthContributorAutoConfiguration|SpringBoot4Configuration|bus|GossipBusAutoConfiguration|hazelcast)\\b.*";
 
@@ -41,7 +42,7 @@ class SpringBoot3Tests {
 	private GossipClusterService cluster;
 
 	@Test
-	void simulatedNodeCallsAHandlerWithARecord() {
+	void simulatedNodeShouldCallAHandlerWithARecord() {
 		GossipTestNode billing = this.network.join("billing");
 		QuoteApplication.Quote answer = billing
 			.call(this.cluster.getNodeName(), "quotes", new QuoteApplication.Quote("apples", Instant.EPOCH, ""),
@@ -52,14 +53,14 @@ class SpringBoot3Tests {
 	}
 
 	@Test
-	void healthFollowsMembership(@Autowired HealthEndpoint health) {
+	void whenMinimumNodesAreConnectedHealthShouldBeUp(@Autowired HealthEndpoint health) {
 		assertThat(health.healthForPath("gossip").getStatus().getCode()).isEqualTo("DOWN");
 		this.network.join("billing");
 		assertThat(health.healthForPath("gossip").getStatus().getCode()).isEqualTo("UP");
 	}
 
 	@Test
-	void loadBalancerFollowsReadiness(@Autowired LoadBalancerClient loadBalancer, @Autowired DiscoveryClient discovery,
+	void loadBalancerShouldChooseOnlyReadyInstances(@Autowired LoadBalancerClient loadBalancer, @Autowired DiscoveryClient discovery,
 			@Autowired HealthEndpoint health) {
 		URI uri = URI.create("http://127.0.0.1:7001");
 		GossipTestNode orders = this.network.addInstance("orders", uri);
@@ -71,11 +72,11 @@ class SpringBoot3Tests {
 	}
 
 	/**
-	 * The library is compiled with Spring Boot 4, so a newer method would fail only when
-	 * a user reaches it.
+	 * The library is compiled against Spring Boot 4. Without this test, a call to a
+	 * method that Spring Boot 3.5 lacks would fail only at run time.
 	 */
 	@Test
-	void everySpringMemberThatTheLibraryUsesExists() {
+	void everySpringMemberThatTheLibraryUsesShouldExist() {
 		List<JavaAccess<?>> accesses = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
 			.withImportOption((location) -> !location.contains("/gossip/testing/"))
 			.importPackages("io.macula.gossip")

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The sample on a Windows JDK under Wine, beside the sample on this JDK.
+ * Tests a cluster of two instances of the sample: one on a Windows JDK under Wine, and
+ * one on this JDK.
  */
 @Timeout(300)
 @Requires(WindowsIntegrationTests.WindowsJdk.class)
