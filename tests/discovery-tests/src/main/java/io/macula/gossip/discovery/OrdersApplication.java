@@ -11,8 +11,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Answers with its {@code label} property. With {@code --warm-up} it is not ready until a
- * line arrives on standard input.
+ * A service that responds with its {@code label} property. With {@code --warm-up}, it is
+ * not ready until a line arrives on standard input.
  */
 @EnableAutoConfiguration
 @RestController
