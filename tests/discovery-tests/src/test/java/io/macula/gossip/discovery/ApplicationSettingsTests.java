@@ -20,7 +20,8 @@ import org.springframework.core.annotation.Order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The endpoints and meters beside an application's own mapper and tags.
+ * Tests for the endpoints and meters in an application that customizes its JSON mapper
+ * and meter tags.
  */
 class ApplicationSettingsTests {
 
@@ -33,7 +34,7 @@ class ApplicationSettingsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "servlet", "reactive" })
-	void whenTheMapperHasDefaultTypingShouldNotChangeAnEndpoint(String type) {
+	void whenTheMapperHasDefaultTypingShouldNotAffectEndpointJson(String type) {
 		int port = Applications.port(this.applications.start("orders", Application.class,
 				"spring.main.web-application-type=" + type, "management.endpoints.web.exposure.include=*"));
 		for (String path : List.of("gossip", "gossip/default", "gossip/default/a@b", "gossiptargets",
@@ -45,7 +46,7 @@ class ApplicationSettingsTests {
 	}
 
 	@Test
-	void whenTheClusterTagIsRenamedShouldHaveTheCommonTagToo() {
+	void whenTheClusterTagIsRenamedShouldKeepTheApplicationsClusterTag() {
 		MeterRegistry meters = this.applications
 			.start("orders", Application.class, "management.metrics.tags.cluster=prod-eu")
 			.getBean(MeterRegistry.class);

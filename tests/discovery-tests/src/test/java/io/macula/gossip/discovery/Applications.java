@@ -17,7 +17,7 @@ import org.springframework.web.client.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Real applications in one cluster on the loopback interface.
+ * Starts real applications that form one cluster on the loopback interface.
  */
 final class Applications extends LoopbackApplications {
 

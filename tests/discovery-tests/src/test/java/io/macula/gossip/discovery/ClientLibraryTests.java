@@ -50,7 +50,8 @@ import org.springframework.web.service.registry.ImportHttpServices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The libraries that use discovery reach a real instance.
+ * Tests that HTTP clients, Spring Cloud Gateway and Spring Boot Admin reach a real
+ * instance through discovery.
  */
 @Tag("slow")
 class ClientLibraryTests {
@@ -75,42 +76,42 @@ class ClientLibraryTests {
 	}
 
 	@Test
-	void restClientReachesTheInstance() {
+	void restClientShouldReachTheInstance() {
 		RestClient client = caller.getBean(RestClient.Builder.class).build();
 		assertThat(client.get().uri("http://orders/label").retrieve().body(String.class)).isEqualTo("orders");
 	}
 
 	@Test
-	void webClientReachesTheInstance() {
+	void webClientShouldReachTheInstance() {
 		WebClient client = caller.getBean(WebClient.Builder.class).build();
 		assertThat(client.get().uri("http://orders/label").retrieve().bodyToMono(String.class).block())
 			.isEqualTo("orders");
 	}
 
 	@Test
-	void httpInterfaceReachesTheInstance() {
+	void httpInterfaceShouldReachTheInstance() {
 		assertThat(caller.getBean(OrdersExchange.class).label()).isEqualTo("orders");
 	}
 
 	@Test
-	void openFeignReachesTheInstance() {
+	void openFeignShouldReachTheInstance() {
 		assertThat(caller.getBean(OrdersFeignClient.class).label()).isEqualTo("orders");
 	}
 
 	@Test
-	void gatewayRoutesFollowTheCluster() {
+	void whenReadinessChangesGatewayShouldUpdateItsRoutes() {
 		try (ConfigurableApplicationContext gateway = applications.start("gateway", Gateway.class,
 				"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
 				"spring.cloud.gateway.server.webflux.discovery.locator.enabled=true")) {
-			awaitAnswer(gateway, "/orders/label", "200 orders");
+			awaitResponse(gateway, "/orders/label", "200 orders");
 			AvailabilityChangeEvent.publish(orders, ReadinessState.REFUSING_TRAFFIC);
 			try {
-				awaitAnswer(gateway, "/orders/label", "404");
+				awaitResponse(gateway, "/orders/label", "404");
 			}
 			finally {
 				AvailabilityChangeEvent.publish(orders, ReadinessState.ACCEPTING_TRAFFIC);
 			}
-			awaitAnswer(gateway, "/orders/label", "200 orders");
+			awaitResponse(gateway, "/orders/label", "200 orders");
 		}
 	}
 
@@ -121,17 +122,17 @@ class ClientLibraryTests {
 				"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
 				"spring.cloud.gateway.server.webflux.discovery.locator.enabled=" + (application == SlowGateway.class));
 				ConfigurableApplicationContext stock = applications.start("stock", OrdersApplication.class)) {
-			awaitAnswer(gateway, "/stock/label", "200");
+			awaitResponse(gateway, "/stock/label", "200");
 			AvailabilityChangeEvent.publish(stock, ReadinessState.REFUSING_TRAFFIC);
-			awaitAnswer(gateway, "/stock/label", "404");
+			awaitResponse(gateway, "/stock/label", "404");
 			CompletableFuture<Route> older = new CompletableFuture<>();
 			gateway.getBean(SlowGateway.class).nextRefresh.set(Mono.fromFuture(older));
 			gateway.publishEvent(new RefreshRoutesEvent(this));
 			AvailabilityChangeEvent.publish(stock, ReadinessState.ACCEPTING_TRAFFIC);
-			awaitAnswer(gateway, "/stock/label", "200");
-			assertThat(older.getNumberOfDependents()).as("waiting refreshes").isOne();
+			awaitResponse(gateway, "/stock/label", "200");
+			assertThat(older.getNumberOfDependents()).as("route refreshes that are still blocked").isOne();
 			older.complete(null);
-			awaitAnswer(gateway, "/stock/label", "200");
+			awaitResponse(gateway, "/stock/label", "200");
 		}
 	}
 
@@ -143,9 +144,9 @@ class ClientLibraryTests {
 				"spring.cloud.gateway.server.webflux.routes[0].uri=lb://stock",
 				"spring.cloud.gateway.server.webflux.routes[0].predicates[0]=Path=/label");
 				ConfigurableApplicationContext stock = applications.start("stock", OrdersApplication.class)) {
-			awaitAnswer(gateway, "/label", "200");
+			awaitResponse(gateway, "/label", "200");
 			AtomicInteger heartbeats = gateway.getBean(CountingGateway.class).heartbeats;
-			// The heartbeat for the join may still be on its way
+			// The heartbeat event for the join may not have been published yet
 			int limit = heartbeats.get() + 1;
 			Awaitility.await()
 				.during(Duration.ofSeconds(6))
@@ -167,8 +168,8 @@ class ClientLibraryTests {
 				ConfigurableApplicationContext admin = applications.start("admin", Admin.class)) {
 			Awaitility.await()
 				.until(() -> gateway.getBean(DiscoveryClient.class).getServices().contains("b\u00fccher_1."));
-			awaitAnswer(gateway, "/My-Orders/label", "200 spaced");
-			awaitAnswer(gateway, "/orders/label", "200 orders");
+			awaitResponse(gateway, "/My-Orders/label", "200 spaced");
+			awaitResponse(gateway, "/orders/label", "200 orders");
 			Awaitility.await().untilAsserted(() -> assertThat(healthUrls(admin, "orders")).hasSize(1));
 			assertThat(caller.getBean(OrdersFeignClient.class).label()).isEqualTo("orders");
 			assertThat(caller.getBean(DiscoveryClient.class).getInstances("My Orders")).hasSize(1);
@@ -176,7 +177,7 @@ class ClientLibraryTests {
 	}
 
 	@Test
-	void springBootAdminFollowsTheCluster() {
+	void whenInstancesJoinAndLeaveSpringBootAdminShouldUpdateItsList() {
 		try (ConfigurableApplicationContext admin = applications.start("admin", Admin.class)) {
 			String healthUrl = "http://127.0.0.1:%s/manage/health"
 				.formatted(orders.getEnvironment().getProperty("local.management.port"));
@@ -198,7 +199,7 @@ class ClientLibraryTests {
 					.formatted(service));
 	}
 
-	private static void awaitAnswer(ConfigurableApplicationContext server, String path, String start) {
+	private static void awaitResponse(ConfigurableApplicationContext server, String path, String start) {
 		Awaitility.await().untilAsserted(() -> assertThat(get(server, path)).startsWith(start));
 	}
 
@@ -277,7 +278,8 @@ class ClientLibraryTests {
 		private final AtomicReference<Mono<Route>> nextRefresh = new AtomicReference<>(Mono.empty());
 
 		/**
-		 * One of Gateway's own classes, so that it does not cause the repeats itself.
+		 * Uses one of Gateway's own locator classes, because a custom class would turn on
+		 * repeated heartbeat events by itself.
 		 */
 		@Bean
 		RouteLocator slowRoutes() {

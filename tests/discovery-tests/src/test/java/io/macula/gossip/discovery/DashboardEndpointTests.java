@@ -23,7 +23,8 @@ import org.springframework.web.client.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for where the dashboard is served. {@code sample-tests} opens it in a browser.
+ * Tests for the dashboard endpoint's exposure, paths and security. The
+ * {@code sample-tests} module opens the dashboard in a browser.
  */
 class DashboardEndpointTests {
 
@@ -46,7 +47,7 @@ class DashboardEndpointTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "servlet", "reactive" })
-	void whenOnAManagementPortUnderAnotherPathShouldServeEverything(String type) {
+	void whenManagementPortAndPathsAreCustomShouldServePageAssetsAndData(String type) {
 		ConfigurableApplicationContext context = this.applications.start("orders", OrdersApplication.class, EXPOSED,
 				"spring.main.web-application-type=" + type,
 				"spring.autoconfigure.exclude=org.springframework.boot.reactor.netty.autoconfigure.actuate.web.server.NettyReactiveManagementContextAutoConfiguration",

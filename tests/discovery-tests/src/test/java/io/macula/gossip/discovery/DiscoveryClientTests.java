@@ -38,6 +38,10 @@ import org.springframework.context.event.EventListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for the starter's {@link DiscoveryClient} and {@link ReactiveDiscoveryClient},
+ * with simulated instances.
+ */
 @SpringBootTest(classes = DiscoveryClientTests.Shop.class, webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
 		properties = { "spring.application.name=Shop",
 				"spring.cloud.discovery.client.simple.instances.billing[0].uri=http://127.0.0.1:7000" })
@@ -68,7 +72,7 @@ class DiscoveryClientTests {
 	private int port;
 
 	@Test
-	void whenLocalNodeIsReadyShouldListItInAnyCase(@Autowired Registration registration) {
+	void whenLocalNodeIsReadyShouldListItIgnoringNameCase(@Autowired Registration registration) {
 		assertThat(this.discovery.getInstances("SHOP")).singleElement().satisfies((instance) -> {
 			assertThat(instance.getInstanceId()).isEqualTo(this.cluster.getNodeName().value());
 			assertThat(instance.getServiceId()).isEqualTo("Shop");
@@ -87,7 +91,7 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void whenReadinessChangesShouldFollowInBothClients() {
+	void whenReadinessChangesShouldUpdateBlockingAndReactiveClients() {
 		GossipTestNode first = this.network.addInstance("orders", FIRST);
 		this.network.addInstance("Orders", SECOND);
 		assertListed(FIRST, SECOND);
@@ -106,7 +110,7 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void whenInstancesChangeShouldReachLoadBalancerAtOnce() {
+	void whenInstancesChangeLoadBalancerShouldSeeItAtOnce() {
 		assertThat(this.loadBalancer.choose("orders")).isNull();
 		GossipTestNode first = this.network.addInstance("orders", FIRST);
 		assertThat(this.loadBalancer.choose("orders").getUri()).isEqualTo(FIRST);
@@ -118,7 +122,7 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void whenAnotherClientKnowsTheServiceShouldStillCacheIt(@Autowired ApplicationContext context) {
+	void whenServiceComesFromAnotherDiscoveryClientShouldStillCacheIt(@Autowired ApplicationContext context) {
 		LoadBalancerCacheManager caches = context.getBean(LoadBalancerCacheManager.class);
 		assertThat(this.loadBalancer.choose("billing").getPort()).isEqualTo(7000);
 		assertThat(caches.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME).get("billing"))
@@ -126,7 +130,7 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void whenMetadataIsReplacedShouldStayAnInstance() {
+	void whenMetadataIsReplacedShouldStillListTheInstanceWithItsPort() {
 		this.cluster.updateMetadata(Map.of("zone", "north"));
 		ServiceInstance instance = this.discovery.getInstances("shop").get(0);
 		assertThat(instance.getPort()).isEqualTo(this.port);

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Turning discovery off, and running it beside the real Eureka client.
+ * Tests for the discovery properties, and for discovery next to the real Eureka client.
  */
 class DiscoverySettingsTests {
 
@@ -71,7 +71,7 @@ class DiscoverySettingsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "label=default order, eureka-instance.invalid", "macula.gossip.discovery.order=-1, 127.0.0.1" })
-	void whenEurekaKnowsTheServiceTooShouldGoByTheOrder(String property, String host) throws IOException {
+	void whenEurekaAlsoListsTheServiceShouldUseTheClientThatIsOrderedFirst(String property, String host) throws IOException {
 		HttpServer eureka = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		eureka.createContext("/", DiscoverySettingsTests::sendRegistry);
 		eureka.start();

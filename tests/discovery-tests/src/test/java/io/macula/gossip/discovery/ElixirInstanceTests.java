@@ -21,7 +21,7 @@ import org.springframework.web.client.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the Elixir example of the manual.
+ * Tests the Elixir example in {@code docs/discovery.md}.
  */
 @RequiresBeam
 class ElixirInstanceTests {
@@ -38,7 +38,7 @@ class ElixirInstanceTests {
 			""";
 
 	@Test
-	void whenElixirNodePublishesNameAndPortShouldBeCalled(@TempDir Path directory) throws Exception {
+	void whenElixirNodePublishesNameAndPortShouldReceiveLoadBalancedRequests(@TempDir Path directory) throws Exception {
 		String example = Pattern.compile("```elixir\\R(.*?)```", Pattern.DOTALL)
 			.matcher(Files.readString(Project.ROOT.resolve("docs/discovery.md")))
 			.results()

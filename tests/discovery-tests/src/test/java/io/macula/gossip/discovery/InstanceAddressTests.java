@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * What another node learns of an instance is where its servers really listen.
+ * Tests that an instance publishes the addresses on which its servers really listen.
  */
 class InstanceAddressTests {
 
@@ -144,7 +144,7 @@ class InstanceAddressTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenARefreshChangesOtherPropertiesShouldNameThemOnceWithoutTheirValues(@TempDir Path directory,
+	void whenARefreshChangesNonRefreshablePropertiesShouldLogTheirNamesOnceWithoutValues(@TempDir Path directory,
 			CapturedOutput output) throws IOException {
 		String unchanged = """
 				macula.gossip.accepted-secrets=${vault.next}

@@ -15,8 +15,8 @@ import org.springframework.web.client.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Calls {@code orders} from four threads, each with a pause of 10 ms, and records the
- * label that answered or the failure.
+ * Calls {@code orders} from four threads, with 10 ms between the calls of each thread.
+ * Records the responding label or the failure of each call.
  */
 final class Load implements AutoCloseable {
 
@@ -52,14 +52,13 @@ final class Load implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until 100 further calls in a row were answered by these instances, and by each
-	 * of them.
+	 * Wait for 100 consecutive new calls in which exactly these instances responded.
 	 */
 	void awaitAnswersOnlyFrom(String... labels) {
 		int start = outcomes().size();
 		Awaitility.await().atMost(1, TimeUnit.MINUTES).untilAsserted(() -> {
 			List<String> all = outcomes();
-			assertThat(all.size() - start).as("calls").isGreaterThanOrEqualTo(WINDOW);
+			assertThat(all.size() - start).as("calls made since the wait began").isGreaterThanOrEqualTo(WINDOW);
 			assertThat(Set.copyOf(all.subList(all.size() - WINDOW, all.size()))).containsExactlyInAnyOrder(labels);
 		});
 	}

@@ -45,7 +45,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for what applications that come from Eureka do.
+ * Tests for the features that applications rely on when they migrate from Eureka.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
@@ -93,14 +93,14 @@ class MigrationTests {
 	}
 
 	@Test
-	void whenARegistryHasAnotherNameShouldWarn(CapturedOutput output) {
+	void whenEurekaOrConsulHasAnotherServiceNameShouldWarn(CapturedOutput output) {
 		this.applications.start("orders", OrdersApplication.class, "spring.cloud.consul.discovery.serviceName=shop",
 				"eureka.instance.appname=store");
 		assertThat(output.getOut()).contains("as 'shop' (spring.cloud.consul", "as 'store' (eureka.instance.appname)");
 	}
 
 	@Test
-	void whenAListenerWantsEurekasEventShouldNotGetOurs() {
+	void listenerForEurekaRegistrationShouldNotReceiveGossipRegistration() {
 		EurekaListener listener = this.applications.start("orders", EurekaListener.class).getBean(EurekaListener.class);
 		assertThat(listener.seen).containsExactly("any");
 	}
@@ -128,7 +128,7 @@ class MigrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "blocking", "reactive" })
-	void whenABeanCallsWhileItIsCreatedShouldStartTheNodeAndWait(String client) {
+	void whenABeanCallsAServiceInItsConstructorShouldStartTheNodeAndWait(String client) {
 		ConfigurableApplicationContext orders = this.applications.start("orders", Orders.class);
 		int port = Loopback.freePort();
 		ConfigurableApplicationContext caller = this.applications.start("caller", EarlyCaller.class,
@@ -141,7 +141,7 @@ class MigrationTests {
 	}
 
 	@Test
-	void whenTheConfigServerIsToBeDiscoveredShouldReportWhatToSet() {
+	void whenConfigServerDiscoveryIsEnabledShouldFailAndSuggestAProperty() {
 		List<String> command = ChildProcess.java(OrdersApplication.class.getName(),
 				"--spring.cloud.config.enabled=true", "--spring.cloud.config.discovery.enabled=true",
 				"--spring.config.import=configserver:http://127.0.0.1:" + Loopback.freePort());
@@ -155,7 +155,7 @@ class MigrationTests {
 	}
 
 	@Test
-	void whenDeployedAsAWarShouldHaveTheContainersPathOrNameTheProperty(@TempDir Path directory, CapturedOutput output)
+	void whenDeployedAsAWarShouldPublishContextPathOrAskForThePortProperty(@TempDir Path directory, CapturedOutput output)
 			throws Exception {
 		DiscoveryClient discovery = this.applications.start("caller", Caller.class).getBean(DiscoveryClient.class);
 		int port = Loopback.freePort();

@@ -21,7 +21,8 @@ import org.springframework.web.client.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Real processes under real HTTP load, with the default settings and without retries.
+ * Tests for discovery while real processes restart or fail under HTTP load. They use the
+ * default settings and no retries.
  */
 @Requires(Unix.class)
 @Timeout(300)
@@ -40,7 +41,7 @@ class RestartIntegrationTests {
 	}
 
 	@Test
-	void whenThreeInstancesRestartInTurnShouldFailNoRequest() throws Exception {
+	void whenThreeInstancesRestartOneAtATimeShouldFailNoRequest() throws Exception {
 		List<String> labels = new ArrayList<>(List.of("old-0", "old-1", "old-2"));
 		List<ChildProcess> old = new ArrayList<>();
 		for (String label : labels) {
@@ -66,12 +67,12 @@ class RestartIntegrationTests {
 		Awaitility.await().atMost(START_UP).until(() -> cluster.getConnected().size() == 2);
 		try (Load load = loadOn(1)) {
 			load.awaitAnswersOnlyFrom("steady");
-			assertThat(load.distinctOutcomes()).as("while it warms up").containsOnly("steady");
+			assertThat(load.distinctOutcomes()).as("an instance that is warming up gets no requests").containsOnly("steady");
 			other.writeLine("ready");
 			load.awaitAnswersOnlyFrom("steady", "other");
 
 			other.signal("STOP");
-			assertThat(cluster.drain(Duration.ofMillis(200))).as("acknowledged by a frozen node").isFalse();
+			assertThat(cluster.drain(Duration.ofMillis(200))).as("a frozen node cannot acknowledge the drain").isFalse();
 			load.awaitAnswersOnlyFrom("steady");
 			other.signal("CONT");
 			load.awaitAnswersOnlyFrom("steady", "other");

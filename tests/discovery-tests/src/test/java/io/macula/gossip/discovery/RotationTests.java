@@ -26,7 +26,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Tests for taking an instance out of rotation. A steady instance runs beside it.
+ * Tests for taking an instance out of the load-balancing rotation. A second instance,
+ * labelled {@code steady}, always stays in rotation.
  */
 class RotationTests {
 
@@ -97,7 +98,7 @@ class RotationTests {
 	}
 
 	@Test
-	void whenRegistrationIsOffOnlyAnExplicitUpShouldPutTheInstanceIn() {
+	void whenRegistrationIsOffOnlyAnExplicitUpStatusShouldPutTheInstanceInRotation() {
 		try (ConfigurableApplicationContext green = start(WithDatabase.class, "macula.gossip.discovery.register=false",
 				"management.endpoints.web.exposure.include=*", "management.endpoints.access.default=unrestricted",
 				"macula.gossip.discovery.health-group=readiness", "macula.gossip.discovery.health-interval=100ms",

@@ -14,10 +14,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for discovery when the web server runs in a child context.
+ */
 class WebChildContextTests {
 
 	@Test
-	void whenOnlyAChildContextHasAWebServerRunningNodesShouldListIt() {
+	void whenOnlyAChildContextHasAWebServerOtherNodesShouldListIt() {
 		try (Applications applications = new Applications()) {
 			ApplicationContext caller = applications.start("caller", Plain.class);
 			ConfigurableApplicationContext parent = applications.start("orders", Plain.class,
