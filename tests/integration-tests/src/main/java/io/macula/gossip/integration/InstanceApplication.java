@@ -39,8 +39,8 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Obeys commands on standard input, and prints what happens in lines that start with
- * {@code > }. It stops when the input ends.
+ * An application that executes commands from standard input. It reports what happens in
+ * lines that start with {@code > }, and stops when the input ends.
  */
 @EnableAutoConfiguration
 @EnableCaching
@@ -61,11 +61,11 @@ public class InstanceApplication {
 			print("started " + context.getBean(GossipClusterService.class).getNodeName());
 			InstanceApplication application = context.getBean(InstanceApplication.class);
 			new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
-				.forEach((line) -> print("= " + application.obey(context, line.split(" "))));
+				.forEach((line) -> print("= " + application.execute(context, line.split(" "))));
 		}
 	}
 
-	private Object obey(ApplicationContext context, String[] words) {
+	private Object execute(ApplicationContext context, String[] words) {
 		return switch (words[0]) {
 			case "members" -> context.getBean(GossipClusterService.class).getTrustedNodes().size();
 			case "connected" -> context.getBean(GossipClusterService.class).getConnected().size();
@@ -198,7 +198,8 @@ public class InstanceApplication {
 	}
 
 	/**
-	 * Numbers its loads, so a test can see whether a value was cached.
+	 * Returns a new number for each cache miss, so a test can see whether a value was
+	 * cached.
 	 */
 	static class Prices {
 
