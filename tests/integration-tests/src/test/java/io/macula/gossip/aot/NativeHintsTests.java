@@ -23,7 +23,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks what Spring's AOT processing generates for {@link EveryFeature}.
+ * Tests for the code and native-image hints that Spring's AOT processing generates for
+ * {@link EveryFeature}.
  */
 class NativeHintsTests {
 
@@ -51,7 +52,7 @@ class NativeHintsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "beam", "bus", "cache", "cloud", "dashboard", "event", "grpc", "hazelcast", "leader" })
-	void applicationShouldUseTheFeature(String feature) {
+	void everyFeatureShouldHaveGeneratedSources(String feature) {
 		assertThat(directory.resolve("sources/io/macula/gossip/autoconfigure/" + feature)).isNotEmptyDirectory();
 	}
 
@@ -64,7 +65,7 @@ class NativeHintsTests {
 	@ParameterizedTest
 	@ValueSource(classes = { EveryFeature.Change.class, EveryFeature.OrderChange.class,
 			RefreshRemoteApplicationEvent.class, TransactionSynchronizationManager.class })
-	void typeShouldHaveAHint(Class<?> type) {
+	void reflectivelyUsedTypeShouldHaveAHint(Class<?> type) {
 		assertThat(read(type.getName(), "type")).hasSize(1);
 	}
 
@@ -76,14 +77,14 @@ class NativeHintsTests {
 			"org.hibernate.cache.jcache.internal.JCacheRegionFactory,getCacheManager",
 			"org.springframework.context.event.SimpleApplicationEventMulticaster,invokeListener",
 			"org.springframework.context.event.AbstractApplicationEventMulticaster,getApplicationListeners" })
-	void methodShouldHaveAHint(String type, String method) {
+	void reflectivelyUsedMethodShouldHaveAHint(String type, String method) {
 		assertThat(read(type.startsWith("$") ? APPLICATION + type : type, "methods[*].name")).contains(method);
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "org.springframework.cache.interceptor.SimpleKey,params", "org.ehcache.core.EhcacheBase,store",
 			"org.cache2k.core.WiredCache,writer" })
-	void fieldShouldHaveAHint(Class<?> type, String field) {
+	void reflectivelyUsedFieldShouldHaveAHint(Class<?> type, String field) {
 		assertThat(type).hasDeclaredFields(field);
 		assertThat(read(type.getName(), "fields[*].name")).contains(field);
 	}
@@ -94,7 +95,7 @@ class NativeHintsTests {
 	}
 
 	@Test
-	void gatewayShouldBeAbleToReadAnInstance() {
+	void serviceInstanceShouldHaveMethodHintsForGateway() {
 		assertThat(read(GossipServiceInstance.class.getName(), "allPublicMethods")).containsExactly(true);
 	}
 
