@@ -45,7 +45,9 @@ import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for what the converters do besides the results of the value contract.
+ * Tests for how each {@link GossipMessageConverter} treats an application's own classes:
+ * side effects, final fields and warnings. The value contract tests cover the converted
+ * values.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class ApplicationClassTests {
@@ -72,7 +74,7 @@ class ApplicationClassTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenAFinalFieldNeedsJacksonsContextShouldSetItAsJacksonDoes(GossipMessageConverter converter) {
+	void whenFinalFieldsHaveJacksonAnnotationsOrGenericsShouldSetThemAsJacksonDoes(GossipMessageConverter converter) {
 		String json = "{'shape':{'@type':'circle','radius':2},'price':1.5,'scale':2,'note':null,'ranks':{'b':1,'a':1}}";
 		Contextual copy = (Contextual) converter.read(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
 				Contextual.class);
@@ -105,7 +107,7 @@ class ApplicationClassTests {
 	}
 
 	@Test
-	void whenOneInstanceSendsAnEventOrAMessageShouldWarn(CapturedOutput output) {
+	void whenALoneInstanceSendsAnUnreadableClassShouldWarn(CapturedOutput output) {
 		try (Cluster cluster = new Cluster()) {
 			ApplicationContext context = cluster.start("orders", ApplicationListenerTests.Plain.class);
 			context.getBean(ClusterEventPublisher.class).publish(Built.builder().count(1).build());

@@ -41,8 +41,8 @@ import org.springframework.scheduling.annotation.EnableAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The starter's features beside listeners and multicasters that block, throw or have
- * stopped.
+ * Tests that the starter's features keep working when an application's listeners or
+ * multicaster block, throw or have stopped.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class ApplicationListenerTests {
@@ -91,7 +91,7 @@ class ApplicationListenerTests {
 	}
 
 	@Test
-	void whenAnAsyncListenersExecutorHasStoppedShouldCallTheOthersWithoutAnError(CapturedOutput output) {
+	void whenTheAsyncExecutorHasStoppedShouldCallOtherListenersWithoutAnError(CapturedOutput output) {
 		ConfigurableApplicationContext stopping = this.cluster.start("orders", Asynchronous.class,
 				"spring.task.execution.shutdown.await-termination=true",
 				"spring.task.execution.shutdown.await-termination-period=20s");

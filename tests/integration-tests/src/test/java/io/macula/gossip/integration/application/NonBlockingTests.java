@@ -46,8 +46,8 @@ import org.springframework.util.FileCopyUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Uses a running node from a Reactor thread under BlockHound, which needs a JVM of its
- * own.
+ * Tests that the API does not block a Reactor thread. BlockHound detects blocking calls,
+ * and needs a JVM of its own.
  */
 @Tag("slow")
 class NonBlockingTests {
@@ -73,7 +73,7 @@ class NonBlockingTests {
 
 		public static void main(String[] arguments) {
 			BlockHound.install((builder) -> builder.blockingMethodCallback((method) -> {
-				// Any thread can wait briefly for a lock
+				// A brief wait for a lock does not count as blocking
 				if (!waitsForALock() && blocked.add(current)) {
 					new BlockingOperationError(method).printStackTrace();
 				}
@@ -109,7 +109,8 @@ class NonBlockingTests {
 		}
 
 		/**
-		 * The load begins after Spring's eviction, and before its repeat.
+		 * Start a cache load after Spring has evicted the entry, and before the starter
+		 * repeats the eviction.
 		 */
 		private static CompletableFuture<?> evictDuringLoad(Program program) {
 			String currency = String.valueOf(System.nanoTime());

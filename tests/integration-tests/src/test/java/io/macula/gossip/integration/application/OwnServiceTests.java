@@ -36,7 +36,8 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * The features with an application's own {@link GossipClusterService}.
+ * Tests for caches, events and leadership when the application defines its own
+ * {@link GossipClusterService} bean.
  */
 @Tag("slow")
 class OwnServiceTests {
@@ -77,7 +78,7 @@ class OwnServiceTests {
 	}
 
 	@Test
-	void whenTheServiceChangesItsListInPlaceShouldAgreeOnOneLeader() {
+	void whenTheServiceMutatesItsNodeListInPlaceShouldAgreeOnOneLeader() {
 		String leader = "macula.gossip.leader.enabled=true";
 		ApplicationContext own = this.cluster.start("orders", WithOneList.class, leader);
 		Awaitility.await().until(own.getBean(Leadership.class)::isLeader);

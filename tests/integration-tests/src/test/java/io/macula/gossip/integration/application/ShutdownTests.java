@@ -66,7 +66,7 @@ class ShutdownTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "executor=pool", "spring.task.execution.shutdown.await-termination=true", "executor=simple" })
-	void whenATaskIsStillRunningShouldLeaveAfterIt(String executor) {
+	void whenAnAsyncTaskIsStillRunningShouldLeaveTheClusterAfterItEnds(String executor) {
 		ConfigurableApplicationContext stopping = this.cluster.start("orders", Application.class, CACHES, executor,
 				"spring.task.execution.shutdown.await-termination-period=20s");
 		ApplicationContext other = this.cluster.start("orders", Application.class, CACHES);
@@ -85,7 +85,7 @@ class ShutdownTests {
 	}
 
 	@Test
-	void whenTheNodeHasLeftShouldWarnAndFailTheResult(CapturedOutput output) {
+	void whenPublishingOrEvictingAfterLeavingShouldWarnAndFailThePublishResult(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start("orders", Application.class, CACHES);
 		context.getBean(GossipClusterService.class).stop();
 		assertThat(context.getBean(ClusterEventPublisher.class).publish(new Note("late"))).failsWithin(Duration.ZERO)
@@ -98,7 +98,7 @@ class ShutdownTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "event", "handler", "membership", "leader", "job" })
-	void whenClosedOnOneOfOurThreadsShouldNotInterruptIt(String closer) {
+	void whenContextIsClosedFromAListenerHandlerOrJobShouldNotInterruptThatThread(String closer) {
 		ApplicationContext other = this.cluster.start("orders", Application.class);
 		ConfigurableApplicationContext context = this.cluster.start("orders", Closer.class,
 				"macula.gossip.leader.enabled=true", "macula.gossip.interval=300ms");
@@ -118,7 +118,7 @@ class ShutdownTests {
 	}
 
 	@Test
-	void whenClosedShouldLeaveNoThread() {
+	void whenContextIsClosedShouldLeakNoThreads() {
 		Set<Thread> before = Thread.getAllStackTraces().keySet();
 		String[] features = { CACHES, "macula.gossip.leader.enabled=true", "spring.cloud.bus.enabled=true",
 				"macula.gossip.peers=localhost" };

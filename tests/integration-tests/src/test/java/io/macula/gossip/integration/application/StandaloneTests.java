@@ -47,8 +47,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Starts an application with every integration and the settings of production as a
- * cluster of one.
+ * Tests for standalone mode, in which an application is a cluster of one. The main test
+ * uses production settings and every integration.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StandaloneTests {
@@ -113,7 +113,7 @@ class StandaloneTests {
 	}
 
 	@Test
-	void portsShouldStayFree() throws IOException {
+	void standaloneNodeShouldBindNoPorts() throws IOException {
 		int port = Loopback.freePort();
 		ApplicationContext context = this.cluster.start("orders", Empty.class, "macula.gossip.standalone=true",
 				"macula.gossip.port=" + port, "macula.gossip.distribution.port=" + port);
@@ -126,14 +126,14 @@ class StandaloneTests {
 	}
 
 	@Test
-	void whenTheRoleOfTheInstanceIsUnresolvedShouldFailAtStartUp() {
+	void whenLeaderCandidatePlaceholderIsUnresolvedShouldFailAtStartUp() {
 		assertThatException().isThrownBy(() -> this.cluster.start("orders", Empty.class,
 				"macula.gossip.standalone=true", "macula.gossip.leader.candidate=${UNSET_ROLE}"))
 			.withStackTraceContaining("UNSET_ROLE");
 	}
 
 	@Test
-	void whenAServiceIgnoresThePropertyShouldWarnAndNotLeadAlone(CapturedOutput output) {
+	void whenACustomServiceIsNotStandaloneShouldWarnAndNotLead(CapturedOutput output) {
 		ApplicationContext context = this.cluster.startUnconnected("orders", OwnBuilder.class,
 				"macula.gossip.standalone=true");
 		assertThat(output).contains("the bean 'own' is not standalone");
