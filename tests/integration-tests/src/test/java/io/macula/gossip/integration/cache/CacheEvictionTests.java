@@ -47,7 +47,7 @@ class CacheEvictionTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenEnabledShouldLeaveManagersMetricsAndLoadBalancerAlone(boolean direct) {
+	void evictionShouldNotAffectCacheTypesMetricsOrTheLoadBalancerCache(boolean direct) {
 		start("macula.gossip.cache.direct-evictions=" + direct, "macula.gossip.cache.names=*",
 				"spring.cache.cache-names=prices", "spring.cache.caffeine.spec=recordStats", "spring.jmx.enabled=true",
 				"spring.jmx.unique-names=true", "management.endpoints.jmx.exposure.include=caches");

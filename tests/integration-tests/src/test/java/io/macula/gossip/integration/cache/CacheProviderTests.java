@@ -86,7 +86,7 @@ class CacheProviderTests {
 
 	@Test
 	@Requires(RedisServer.Installed.class)
-	void whenASharedStoreHasTheSameNameShouldNeverTouchIt(CapturedOutput output) throws Exception {
+	void whenARedisCacheHasTheSameNameShouldEvictOnlyTheLocalCache(CapturedOutput output) throws Exception {
 		try (RedisServer server = new RedisServer(Loopback.freePort())) {
 			start(WithRedis.class, PRICES, "redis=" + server.port(), "spring.jmx.enabled=true",
 					"spring.jmx.unique-names=true", "management.endpoints.jmx.exposure.include=gossip");
@@ -96,7 +96,7 @@ class CacheProviderTests {
 			cache(this.there).put("b", "local");
 			this.here.getBean(Prices.class).evict("a");
 			Awaitility.await().until(() -> cache(this.there).get("a") == null);
-			// It leaves without notice, as in a crash
+			// Stopping only the service looks like a crash to the other instance
 			this.here.getBean(GossipClusterService.class).stop();
 			Awaitility.await().until(() -> cache(this.there).get("b") == null);
 			Awaitility.await().during(Duration.ofMillis(300)).until(() -> redis(this.there).get("a") != null);
@@ -111,7 +111,7 @@ class CacheProviderTests {
 
 	@Test
 	@Requires(RedisServer.Installed.class)
-	void whenAListedCacheIsInRedisClusterCachesShouldEvictThere() throws Exception {
+	void whenAListedCacheIsInRedisExplicitEvictionShouldRemoveTheRedisEntry() throws Exception {
 		try (RedisServer server = new RedisServer(Loopback.freePort())) {
 			ApplicationContext context = this.cluster.start("orders", WithRedis.class, PRICES, "redis=" + server.port(),
 					"local=", "macula.gossip.cache.direct-evictions=true");
@@ -124,7 +124,7 @@ class CacheProviderTests {
 	}
 
 	@Test
-	void whenAStoreIsUnknownShouldSkipItOnceUnlessItIsNamed(CapturedOutput output) {
+	void whenAStoreIsUnknownShouldSkipItAndLogOnceUnlessItIsListedByName(CapturedOutput output) {
 		ApplicationContext wildcard = this.cluster.start("billing", WithUnknownStore.class, ALL);
 		wildcard.getBean(Prices.class).evict("a");
 		wildcard.getBean(Prices.class).evict("a");
@@ -183,7 +183,7 @@ class CacheProviderTests {
 			keys.forEach((other) -> cache(this.there).put(other, "local"));
 			this.here.getBean(Prices.class).evict(key);
 			Awaitility.await().until(() -> cache(this.there).get(key) == null);
-			assertThat(keys).as("after evicting %s", key)
+			assertThat(keys).as("entries that are gone after evicting %s", key)
 				.filteredOn((other) -> cache(this.there).get(other) == null)
 				.containsExactly(key);
 		}

@@ -26,7 +26,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.fail;
 
 /**
- * Tests for the manual's advice on a store for which Spring has no {@link Cache}.
+ * Tests the adapter recipe in {@code docs/caches.md} for Ehcache 2, for which Spring has
+ * no {@link Cache} implementation.
  */
 class Ehcache2RecipeTests {
 

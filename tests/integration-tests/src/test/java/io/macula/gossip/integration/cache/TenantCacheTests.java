@@ -28,6 +28,9 @@ import org.springframework.context.annotation.Import;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for eviction with cache managers that keep separate caches for each tenant.
+ */
 @ExtendWith(OutputCaptureExtension.class)
 class TenantCacheTests {
 
@@ -63,13 +66,14 @@ class TenantCacheTests {
 	}
 
 	@Test
-	void whenCachesAreListedShouldNotMultiplyThem(CapturedOutput output) {
+	void whenCoverageIsReadRepeatedlyShouldNotKeepCreatingPrefixedCaches(CapturedOutput output) {
 		ApplicationContext context = start(Prefixing.class, "*");
 		CacheManager manager = context.getBean(CacheManager.class);
 		context.getBean(Rates.class).get("EUR");
 		IntStream.range(0, 5).forEach((read) -> context.getBean(BroadcastCaches.class).coverage());
 		assertThat(manager.getCacheNames()).containsExactly("public:rates");
-		// Without an annotation, only a look-up shows that the manager changes names
+		// For a cache that no annotation names, the starter must look it up to detect
+		// that the manager adds a prefix
 		manager.getCache("direct");
 		IntStream.range(0, 5).forEach((read) -> context.getBean(BroadcastCaches.class).coverage());
 		assertThat(manager.getCacheNames()).hasSize(3);
