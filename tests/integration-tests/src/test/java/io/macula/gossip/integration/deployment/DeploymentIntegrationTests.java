@@ -24,9 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Deploys three instances of {@link Shop} on hosts of their own, and applies a seeded
- * sequence of changes and faults. Each kind occurs once, or repeatedly for
- * {@code -Dgossip.deployment.minutes}.
+ * Deploys three instances of {@link Shop} on separate hosts, and applies restarts and
+ * faults in a seeded random order. Each kind occurs once. With
+ * {@code -Dgossip.deployment.minutes}, they repeat for that long.
  */
 @Requires(Lan.Possible.class)
 @Tag("deployment")
@@ -40,7 +40,8 @@ class DeploymentIntegrationTests {
 			+ "INIT=create table if not exists price_change (item int)\\;create index if not exists items on price_change (item)";
 
 	/**
-	 * Longer than the clients' timeouts, so that requests of a fault have ended.
+	 * Longer than the HTTP clients' timeouts, so that requests that began during a fault
+	 * have ended.
 	 */
 	private static final Duration RECOVERY = Duration.ofSeconds(6);
 
@@ -59,20 +60,20 @@ class DeploymentIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 6, 1 })
 	@Timeout(value = 2, unit = TimeUnit.HOURS)
-	void whenInstancesRestartAndFailShouldLoseNothingInSilence(int schedulerThreads) throws Exception {
+	void whenInstancesRestartAndFailShouldLoseNoEventOrJobRunWithoutReportingIt(int schedulerThreads) throws Exception {
 		this.schedulerThreads = schedulerThreads;
 		long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("gossip.deployment.minutes", 0));
 		try (Lan hosts = new Lan(DATABASE_HOST); ChildProcess database = startDatabase(hosts)) {
 			this.lan = hosts;
 			database.awaitLine((line) -> line.contains("TCP server running"));
 			deploy();
-			assertConsistentOnceQuiet();
+			assertConsistentAfterWritesStop();
 			do {
 				List<Change> changes = new ArrayList<>(List.of(Change.values()));
 				Collections.shuffle(changes, this.random);
 				for (Change change : changes) {
 					apply(change);
-					assertConsistentOnceQuiet();
+					assertConsistentAfterWritesStop();
 				}
 			}
 			while (System.nanoTime() - end < 0);
@@ -106,7 +107,8 @@ class DeploymentIntegrationTests {
 	}
 
 	/**
-	 * Three JVMs that start at once can pause each other, which counts as a fault.
+	 * Start the instances. Three JVMs that start at once can stall each other, so this
+	 * period counts as a fault.
 	 */
 	private void deploy() throws InterruptedException {
 		long begun = System.nanoTime();
@@ -143,17 +145,17 @@ class DeploymentIntegrationTests {
 		inject(change, index);
 		awaitAgreement();
 		hold(RECOVERY);
-		// A request or a run may have begun just before
+		// A request or a job run may have begun just before the fault
 		this.history.fault(begun - TimeUnit.SECONDS.toNanos(1), System.nanoTime());
 	}
 
 	private void restart(int index) throws InterruptedException {
 		ShopProcess old = this.shops[index];
-		// Unlike Process.destroy, this leaves its output open
+		// Unlike Process.destroy, a signal leaves the process's output open
 		old.signal("TERM");
 		old.awaitExit();
 		List<ShopProcess> others = Stream.of(this.shops).filter((shop) -> shop != old).toList();
-		Awaitility.await("the last event of a stopped instance")
+		Awaitility.await("the others receive the stopped instance's last event or report it as missed")
 			.untilAsserted(() -> others.forEach((shop) -> History.assertUpToDate(shop, old)));
 		start(index);
 		awaitAgreement();
@@ -182,13 +184,13 @@ class DeploymentIntegrationTests {
 		this.lan.run("heal");
 	}
 
-	private void assertConsistentOnceQuiet() throws InterruptedException {
+	private void assertConsistentAfterWritesStop() throws InterruptedException {
 		for (ShopProcess shop : this.shops) {
 			shop.ask("quiet");
 		}
 		for (ShopProcess shop : this.shops) {
 			Awaitility.await().untilAsserted(() -> {
-				assertThat(shop.ask("stale")).as(() -> "stale entries\n" + shop.log()).isEqualTo("0");
+				assertThat(shop.ask("stale")).as(() -> "number of stale cache entries\n" + shop.log()).isEqualTo("0");
 				Stream.of(this.shops).forEach((sender) -> History.assertUpToDate(shop, sender));
 			});
 			this.history.count("cache entries compared", Shop.ITEMS);
@@ -214,8 +216,8 @@ class DeploymentIntegrationTests {
 			}
 		});
 		this.history.agreed();
-		// A new instance gets no events from before it joined, so it can be up to date
-		// only with a sender that has published since
+		// A new instance receives no events from before it joined. Each instance
+		// publishes once more, so that all have its latest event.
 		for (ShopProcess shop : this.shops) {
 			shop.ask("publish");
 		}

@@ -28,7 +28,7 @@ final class History {
 	private final List<ShopProcess> processes = new ArrayList<>();
 
 	/**
-	 * The times from the start of a fault until the cluster had recovered.
+	 * The periods from the start of each fault until the cluster had recovered.
 	 */
 	private final List<long[]> faults = new ArrayList<>();
 
@@ -41,7 +41,7 @@ final class History {
 	}
 
 	/**
-	 * Every instance is linked with the others now.
+	 * Record that all running instances are now linked with each other.
 	 */
 	void agreed() {
 		this.processes.forEach((process) -> this.joined.putIfAbsent(process, System.nanoTime()));
@@ -67,9 +67,9 @@ final class History {
 		for (ShopProcess process : this.processes) {
 			for (String[] request : process.reports("request", "request-failed")) {
 				long at = Long.parseLong(request[1]);
-				count(request[0] + (isOrderly(at, at) ? "" : " during faults"), 1);
-				assertThat(request[0].equals("request") || !isOrderly(at, at))
-					.as(() -> String.join(" ", request) + "\n" + process.log())
+				count(request[0] + (isFaultFree(at, at) ? "" : " during faults"), 1);
+				assertThat(request[0].equals("request") || !isFaultFree(at, at))
+					.as(() -> "requests fail only during a fault: " + String.join(" ", request) + "\n" + process.log())
 					.isTrue();
 			}
 		}
@@ -81,14 +81,14 @@ final class History {
 		for (int i = 1; i < runs.size(); i++) {
 			Run before = runs.get(i - 1);
 			Run run = runs.get(i);
-			if (!isOrderly(before.begin(), run.begin())) {
+			if (!isFaultFree(before.begin(), run.begin())) {
 				count("overlapping runs during faults", (run.begin() < before.end()) ? 1 : 0);
 			}
 			else if (run.process() != before.process()) {
 				long skipped = Math.max(0, Math.round((double) (run.begin() - before.begin()) / SECOND) - 1);
-				assertThat(run.begin()).as(() -> "overlap\n" + run.process().log()).isGreaterThan(before.end());
+				assertThat(run.begin()).as(() -> "a run starts only after the previous run has ended\n" + run.process().log()).isGreaterThan(before.end());
 
-				assertThat(skipped).as(() -> "skipped runs\n" + before.process().log() + run.process().log())
+				assertThat(skipped).as(() -> "runs skipped during a handover without a fault\n" + before.process().log() + run.process().log())
 					.isLessThanOrEqualTo(1);
 				count("orderly handovers", 1);
 				count("runs skipped in orderly handovers", skipped);
@@ -102,8 +102,8 @@ final class History {
 		for (int i = 1; i < runs.size(); i++) {
 			Run before = runs.get(i - 1);
 			Run run = runs.get(i);
-			if (isOrderly(before.begin(), run.begin())) {
-				assertThat(run.begin()).as(() -> "overlap\n" + run.process().log()).isGreaterThan(before.end());
+			if (isFaultFree(before.begin(), run.begin())) {
+				assertThat(run.begin()).as(() -> "a run starts only after the previous run has ended\n" + run.process().log()).isGreaterThan(before.end());
 				if (others.stream()
 					.anyMatch((other) -> other.process() != before.process() && other.begin() > before.begin()
 							&& other.begin() < before.end())) {
@@ -114,8 +114,8 @@ final class History {
 	}
 
 	/**
-	 * Check that the daily job ran once for each instance that led without having been
-	 * there for a run, and on no other.
+	 * Check the catch-up rule for the daily job. A new leader runs it once, unless it has
+	 * already run since that instance joined.
 	 */
 	void assertTheDailyJobFollowedTheRule() {
 		List<Run> runs = new ArrayList<>();
@@ -126,14 +126,14 @@ final class History {
 		count("daily runs", runs.size());
 		for (Run run : runs) {
 			long joined = this.joined.get(run.process());
-			assertThat(runs).as(() -> "repeated daily run\n" + run.process().log())
+			assertThat(runs).as(() -> "the daily job does not run again on an instance that saw an earlier run\n" + run.process().log())
 				.noneMatch((earlier) -> earlier.begin() > joined && earlier.begin() < run.begin()
-						&& isOrderly(earlier.begin(), earlier.begin()));
+						&& isFaultFree(earlier.begin(), earlier.begin()));
 		}
 		for (ShopProcess process : this.processes) {
 			assertThat(process.reports("job-end").size() < 2
 					|| runs.stream().anyMatch((run) -> run.begin() > process.startedAt()))
-				.as(() -> "missing daily run\n" + process.log())
+				.as(() -> "the daily job has run since this leader started\n" + process.log())
 				.isTrue();
 		}
 	}
@@ -152,7 +152,7 @@ final class History {
 	}
 
 	/**
-	 * Check that each gap in a sender's numbers was reported with its exact size.
+	 * Check that each gap in a sender's event numbers was reported with its exact size.
 	 */
 	void assertEveryEventWasReceivedOrReported() {
 		for (ShopProcess receiver : this.processes) {
@@ -164,7 +164,7 @@ final class History {
 					count("events reported as missed", value);
 				}
 				else {
-					assertThat(value).as(() -> "event from " + report[1] + "\n" + receiver.log())
+					assertThat(value).as(() -> "number of the next event from " + report[1] + "\n" + receiver.log())
 						.isEqualTo(next.getOrDefault(report[1], value));
 					next.put(report[1], value + 1);
 					count("events received", 1);
@@ -174,8 +174,8 @@ final class History {
 	}
 
 	/**
-	 * Check that a receiver has had, or has been told that it missed, a sender's last
-	 * event.
+	 * Check that the receiver has received the sender's last event, or has reported it as
+	 * missed.
 	 */
 	static void assertUpToDate(ShopProcess receiver, ShopProcess sender) {
 		String name = sender.name();
@@ -185,17 +185,18 @@ final class History {
 				last = Long.parseLong(report[2]) + (report[0].equals("missed") ? last : 0);
 			}
 		}
-		assertThat(last).as(() -> "last event from %s on %s\n%s".formatted(name, receiver.name(), receiver.log()))
+		assertThat(last).as(() -> "number of the last event from %s that %s received or reported as missed\n%s".formatted(name, receiver.name(), receiver.log()))
 			.isEqualTo(sender.reports("published").size());
 	}
 
-	private boolean isOrderly(long from, long to) {
+	private boolean isFaultFree(long from, long to) {
 		return this.faults.stream().noneMatch((fault) -> from <= fault[1] && to >= fault[0]);
 	}
 
 	/**
-	 * Check the seconds between the last run of a leader and the first of the next. A
-	 * fault may hit the first of them in the middle of a run, and delay the last.
+	 * Check that each cron run that was due between two leaders was reported as missed.
+	 * During a fault, the first and last second are exempt: the fault may interrupt the
+	 * old leader's run and delay the new leader's.
 	 */
 	void assertEveryMissedRunWasReported() {
 		Set<Long> reported = new HashSet<>();
@@ -215,14 +216,14 @@ final class History {
 		for (int i = 1; i < begins.size(); i++) {
 			Begin before = begins.get(i - 1);
 			Begin next = begins.get(i);
-			// As in plain Spring, no run is due during one that a pause has stretched
+			// As in plain Spring, no run is due while a paused run is still in progress
 			boolean stretched = runs.stream()
 				.anyMatch((run) -> run.begin() == before.at() && run.end() - run.begin() > SECOND);
 			if (before.process() != next.process() && !stretched) {
 				List<Long> ticks = next.process().printed("tick").stream().map(Long::valueOf).toList();
-				int margin = isOrderly(before.at(), next.at()) ? 0 : 1;
+				int margin = isFaultFree(before.at(), next.at()) ? 0 : 1;
 				assertThat(LongStream.range(before.second() + 1 + margin, next.second() - margin))
-					.as(() -> "missed runs\n" + next.process().log())
+					.as(() -> "each cron run that was missed between two leaders is reported\n" + next.process().log())
 					.allMatch((second) -> reported.contains(second)
 							|| (second > ticks.get(0) && !ticks.contains(second)));
 			}

@@ -66,10 +66,10 @@ public class Shop {
 		ApplicationContext context = SpringApplication.run(Shop.class, arguments);
 		print("started " + context.getBean(GossipClusterService.class).getNodeName());
 		new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
-			.forEach((command) -> print("= " + obey(context, command)));
+			.forEach((command) -> print("= " + execute(context, command)));
 	}
 
-	private static Object obey(ApplicationContext context, String command) {
+	private static Object execute(ApplicationContext context, String command) {
 		Prices prices = context.getBean(Prices.class);
 		return switch (command) {
 			case "ready" -> context.getBean(DiscoveryClient.class).getInstances("shop").size();
@@ -110,7 +110,8 @@ public class Shop {
 	}
 
 	/**
-	 * Shows the seconds that plain Spring skips, because the scheduler is busy.
+	 * Prints each second in which the scheduler is free. A missing second is one that
+	 * plain Spring would skip too.
 	 */
 	@Scheduled(cron = "* * * * * *")
 	void tick() {

@@ -8,7 +8,7 @@ import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Lan;
 
 /**
- * One life of a {@link Shop} on a host of a LAN.
+ * A process that runs {@link Shop} on a host of a simulated LAN.
  */
 final class ShopProcess extends ApplicationProcess {
 
@@ -40,7 +40,7 @@ final class ShopProcess extends ApplicationProcess {
 	}
 
 	/**
-	 * Return the words of each report of some kinds, in order.
+	 * Return the reports of the given kinds in order, each split into words.
 	 */
 	List<String[]> reports(String... kinds) {
 		return lines().stream()
