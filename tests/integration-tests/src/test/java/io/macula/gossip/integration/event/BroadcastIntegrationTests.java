@@ -80,7 +80,7 @@ class BroadcastIntegrationTests {
 		healthy.name();
 		sender.awaitAnswer("members", 3);
 
-		// 150 MB, against a heap of 128 MB
+		// The events total 150 MB, and the heap is 128 MB
 		long unreachable = flood(sender, 15000);
 		healthy.awaitAnswer("flooded", 15000);
 		assertThat(unreachable).isGreaterThan(14000);
@@ -94,7 +94,8 @@ class BroadcastIntegrationTests {
 			.untilAsserted(() -> assertThat(blocked.printed("missed")).containsExactly(String.valueOf(unreachable)));
 		assertThat(blocked.ask("flooded")).isEqualTo(String.valueOf(15000 - unreachable));
 
-		// It may have changed data without sending the eviction
+		// A crash clears the cache, because the sender may have changed data without
+		// sending the eviction
 		sender.kill();
 		blocked.awaitAnswer("price ACME", 3);
 	}

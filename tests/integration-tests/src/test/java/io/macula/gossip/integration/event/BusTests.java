@@ -121,7 +121,7 @@ class BusTests {
 	}
 
 	@Test
-	void whenTheClusterIsOpenShouldRefuseThemAlthoughEnabled() {
+	void whenTheClusterIsOpenShouldRefuseEnvironmentChangesAndShutdownEvenIfEnabled() {
 		ApplicationContext sender = start("orders", "macula.gossip.secret");
 		ApplicationContext open = start("billing", "macula.gossip.secret", "spring.cloud.bus.env.enabled=true",
 				"spring.cloud.bus.shutdown.enabled=true");
@@ -139,7 +139,7 @@ class BusTests {
 	}
 
 	@Test
-	void whenAnAcknowledgementArrivesShouldNotReadIt() {
+	void whenAnAcknowledgementArrivesShouldCountItAsUnknown() {
 		ApplicationContext sender = start("orders");
 		ApplicationContext receiver = start("billing");
 		byte[] json = "{\"type\":\"AckRemoteApplicationEvent\",\"event\":\"java.lang.String\"}"
@@ -165,7 +165,7 @@ class BusTests {
 	}
 
 	@Test
-	void whenExcludedByTheirFormerNamesShouldBackOff() {
+	void whenAutoConfigurationsAreExcludedByTheirFormerNamesShouldBackOff() {
 		String former = "io.macula.gossip.autoconfigure.event.Gossip";
 		ApplicationContext context = start("orders", "macula.gossip.cache.names=prices",
 				"spring.autoconfigure.exclude=" + former + "BusAutoConfiguration," + former + "CacheAutoConfiguration",

@@ -73,7 +73,8 @@ class ClusterEventTests {
 		ApplicationContext billing = this.cluster.start("billing", Prices.class);
 		ClusterEventPublisher events = sender.getBean(ClusterEventPublisher.class);
 
-		// More than a mailbox holds, without waiting
+		// Publish more events than a handler's mailbox holds, without waiting for the
+		// results
 		List<PriceChanged> burst = IntStream.range(0, 5000)
 			.mapToObj((cents) -> new PriceChanged("own", cents))
 			.toList();
@@ -146,7 +147,7 @@ class ClusterEventTests {
 	}
 
 	@Test
-	void whenTheSenderStopsAtOnceShouldStillDeliver() {
+	void whenTheSenderStopsRightAfterPublishingShouldStillDeliver() {
 		ConfigurableApplicationContext sender = this.cluster.start("orders", Prices.class);
 		ApplicationContext other = this.cluster.start("orders", Prices.class);
 		IntStream.range(0, 2000)

@@ -27,7 +27,7 @@ import org.springframework.core.ResolvableTypeProvider;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for how cluster events find their types and listeners.
+ * Tests for how cluster events are deserialized and matched to listeners.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class EventConversionTests {

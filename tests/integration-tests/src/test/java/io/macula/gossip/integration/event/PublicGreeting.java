@@ -4,7 +4,8 @@ import org.springframework.cloud.bus.event.Destination;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 
 /**
- * A bus event with the usual two constructors.
+ * A bus event with the usual public constructors: one without arguments, and one that
+ * takes the source.
  */
 public class PublicGreeting extends RemoteApplicationEvent {
 

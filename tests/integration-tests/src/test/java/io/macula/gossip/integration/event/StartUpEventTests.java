@@ -33,8 +33,9 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for what is published before an instance has found the others. The receiver's
- * node is started by the test, which makes the first link as late as the test needs.
+ * Tests for events and evictions that are published before an instance has found the
+ * others. Each test can start the receiver's node itself, to control when the first link
+ * is established.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StartUpEventTests {
@@ -80,7 +81,7 @@ class StartUpEventTests {
 	}
 
 	@Test
-	void whenMoreIsPublishedThanCanBeHeldShouldReportTheRestAsMissed(CapturedOutput output) {
+	void whenTheBufferOverflowsWhileJoiningShouldReportTheRestAsMissed(CapturedOutput output) {
 		ApplicationContext receiver = stoppedReceiver();
 		ClusterEventPublisher events = this.cluster.startUnconnected("orders", Receiver.class, INTERVAL)
 			.getBean(ClusterEventPublisher.class);
@@ -92,7 +93,7 @@ class StartUpEventTests {
 	}
 
 	@Test
-	void whenAnInstanceStaysAloneShouldCompleteTheFutureAndKeepNothingForLaterOnes() {
+	void whenAnInstanceStaysAloneShouldCompleteTheFutureAndNotReplayToLaterInstances() {
 		ApplicationContext alone = this.cluster.start("orders", Task.class, CACHES, "macula.gossip.interval=300ms");
 		assertThat(alone.getBean(Task.class).result.join()).isEqualTo(new PublishResult(List.of(), List.of()));
 		Receiver later = this.cluster.start("orders", Receiver.class, "macula.gossip.interval=300ms")

@@ -40,7 +40,7 @@ import org.springframework.web.socket.server.support.DefaultHandshakeHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the manual's recipe for STOMP, with clients on two instances.
+ * Tests the STOMP recipe in {@code docs/events.md}, with clients on two instances.
  */
 @Tag("slow")
 class StompTests {
@@ -107,7 +107,8 @@ class StompTests {
 		this.sessions.add(session);
 		session.subscribe("/user/queue/orders", handler);
 		session.subscribe("/topic/prices", handler);
-		// The simple broker sends no receipts, but takes a session's frames in order
+		// The simple broker sends no receipts, but it handles a session's frames in
+		// order. Receiving this message therefore confirms both subscriptions.
 		session.send("/topic/prices", "subscribed".getBytes(StandardCharsets.UTF_8));
 		Awaitility.await().until(() -> received.remove("subscribed"));
 		return received;

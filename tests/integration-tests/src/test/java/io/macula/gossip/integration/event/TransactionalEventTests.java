@@ -45,7 +45,7 @@ class TransactionalEventTests {
 	}
 
 	@Test
-	void whenPublishedAfterACommitShouldStoreTheListenersRowEverywhere(CapturedOutput output) {
+	void whenPublishedAfterACommitListenersShouldWriteToTheDatabaseOnEveryInstance(CapturedOutput output) {
 		ApplicationContext sender = start();
 		ApplicationContext other = start();
 		sender.getBean(Orders.class).place("after-commit");
