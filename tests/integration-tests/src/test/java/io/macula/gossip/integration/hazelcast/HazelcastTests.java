@@ -68,8 +68,8 @@ class HazelcastTests {
 			.containsExactly(3, 3, 3, 1);
 		assertThat(plain.getBean(CacheManager.class)).isNotNull();
 
-		// The early start loses no event, reports no readiness, and publishes the web
-		// server's port later
+		// Hazelcast starts the node early. The application must still get every event,
+		// must not be ready yet, and must publish its HTTP port later.
 		assertThat(file.getBean(Application.class).up).contains(Cluster.name(plain));
 		assertThat(bean.getBean(WithConfigBean.class).earlyState).isEqualTo("running, not ready");
 		assertThat(plain.getBean(GossipClusterService.class).getNode(Cluster.name(bean)).orElseThrow().metadata())
@@ -96,7 +96,7 @@ class HazelcastTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenAnotherJoinMethodIsEnabledShouldReportWhatToTurnOff(CapturedOutput output) throws Exception {
+	void whenAnotherJoinMethodIsEnabledShouldFailAndNameTheSettingToTurnOff(CapturedOutput output) throws Exception {
 		String file = file("network: { join: { tcp-ip: { enabled: true, member-list: [127.0.0.1] } } }");
 		assertThatThrownBy(() -> this.cluster.start("orders", Application.class, ENABLED, file))
 			.hasRootCauseInstanceOf(GossipConfigurationException.class);
@@ -104,7 +104,7 @@ class HazelcastTests {
 	}
 
 	@Test
-	void whenStartUpFailsAfterTheEarlyStartShouldLeaveTheCluster() {
+	void whenStartUpFailsAfterHazelcastStartedTheNodeShouldLeaveTheCluster() {
 		GossipClusterService witness = this.cluster.start("witness", Application.class)
 			.getBean(GossipClusterService.class);
 		assertThatThrownBy(() -> this.cluster.start("orders", Failing.class, ENABLED))

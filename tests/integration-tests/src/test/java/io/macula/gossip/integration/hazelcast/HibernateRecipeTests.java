@@ -81,7 +81,7 @@ class HibernateRecipeTests {
 		Label label = new Label();
 		label.id = id;
 		this.there.inTransaction((session) -> session.persist(label));
-		Awaitility.await("a read from the cache").until(() -> {
+		Awaitility.await("the entity is read from the second-level cache").until(() -> {
 			this.there.getStatistics().clear();
 			return read(id).equals("old [a]") && this.there.getStatistics().getPrepareStatementCount() == 0;
 		});
@@ -97,7 +97,8 @@ class HibernateRecipeTests {
 	}
 
 	/**
-	 * The members of one JVM need different names.
+	 * Start an instance with the documented configuration. The member is renamed, because
+	 * Hazelcast members in one JVM need different names.
 	 */
 	private SessionFactory instance(Path directory, String name) throws IOException {
 		List<String> recipe = Pattern.compile("(?s)```yaml\\R(.*?)```")
