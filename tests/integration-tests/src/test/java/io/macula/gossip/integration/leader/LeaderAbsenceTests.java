@@ -45,7 +45,7 @@ class LeaderAbsenceTests {
 	}
 
 	@Test
-	void whenAGrantedListenerWaitsForTheRevokedOneShouldHandOverAndNameIt(CapturedOutput output) {
+	void whenAGrantedListenerBlocksShouldHandOverAndLogTheListener(CapturedOutput output) {
 		ApplicationContext first = this.cluster.start("orders", Looping.class, LEADER);
 		Awaitility.await().until(first.getBean(Leadership.class)::isLeader);
 		Leadership second = this.cluster.start("orders", Plain.class, LEADER).getBean(Leadership.class);
@@ -57,7 +57,7 @@ class LeaderAbsenceTests {
 	}
 
 	@Test
-	void whenAnInstanceWithoutAnEnvironmentLinksTwoEachShouldHaveItsOwnLeader() {
+	void whenAnInstanceLinksTwoEnvironmentsEachShouldHaveItsOwnLeader() {
 		Leadership staging = start("macula.gossip.environment=staging");
 		Awaitility.await().until(staging::isLeader);
 		Leadership between = start();

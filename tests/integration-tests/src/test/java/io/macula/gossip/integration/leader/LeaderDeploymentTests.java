@@ -101,7 +101,7 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void whenABeanWasRefreshedShouldCatchUpOneRunOnTheLiveBeanAndReleaseTheOthers() {
+	void whenABeanWasRefreshedShouldCatchUpOnTheCurrentBeanAndNotRetainOldOnes() {
 		ConfigurableApplicationContext first = start(RefreshedJob.class, "first");
 		Awaitility.await().until(() -> runs.size() == 1);
 		ApplicationContext second = start(RefreshedJob.class, "second");

@@ -56,7 +56,7 @@ class LeaderIntegrationTests {
 			.sorted(Comparator.comparingLong((run) -> run[0]))
 			.toList();
 		for (int i = 1; i < runs.size(); i++) {
-			assertThat(runs.get(i)[0]).as("start of run %d", i).isGreaterThan(runs.get(i - 1)[1]);
+			assertThat(runs.get(i)[0]).as("run %d starts after the previous run has ended", i).isGreaterThan(runs.get(i - 1)[1]);
 		}
 		assertThat(runs(fourth)).isEmpty();
 
@@ -97,7 +97,7 @@ class LeaderIntegrationTests {
 	}
 
 	/**
-	 * Start an instance, and wait until it has queued behind the leader.
+	 * Start an instance, and wait until it is a stable follower of the leader.
 	 */
 	private Instance follower(Instance leader) {
 		Instance instance = this.cluster.launch(LEADER);

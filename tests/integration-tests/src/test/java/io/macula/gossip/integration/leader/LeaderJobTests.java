@@ -66,7 +66,7 @@ class LeaderJobTests {
 	}
 
 	@Test
-	void whenTheNextRunIsDueWhileOneIsCaughtUpShouldNotOverlap() {
+	void whenTheNextRunIsDueDuringACatchUpRunShouldNotOverlap() {
 		SlowJob job = this.cluster.start("orders", SlowJob.class, LEADER, "spring.task.scheduling.pool.size=4")
 			.getBean(SlowJob.class);
 		Awaitility.await().until(() -> job.log().size() >= 4);
@@ -74,10 +74,11 @@ class LeaderJobTests {
 	}
 
 	/**
-	 * With this interval, a newcomer that listened for the others would take a minute.
+	 * With an interval of 30 s, the new instance would need a minute if it waited for its
+	 * joining period to end.
 	 */
 	@Test
-	void whenTheLeaderStopsSoonAfterANewcomerStartedShouldHandOverWithoutListening() {
+	void whenTheLeaderStopsWhileItsSuccessorIsJoiningShouldHandOverAtOnce() {
 		ConfigurableApplicationContext first = this.cluster.start("orders", Jobs.class, LEADER);
 		Awaitility.await().until(first.getBean(Leadership.class)::isLeader);
 		Leadership second = this.cluster.start("orders", Jobs.class, LEADER, "macula.gossip.interval=30s")

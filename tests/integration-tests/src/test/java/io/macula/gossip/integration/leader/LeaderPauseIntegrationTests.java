@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Pauses processes whose timeouts have been raised.
+ * Tests for leadership while a process is paused, with default and with raised failure
+ * detection timeouts.
  */
 @Tag("slow")
 @Requires(Unix.class)
@@ -25,7 +26,7 @@ class LeaderPauseIntegrationTests {
 
 	private static final String LEADER = "macula.gossip.leader.enabled=true";
 
-	private static final String RAISED = "macula.gossip.failure-detection.probe-timeout=5m";
+	private static final String LONG_PROBE_TIMEOUT = "macula.gossip.failure-detection.probe-timeout=5m";
 
 	private final Cluster cluster = new Cluster();
 
@@ -39,9 +40,9 @@ class LeaderPauseIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { LEADER, LEADER + " " + RAISED + " macula.gossip.distribution.tick-time=6s" })
-	void whenAFollowerFindsItsLinkClosedShouldNotLead(String settingsOfLeader) {
-		start(settingsOfLeader.split(" "), LEADER, RAISED);
+	@ValueSource(strings = { LEADER, LEADER + " " + LONG_PROBE_TIMEOUT + " macula.gossip.distribution.tick-time=6s" })
+	void whenAPausedFollowerResumesWithItsLinkClosedShouldNotLead(String settingsOfLeader) {
+		start(settingsOfLeader.split(" "), LEADER, LONG_PROBE_TIMEOUT);
 		this.follower.signal("STOP");
 		this.leader.awaitAnswer("members", 1);
 		this.follower.signal("CONT");
@@ -52,21 +53,21 @@ class LeaderPauseIntegrationTests {
 	}
 
 	@Test
-	void whenALeaderFindsItsLinkClosedShouldStartNothing() {
-		start(new String[] { LEADER, RAISED }, LEADER);
+	void whenAPausedLeaderResumesWithItsLinkClosedShouldStartNoJob() {
+		start(new String[] { LEADER, LONG_PROBE_TIMEOUT }, LEADER);
 		this.leader.signal("STOP");
 		this.follower.awaitAnswer("leader", this.follower.name());
 		int runs = this.leader.printed("job").size();
 		this.leader.signal("CONT");
 		this.leader.awaitAnswer("leader", this.follower.name());
 		assertThat(this.leader.printed("released")).isEmpty();
-		// The run that was paused continues
+		// Only the run that was in progress during the pause may finish
 		Awaitility.await().during(Duration.ofSeconds(1)).until(() -> this.leader.printed("job").size() <= runs + 1);
 	}
 
 	@Test
-	void whenALeadersLinkSurvivesShouldKeepTheLead() {
-		start(new String[] { LEADER, RAISED }, LEADER, RAISED);
+	void whenAPausedLeaderResumesWithItsLinkOpenShouldStayLeader() {
+		start(new String[] { LEADER, LONG_PROBE_TIMEOUT }, LEADER, LONG_PROBE_TIMEOUT);
 		this.leader.signal("STOP");
 		Awaitility.await().during(Duration.ofSeconds(7)).until(() -> this.follower.ask("members").equals("2"));
 		int runs = this.leader.printed("job").size();
@@ -76,7 +77,7 @@ class LeaderPauseIntegrationTests {
 	}
 
 	@Test
-	void whenALeaderStallsBeforeItTakesAFrozenFollowerDownShouldKeepTheLead() {
+	void whenALeaderPausesBeforeDetectingAFrozenFollowerShouldStayLeader() {
 		start(new String[] { LEADER }, LEADER);
 		this.follower.signal("STOP");
 		Awaitility.await()
@@ -92,13 +93,13 @@ class LeaderPauseIntegrationTests {
 	}
 
 	/**
-	 * {@code -Dgossip.test.stops} sets the number of stops.
+	 * {@code -Dgossip.test.stops} sets how many followers are stopped.
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	@Timeout(1200)
-	void whenAFollowerStopsDuringTheLeadersPauseShouldKeepTheLead(boolean traffic) throws InterruptedException {
-		this.leader = this.cluster.launch(LEADER, RAISED);
+	void whenAFollowerStopsWhileTheLeaderIsPausedShouldKeepTheLeader(boolean traffic) throws InterruptedException {
+		this.leader = this.cluster.launch(LEADER, LONG_PROBE_TIMEOUT);
 		this.leader.awaitAnswer("leader", this.leader.name());
 		if (traffic) {
 			this.leader.ask("chatter");
@@ -119,7 +120,7 @@ class LeaderPauseIntegrationTests {
 			Awaitility.await()
 				.until(() -> this.leader.printed("down").size() == stops
 						&& this.leader.printed("job").size() > runs + 1);
-			assertThat(this.leader.printed("down")).as("graceful").containsOnly("true");
+			assertThat(this.leader.printed("down")).as("each stopped follower is reported as a graceful departure").containsOnly("true");
 			assertThat(this.leader.log()).doesNotContain("no longer the leader");
 		}
 	}

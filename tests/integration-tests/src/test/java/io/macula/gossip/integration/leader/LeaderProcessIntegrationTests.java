@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Leadership when a process exits by itself, restarts, or gets a new address.
+ * Tests for leadership when a process exits by itself, restarts, or gets a new address.
  */
 @Tag("slow")
 class LeaderProcessIntegrationTests {
@@ -25,14 +25,14 @@ class LeaderProcessIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "yield-and-exit", "exit-in-job" })
-	void whenAListenerOrAJobExitsShouldNotWaitForIt(String command) throws Exception {
+	void whenAListenerOrAJobCallsSystemExitShutdownShouldNotWaitForIt(String command) throws Exception {
 		try (Cluster cluster = new Cluster()) {
 			Instance first = cluster.launch(LEADER);
 			first.awaitAnswer("leader", first.name());
 			Instance second = cluster.launch(LEADER);
 			second.awaitAnswer("leader", first.name());
 			first.writeLine(command);
-			// A handover would wait 20 s for it
+			// A handover that waited for the exiting thread would take 20 s
 			Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> !first.isAlive());
 			second.awaitAnswer("leader", second.name());
 			assertThat(first.log()).contains("has left").doesNotContain("has not returned");
@@ -49,7 +49,8 @@ class LeaderProcessIntegrationTests {
 			Instance second = cluster.launch(Arrays.copyOf(settings, 2));
 			second.awaitAnswer("members", 2);
 			second.awaitAnswer("leader", first.name());
-			// Without a supporter, the second instance must hold the call
+			// Alone, the second instance is below the minimum and cannot lead, so it must
+			// defer the listener call
 			first.kill();
 			second.awaitAnswer("leader", "none");
 			cluster.launch(settings).awaitAnswer("members", 2);

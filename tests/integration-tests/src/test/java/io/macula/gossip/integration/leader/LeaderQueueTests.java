@@ -40,7 +40,8 @@ import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the recipe for a queue in {@code leader.md} with an embedded broker.
+ * Tests the recipe in {@code docs/leader.md} for consuming a queue only on the leader,
+ * with an embedded broker.
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
@@ -92,7 +93,7 @@ class LeaderQueueTests {
 	}
 
 	@Test
-	void whenAListenerIsLeaderOnlyShouldWarn(CapturedOutput output) {
+	void whenAJmsListenerIsLeaderOnlyShouldWarnThatMessagesAreDropped(CapturedOutput output) {
 		this.cluster.start("orders", Skipping.class, ENABLED);
 		assertThat(output).containsPattern("WARN.*skip\\(int\\).*drops them.*container");
 	}
@@ -113,7 +114,8 @@ class LeaderQueueTests {
 		private final List<Integer> received = new CopyOnWriteArrayList<>();
 
 		/**
-		 * As Spring Boot's, with {@code spring.jms.listener.auto-startup=false}.
+		 * Like Spring Boot's own factory with
+		 * {@code spring.jms.listener.auto-startup=false}.
 		 */
 		@Bean
 		static DefaultJmsListenerContainerFactory jmsListenerContainerFactory() {

@@ -50,7 +50,8 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Start-up tasks, and the reports of runs that happened nowhere.
+ * Tests for {@code @LeaderOnly} start-up tasks, and for the reports of runs that no
+ * instance executed.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class LeaderRuleTests {
@@ -89,7 +90,7 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenTheLeaderIsLostDuringTheSecondRunnerShouldRunAllThreeInOrder() {
+	void whenTheLeaderIsLostDuringARunnerSuccessorShouldRunAllRunnersInOrder() {
 		ApplicationContext first = start(Runners.class, "old");
 		ApplicationContext second = start(Runners.class, "blocked");
 		start(Runners.class, "new");
@@ -100,7 +101,7 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenThePredecessorStillRunsTheSecondRunnerShouldKeepTheOrder() {
+	void whenTheOldLeaderIsStillInARunnerSuccessorShouldWaitAndKeepTheOrder() {
 		ApplicationContext first = start(Runners.class, "blocked");
 		start(Runners.class, "new");
 		first.getBean(Leadership.class).yield();
@@ -113,7 +114,7 @@ class LeaderRuleTests {
 
 	@Test
 	void whenAStartUpTaskIsInterruptedByTheShutdownShouldLogOneLine(CapturedOutput output) {
-		// The shutdown does not wait for the jobs of an application's own leadership
+		// With a custom Leadership bean, the shutdown does not wait for jobs
 		Leadership leadership = mock(Leadership.class);
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
 			context.registerBean(Leadership.class, () -> leadership);
@@ -128,7 +129,7 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenTheClosingThreadOnlySubscribedToAJobShouldWaitForIt() {
+	void whenTheThreadThatSubscribedToAReactiveJobClosesTheContextShouldWaitForTheJob() {
 		ConfigurableApplicationContext context = start(Reactive.class, "only");
 		CompletableFuture<Long> job = context.getBean(Reactive.class).run().toFuture();
 		context.close();
@@ -148,7 +149,7 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenAnApplicationExitsBeforeTheElectionEndsShouldNameTheTask(CapturedOutput output) {
+	void whenAnApplicationExitsBeforeTheElectionEndsShouldWarnOfTheSkippedTask(CapturedOutput output) {
 		this.cluster
 			.startUnconnected("orders", Runners.class, "macula.gossip.leader.enabled=true",
 					"macula.gossip.interval=30s", "label=tool")

@@ -47,7 +47,8 @@ class LeaderTests {
 
 	@Test
 	void whenTheLeaderYieldsOrIsNotReadyShouldHandOver() {
-		// Neither of these is a candidate for the orders
+		// Neither instance can lead "orders": one has leadership disabled, and the other
+		// is a different application
 		this.cluster.start("orders", Application.class);
 		ApplicationContext billing = this.cluster.start("billing", Application.class, LEADER);
 		ApplicationContext first = this.cluster.start("orders", Application.class, LEADER, "spring.jmx.enabled=true",

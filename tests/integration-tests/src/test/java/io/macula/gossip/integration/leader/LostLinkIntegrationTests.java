@@ -24,8 +24,8 @@ import org.springframework.util.StringUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests with real processes whose links are reset or blocked.
- * {@code -Dgossip.test.rounds} sets the number of resets and handovers.
+ * Tests for leadership and warnings when the links between real processes are reset or
+ * blocked. {@code -Dgossip.test.rounds} sets the number of resets and handovers.
  */
 @Tag("slow")
 @Requires(Lan.Possible.class)
@@ -61,12 +61,13 @@ class LostLinkIntegrationTests {
 				"macula.gossip.peers=" + (seeds ? "10.77.0.1,10.77.0.2" : ""));
 		Instance leader = instances.get(0);
 		List<Instance> followers = instances.subList(1, size);
-		// A seed that starts slowly causes one
+		// A seed that starts slowly causes a warning, so only later warnings count
 		List<Long> warnings = countWarnings(instances);
 		awaitPortOfLeader(instances.get(size - 1));
 		for (int round = 1; round <= ROUNDS; round++) {
 			int resets = round;
-			// A link that closes again at once counts as a node that keeps closing
+			// A link must last for 1 s before a reset, or the node is not dialled again
+			// at once
 			Awaitility.await()
 				.during(Duration.ofMillis(1200))
 				.until(() -> leader.ask("members").equals(String.valueOf(size)));
@@ -86,13 +87,13 @@ class LostLinkIntegrationTests {
 
 	@Test
 	@Tag("gate")
-	void followerShouldSurviveAResetAndTakeOverAtOnceAfterACrash() throws Exception {
+	void followerShouldNotLeadAfterALinkResetButTakeOverAtOnceAfterACrash() throws Exception {
 		resetAndCrash(start(2, DEBUG));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "macula", "libcluster" })
-	void whenTheClusterIsOpenAFollowerShouldSurviveAResetToo(String protocol) throws Exception {
+	void whenTheClusterIsOpenFollowerShouldLeadAfterACrashButNotAfterALinkReset(String protocol) throws Exception {
 		String[] open = { LEADER, DEBUG, "macula.gossip.trust-open-cluster=true",
 				"macula.gossip.protocol=" + protocol };
 		Instance leader = this.cluster.launchOpen(this.lan, 1, open);
@@ -103,7 +104,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void whenTheLeaderHasAFirstKeyAnOpenFollowerShouldNeitherCauseAWarningNorWait() throws Exception {
+	void whenOnlyTheLeaderHasAKeyFollowerShouldCauseNoWarningAndTakeOverAtOnce() throws Exception {
 		Instance leader = this.cluster.launch(this.lan, 1, LEADER, "macula.gossip.distribution.accepted-cookies=macula",
 				"macula.gossip.trust-open-cluster=true");
 		leader.awaitAnswer("leader", leader.name());
@@ -128,7 +129,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void whenTheLeaderNeitherLinksNorRefusesShouldTakeOver() {
+	void whenTcpToTheLeaderIsDroppedFollowerShouldTakeOverAfterATimeout() {
 		Instance follower = start(2, DEBUG).get(1);
 		awaitPortOfLeader(follower);
 		this.lan.run("no-tcp");
@@ -166,7 +167,7 @@ class LostLinkIntegrationTests {
 		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> first.log().contains(warning));
 		assertThat(first.ask("warnings")).contains(warning, "TCP port 9200", "macula.gossip.distribution.port");
 		assertThat(first.ask("health")).contains("status=UP");
-		// A link that one side can make is enough
+		// A link needs only one direction, so one remaining firewall does no harm
 		this.lan.run("heal");
 		this.lan.run("firewall", 1, "45892", "22");
 		first.awaitAnswer("members", 2);
@@ -175,7 +176,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void whenAnInstanceStopsDuringARotationShouldNotWarnOfAnotherSecret() throws Exception {
+	void whenAnInstanceStopsDuringASecretRotationShouldNotWarnOfADifferentSecret() throws Exception {
 		Instance third = this.cluster.launch(this.lan, 1);
 		Instance rotating = this.cluster.launch(this.lan, 2, "macula.gossip.accepted-secrets=the next long secret");
 		Instance stopping = this.cluster.launch(this.lan, 3);
@@ -209,7 +210,7 @@ class LostLinkIntegrationTests {
 	}
 
 	/**
-	 * Return the index of the leader that all instances name.
+	 * Wait until all instances agree on a leader, and return its index.
 	 */
 	private static int awaitLeader(List<Instance> instances) {
 		List<String> names = instances.stream().map(Instance::name).toList();

@@ -50,7 +50,9 @@ class QuartzRecipeTests {
 
 	private static final AtomicInteger manualRuns = new AtomicInteger();
 
-	/** Stands for the application's table of schedules. */
+	/**
+	 * Simulates the application's database table of schedules.
+	 */
 	private static final AtomicBoolean paused = new AtomicBoolean();
 
 	private final Cluster cluster = new Cluster();
@@ -102,7 +104,7 @@ class QuartzRecipeTests {
 					"spring.quartz.job-store-type=jdbc",
 					"spring.quartz.properties.org.quartz.jobStore.isClustered=true",
 					"spring.quartz.properties.org.quartz.scheduler.instanceId=AUTO",
-					// The default would look up this machine's name
+					// The default generator would look up this machine's host name
 					"spring.quartz.properties.org.quartz.scheduler.instanceIdGenerator.class="
 							+ RandomId.class.getName())
 			.getBean(Scheduler.class);
