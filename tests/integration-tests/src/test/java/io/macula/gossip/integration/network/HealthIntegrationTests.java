@@ -13,6 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests for the health status when a firewall drops multicast.
+ */
 @Requires(Lan.Possible.class)
 @Tag("slow")
 class HealthIntegrationTests {
@@ -20,7 +23,7 @@ class HealthIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "input,'',do not loop back,do not loop back,DOWN",
 			"output,10.77.0.2,cannot be sent,Announcing on,UP" })
-	void whenAFirewallDropsMulticastShouldStayUpWhileLinkedOrWithPeers(String hook, String peers, String problem,
+	void whenAFirewallDropsMulticastHealthShouldStayUpIfLinkedOrPeersAreConfigured(String hook, String peers, String problem,
 			String warning, String alone) throws Exception {
 		try (Lan lan = new Lan(2); Cluster cluster = new Cluster()) {
 			Instance filtered = cluster.launch(lan, 1, "macula.gossip.peers=" + peers);

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for what the settings of interfaces do and do not confine, on hosts of their own.
+ * Tests for the effect and the limits of the network interface settings. Each instance
+ * runs on its own host of a simulated LAN.
  */
 @Tag("slow")
 @Requires(Lan.Possible.class)
@@ -39,7 +40,7 @@ class InterfaceSettingsIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "ttl=0, ttl=1", "interfaces=lo, peers=10.77.0.1" })
-	void settingShouldNotKeepOutAHostWithTheSecret(String here, String there) {
+	void ttlOrInterfaceSettingShouldNotKeepOutAHostWithTheSecret(String here, String there) {
 		try (Lan lan = new Lan(2); Cluster cluster = new Cluster()) {
 			cluster.launch(lan, 2, "macula.gossip." + there);
 			cluster.launch(lan, 1, "macula.gossip." + here).awaitAnswer("members", 2);

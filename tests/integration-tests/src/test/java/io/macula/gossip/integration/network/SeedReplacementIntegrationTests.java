@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Replaces a seed at a new address, on a network without multicast. The survivors still
- * resolve its name to the old one.
+ * Tests for replacing a seed with one at a new address, on a network without multicast.
+ * The remaining nodes still resolve the seed's name to the old address.
  */
 @Tag("slow")
 @Requires(Lan.Possible.class)
@@ -69,7 +69,8 @@ class SeedReplacementIntegrationTests {
 		Instance seed = launch(1, 1);
 		Instance survivor = launch(2, 1);
 		survivor.awaitAnswer("members", 2);
-		// A node that is alone in its first intervals waits for its seed
+		// A node that has not reached its seed yet delays the election, so wait for a
+		// stable leader
 		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> !survivor.ask("leader").equals("none"));
 		seed.terminate();
 		survivor.awaitAnswer("leader", survivor.name());
@@ -97,7 +98,7 @@ class SeedReplacementIntegrationTests {
 	}
 
 	/**
-	 * Set the hosts to which one host resolves the names of the seeds.
+	 * Write the hosts file of one host, which maps the seeds' names to the given hosts.
 	 */
 	private Path resolve(int host, int... seeds) throws IOException {
 		return Files.write(this.hostsFiles.resolve("hosts-" + host),

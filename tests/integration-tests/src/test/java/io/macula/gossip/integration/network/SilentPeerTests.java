@@ -32,8 +32,9 @@ import org.springframework.context.annotation.Bean;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for instances whose peers are outdated, as DNS answers are after a restart of all
- * pods. Each instance has its own port, so multicast does not join them.
+ * Tests for instances whose peer list is outdated, as DNS records are after all pods have
+ * restarted. Each instance has its own UDP port, so the instances cannot find each other
+ * by multicast.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
@@ -52,7 +53,7 @@ class SilentPeerTests {
 	@BeforeEach
 	void listAnOldPod() {
 		System.setProperty("hazelcast.phone.home.enabled", "false");
-		list(Loopback.freePort());
+		setPeers(Loopback.freePort());
 	}
 
 	@AfterEach
@@ -67,29 +68,29 @@ class SilentPeerTests {
 		Awaitility.await()
 			.during(Duration.ofSeconds(3))
 			.until(() -> instances.stream().noneMatch(Leadership::isLeader));
-		list(this.first, this.second);
+		setPeers(this.first, this.second);
 		Awaitility.await().until(() -> instances.stream().allMatch((each) -> each.getLeader().isPresent()));
 		Awaitility.await().untilAsserted(() -> assertThat(output.getOut()).containsOnlyOnce("is now the leader"));
 	}
 
 	@Test
 	void whenAnInstanceIsAmongItsPeersShouldLeadWithoutAResponse() {
-		list(this.first, this.second);
+		setPeers(this.first, this.second);
 		Awaitility.await().until(start(this.first, LEADER).getBean(Leadership.class)::isLeader);
 	}
 
 	@Test
-	void whenNoPeerRespondsShouldNotFoundAHazelcastCluster() {
+	void whenNoPeerRespondsShouldNotStartANewHazelcastCluster() {
 		String hazelcast = "macula.gossip.hazelcast.enabled=true";
 		CompletableFuture<ApplicationContext> waiting = CompletableFuture
 			.supplyAsync(() -> start(this.first, hazelcast));
 		Awaitility.await().atMost(Duration.ofSeconds(20)).during(Duration.ofSeconds(8)).until(() -> !waiting.isDone());
-		list(this.first);
+		setPeers(this.first);
 		assertThat(waiting.join().getBean(HazelcastInstance.class).getCluster().getMembers()).hasSize(1);
 	}
 
 	@Test
-	void whenAPeerIsSilentShouldWarnOnceButAllowForOutdatedDnsInAPod(CapturedOutput output) {
+	void whenAPeerIsSilentShouldWarnOnceButNotYetInAKubernetesPod(CapturedOutput output) {
 		ApplicationContext pod = start(this.first, "spring.main.cloud-platform=kubernetes", "HOSTNAME=orders-0",
 				"spring.main.web-application-type=servlet", "management.endpoints.web.exposure.include=*");
 		start(this.second);
@@ -105,7 +106,7 @@ class SilentPeerTests {
 	}
 
 	@Test
-	void whenNoPeerRespondsShouldCompleteTheFutureAndWarnAtShutdown(CapturedOutput output) {
+	void whenNoPeerRespondsShouldCompleteThePublishResultAndWarnAtShutdown(CapturedOutput output) {
 		ApplicationContext lone = start(this.first);
 		assertThat(lone.getBean(ClusterEventPublisher.class).publish(new Ping(1)))
 			.succeedsWithin(Duration.ofSeconds(20))
@@ -119,7 +120,7 @@ class SilentPeerTests {
 	void whenAPeerRespondsLateShouldStillDeliverTheHeldEvents(CapturedOutput output) {
 		start(this.first).getBean(ClusterEventPublisher.class).publish(new Ping(1)).join();
 		ApplicationContext late = start(this.second);
-		list(this.first, this.second);
+		setPeers(this.first, this.second);
 		Awaitility.await().until(() -> Cluster.count(late, "events", "received") == 1);
 		this.cluster.close();
 		assertThat(output.getOut()).doesNotContain("reached no other node");
@@ -132,7 +133,7 @@ class SilentPeerTests {
 		assertThat(output.getOut()).doesNotContain("reached no other node");
 	}
 
-	private static void list(int... ports) {
+	private static void setPeers(int... ports) {
 		peers = IntStream.of(ports).mapToObj((port) -> "127.0.0.1:" + port).toList();
 	}
 
