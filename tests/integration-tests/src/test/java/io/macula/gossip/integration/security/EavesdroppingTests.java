@@ -27,7 +27,8 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for two applications that have only a secret, and whose link passes a proxy.
+ * Tests for link encryption between two applications that are configured with only a
+ * secret. A proxy records or alters their traffic.
  */
 class EavesdroppingTests {
 
@@ -82,18 +83,19 @@ class EavesdroppingTests {
 	}
 
 	@Test
-	void whenTlsIsBrokenOnTheWayShouldNotFallBackToClear() throws IOException {
+	void whenAProxyBreaksTheTlsHandshakeShouldNotFallBackToPlaintext() throws IOException {
 		List<Byte> firstBytes = new CopyOnWriteArrayList<>();
 		this.tamper = (bytes) -> {
 			firstBytes.add(bytes[0]);
-			// What a node that speaks only Erlang's handshake would make of it
+			// Imitate the refusal of a node that supports only Erlang's unencrypted
+			// handshake
 			return new byte[] { 0, 12, 's', 'n', 'o', 't', '_', 'a', 'l', 'l', 'o', 'w', 'e', 'd' };
 		};
 		GossipClusterService first = this.cluster.startUnconnected("orders", Application.class, behindAProxy())
 			.getBean(GossipClusterService.class);
 		this.cluster.startUnconnected("orders", Application.class, behindAProxy());
 		Awaitility.await().until(() -> firstBytes.size() >= 6);
-		assertThat(firstBytes).as("TLS handshakes and alerts").isSubsetOf((byte) 22, (byte) 21);
+		assertThat(firstBytes).as("every record is a TLS handshake (22) or a TLS alert (21)").isSubsetOf((byte) 22, (byte) 21);
 		assertThat(first.getConnected()).isEmpty();
 	}
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests for what another machine can cause in an open cluster.
+ * Tests for the effect that a node on another machine can have on an open cluster.
  */
 @Requires(Lan.Possible.class)
 @Tag("slow")

@@ -33,7 +33,7 @@ class OpenClusterTests {
 	}
 
 	@Test
-	void whenTheClusterIsOpenShouldNameOnlyTheApplicationsHandlers(CapturedOutput output) {
+	void whenTheClusterIsOpenWarningShouldListOnlyTheApplicationsHandlers(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start("orders", Prices.class, NO_SECRET,
 				"macula.gossip.leader.enabled=true", "macula.gossip.phoenix.pubsub=Shop.PubSub",
 				"management.endpoints.web.exposure.include=gossip");
