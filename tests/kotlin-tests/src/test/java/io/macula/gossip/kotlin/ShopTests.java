@@ -107,7 +107,7 @@ class ShopTests {
 	}
 
 	@Test
-	void whenACallCannotSeeTheTransactionShouldWarnOnceAndNameTheReactiveWay(CapturedOutput output) {
+	void whenABlockingApiIsUsedInAReactiveTransactionShouldWarnOnceAndSuggestTheFix(CapturedOutput output) {
 		request(this.here, "POST", "/wrong/apple").join();
 		request(this.here, "POST", "/wrong/apple").join();
 		for (String advice : List.of("Use ReactiveClusterEventPublisher", "put @CacheEvict on a method that returns")) {
