@@ -17,7 +17,8 @@ import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
 /**
- * Reads the stack of gRPC's own retry, so that a renamed class fails here.
+ * Tests for {@link GossipNameResolver}. The resolver recognizes gRPC's retry by a class
+ * name on the stack, so this test fails if gRPC renames that class.
  */
 class GossipNameResolverTests {
 
