@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DocumentedAlertsTests {
 
 	@Test
-	void eachAlertShouldFireOnlyInItsHistories(@TempDir Path directory) throws IOException {
+	void eachAlertShouldFireOnlyForTheExpectedTimeSeries(@TempDir Path directory) throws IOException {
 		StringBuilder manual = new StringBuilder();
 		try (DirectoryStream<Path> pages = Files.newDirectoryStream(Project.ROOT.resolve("docs"), "*.md")) {
 			for (Path page : pages) {

@@ -53,6 +53,9 @@ import org.springframework.grpc.client.GrpcChannelFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+/**
+ * Tests for {@code gossip:///} targets with real gRPC clients and servers.
+ */
 @Tag("slow")
 class GrpcTests {
 
@@ -98,7 +101,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void whenNoInstanceIsInRotationShouldFailWithTheNameAndRecover() {
+	void whenNoInstanceIsInRotationShouldFailWithTheServiceNameAndRecover() {
 		Client client = this.instances.start("caller", Client.class, NO_WEB).getBean(Client.class);
 		assertThat(client.call()).contains("UNAVAILABLE", "orders");
 		Rotation rotation = server("a").getBean(Rotation.class);
@@ -112,12 +115,13 @@ class GrpcTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenTheOnlyServerIsDownShouldWarnOnlyAtTheChannelsBackOff(CapturedOutput output) {
+	void whenTheOnlyServerIsDownWarningsShouldFollowTheChannelsBackOff(CapturedOutput output) {
 		ConfigurableApplicationContext server = server("a");
 		ConfigurableApplicationContext caller = this.instances.start("caller", Client.class, NO_WEB);
 		Awaitility.await().until(() -> !caller.getBean(GossipClusterService.class).isJoining());
 		awaitLabels(caller.getBean(Client.class), "a");
-		// Closing a context would remove the bridge through which gRPC logs
+		// Pause the server instead of closing it, which would remove gRPC's logging
+		// bridge
 		server.getBean(Rotation.class).set(Rotation.Reason.PAUSED, true);
 		List<OffsetDateTime> warnings = Awaitility.await()
 			.atMost(Duration.ofMinutes(1))
@@ -126,8 +130,8 @@ class GrpcTests {
 				.filter((line) -> line.contains("Failed to resolve name"))
 				.map((line) -> OffsetDateTime.parse(line.split(" ")[0]))
 				.toList(), (times) -> times.size() >= 5);
-		// Two at once, then pauses of at least 0.8, 1.3 and 2 s; a slow machine only adds
-		// to them
+		// gRPC logs two warnings at once, then backs off for at least 0.8, 1.3 and 2 s. A
+		// slow machine only lengthens the gaps.
 		assertThat(Duration.between(warnings.get(0), warnings.get(4))).isGreaterThan(Duration.ofSeconds(2));
 		awaitLabels(caller.getBean(Client.class),
 				"UNAVAILABLE: The cluster has no ready instance of 'orders' with a gRPC server");
@@ -182,7 +186,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void whenTheOnlyInstanceIsTheCallerItselfShouldFollowItsRotation() {
+	void whenTheCallerIsTheOnlyInstanceShouldCallItOnlyWhileInRotation() {
 		ConfigurableApplicationContext server = server("self");
 		Client client = new Client(server.getBean(GrpcChannelFactory.class));
 		awaitLabels(client, "self");
@@ -214,7 +218,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void whenTheTargetHasTwoSlashesShouldNameTheFix() {
+	void whenTheTargetHasTwoSlashesShouldFailAndSuggestThree() {
 		GrpcChannelFactory channels = this.instances.start("caller", Client.class, NO_WEB)
 			.getBean(GrpcChannelFactory.class);
 		assertThatIllegalArgumentException().isThrownBy(() -> channels.createChannel("gossip://orders"))

@@ -30,7 +30,8 @@ import org.springframework.web.client.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A real Prometheus with the manual's configuration and alert.
+ * Tests the configuration and the alert in {@code docs/prometheus.md} with a real
+ * Prometheus server.
  */
 @Requires(PrometheusTests.Installed.class)
 class PrometheusTests {
@@ -45,7 +46,7 @@ class PrometheusTests {
 	}
 
 	@Test
-	void whenInstancesJoinAndStopShouldScrapeThoseThatRun(@TempDir Path directory) throws IOException {
+	void whenInstancesJoinAndStopShouldScrapeOnlyRunningInstances(@TempDir Path directory) throws IOException {
 		ApplicationContext first = start("macula.gossip.metadata[odd.key-é]=\"x\"",
 				"macula.gossip.metadata.token=hush");
 		ApplicationContext second = start("macula.gossip.discovery.register=false");
