@@ -60,7 +60,7 @@ class ActuatorTests {
 	}
 
 	@Test
-	void whenPostedShouldAnnounce() {
+	void whenEndpointReceivesPostShouldSendAnnouncement() {
 		ResponseEntity<String> response = client().post()
 			.uri("/actuator/gossip")
 			.contentType(MediaType.APPLICATION_JSON)
@@ -78,7 +78,7 @@ class ActuatorTests {
 	}
 
 	@Test
-	void whenNodeIsStoppedShouldStayLive() {
+	void whenNodeIsStoppedLivenessShouldStayUp() {
 		this.service.stop();
 		try {
 			assertThat(get("/actuator/health/liveness")).extractingPath("$.status").isEqualTo("UP");

@@ -20,7 +20,7 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
 /**
- * A browser that reaches nothing but this machine.
+ * A headless browser that can reach only this machine.
  */
 public final class Browser implements AutoCloseable {
 

@@ -30,7 +30,8 @@ class ContainerIntegrationTests {
 	private static final Duration TWO_INTERVALS = SampleCluster.INTERVAL.multipliedBy(2);
 
 	/**
-	 * 3.3 intervals after the last announcement, plus a second for a busy machine.
+	 * The expected detection time: 3.3 intervals after the last announcement, plus a
+	 * second for a busy machine.
 	 */
 	private static final Duration UNRESPONSIVE_WITHIN = Duration.ofSeconds(6);
 
@@ -120,7 +121,7 @@ class ContainerIntegrationTests {
 				killedName + " is down: LINK_CLOSED");
 		this.cluster.remove(killed);
 		Instant stoppedAt = Instant.now();
-		assertThat(stopped.terminate()).as("process 1 ended by SIGTERM").isEqualTo(143);
+		assertThat(stopped.terminate()).as("the container's main process exits on SIGTERM").isEqualTo(143);
 		awaitSeen(stopped, stoppedName + " is down: LINK_CLOSED");
 		this.cluster.remove(stopped);
 		awaitFullyConnected();

@@ -59,8 +59,8 @@ class ContainerPeersIntegrationTests {
 			assertThat(second.seen()).containsExactly(first.nodeName() + " is up", late.nodeName() + " is up");
 			assertThat(late.seen()).containsExactlyInAnyOrder(first.nodeName() + " is up",
 					second.nodeName() + " is up");
-			assertThat(alone.seen()).as("a container without seeds").isEmpty();
-			assertThat(alsoAlone.seen()).as("a container without seeds").isEmpty();
+			assertThat(alone.seen()).as("a container without seeds finds no other node").isEmpty();
+			assertThat(alsoAlone.seen()).as("a container without seeds finds no other node").isEmpty();
 		}
 	}
 
@@ -78,7 +78,7 @@ class ContainerPeersIntegrationTests {
 			assertThat(second.seen()).containsExactly(first.nodeName() + " is up", filtered.nodeName() + " is up");
 			assertThat(filtered.seen()).containsExactlyInAnyOrder(first.nodeName() + " is up",
 					second.nodeName() + " is up");
-			assertThat(filter.dropped()).as("announcements that would have reached it, or come from it").isPositive();
+			assertThat(filter.dropped()).as("multicast datagrams dropped to or from the filtered container").isPositive();
 		}
 	}
 

@@ -65,14 +65,14 @@ class DashboardAppearanceTests {
 	void coloursShouldMeetWcagContrast(String scheme) {
 		this.browser.prefer("prefers-color-scheme", scheme);
 		this.browser.open(LinkedNodes.address(this.nodes.start("page", 0)) + "actuator/gossipdashboard");
-		for (String ground : List.of("--page", "--card")) {
+		for (String background : List.of("--page", "--card")) {
 			for (String text : List.of("--text", "--quiet", "--down")) {
-				assertThat(contrast(text, ground)).as("%s on %s", text, ground).isGreaterThanOrEqualTo(4.5);
+				assertThat(contrast(text, background)).as("contrast of %s on %s", text, background).isGreaterThanOrEqualTo(4.5);
 			}
 		}
 		for (String colour : List.of("--self", "--up", "--suspected", "--down")) {
-			assertThat(contrast("--on-colour", colour)).as("text on %s", colour).isGreaterThanOrEqualTo(4.5);
-			assertThat(contrast(colour, "--card")).as("shape in %s", colour).isGreaterThanOrEqualTo(3);
+			assertThat(contrast("--on-colour", colour)).as("contrast of text on %s", colour).isGreaterThanOrEqualTo(4.5);
+			assertThat(contrast(colour, "--card")).as("contrast of a shape in %s on a card", colour).isGreaterThanOrEqualTo(3);
 		}
 		assertThat(contrast("--border", "--card")).isGreaterThanOrEqualTo(3);
 	}
@@ -94,11 +94,11 @@ class DashboardAppearanceTests {
 			invoices.close();
 			this.browser.awaitTrue("document.querySelector('#left').textContent.includes('invoices-1')");
 			this.browser.awaitTrue("document.querySelector('#instances').textContent.split('leader').length === 3");
-			take("page-light.png");
+			takeScreenshot("page-light.png");
 			this.browser.prefer("prefers-color-scheme", "dark");
 			this.browser.resize(390, 844);
 			this.browser.run("scrollTo(0, 0)");
-			take("page-dark-phone.png");
+			takeScreenshot("page-dark-phone.png");
 		}
 	}
 
@@ -107,7 +107,7 @@ class DashboardAppearanceTests {
 				"--macula.gossip.metadata.version=" + version, "--macula.gossip.metadata.zone=zone-" + zone);
 	}
 
-	private void take(String name) throws Exception {
+	private void takeScreenshot(String name) throws Exception {
 		// Wait for animations to finish
 		this.browser.awaitTrue("document.getAnimations().every((each) => each.playState === 'finished')");
 		byte[] image = compress(this.browser.screenshot());
@@ -124,13 +124,13 @@ class DashboardAppearanceTests {
 	 */
 	private static byte[] compress(byte[] png) throws IOException {
 		ImageWriter writer = ImageIO.getImageWritersByFormatName("png").next();
-		ImageWriteParam most = writer.getDefaultWriteParam();
-		most.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);
-		most.setCompressionQuality(0);
+		ImageWriteParam bestCompression = writer.getDefaultWriteParam();
+		bestCompression.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);
+		bestCompression.setCompressionQuality(0);
 		ByteArrayOutputStream compressed = new ByteArrayOutputStream();
 		try (ImageOutputStream output = ImageIO.createImageOutputStream(compressed)) {
 			writer.setOutput(output);
-			writer.write(null, new IIOImage(ImageIO.read(new ByteArrayInputStream(png)), null, null), most);
+			writer.write(null, new IIOImage(ImageIO.read(new ByteArrayInputStream(png)), null, null), bestCompression);
 		}
 		writer.dispose();
 		return compressed.toByteArray();

@@ -46,7 +46,7 @@ class DashboardTests {
 	}
 
 	@Test
-	void whenTheClusterChangesShouldUpdateAndExplain() throws Exception {
+	void whenTheClusterChangesShouldUpdateThePageAndExplainMissingNodes() throws Exception {
 		ConfigurableApplicationContext page = open(this.nodes.start("page", 0));
 		awaitText(row("page@127.0.0.1"), "leader");
 		String name = "victim@127.0.0.1";
@@ -72,7 +72,7 @@ class DashboardTests {
 	}
 
 	@Test
-	void whenTheInstanceIsStandaloneShouldSaySo() {
+	void whenTheInstanceIsStandaloneShouldShowANotice() {
 		open(this.nodes.start("page", 0, "--macula.gossip.standalone=true"));
 		awaitText("#standalone-section", "joins no cluster");
 		awaitText(row("page@127.0.0.1"), "leader");
@@ -80,7 +80,7 @@ class DashboardTests {
 	}
 
 	@Test
-	void whenAPodStopsNormallyShouldShowItApartWithItsNameAndAge() {
+	void whenAPodStopsNormallyShouldListItAsLeftAndNotAsMissing() {
 		open(this.nodes.start("page", 0));
 		String name = "orders@127.0.0.1";
 		ConfigurableApplicationContext pod = this.nodes.startNamed(name, 0, "--spring.main.cloud-platform=kubernetes",
@@ -94,7 +94,7 @@ class DashboardTests {
 	}
 
 	@Test
-	void whenNamesAndMetadataAreMarkupOrSecretShouldShowTextAndMasks() {
+	void whenNamesOrMetadataContainMarkupOrSecretsShouldEscapeAndMaskThem() {
 		open(this.nodes.start("page", 0));
 		String name = "<script>window.harmed=1</script>" + "-".repeat(200) + "@127.0.0.1";
 		this.nodes.startNamed(name, 0, "--macula.gossip.metadata.version=<img src=x onerror=window.harmed=2>",

@@ -29,14 +29,14 @@ public final class Docker {
 
 	private static final int PULL_MINUTES = 5;
 
-	private static boolean removalPlanned;
+	private static boolean shutdownHookAdded;
 
 	private Docker() {
 	}
 
 	public static synchronized Future<String> image() {
-		if (!removalPlanned) {
-			removalPlanned = true;
+		if (!shutdownHookAdded) {
+			shutdownHookAdded = true;
 			Runtime.getRuntime().addShutdownHook(new Thread(Docker::removeImage));
 		}
 		return image;
@@ -54,7 +54,7 @@ public final class Docker {
 			client().removeImageCmd(image.getDockerImageName()).withForce(true).exec();
 		}
 		catch (NotFoundException ex) {
-			// It was never built, or is removed already
+			// The image was never built, or has already been removed
 		}
 	}
 

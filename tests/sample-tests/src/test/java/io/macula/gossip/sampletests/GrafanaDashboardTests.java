@@ -44,7 +44,9 @@ class GrafanaDashboardTests {
 
 	private static final Pattern LEGEND = Pattern.compile("\\{\\{(\\w+)\\}\\}");
 
-	/** Prometheus adds these to all that it scrapes. */
+	/**
+	 * The labels that Prometheus adds to every scraped series.
+	 */
 	private static final Set<String> SCRAPED = Set.of("instance", "job");
 
 	/** The values of each label of each meter. */
@@ -101,7 +103,7 @@ class GrafanaDashboardTests {
 	}
 
 	@Test
-	void onlyTheDeprecatedTagShouldCollideWithALabelOfPrometheus() {
+	void onlyTheDeprecatedJobTagShouldCollideWithAPrometheusLabel() {
 		assertThat(this.served).allSatisfy((meter, labels) -> assertThat(labels.keySet()).filteredOn(SCRAPED::contains)
 			.as(meter)
 			.isSubsetOf(meter.equals("macula_gossip_leader_runs_total") ? Set.of("job") : Set.of()));

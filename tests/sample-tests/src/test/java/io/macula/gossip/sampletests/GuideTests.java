@@ -139,7 +139,8 @@ class GuideTests {
 			.collect(Collectors.joining(File.pathSeparator));
 		command.set(command.indexOf("-cp") + 1, classPath);
 		ProcessBuilder builder = new ProcessBuilder(command);
-		// The variable binds by itself, so the node that stays open must not have it
+		// Spring binds this variable in every profile, so the unsecured node must not
+		// inherit it
 		builder.environment().remove("MACULA_GOSSIP_SECRET");
 		if (command.contains("--spring.profiles.active=secured")) {
 			builder.environment().put("MACULA_GOSSIP_SECRET", SECRET);

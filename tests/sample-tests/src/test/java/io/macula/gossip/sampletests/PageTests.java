@@ -15,7 +15,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the page in a browser, with two instances.
+ * Tests the sample's home page in a browser, with two instances.
  */
 @Requires(Chromium.class)
 @Tag("once")
@@ -41,7 +41,7 @@ class PageTests {
 	}
 
 	@Test
-	void whenTwoInstancesRunShouldShowThemCooperating() {
+	void whenTwoInstancesRunShouldShowMembersCallsNotesAndTheLeader() {
 		ConfigurableApplicationContext first = this.nodes.start("first", 0);
 		this.browser.resize(320, 640);
 		this.browser.open(LinkedNodes.address(first));

@@ -11,7 +11,7 @@ import org.springframework.web.client.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the sample's evicted cache, with two instances on loopback.
+ * Tests for cache eviction in the sample, with two instances on loopback.
  */
 class PriceControllerTests {
 

@@ -79,21 +79,21 @@ public final class SampleContainer extends GenericContainer<SampleContainer> {
 	}
 
 	/**
-	 * Return what the listener logged since the watch began, in order.
+	 * Return the events logged since the last call to {@link #watch()}, in order.
 	 */
 	public List<String> seen() {
 		return events().stream().skip(this.watchedFrom).map(Event::toString).toList();
 	}
 
 	/**
-	 * Return the events logged for one node since the watch began, in order.
+	 * Return the events logged for one node since the last call to {@link #watch()}.
 	 */
 	public List<String> seenOf(String node) {
 		return seen().stream().filter((line) -> line.startsWith(node + " ")).toList();
 	}
 
 	/**
-	 * Return the time at which a line was logged since the watch began.
+	 * Return when an event was first logged after the last call to {@link #watch()}.
 	 */
 	public Instant timeOf(String line) {
 		return events().stream()
@@ -105,7 +105,7 @@ public final class SampleContainer extends GenericContainer<SampleContainer> {
 	}
 
 	/**
-	 * Return what the listener logged since the start, in order.
+	 * Return all membership events that the container has logged, in order.
 	 */
 	public List<Event> events() {
 		return this.log.stream()
@@ -116,7 +116,7 @@ public final class SampleContainer extends GenericContainer<SampleContainer> {
 	}
 
 	/**
-	 * Start a new watch, which ignores the events logged so far.
+	 * Make {@link #seen()} ignore the events logged so far.
 	 */
 	public void watch() {
 		this.watchedFrom = events().size();

@@ -50,7 +50,7 @@ final class SampleProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Names of the nodes that the endpoint shows as connected.
+	 * Return the names of the nodes that the endpoint shows as connected.
 	 */
 	List<String> connected() {
 		return JsonPath.read(get("/actuator/gossip"), "$.clusters.default.members[?(@.state == 'connected')].name");
@@ -61,7 +61,7 @@ final class SampleProcess implements AutoCloseable {
 	}
 
 	/**
-	 * What the application's listener logged, in order.
+	 * Return the membership events that the application has logged, in order.
 	 */
 	List<String> events() {
 		return this.process.lines()
