@@ -1,6 +1,7 @@
 package io.macula.gossip.discovery;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -73,7 +74,11 @@ final class Applications extends LoopbackApplications {
 	 */
 	static void awaitAnswersFrom(ConfigurableApplicationContext caller, String... labels) {
 		RestClient client = caller.getBean(RestClient.Builder.class).build();
+		// The timeout is shorter than LoadBalancer's cache expiry of 35 s. Each poll
+		// sends ten requests.
 		Awaitility.await()
+			.atMost(Duration.ofSeconds(10))
+			.pollInterval(Duration.ofMillis(100))
 			.ignoreExceptions()
 			.untilAsserted(() -> assertThat(IntStream.range(0, 10)
 				.mapToObj((call) -> client.get().uri("http://orders/label").retrieve().body(String.class)))

@@ -200,7 +200,12 @@ class ClientLibraryTests {
 	}
 
 	private static void awaitResponse(ConfigurableApplicationContext server, String path, String start) {
-		Awaitility.await().untilAsserted(() -> assertThat(get(server, path)).startsWith(start));
+		// The timeout is shorter than the last heartbeat repeat (30 s) and LoadBalancer's
+		// cache expiry (35 s). The first poll waits for a refresh that is in progress.
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(10))
+			.pollInterval(Duration.ofMillis(100))
+			.untilAsserted(() -> assertThat(get(server, path)).startsWith(start));
 	}
 
 	private static String get(ConfigurableApplicationContext server, String path) {

@@ -60,7 +60,10 @@ class ElixirInstanceTests {
 				RestClient client = caller.getBean(RestClient.Builder.class).build();
 				assertThat(client.get().uri("http://prices/").retrieve().body(String.class)).isEqualTo("Elixir");
 			}
-			Awaitility.await().until(() -> discovery.getInstances("prices").isEmpty());
+			// Shorter than the 30 s after which a down node is forgotten
+			Awaitility.await()
+				.atMost(Duration.ofSeconds(10))
+				.until(() -> discovery.getInstances("prices").isEmpty());
 		}
 	}
 

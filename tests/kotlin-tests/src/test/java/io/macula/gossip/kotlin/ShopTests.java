@@ -153,7 +153,9 @@ class ShopTests {
 		Awaitility.await().until(() -> jobs.getTicks().get() > 2);
 		(suspendEndsLast ? jobs.getMonoMayEnd() : jobs.getSuspendMayEnd()).complete(true);
 		this.here.getBean(Leadership.class).yield();
+		// Shorter than the 20 s after which a handover stops waiting for a job
 		Awaitility.await()
+			.atMost(Duration.ofSeconds(10))
 			.during(Duration.ofSeconds(1))
 			.untilAsserted(
 					() -> assertThat(jobs(this.there).getRuns()).containsExactly(suspendEndsLast ? "mono" : "suspend"));

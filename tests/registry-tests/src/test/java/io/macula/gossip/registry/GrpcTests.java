@@ -237,7 +237,11 @@ class GrpcTests {
 	}
 
 	private static void awaitLabels(Client client, String... labels) {
+		// The timeout keeps gRPC's later retries of the name resolution from hiding a
+		// missed update. Each poll makes 20 calls.
 		Awaitility.await()
+			.atMost(Duration.ofSeconds(10))
+			.pollInterval(Duration.ofMillis(100))
 			.untilAsserted(() -> assertThat(Stream.generate(client::call).limit(20)).containsOnly(labels));
 	}
 

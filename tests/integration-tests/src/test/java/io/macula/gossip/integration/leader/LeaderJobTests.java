@@ -61,7 +61,10 @@ class LeaderJobTests {
 		first.getBean(Leadership.class).yield();
 		awaitRuns(second, "construct", "daily on scheduling-1", "ready", "runner");
 		second.getBean(Leadership.class).yield();
-		Awaitility.await().until(first.getBean(Leadership.class)::isLeader);
+		// Shorter than the handover timeout of 20 s
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(10))
+			.until(first.getBean(Leadership.class)::isLeader);
 		awaitRuns(first, "construct", "daily on scheduling-1", "ready", "runner");
 	}
 
@@ -83,9 +86,15 @@ class LeaderJobTests {
 		Awaitility.await().until(first.getBean(Leadership.class)::isLeader);
 		Leadership second = this.cluster.start("orders", Jobs.class, LEADER, "macula.gossip.interval=30s")
 			.getBean(Leadership.class);
-		Awaitility.await().until(() -> second.getLeader().isPresent());
+		// Shorter than the next announcement of the new instance, after 30 s
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(10))
+			.until(() -> second.getLeader().isPresent());
 		first.close();
-		Awaitility.await().until(second::isLeader);
+		// Shorter than the handover timeout (20 s) and the joining period (60 s)
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(10))
+			.until(second::isLeader);
 	}
 
 	@Test

@@ -105,7 +105,9 @@ class LeaderRuleTests {
 		ApplicationContext first = start(Runners.class, "blocked");
 		start(Runners.class, "new");
 		first.getBean(Leadership.class).yield();
+		// Shorter than the 20 s after which a handover stops waiting for a job
 		Awaitility.await()
+			.atMost(Duration.ofSeconds(10))
 			.during(Duration.ofMillis(500))
 			.untilAsserted(() -> assertThat(runs).endsWith("blocked 2", "new 1"));
 		release.complete(null);
@@ -165,7 +167,10 @@ class LeaderRuleTests {
 		first.getBean(Leadership.class).yield();
 		Awaitility.await().during(Duration.ofMillis(2500)).until(() -> !second.isLeader());
 		release.complete(null);
-		Awaitility.await().untilAsserted(() -> assertThat(output.getOut()).containsPattern("WARN.*were missed"));
+		// Shorter than the 20 s after which a handover stops waiting for a listener
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(10))
+			.untilAsserted(() -> assertThat(output.getOut()).containsPattern("WARN.*were missed"));
 		assertThat(second.isLeader()).isTrue();
 	}
 

@@ -69,14 +69,20 @@ class SilentPeerTests {
 			.during(Duration.ofSeconds(3))
 			.until(() -> instances.stream().noneMatch(Leadership::isLeader));
 		setPeers(this.first, this.second);
-		Awaitility.await().until(() -> instances.stream().allMatch((each) -> each.getLeader().isPresent()));
+		// Shorter than the minute after which a node stops waiting for silent peers
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(10))
+			.until(() -> instances.stream().allMatch((each) -> each.getLeader().isPresent()));
 		Awaitility.await().untilAsserted(() -> assertThat(output.getOut()).containsOnlyOnce("is now the leader"));
 	}
 
 	@Test
 	void whenAnInstanceIsAmongItsPeersShouldLeadWithoutAResponse() {
 		setPeers(this.first, this.second);
-		Awaitility.await().until(start(this.first, LEADER).getBean(Leadership.class)::isLeader);
+		// Shorter than the minute after which a node stops waiting for silent peers
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(10))
+			.until(start(this.first, LEADER).getBean(Leadership.class)::isLeader);
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package io.macula.gossip.integration.security;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -78,7 +79,10 @@ class EavesdroppingTests {
 		ClusterEventPublisher events = sender.getBean(ClusterEventPublisher.class);
 		assertThat(events.publish(new Note(TEXT)).join().delivered()).isEmpty();
 		Awaitility.await().until(receiver.down::get);
-		Awaitility.await().until(() -> !events.publish(new Note("later")).join().delivered().isEmpty());
+		// Each poll publishes an event
+		Awaitility.await()
+			.pollInterval(Duration.ofMillis(100))
+			.until(() -> !events.publish(new Note("later")).join().delivered().isEmpty());
 		Awaitility.await().untilAsserted(() -> assertThat(receiver.notes).containsOnly("later"));
 	}
 
