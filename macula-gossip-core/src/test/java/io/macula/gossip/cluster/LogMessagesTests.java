@@ -36,7 +36,8 @@ class LogMessagesTests {
 			.anyMatch((line) -> line.contains("joined as a@127.0.0.1") && line.contains("secret"))
 			.anyMatch((line) -> line.contains("this node has left"))
 			.noneMatch((line) -> line.contains(second.getNodeName() + " is down"))
-			.noneMatch((line) -> line.contains("cookie") || line.contains("EPMD"));
+			.noneMatch((line) -> line.contains("cookie"))
+			.filteredOn((line) -> line.contains("EPMD")).singleElement().asString().contains("This node serves EPMD, Erlang's port mapper");
 	}
 
 	@Test

@@ -96,7 +96,7 @@ class BeamHandshakeTests {
 	void whenPeerHasUnexpectedNameShouldFailAndReportItsName() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA); BeamNode beam = beam()) {
 			java.connect("b@localhost");
-			assertThat(java.next()).startsWith("failed b@localhost: b@localhost at ").contains("b@127.0.0.1");
+			assertThat(java.next()).startsWith("failed b@localhost: TCP port ").contains(" of 127.0.0.1: ", "b@127.0.0.1");
 			assertThat(beam.eval("nodes(hidden)")).isEqualTo("[]");
 		}
 	}

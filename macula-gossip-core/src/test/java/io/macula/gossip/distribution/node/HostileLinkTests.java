@@ -225,7 +225,7 @@ class HostileLinkTests {
 			assertThatIOException()
 				.isThrownBy(() -> RawLink.open(a.node().port(), "billing-17@10.9.8.7", 77, a.name()));
 			assertThat(a.next()).startsWith("refused billing-17@10.9.8.7 NOT_ALLOWED: ")
-				.contains("from 127.0.0.1", "'10.9.8.7'", "macula.gossip.secret");
+				.contains("from 127.0.0.1", "its host is 10.9.8.7", "macula.gossip.secret");
 			try (RawLink link = open(a)) {
 				assertThat(a.next()).startsWith("up " + NAME);
 			}
