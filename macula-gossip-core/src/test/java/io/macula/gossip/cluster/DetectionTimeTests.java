@@ -49,7 +49,7 @@ class DetectionTimeTests {
 
 		JvmPeer fourth = this.hosts.startOnLoopback("fourth");
 		assertJoined(fourth, "up");
-		long ready = fourth.told("ready").get(0).at();
+		long ready = fourth.reports("ready").get(0).at();
 		this.hosts.heartbeat()
 			.assertSeen(ready, MAX_DELAY, List.of(fourth), this.hosts.heartbeat().names(others(fourth)), "up");
 
@@ -95,7 +95,7 @@ class DetectionTimeTests {
 	 */
 	private void assertJoined(JvmPeer joining, String... seen) {
 		Awaitility.await().atMost(Duration.ofSeconds(20)).until(joining::isReady);
-		long ready = joining.told("ready").get(0).at();
+		long ready = joining.reports("ready").get(0).at();
 		assertSeen(this.hosts.links(), ready, joining, seen);
 		this.hosts.links().assertSeen(ready, MAX_DELAY, List.of(joining), this.hosts.links().names(others(joining)), "up");
 	}

@@ -59,7 +59,7 @@ class DuplicateNameTests {
 			.asString()
 			.startsWith("Another node on this host has the same name")
 			.contains("name"));
-		started.tell("The node with the duplicate name reported health DOWN");
+		started.printElapsed("The node with the duplicate name reported health DOWN");
 		assertThat(new ClusterHealth(second, 0).check().status()).isEqualTo("DOWN");
 		assertThat(new ClusterHealth(first, 0).check().status()).isEqualTo("UP");
 		assertThat(first.getAnnouncementCount(AnnouncementResult.CONFLICT)).isPositive();
@@ -70,7 +70,7 @@ class DuplicateNameTests {
 		first.stop();
 		await().until(() -> second.getConnected().equals(Set.of(witness.getNodeName()))
 				&& second.getStatus().problems().isEmpty());
-		stopped.tell("The node with the duplicate name was linked and healthy");
+		stopped.printElapsed("The node with the duplicate name was linked and healthy");
 		await().until(() -> this.witnessed.events.size() == 4);
 		assertThat(this.witnessed.events).endsWith("NodeDownEvent " + NAME + " LINK_CLOSED", "NodeUpEvent " + NAME);
 	}

@@ -89,7 +89,7 @@ class QuietPeerTests {
 		Stopwatch silent = Stopwatch.start();
 		this.stopTicking.countDown();
 		await().until(() -> this.recorder.events.size() == 3);
-		silent.tell("The node that stopped sending ticks was reported as down");
+		silent.printElapsed("The node that stopped sending ticks was reported as down");
 		assertThat(this.recorder.events).endsWith("NodeDownEvent " + QUIET + " LINK_CLOSED");
 		assertThat(this.received).doesNotContain("macula_gossip_nobody");
 		ticking.join();

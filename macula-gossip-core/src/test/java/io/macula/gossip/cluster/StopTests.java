@@ -178,7 +178,7 @@ class StopTests {
 			Stopwatch stop = Stopwatch.start();
 			long begun = System.nanoTime();
 			node.stop();
-			stop.tell("Stopped during connects");
+			stop.printElapsed("Stopped during connects");
 			assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(MAX_STOP_TIME);
 			assertThat(this.recorder.events).containsExactlyInAnyOrder("NodeDiscoveredEvent silent@127.0.0.1",
 					"NodeDiscoveredEvent full@127.0.0.1");

@@ -62,15 +62,15 @@ class ExhaustionTests {
 		// The node notices the lack of descriptors only when it accepts a connection
 		await().until(() -> {
 			connect(exhaustedLinkPort);
-			return !descriptors.told("returned").isEmpty();
+			return !descriptors.reports("returned").isEmpty();
 		});
 		assertThat(descriptors.status("links")).as("status of %s", descriptors)
 			.contains("health DOWN")
 			.anyMatch((line) -> line.startsWith("problem Thread 'gossip-accept-")
 					&& line.endsWith(": Too many open files."));
 		await().until(() -> newcomer.isReady() && newcomer.up("links").contains(observer.name("links")));
-		await().until(() -> !heap.told("returned").isEmpty());
-		long releasedAt = descriptors.told("returned").get(0).at();
+		await().until(() -> !heap.reports("returned").isEmpty());
+		long releasedAt = descriptors.reports("returned").get(0).at();
 		List<JvmPeer> others = List.of(observer, descriptors, heap);
 		for (ClusterView cluster : List.of(this.hosts.links(), this.hosts.heartbeat())) {
 			cluster.assertSeen(releasedAt, RECOVERED_WITHIN, others, cluster.names(List.of(newcomer)), "up");
@@ -93,10 +93,10 @@ class ExhaustionTests {
 		JvmPeer starved = startInAll("starved", ports);
 		await().until(starved::isReady);
 		JvmPeer other = startInAll("other", ports);
-		await().until(() -> starved.told("up").size() >= ports.size() && other.told("up").size() >= ports.size());
+		await().until(() -> starved.reports("up").size() >= ports.size() && other.reports("up").size() >= ports.size());
 		starved.command("whole-heap 5000");
 		startInAll("newcomer", ports);
-		await().until(() -> !starved.told("returned").isEmpty());
+		await().until(() -> !starved.reports("returned").isEmpty());
 		try {
 			ports.forEach(this::awaitLinked);
 		}
@@ -105,8 +105,8 @@ class ExhaustionTests {
 				.noneMatch((line) -> line.contains("NoClassDefFoundError"));
 			throw ex;
 		}
-		long lastUp = starved.told("up").stream().mapToLong(JvmPeer.Report::at).max().orElseThrow();
-		System.out.printf("Linked %d ms after the heap was released%n", lastUp - starved.told("returned").get(0).at());
+		long lastUp = starved.reports("up").stream().mapToLong(JvmPeer.Report::at).max().orElseThrow();
+		System.out.printf("Linked %d ms after the heap was released%n", lastUp - starved.reports("returned").get(0).at());
 	}
 
 	private void awaitLinked(int port) {

@@ -145,7 +145,7 @@ class FaultySchedulerTests {
 				.atMost(TIMEOUT)
 				.untilAsserted(() -> assertThat(node.getStatus().problems())
 					.anyMatch((problem) -> problem.startsWith("The gossip loop has not run for")));
-			blocked.tell("Health is DOWN for a blocked scheduler");
+			blocked.printElapsed("Health is DOWN for a blocked scheduler");
 			assertThat(health.check().status()).isEqualTo("DOWN");
 			awaitRepeatedAnnouncements(other, node);
 		}
@@ -154,7 +154,7 @@ class FaultySchedulerTests {
 		}
 		Stopwatch free = Stopwatch.start();
 		Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(health.check().status()).isEqualTo("UP"));
-		free.tell("Health is UP again with the scheduler free");
+		free.printElapsed("Health is UP again with the scheduler free");
 		awaitRepeatedAnnouncements(other, node);
 		assertThat(seen.events).containsExactly("NodeDiscoveredEvent b@127.0.0.1", "NodeUpEvent b@127.0.0.1");
 		assertThat(seenByOther.events).containsExactly("NodeDiscoveredEvent a@127.0.0.1", "NodeUpEvent a@127.0.0.1");

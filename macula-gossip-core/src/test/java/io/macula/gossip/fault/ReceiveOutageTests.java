@@ -110,7 +110,7 @@ class ReceiveOutageTests {
 		Stopwatch recovery = Stopwatch.start();
 		this.network.receiveBy(AnnouncementChannel::receive);
 		Awaitility.await().until(() -> health.check().status().equals("UP"));
-		recovery.tell("Health is UP for a node that receives again");
+		recovery.printElapsed("Health is UP for a node that receives again");
 	}
 
 	private GossipClusterService node(Duration interval) {

@@ -210,7 +210,7 @@ class RelinkTests {
 			Stopwatch reset = Stopwatch.start();
 			Relay.reset(this.toA, this.toB);
 			awaitLink(2 + i, within(2));
-			reset.tell("Linked again");
+			reset.printElapsed("Linked again");
 		}
 	}
 

@@ -112,7 +112,7 @@ class ThreadErrorTests {
 				// The nodes must be linked again, which shows that the error did no
 				// lasting damage
 				awaitLinked(other, point.toString());
-				thrown.tell("Linked, with an error in " + point.type + ",");
+				thrown.printElapsed("Linked, with an error in " + point.type + ",");
 			}
 			assertRecovered(other);
 			Stream<String> unknown = debugger.threads()

@@ -264,7 +264,7 @@ final class FloodScenario implements AutoCloseable {
 	 * heartbeat mode: they grow with the flood and would inflate the measured heap.
 	 */
 	private void record(GossipEvent event) {
-		boolean fakeName = event.getNode().name().value().startsWith(Flood.STRANGER);
+		boolean fakeName = event.getNode().name().value().startsWith(Flood.FAKE_NAME_PREFIX);
 		if (!(event instanceof NodeDiscoveredEvent) && !(fakeName && this.mode == ConnectionMode.HEARTBEAT)) {
 			this.recorder.onEvent(event);
 		}
@@ -293,7 +293,7 @@ final class FloodScenario implements AutoCloseable {
 	private boolean isFullMesh(List<GossipClusterService> nodes) {
 		// In heartbeat mode, every name that the flood announces counts as connected
 		return TestCluster.isFullMesh(nodes,
-				(name) -> this.mode == ConnectionMode.HEARTBEAT && name.value().startsWith(Flood.STRANGER));
+				(name) -> this.mode == ConnectionMode.HEARTBEAT && name.value().startsWith(Flood.FAKE_NAME_PREFIX));
 	}
 
 	private GossipClusterService node(String name, UnaryOperator<GossipClusterBuilder> listening) {

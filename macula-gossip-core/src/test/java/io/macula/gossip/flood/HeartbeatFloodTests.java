@@ -28,7 +28,7 @@ class HeartbeatFloodTests {
 	@Test
 	void whenFloodedShouldKeepMembership() throws Exception {
 		assertSurvivesFloods((builder) -> builder.secret(FloodTests.SECRET), Flood.Kind.JUNK, Flood.Kind.FORGED_NAMES,
-				Flood.Kind.FAREWELLS);
+				Flood.Kind.LEAVE_MESSAGES);
 	}
 
 	/**

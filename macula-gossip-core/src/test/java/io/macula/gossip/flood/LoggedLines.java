@@ -31,7 +31,7 @@ final class LoggedLines extends AppenderBase<ILoggingEvent> {
 	@Override
 	protected void append(ILoggingEvent event) {
 		String line = event.getFormattedMessage();
-		if (line.contains(Flood.STRANGER) || !USUAL.matcher(line).matches()) {
+		if (line.contains(Flood.FAKE_NAME_PREFIX) || !USUAL.matcher(line).matches()) {
 			this.lines.add(line);
 		}
 	}

@@ -44,7 +44,7 @@ class InterfaceLayoutTests {
 		JvmPeer b = this.lan.start(2, hosts, "secret=hush", "peers=tasks.app");
 		a.awaitStatus("member", "@10.77.0.2 CONNECTED");
 		b.awaitStatus("interface eth0 10.77.0.2", "peers");
-		assertThat(a.told("renamed")).isEmpty();
+		assertThat(a.reports("renamed")).isEmpty();
 	}
 
 	@Test
@@ -79,7 +79,7 @@ class InterfaceLayoutTests {
 		Awaitility.await()
 			.during(Duration.ofSeconds(7))
 			.atMost(Duration.ofSeconds(20))
-			.until(() -> b.told("renamed").isEmpty());
+			.until(() -> b.reports("renamed").isEmpty());
 		assertThat(a.seen(b.name())).hasSize(1);
 	}
 

@@ -145,7 +145,7 @@ class AdmissionAttackTests {
 			Thread responder = new Thread(() -> announceAndRespond(evil, old, server.getLocalPort()), "evil");
 			responder.start();
 			Socket dialler = server.accept();
-			assertThat(WireScript.proves(dialler, EVIL.value(), 77, "old")).isTrue();
+			assertThat(WireScript.usesCookie(dialler, EVIL.value(), 77, "old")).isTrue();
 			dialler.close();
 			assertRetriesDoNotUseCookie(server, "new");
 			evil.close();
@@ -163,7 +163,7 @@ class AdmissionAttackTests {
 			await().until(() -> victim.getConnected().contains(EVIL));
 			link.close();
 			Socket dialler = server.accept();
-			assertThat(WireScript.proves(dialler, EVIL.value(), 77, "old")).isTrue();
+			assertThat(WireScript.usesCookie(dialler, EVIL.value(), 77, "old")).isTrue();
 			dialler.close();
 			assertRetriesDoNotUseCookie(server, "new");
 		}
@@ -213,7 +213,7 @@ class AdmissionAttackTests {
 	private static void assertRetriesDoNotUseCookie(ServerSocket server, String cookie) throws IOException {
 		for (int i = 0; i < 2; i++) {
 			try (Socket again = server.accept()) {
-				assertThat(WireScript.proves(again, EVIL.value(), 77, cookie)).isFalse();
+				assertThat(WireScript.usesCookie(again, EVIL.value(), 77, cookie)).isFalse();
 			}
 		}
 	}

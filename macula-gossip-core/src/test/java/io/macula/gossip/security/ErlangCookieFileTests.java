@@ -81,7 +81,7 @@ class ErlangCookieFileTests {
 	private void assertDialsUseOnlyTheOpenClusterCookie(ServerSocket server) throws IOException {
 		for (int i = 0; i < ATTEMPTS; i++) {
 			try (Socket dialler = accept(server)) {
-				assertThat(WireScript.proves(dialler, EVIL, 77, "macula")).isTrue();
+				assertThat(WireScript.usesCookie(dialler, EVIL, 77, "macula")).isTrue();
 			}
 		}
 	}

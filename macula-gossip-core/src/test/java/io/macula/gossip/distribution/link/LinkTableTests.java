@@ -205,9 +205,9 @@ class LinkTableTests {
 		}
 		busy.countDown();
 		assertThat(this.events.next()).isEqualTo("up a@host hidden");
-		assertThat(this.events.next()).isEqualTo("told a@host: number1000");
+		assertThat(this.events.next()).isEqualTo("metadata a@host: number1000");
 		this.table.reportMetadata(link, AtomTerm.of("more"));
-		assertThat(this.events.next()).isEqualTo("told a@host: more");
+		assertThat(this.events.next()).isEqualTo("metadata a@host: more");
 		this.listener.close();
 		assertThat(this.events.isEmpty()).isTrue();
 	}
@@ -225,8 +225,8 @@ class LinkTableTests {
 		this.table.reportMetadata(second, AtomTerm.of("second"));
 		busy.countDown();
 		this.listener.close();
-		assertThat(this.events.all("")).containsExactly("up a@host hidden", "told a@host: first", "down a@host: closed",
-				"up a@host hidden", "told a@host: second");
+		assertThat(this.events.all("")).containsExactly("up a@host hidden", "metadata a@host: first", "down a@host: closed",
+				"up a@host hidden", "metadata a@host: second");
 	}
 
 	private static HandshakeNode node(NodeName name) {

@@ -37,7 +37,7 @@ public final class LinkEvents implements DistributionListener {
 
 	@Override
 	public void metadataReceived(NodeName node, Term metadata) {
-		add("told " + node + ": " + metadata);
+		add("metadata " + node + ": " + metadata);
 	}
 
 	@Override
